@@ -11,12 +11,12 @@ const privateKey = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKe
 const refusal = (status: number, message = "Resource not accessible by integration") => Response.json({ message }, { status });
 
 /** An App with the installation 7. Answers that are put into `next` replace the usual ones, once each. */
-async function appOn(server = "first") {
+async function appOn(server = "first", selection = "all") {
   const clock = new VirtualClock(0);
   const next = { token: [] as (Response | Promise<Response>)[], read: [] as Response[] };
   const seen = { tokens: 0, reads: [] as string[] };
   const fetch: Fetch = async (url, init) => {
-    if ((url as string).endsWith("/installation")) return Response.json({ id: 7 });
+    if ((url as string).endsWith("/installation")) return Response.json({ id: 7, repository_selection: selection });
     if ((url as string).endsWith("/access_tokens")) {
       seen.tokens += 1;
       return await (next.token.shift() ?? Response.json({ token: `${server}-${seen.tokens}` }));
@@ -28,8 +28,8 @@ async function appOn(server = "first") {
   const log = pino({ enabled: false });
   const probot = await createProbot({ ...way, appId: 1, privateKey: privateKey.toString(), webhookSecret: "", log });
   const clients = new AppClients(probot, { ...way, clock });
-  const octokit = () => clients.forRepository(acmeShop, signal);
-  const read = async () => await (await octokit()).rest.repos.get({ owner: "acme", repo: "shop" });
+  const octokit = (name = "shop") => clients.forRepository({ ...acmeShop, name }, signal);
+  const read = async (repo = "shop") => await (await octokit(repo)).rest.repos.get({ owner: "acme", repo });
   /** Lets this many pauses pass. */
   const pass = async (count: number) => {
     for (let index = 0; index < count; index += 1) {
@@ -88,6 +88,18 @@ describe("an installation's token", () => {
       await expect(read()).rejects.toThrow(message);
     },
   );
+
+  test.each([
+    ["selected", [1, 2, 2, 2, 2]],
+    ["all", [1, 1, 1, 1, 1]],
+  ])("for %s repositories covers one that is added later, and is not renewed for a 404", async (selection, tokens) => {
+    const { next, seen, read } = await appOn("first", selection);
+    for (const name of ["shop", "pay", "shop"]) await read(name);
+    next.read.push(refusal(404, "Not Found"));
+    await expect(read("pay")).rejects.toThrow("Not Found");
+    await read("pay");
+    expect(seen.reads).toEqual(tokens.map((it) => `0 token first-${it}`));
+  });
 
   test("is not shared with another server's installation of the same number", async () => {
     const [first, second] = [await appOn("first"), await appOn("second")];

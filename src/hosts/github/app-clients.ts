@@ -1,5 +1,6 @@
 import type { Octokit } from "@octokit/rest";
 import type { Probot } from "probot";
+import { forgetOldest } from "../../core/git/forget-oldest.ts";
 import { repositoryKey } from "../../core/git/parse-repository.ts";
 import type { Repository } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
@@ -20,6 +21,8 @@ export class AppClients implements GitHubClients {
   readonly #probot: Probot;
   /** Repository → the lookup of its installation id; at most `limits.installationsKnownMax`. */
   readonly #installations = new Map<string, Promise<number>>();
+  /** The repositories that have been looked up. Every client's token is newer than that. */
+  readonly #covered = new Map<string, true>();
   /** Installation → its client. */
   readonly #octokits = new Map<number, Promise<Octokit>>();
   readonly #options: AppClientsOptions;
@@ -35,14 +38,13 @@ export class AppClients implements GitHubClients {
     const key = repositoryKey(repository);
     let asked = this.#installations.get(key);
     if (asked === undefined) {
-      asked = this.findInstallation(repository, signal);
+      asked = this.#lookUp(repository, signal);
       this.#installations.set(key, asked);
       asked.catch((error: unknown) => {
         this.#installations.delete(key);
         if (error instanceof NotInstalledError) this.#options.onMissing?.(repository);
       });
-      const [oldest] = this.#installations.keys();
-      if (this.#installations.size > limits.installationsKnownMax && oldest !== undefined) this.#installations.delete(oldest);
+      forgetOldest(this.#installations, limits.installationsKnownMax);
     }
     const id = await asked;
     let octokit = this.#octokits.get(id);
@@ -75,14 +77,24 @@ export class AppClients implements GitHubClients {
     return `${data.slug}[bot]`;
   }
 
-  /** Returns the installation id. Throws NotInstalledError, or Octokit's RequestError. */
-  async findInstallation({ owner, name }: Repository, signal: AbortSignal): Promise<number> {
+  /** A token for selected repositories may lack one that was selected after it was made. So a new repository gets a new token. */
+  async #lookUp(repository: Repository, signal: AbortSignal): Promise<number> {
+    const { id, hasSelection } = await this.findInstallation(repository, signal);
+    const key = repositoryKey(repository);
+    if (hasSelection && !this.#covered.has(key)) this.#octokits.delete(id);
+    this.#covered.set(key, true);
+    forgetOldest(this.#covered, limits.installationsKnownMax);
+    return id;
+  }
+
+  /** Throws NotInstalledError, or Octokit's RequestError. */
+  async findInstallation({ owner, name }: Repository, signal: AbortSignal): Promise<{ id: number; hasSelection: boolean }> {
     const app = await this.#probot.auth();
     try {
       const { data } = await app.rest.apps.getRepoInstallation({ owner, repo: name, request: { signal } });
       if (!Number.isSafeInteger(data.id) || data.id <= 0)
         throw new Error(`GitHub returned no installation id for ${owner}/${name}`);
-      return data.id;
+      return { id: data.id, hasSelection: data.repository_selection === "selected" };
     } catch (error) {
       if (statusOf(error) !== 404) throw error;
       const remedy = "Install it there, or name another repository";
