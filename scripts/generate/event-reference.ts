@@ -10,25 +10,29 @@ import {
 import { fieldRows } from "./field-rows.ts";
 import { shownJson } from "./shown-json.ts";
 import { tableRow } from "./table-row.ts";
+import { withoutRepeats } from "./without-repeats.ts";
 
 /** As it stands in a Notification's messages: Notification/NAMESPACE/NAME/DESTINATION:GITREPO:TARGET. */
 const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:";
 
 /** docs/reference/events.md */
 export function eventReference(): string {
-  const sent = new Set(fieldRows(eventDataSchema, "").map(([name]) => name));
+  const data = fieldRows(eventDataSchema, "");
+  const sent = new Set(data.map(([name]) => name));
   const around = fieldRows(templateContextSchema, "").filter(([name]) => !sent.has(name));
   return [
     introduction,
-    table(fieldRows(eventDataSchema, "")),
+    table(withoutRepeats(data)),
     aroundText,
     table(around),
     statusText,
     table(fieldRows(statusContextSchema, "").filter(([name = ""]) => name.startsWith("`status."))),
     commentText,
-    table(fieldRows(commentDataSchema, "")),
+    table(withoutRepeats(fieldRows(commentDataSchema, ""), data)),
     examplesText,
-    ...eventTypes.map(example),
+    `\`\`\`json\n${shownJson(example("GitRepoFailed"))}\n\`\`\``,
+    summariesText,
+    ["| event | `summary` |", "|---|---|", ...eventTypes.map(summaryRow)].join("\n"),
   ].join("\n\n");
 }
 
@@ -40,7 +44,7 @@ These fields are \`data\` in the body of \`format: event\` and \`format: cloudev
 
 const aroundText = `## Other template fields
 
-Templates can also use these fields. In \`format: event\`, the last three are next to \`data\`.`;
+Templates can also use these fields. In \`format: event\`, \`timestamp\`, \`stream\` and \`sequence\` are next to \`data\`.`;
 
 const statusText = `## In the description of a commit status
 
@@ -52,10 +56,16 @@ const commentText = `## In a pull request's comment
 
 const examplesText = `## Examples
 
-One of each event, as \`format: event\` sends it.`;
+This is a failure, as \`format: event\` sends it:`;
 
-function example(type: EventType): string {
-  return `### ${type}\n\n\`\`\`json\n${shownJson(JSON.parse(eventBody(sampleMessage(type), stream)))}\n\`\`\``;
+const summariesText = "Every event has these fields. `signalman render FILE --event EVENT` prints a whole sample of any of them.";
+
+function example(type: EventType): { readonly data: { readonly summary: string } } {
+  return JSON.parse(eventBody(sampleMessage(type), stream)) as { data: { summary: string } };
+}
+
+function summaryRow(type: EventType): string {
+  return tableRow([`\`${type}\``, example(type).data.summary]);
 }
 
 function table(rows: readonly (readonly string[])[]): string {

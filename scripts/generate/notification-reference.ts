@@ -1,6 +1,7 @@
 import { customResources } from "./resources.ts";
 import type { StructuralSchema } from "./structural-schema.ts";
 import { tableRow } from "./table-row.ts";
+import { type FieldRow, withoutRepeats } from "./without-repeats.ts";
 import { formerEventsNames } from "../../src/core/notification/schema/former-events.ts";
 
 /** docs/reference/notification.md */
@@ -8,24 +9,24 @@ export function notificationReference(): string {
   const [notification, clusterNotification] = customResources;
   if (notification === undefined || clusterNotification === undefined) throw new Error("the resources are not there");
   const own = rowsOf(notification.spec, "spec");
-  const known = new Set(own);
-  const clusterOnly = rowsOf(clusterNotification.spec, "spec").filter((it) => !known.has(it));
+  const known = new Set(own.map(tableRow));
+  const clusterOnly = rowsOf(clusterNotification.spec, "spec").filter((it) => !known.has(tableRow(it)));
   return `${introduction}
 ## Notification
 
 ${notification.description}
 
-${[...heading, ...own].join("\n")}
+${table(withoutRepeats(own))}
 
 ## ClusterNotification
 
 ${clusterNotification.description} It has the same fields, and these:
 
-${[...heading, ...clusterOnly].join("\n")}
+${table(clusterOnly)}
 
 ## status
 
-${[...heading, ...rowsOf(notification.status ?? {}, "status")].join("\n")}
+${table(rowsOf(notification.status ?? {}, "status"))}
 `;
 }
 
@@ -39,6 +40,9 @@ destination (by \`name\`) and field by field; a list or a map is one field. An o
 destination's type inherits nothing.
 
 \`signalman check FILE\` lists the problems in a file before you apply it; [troubleshooting](troubleshooting.md) explains each code.
+
+Fields in bold are required. A reference to a Secret has the Secret's \`name\` and, where the table shows it, a \`key\` in that
+Secret. In a ClusterNotification it also needs the Secret's \`namespace\`.
 
 \`\`\`yaml
 apiVersion: signalman.dev/v1alpha1
@@ -59,18 +63,22 @@ spec:
 \`\`\`
 `;
 
-const heading = ["| field | type | |", "|---|---|---|"];
+function table(rows: readonly FieldRow[]): string {
+  return ["| field | type | |", "|---|---|---|", ...rows.map(tableRow)].join("\n");
+}
 
 /** One row a field, parents before their children; the fields that are needed are bold. */
-function rowsOf(schema: StructuralSchema, path: string): readonly string[] {
+function rowsOf(schema: StructuralSchema, path: string): readonly FieldRow[] {
   const required = (schema["required"] ?? []) as readonly string[];
   return Object.entries(schema.properties ?? {}).flatMap(([name, field]) => {
     if (formerEventsNames.some((it) => it === name)) return [];
     const fieldPath = `${path}.${name}`;
     const mark = required.includes(name) ? "**" : "";
-    if (isDescribedAbove(fieldPath))
-      return [tableRow([`\`${fieldPath}\``, typeOf(field), `${field.description ?? ""} ${sameFields}`])];
-    const row = tableRow([`${mark}\`${fieldPath}\`${mark}`, typeOf(field), field.description ?? ""]);
+    const shownPath = `${mark}\`${fieldPath}\`${mark}`;
+    const meaning = field.description ?? "";
+    if (isDescribedAbove(fieldPath)) return [[shownPath, typeOf(field), `${meaning} ${sameFields}`]];
+    if (/secretRef$/i.test(name)) return [[shownPath, secretReferenceType(field), meaning]];
+    const row = [shownPath, typeOf(field), meaning];
     return [row, ...rowsOf(field, fieldPath), ...(field.items === undefined ? [] : rowsOf(field.items, `${fieldPath}[]`))];
   });
 }
@@ -80,6 +88,12 @@ const sameFields = "The same fields as in `spec`.";
 /** A target's `destinations` and `timing` have the same fields as those of the spec, so they are listed only once. */
 function isDescribedAbove(path: string): boolean {
   return path === "spec.targets[].destinations" || path === "spec.targets[].timing";
+}
+
+/** The introduction explains the fields of a reference, and that a ClusterNotification adds the namespace. */
+function secretReferenceType(schema: StructuralSchema): string {
+  const names = Object.keys(schema.properties ?? {}).filter((it) => it !== "namespace");
+  return `\`{${names.join(", ")}}\``;
 }
 
 function typeOf(schema: StructuralSchema): string {

@@ -1,0 +1,50 @@
+/** A field's path as code, its type and its meaning. */
+export type FieldRow = readonly string[];
+
+/** Fewer fields than this are quicker to read in place than to look up. */
+const sharedFieldsMin = 3;
+
+/**
+ * Leaves out the fields of an object if an earlier object has them all, with the same types and meanings. The object's row then
+ * names that one. The rows of an earlier table count too.
+ */
+export function withoutRepeats(rows: readonly FieldRow[], earlierRows: readonly FieldRow[] = []): FieldRow[] {
+  const all = [...earlierRows, ...rows];
+  const listed = earlierRows.map(pathOf);
+  const shortened: string[] = [];
+  return rows.flatMap((row) => {
+    const path = pathOf(row);
+    if (shortened.some((it) => isBelow(path, it))) return [];
+    const note = listed.map((it) => sameFieldsNote(all, path, it)).find((it) => it !== null);
+    if (note === undefined) {
+      listed.push(path);
+      return [row];
+    }
+    shortened.push(path);
+    const [name = "", type = "", meaning = ""] = row;
+    return [[name, type, `${meaning.replace(/\.$/, "")}. ${note}`]];
+  });
+}
+
+function sameFieldsNote(rows: readonly FieldRow[], path: string, earlierPath: string): string | null {
+  const own = fieldsOf(rows, path);
+  const earlier = fieldsOf(rows, earlierPath);
+  if (own.size < sharedFieldsMin || [...own].some(([name, text]) => earlier.get(name) !== text)) return null;
+  const lacking = [...earlier.keys()].filter((it) => !own.has(it)).map((it) => `\`${it}\``);
+  return `It has the fields of \`${earlierPath}\`${lacking.length === 0 ? "" : `, except ${lacking.join(", ")}`}.`;
+}
+
+/** The rows below a path, by their names and as texts that do not contain the path. */
+function fieldsOf(rows: readonly FieldRow[], path: string): Map<string, string> {
+  const below = rows.filter((it) => isBelow(pathOf(it), path));
+  const nameOf = (row: FieldRow) => pathOf(row).slice(pathOf(row).indexOf(".", path.length) + 1);
+  return new Map(below.map((it) => [nameOf(it), it.join("|").replace(path, "")]));
+}
+
+function pathOf([name = ""]: FieldRow): string {
+  return name.replaceAll(/[*`]/g, "");
+}
+
+function isBelow(path: string, parent: string): boolean {
+  return path.startsWith(`${parent}.`) || path.startsWith(`${parent}[].`);
+}
