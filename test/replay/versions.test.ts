@@ -2,9 +2,11 @@ import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { stripObject } from "../../src/commands/record/strip-object.ts";
-import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
+import { type RecordedChange, readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { type RawObject, objectOf } from "../../src/core/fleet/raw-value.ts";
+import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
+import { lackingIn } from "../../src/core/rollout-history/questions/lacking.ts";
 import { versionText } from "../../src/core/rollout-history/questions/recognised.ts";
 import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
@@ -16,6 +18,7 @@ interface Added {
   /** By the first digits of a commit. */
   readonly diffs?: Readonly<Record<string, string>>;
   readonly each?: (object: RawObject) => unknown;
+  readonly edit?: (changes: readonly RecordedChange[]) => readonly RecordedChange[];
   readonly selection?: object;
 }
 
@@ -25,9 +28,9 @@ const destinations = [
   { name: "history", history: {} },
 ];
 
-async function replayed(name: string, { spec = () => ({}), diffs = {}, each = (it) => it, selection }: Added = {}) {
+async function written(name: string, { spec = () => ({}), diffs = {}, each = (it) => it, edit = (it) => it, selection }: Added) {
   const recorded = await readRecording(resolve(recordingsFolder, `${name}.jsonl.gz`));
-  const changes = recorded.changes.map((change) => {
+  const changes = edit(recorded.changes).map((change) => {
     const object = objectOf(change.object);
     const { name: bundle, labels } = objectOf(object["metadata"]);
     const commit = String(objectOf(labels)["fleet.cattle.io/commit"]).slice(0, 7);
@@ -45,9 +48,14 @@ async function replayed(name: string, { spec = () => ({}), diffs = {}, each = (i
     requests.push(it),
   );
   const { pr = [], history = [] } = Object.groupBy(requests, (it) => it.destination);
-  const cells = history.map(({ request }) => (request.body as { spec: RolloutHistory }).spec).flatMap(cellOf);
+  const histories = history.map(({ request }) => (request.body as { spec: RolloutHistory }).spec);
   const items = pr.flatMap(({ request }) => (request.body as { body: string }).body.match(/^- changes .*/gm) ?? []);
-  return { cells: [...new Set(cells)], items: [...new Set(items)] };
+  return { histories, items: [...new Set(items)] };
+}
+
+async function replayed(name: string, added: Added = {}) {
+  const { histories, items } = await written(name, added);
+  return { cells: [...new Set(histories.flatMap(cellOf))], items };
 }
 
 function cellOf({ gitRepo, current, running }: RolloutHistory): readonly string[] {
@@ -92,13 +100,27 @@ test("web: no tag is shown if a Secret may override it", async () => {
   expect(items).toEqual(["- changes `web-app`: chart `1.0.0` → `1.1.0`", "- changes `web-app`: chart `1.1.0` → `1.2.0`"]);
 });
 
-test("shop: each stage's folder has its own image, and its own last change", async () => {
-  const commits = ["2e490dd", "3c33bb8", "00aade1", "493d010", "0288ace", "f8c5ae2"];
-  const spec = (name: string, commit: string) => {
-    const image = `acme/shop:${(name.endsWith("staging") ? "122333" : "112222")[commits.indexOf(commit)]}`;
+const shopCommits = ["2e490dd", "3c33bb8", "00aade1", "493d010", "0288ace", "f8c5ae2"];
+const shop = {
+  spec: (name: string, commit: string) => {
+    const image = `acme/shop:${(name.endsWith("staging") ? "122333" : "112222")[shopCommits.indexOf(commit)]}`;
     return { resources: [file("web.yaml", { kind: "Deployment", spec: { template: { spec: { containers: [{ image }] } } } })] };
-  };
-  expect(await replayed("beside-gitea/shop", { spec })).toMatchInlineSnapshot(`
+  },
+};
+
+test("shop: production lacks each version of staging until it is promoted", async () => {
+  const { histories } = await written("beside-gitea/shop", shop);
+  const newest = new Map<string, RolloutHistory>();
+  const lacked = histories.map((history) => {
+    const lacking = appsOf([...newest.set(history.gitRepo, history).values()]).flatMap(lackingIn);
+    const texts = lacking.flatMap(({ to, versions = [] }) => versions.map((it) => `${to.name}: ${versionText(it.version)}`));
+    return texts.join();
+  });
+  expect(lacked.filter((it, index) => it !== lacked[index - 1])).toEqual(["", "shop-prod: shop:2", "", "shop-prod: shop:3"]);
+});
+
+test("shop: each stage's folder has its own image, and its own last change", async () => {
+  expect(await replayed("beside-gitea/shop", shop)).toMatchInlineSnapshot(`
     {
       "cells": [
         "shop-staging deployed: shop:1",
@@ -149,6 +171,24 @@ test("a pinned tag is a version, and a pinned commit is none", async () => {
   };
   expect(await pinned(undefined)).toEqual(["s07 deployed: "]);
   expect(await pinned("v1.4.0")).toEqual(["s07 deployed: v1.4.0", "s07 deployed: "]);
+});
+
+test("a new pin is no version of the former commit, although Fleet names its first Job after that", async () => {
+  // As recorded, the Job for v2 is gone before its success is seen.
+  const edit = (changes: readonly RecordedChange[]) => {
+    const at = (ms: number) => objectOf(changes.find((it) => it.ms === ms)?.object);
+    const object = { ...at(1_628_593), status: at(1_587_984)["status"] };
+    return changes.map((it): RecordedChange => (it.ms === 1_630_783 ? { ...it, type: "MODIFIED", object } : it));
+  };
+  const { histories } = await written("stages/rev", { edit, selection: {} });
+  const shown = histories.flatMap(
+    ({ current }) => current.versions?.map((it) => `${current.commit.slice(0, 4)} ${it.version}`) ?? [],
+  );
+  expect([...new Set(shown)]).toEqual(["7910 v1", "7dd4 v2"]);
+});
+
+test("a pin beside a branch is no version, because Fleet deploys the branch's head", async () => {
+  expect((await replayed("stages/branch-and-revision", { selection: {} })).cells).toEqual(["s01 waiting: "]);
 });
 
 test("a HelmOp has a history of its chart's versions", async () => {

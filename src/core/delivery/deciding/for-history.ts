@@ -60,7 +60,7 @@ export function restatedForHistory({
   // Clusters arrive one by one during a rollout, and flap during a crash loop. Neither may cost a write each time.
   const compared = { deploying: 1, failed: 2, ready: 3 }[rollout.phase];
   const placement = placementTexts(rollout.gitRepo, compared > 1 ? clustersOf({ rollout, eachCluster }) : []).slice(0, compared);
-  const text = restatedText({ change: journal.turns.at(-1)?.change, gate, versions: versionsOf({ rollout, ledger }) });
+  const text = restatedText({ change: journal.turns.at(-1)?.change, gate, versions: versionsOf({ rollout, ledger, journal }) });
   if (shownText.startsWith([text, ...placement].join(" "))) return null;
   return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
 }

@@ -5,6 +5,7 @@ import { type BundleTags, tagsOn } from "../../../pull-requests/value-tags.ts";
 import type { Rollout } from "../../../rollout/rollout.ts";
 import { cut } from "../../../template/cut.ts";
 import { oneLine } from "../../../template/one-line.ts";
+import { attemptOf } from "../../stream/receiver-position.ts";
 import type { Draft } from "../pass.ts";
 
 // Versions come from two places: from the Bundles, and for Helm values from the ledger's diffs.
@@ -14,9 +15,11 @@ const pinMax = 128;
 type Sources = Pick<Draft, "rollout" | "ledger">;
 
 /** The versions of Fleet's commit on the target; undefined until its objects show all of that commit. */
-export function versionsOf({ rollout, ledger }: Sources): readonly Version[] | undefined {
+export function versionsOf({ rollout, ledger, journal }: Sources & Pick<Draft, "journal">): readonly Version[] | undefined {
   if (helmOpNameOf(rollout.gitRepo.name) !== null) return chartsOf(rollout);
-  if (!isShown(rollout)) return undefined;
+  // After a new revision or branch, Fleet may write the new content under the name of the commit that runs (fleet-facts §1.5).
+  const isRepeat = journal.runs === rollout.key.commit && journal.attempt !== attemptOf(rollout.key);
+  if (!isShown(rollout) || (isRepeat && rollout.phase === "deploying")) return undefined;
   const bundles = [...(rollout.targetBundles?.byName.values() ?? [])].filter((it) => it.isOnTarget).map((it) => it.facts);
   // The order of Fleet's objects differs after a restart, and must not cost a write.
   bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
@@ -63,8 +66,9 @@ function chartsOf({ gitRepo, key }: Rollout): readonly Version[] {
     .map((version) => ({ kind: "chart", name: isTag(name) ? name : "", version }));
 }
 
-function pinOf({ gitRepo: { revision }, key }: Rollout): readonly Version[] {
-  const isCommit = revision.length >= 4 && key.commit.startsWith(revision.toLowerCase());
-  if (revision === "" || revision === key.commit || isCommit) return [];
+/** With a branch beside the revision, Fleet deploys the branch's head. */
+function pinOf({ gitRepo: { branch, revision }, key }: Rollout): readonly Version[] {
+  const isCommit = revision === key.commit || (revision.length >= 4 && key.commit.startsWith(revision.toLowerCase()));
+  if (revision === "" || branch !== "" || isCommit) return [];
   return [{ kind: "pin", name: "", version: cut(oneLine(revision.replace(/^refs\/tags\//, "")), pinMax) }];
 }
