@@ -116,6 +116,7 @@ test.each<[string, object, string]>([
   ["appVersion", specOf(chartOf()), "acme/web 7.0, proxy 1"],
   ["values", specOf(chartOf({ image: { repository: "w", tag: "8" }, metrics: { enabled: true } })), "w 8, exporter 3, proxy 1"],
   ["values of fleet.yaml", specOf(chartOf(), { valuesHash: "a" }), "proxy 1"],
+  ["templateValues", specOf(chartOf(), { helm: { templateValues: { image: "tag: ${ .ClusterLabels.web }" } } }), "proxy 1"],
   ["a Secret for one target", specOf(chartOf(), { targets: [{ helm: { valuesFrom: [{ secretKeyRef: {} }] } }] }), "proxy 1"],
 ])("a chart in git: %s", (_name, spec, images) => {
   expect(shown(spec)).toBe(`chart shop 1.2.0, ${images}`);
