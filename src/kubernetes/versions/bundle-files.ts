@@ -7,6 +7,14 @@ import { type RawObject, objectOf } from "../../core/fleet/raw-value.ts";
 const unpackedBytesMax = 4_194_304;
 const parsedLengthMax = 200_000;
 
+/**
+ * A Bundle can name one file thousands of times, and each patch visits every container. So all work is counted. A step is about a
+ * microsecond: one container, one line of a template, or a few dozen characters.
+ */
+const stepsMax = 500_000;
+
+const alias = /(?<![^\s,[{:])\*\S/g;
+
 /** The files in `spec.resources` of a Bundle. Reading throws if a file is missing or broken, or the Bundle is too large. */
 export class BundleFiles {
   readonly #resources: ReadonlyMap<string, RawObject>;
@@ -14,10 +22,15 @@ export class BundleFiles {
   readonly #parsed = new Map<string, unknown>();
   #bytesLeft = unpackedBytesMax;
   #lengthLeft = parsedLengthMax;
+  #stepsLeft = stepsMax;
 
   constructor(resources: readonly unknown[]) {
     const named = resources.map(objectOf).flatMap((it) => (typeof it["name"] === "string" ? [[it["name"], it] as const] : []));
     this.#resources = new Map(named);
+  }
+
+  spend(steps: number): void {
+    if ((this.#stepsLeft -= steps) < 0) throw new Error("the Bundle takes too long to read");
   }
 
   get names(): readonly string[] {
@@ -31,13 +44,17 @@ export class BundleFiles {
   text(name: string): string {
     const text = this.#texts.get(name) ?? this.#decoded(name);
     this.#texts.set(name, text);
+    this.spend(1 + text.length / 200);
     return text;
   }
 
   /** Parses one document of YAML or JSON. */
   parse(text: string): unknown {
+    this.spend(text.length / 50);
     if (this.#parsed.has(text)) return this.#parsed.get(text);
     if ((this.#lengthLeft -= text.length) < 0) throw new Error("the Bundle has too much YAML");
+    // The parser may walk the whole document for each alias.
+    this.spend(((text.match(alias)?.length ?? 0) * text.length) / 20);
     const document = parseDocument(text, { merge: true, uniqueKeys: false, prettyErrors: false, logLevel: "error" });
     if (document.errors.length > 0) throw new Error("a file of the Bundle is no YAML");
     this.#parsed.set(text, document.toJS());
@@ -46,6 +63,12 @@ export class BundleFiles {
 
   object(name: string): RawObject {
     return objectOf(this.parse(this.text(name)));
+  }
+
+  documentsOf(text: string): readonly string[] {
+    const documents = text.split(/^---(?=\s|$)/m);
+    this.spend(documents.length);
+    return documents;
   }
 
   #decoded(name: string): string {
@@ -62,8 +85,4 @@ export class BundleFiles {
 /** A path as a Bundle names its files. */
 export function pathOf(...parts: readonly unknown[]): string {
   return posix.join(".", ...parts.map((it) => (typeof it === "string" ? it : "")));
-}
-
-export function documentsOf(text: string): readonly string[] {
-  return text.split(/^---(?=\s|$)/m);
 }

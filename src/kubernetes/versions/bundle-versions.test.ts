@@ -138,6 +138,22 @@ test("the number of versions and the size of what is read are bounded", () => {
   expect(versionsOf({ spec: { resources: [{ name: "a.yaml", encoding: "base64+gz", content }] } })).toBeUndefined();
 });
 
+test.each<[string, (count: number) => Files]>([
+  ["a file that is named again and again", (count) => ({ "kustomization.yaml": { resources: Array(count).fill("a.yaml") } })],
+  [
+    "entries of images",
+    (count) => ({
+      "kustomization.yaml": { resources: Array(20).fill("a.yaml"), images: Array.from({ length: count }, () => ({ name: "x" })) },
+    }),
+  ],
+  ["aliases", (count) => ({ "b.yaml": `containers: [${"&image a, *image, ".repeat(count)}]` })],
+  ["folders of charts", (count) => Object.fromEntries(Array.from({ length: 3 * count }, (_, it) => [`${it}/Chart.yaml`, ""]))],
+])("the work is bounded: %s", (_name, more) => {
+  const files = { "a.yaml": deployment(...Array<string>(300).fill("web:1")) };
+  const targets = [{ yaml: { overlays: ["prod"] } }];
+  expect([2, 2_000].map((count) => shown(specOf({ ...files, ...more(count) }, { targets })))).toEqual(["web 1", ""]);
+});
+
 test("a Bundle's files are read once for each generation", () => {
   const known = new KnownVersions();
   const bundle = (generation: number, tag: number) => ({

@@ -60,10 +60,11 @@ function recorded(list: unknown): readonly Version[] {
 }
 
 function readVariants(spec: RawObject, { files, targets }: { files: BundleFiles; targets: readonly unknown[] }) {
-  const all = [{}, ...targets].map((it) => merged(spec, objectOf(it)));
-  const distinct = [...new Map(all.map((it) => [variantOf(it), it]))].slice(0, variantsMax);
+  const distinct = (all: readonly RawObject[]) => [...new Map(all.map((it) => [variantOf(it), it]))].slice(0, variantsMax);
+  // Most targets are alike, and merging each would cost the length of the Bundle's options again.
+  const variants = distinct(distinct([{}, ...targets.map(objectOf)]).map(([, target]) => merged(spec, target)));
   const isOverridden = hasOtherValues(spec);
-  return distinct.map(([key, options]) => [key, versionsWith(options, { files, isOverridden })] as const);
+  return variants.map(([key, options]) => [key, versionsWith(options, { files, isOverridden })] as const);
 }
 
 /** As Fleet merges a target's options into the Bundle's. */

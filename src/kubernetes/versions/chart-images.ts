@@ -1,6 +1,6 @@
 import { type RawObject, objectOf } from "../../core/fleet/raw-value.ts";
 import { imageParts } from "../../core/fleet/version.ts";
-import { type BundleFiles, documentsOf, pathOf } from "./bundle-files.ts";
+import { type BundleFiles, pathOf } from "./bundle-files.ts";
 import type { Container } from "./containers.ts";
 
 /*
@@ -11,7 +11,7 @@ import type { Container } from "./containers.ts";
 /** The value of a term in a template; undefined if it is not certain. */
 type Reader = (term: string) => unknown;
 
-const actionOrImage = /\{\{-?\s*(if|range|with|define|block|else|end)\b([^{}]*)\}\}|^[ -]*image: +(.{1,300})$/gm;
+const actionOrImage = /\{\{-?\s*(if|range|with|define|block|else|end)\b([^{}]*)\}\}|^[ -]*image: +(\S.{0,299})$/gm;
 
 /** The images of a chart's own templates. With `isOverridden`, other values than the chart's may be in use, so none is read. */
 export function chartImages(
@@ -19,18 +19,20 @@ export function chartImages(
   { files, isOverridden }: { files: BundleFiles; isOverridden: boolean },
 ): readonly Container[] {
   const chart = files.object(pathOf(folder, "Chart.yaml"));
-  const values = pathOf(folder, "values.yaml");
+  const valuesFile = pathOf(folder, "values.yaml");
+  let values: RawObject | undefined;
   const read: Reader = (term) => {
     const [, root, path = ""] = /^\$?\.(Values|Chart)\.([\w.]+)$/.exec(term) ?? [];
     if (root === undefined) return /^"([^"\\]*)"$/.exec(term)?.[1];
     if (root === "Chart") return chart[path.charAt(0).toLowerCase() + path.slice(1)];
-    if (isOverridden || !files.has(values)) return undefined;
-    return path.split(".").reduce<unknown>((parent, key) => ownField(objectOf(parent), key), files.object(values));
+    if (isOverridden || !files.has(valuesFile)) return undefined;
+    values ??= files.object(valuesFile);
+    return path.split(".").reduce<unknown>((parent, key) => ownField(objectOf(parent), key), values);
   };
   const templates = `${pathOf(folder, "templates")}/`;
   return files.names
     .filter((it) => it.startsWith(templates) && /\.ya?ml$/.test(it) && !it.startsWith(`${templates}tests/`))
-    .flatMap((it) => imagesIn(files.text(it), read))
+    .flatMap((it) => imagesIn(files.text(it), read, files))
     .map((image) => ({ workload: "", name: "", image: imageParts(image) }));
 }
 
@@ -38,17 +40,18 @@ function ownField(object: RawObject, key: string): unknown {
   return Object.hasOwn(object, key) ? (object[key] ?? "") : "";
 }
 
-function imagesIn(template: string, read: Reader): readonly string[] {
+function imagesIn(template: string, read: Reader, files: BundleFiles): readonly string[] {
   if (!template.includes("ontainers:")) return [];
   const [first = "", ...commented] = template.split(/\{\{-? ?\/\*/);
   const text = first + commented.map((it) => it.slice(it.indexOf("*/") + 2)).join("");
   /** For each open block, whether it and all around it are certain to be rendered. */
   const blocks: boolean[] = [];
   const images: string[] = [];
-  for (const document of documentsOf(text)) {
+  for (const document of files.documentsOf(text)) {
     const isWorkload =
       document.includes("ontainers:") && !/^kind: *(?:ConfigMap|Secret)|helm\.sh\/hook"?: *"?test/m.test(document);
     for (const [, keyword, condition = "", image] of document.matchAll(actionOrImage)) {
+      files.spend(1 + (image ?? condition).length / 10);
       if (keyword === "end" || keyword === "else") blocks.pop();
       const isRendered = blocks.at(-1) ?? true;
       if (image !== undefined && isRendered && isWorkload) images.push(rendered(image, read) ?? "");

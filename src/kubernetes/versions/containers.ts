@@ -1,6 +1,6 @@
 import { type ImageParts, imageParts } from "../../core/fleet/version.ts";
 import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
-import { type BundleFiles, documentsOf } from "./bundle-files.ts";
+import type { BundleFiles } from "./bundle-files.ts";
 
 /** A container of a Pod's template. */
 export interface Container {
@@ -13,10 +13,13 @@ export interface Container {
 /** The containers of the manifests in a file. Only documents that may have some are parsed. */
 export function containersIn(text: string, files: BundleFiles): readonly Container[] {
   const mayHaveSome = (it: string) => /ontainers"?:/.test(it) && it.includes("image") && !/^kind: CustomResourceDef/m.test(it);
-  const objects = documentsOf(text)
+  const objects = files
+    .documentsOf(text)
     .filter(mayHaveSome)
     .map((it) => objectOf(files.parse(it)));
-  return objects.flatMap((it) => (it["kind"] === "List" ? listOf(it["items"]).map(objectOf) : [it])).flatMap(containersOf);
+  const found = objects.flatMap((it) => (it["kind"] === "List" ? listOf(it["items"]).map(objectOf) : [it])).flatMap(containersOf);
+  files.spend(found.length);
+  return found;
 }
 
 /** Pods, CronJobs, and all workloads with a Pod's template in the usual place. */
@@ -37,6 +40,7 @@ export function patched(containers: readonly Container[], patch: string, files: 
   );
   if (isOpaque) throw new Error("a patch may change any image");
   const changes = containersIn(patch, files);
+  files.spend(containers.length * (1 + changes.length / 10));
   const workloads = new Set(containers.map((it) => it.workload));
   if (changes.some((it) => !workloads.has(it.workload))) throw new Error("a patch names no known workload");
   const isSame = (one: Container) => (other: Container) => one.workload === other.workload && one.name === other.name;
@@ -45,13 +49,13 @@ export function patched(containers: readonly Container[], patch: string, files: 
 
 /** The containers of a Bundle that is neither a chart nor for kustomize, after Fleet's `yaml.overlays`. */
 export function plainContainers(files: BundleFiles, overlays: readonly string[]): readonly Container[] {
-  const { names } = files;
-  const ofOthers = names.flatMap((it) => /^(.+\/)(?:Chart\.yaml|fleet\.ya?ml)$/.exec(it)?.[1] ?? []);
-  const isManifest = (name: string) => /\.(?:ya?ml|json)$/.test(name) && !ofOthers.some((it) => name.startsWith(it));
+  const ofOthers = files.names.flatMap((it) => /^(.+\/)(?:Chart\.yaml|fleet\.ya?ml)$/.exec(it)?.[1] ?? []);
+  files.spend((files.names.length * (ofOthers.length + overlays.length)) / 50);
+  const names = files.names.filter((name) => /\.(?:ya?ml|json)$/.test(name) && !ofOthers.some((it) => name.startsWith(it)));
   const read = (name: string) => containersIn(files.text(name), files);
-  const byFile = new Map(names.filter((it) => isManifest(it) && !it.startsWith("overlays/")).map((it) => [it, read(it)]));
+  const byFile = new Map(names.filter((it) => !it.startsWith("overlays/")).map((it) => [it, read(it)]));
   for (const folder of overlays.map((it) => `overlays/${it}/`))
-    for (const name of names.filter((it) => it.startsWith(folder) && isManifest(it))) {
+    for (const name of names.filter((it) => it.startsWith(folder))) {
       const base = name.slice(folder.length).replace(/_patch\.(?=\w+$)/, ".");
       const isPatch = base !== name.slice(folder.length);
       byFile.set(base, isPatch ? patched(byFile.get(base) ?? [], files.text(name), files) : read(name));

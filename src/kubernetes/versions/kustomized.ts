@@ -22,7 +22,9 @@ export function kustomized(folder: string, given: readonly Container[], files: B
     );
     const gathered = paths("components").reduce((all, it) => build(it, all), [...before, ...own] as readonly Container[]);
     const changed = patchesOf(kustomization, at, files).reduce((all, it) => patched(all, it, files), gathered);
-    return listOf(kustomization["images"]).map(objectOf).reduce(withImage, changed);
+    const images = listOf(kustomization["images"]).map(objectOf);
+    files.spend(changed.length * (1 + images.length / 10));
+    return images.reduce(withImage, changed);
   };
   return build(folder, given);
 }
