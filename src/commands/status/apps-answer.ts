@@ -119,7 +119,8 @@ function lackingText({ from, to, changes, versions, isComplete }: Lacking, { wid
     const more = isComplete ? "" : "  There may be more, which the history does not show.\n";
     return `\n${line(`${from.name} has, and ${to.name} lacks:`)}${items.map((it) => `  ${line(it, width - 2)}`).join("")}${more}`;
   }
-  if (isComplete) return versions === undefined ? "" : `\n${line(`${to.name} runs the same versions as ${from.name}.`)}`;
+  if (isComplete)
+    return versions === undefined ? "" : `\n${line(`${to.name} runs every version that is known of ${from.name}.`)}`;
   const why = versions === undefined ? "" : ": they have different sources, and not all their versions are known";
   return `\n${line(`What ${from.name} has and ${to.name} lacks is not known${why}.`)}`;
 }

@@ -49,7 +49,7 @@ describe("between folders", () => {
       .filter(Boolean)
       .map((it): Version => {
         const [image = "", version = ""] = it.split(":");
-        return { kind: "image", name: image, version };
+        return { kind: image === "chart" ? "chart" : "image", name: image, version };
       });
     const running = { commit: sampleCommit(2), title: "", sinceMs: 0, versions };
     const history = sampleHistory({ gitRepo: name, paths: [`shop/${name}`], running });
@@ -63,6 +63,8 @@ describe("between folders", () => {
     ["web:2", "web:1 web:2", ""],
     ["web:2 mock:1", "web:1", "web:2 for 1, ?"],
     ["", "", "?"],
+    ["chart:1", "chart:1", "?"],
+    ["chart:1 web:2", "chart:1 web:2", ""],
   ])("the versions differ, although the commit is the same: %j and %j", (staging, prod, expected) => {
     expect(lacking(stage("staging", staging), stage("prod", prod))).toEqual([`staging > prod: ${expected}`]);
   });

@@ -60,7 +60,10 @@ function lackingVersions(from: Stage, to: Stage): Lacking {
     return { version, instead: [...new Set(alike.map((it) => it.version))] };
   });
   const versions = compared.filter(({ version, instead }) => instead.length > 0 && !instead.includes(version.version));
-  return { from, to, changes: [], versions, isComplete: ahead.length > 0 && compared.every((it) => it.instead.length > 0) };
+  // Stages that share a chart mostly differ in the tags of their values, which may not be known.
+  const wanted = helmOpNameOf(from.history.gitRepo) === null ? "image" : "chart";
+  const isComplete = ahead.some((it) => it.kind === wanted) && compared.every((it) => it.instead.length > 0);
+  return { from, to, changes: [], versions, isComplete };
 }
 
 function lackingBetween(from: Stage, to: Stage): Lacking {
