@@ -45,6 +45,13 @@ test("lists a GitRepo's rollouts, and says where the list ends", async () => {
   expect(await shown(history, "shop", "-o", "wide")).toContain("#5,#6,#7,#8,#9");
 });
 
+test("shows the versions that fit, and a title without the host's words for a merge", async () => {
+  const versions = ["web", "worker", "migrations"].map((name) => ({ kind: "image", name, version: "1.20.0" }) as const);
+  const title = `Revert "Merge pull request 'Tea' (#4) from tea into main"`;
+  const { shown } = await historyTerminal([sampleHistory({ rollouts: [rollout(1, { versions, title })] })]);
+  expect(await shown(history, "shop")).toMatch(/web:1.20.0, worker:1.20.0 \+1 .* Revert "Tea"\n/);
+});
+
 test("tells a pull request that was overwritten from one that is in doubt", async () => {
   const takenAway = [
     { ...samplePullRequest(1), by: "overwrite" },

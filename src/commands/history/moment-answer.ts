@@ -3,8 +3,8 @@ import { appsOf } from "../../core/rollout-history/questions/apps.ts";
 import { type Moment, ranAt } from "../../core/rollout-history/questions/ran-at.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { table } from "../terminal/table.ts";
-import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
-import { changeOf, placeCellsAmong, rolloutJson, versionCell } from "./rollouts-answer.ts";
+import { type Answer, type View, agoText, placeJson, timeJson, timeText, versionsText } from "../terminal/view.ts";
+import { changeOf, placeCellsAmong, rolloutJson } from "./rollouts-answer.ts";
 
 /** What ran on each stage at a time. The first line shows how the time was understood. */
 export function momentAnswer(histories: readonly RolloutHistory[], atMs: number, view: View): Answer {
@@ -22,7 +22,7 @@ export function momentAnswer(histories: readonly RolloutHistory[], atMs: number,
           ran?.deployedMs === undefined ? "" : `${ran.wasFound === true ? "before " : ""}${timeText(ran.deployedMs, view)}`;
         const cells = {
           ...placeCells(history),
-          VERSION: versionCell(ran ?? {}, view),
+          VERSION: versionsText(ran, view),
           RAN: ran === undefined ? (state === "removed" ? "nothing" : "not known") : shortSha(ran.commit),
           SINCE: since,
           STATE: state === "unknown" ? "" : `${state} ${shortSha(underWay?.commit ?? "")}`,

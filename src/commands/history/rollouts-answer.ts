@@ -1,17 +1,16 @@
 import { shortSha } from "../../core/message/names.ts";
 import { gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
-import { versionText } from "../../core/rollout-history/questions/recognised.ts";
+import { plainTitle } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, table } from "../terminal/table.ts";
-import { type Answer, type View, numberText, placeJson, timeJson, timeText } from "../terminal/view.ts";
+import { type Answer, type View, numberText, placeJson, timeJson, timeText, versionsText } from "../terminal/view.ts";
 
 /** These keep one long cell from widening every row. `-o wide` shows all. */
 const authorMax = 20;
 const landingsMax = 3;
-const versionsMax = 36;
 
 /** The rollouts of all these histories in one list, newest first. */
 export function rolloutsAnswer(histories: readonly RolloutHistory[], view: View): Answer {
@@ -62,7 +61,7 @@ function rolloutCells(rollout: PastRollout, view: View): Row["cells"] {
   const more = brought.length > shown.length ? [`+${brought.length - shown.length}`] : [];
   const { title, author } = changeOf(rollout);
   return {
-    VERSION: versionCell(rollout, view),
+    VERSION: versionsText(rollout, view),
     COMMIT: shortSha(commit),
     OUTCOME: outcome === "rolledBack" ? "rolled back" : outcome,
     TOOK: endedMs === undefined || wasFound === true ? "" : duration(endedMs - startedMs),
@@ -74,14 +73,8 @@ function rolloutCells(rollout: PastRollout, view: View): Row["cells"] {
 
 /** The last change of the app. An earlier version recorded none, and the commit stands for it unless that is known to be idle. */
 export function changeOf({ lastChange, title, author, isCommitIdle }: PastRollout): { title: string; author: string } {
-  return lastChange ?? (isCommitIdle === true ? { title: "", author: "" } : { title, author });
-}
-
-export function versionCell({ versions = [] }: Pick<PastRollout, "versions">, { width }: View): string {
-  const text = versions.map(versionText).join(", ");
-  const [first] = versions;
-  if (width === Infinity || text.length <= versionsMax || first === undefined) return text;
-  return `${cut(versionText(first), versionsMax)}${versions.length > 1 ? ` +${versions.length - 1}` : ""}`;
+  const change = lastChange ?? (isCommitIdle === true ? { title: "", author: "" } : { title, author });
+  return { title: plainTitle({ title: change.title }), author: change.author };
 }
 
 function notesOf(

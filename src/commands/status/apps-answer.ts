@@ -4,14 +4,13 @@ import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type Lacking, lackingIn } from "../../core/rollout-history/questions/lacking.ts";
 import { type ClusterContents, remarkOn } from "../../core/rollout-history/questions/on-cluster.ts";
 import { numberText, plainTitle, titleOf, versionText } from "../../core/rollout-history/questions/recognised.ts";
-import type { Recognised, RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
+import type { RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
 import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, line, table } from "../terminal/table.ts";
-import { type Answer, type View, agoText, placeJson, timeJson } from "../terminal/view.ts";
+import { type Answer, type View, agoText, placeJson, timeJson, versionsText } from "../terminal/view.ts";
 
-/** These keep one long cell from widening every row. `-o wide` shows all. */
-const versionsWidth = 36;
+/** This keeps one long cell from widening every row. `-o wide` shows all. */
 const authorMax = 20;
 
 /** The table of apps and stages. Only `showsLacking` makes it unpack any rollouts, so it stays quick for many apps. */
@@ -58,7 +57,7 @@ function rowOf(app: App, stage: Stage, view: View): Row {
   return {
     cells: {
       ...stageCells(app, stage, view),
-      VERSION: versionsText(runs, view.width === Infinity ? Infinity : versionsWidth),
+      VERSION: versionsText(runs, view),
       RUNS: runs === undefined ? (current.state === "removed" ? "nothing" : "not known") : shortSha(runs.commit),
       SINCE: `${sinceMs !== undefined && sinceMs <= knownSinceMs ? "over " : ""}${agoText(sinceMs, view)}`,
       STATE: stateText(stage, runs?.commit),
@@ -85,18 +84,11 @@ function notesOf(history: RolloutHistory, { now }: View): readonly string[] {
   const author = current.lastChange?.author ? ` (${current.lastChange.author})` : "";
   const isNews = !hasEnded(history) && current.commit !== running?.commit;
   const brought = isNews
-    ? [versionsText(current, Infinity), changeText(current, history) + author].filter(Boolean).join(", ")
+    ? [versionsText(current, { width: Infinity }), changeText(current, history) + author].filter(Boolean).join(", ")
     : "";
   const about = current.cause || brought;
   const since = `for ${duration(now - current.sinceMs)}${about === "" ? "" : `: ${about}`}`;
   return [since, current.cause !== "" && brought !== "" ? `with ${brought}` : ""];
-}
-
-/** As many whole versions as fit, and the number of the others. */
-function versionsText({ versions = [] }: Recognised = {}, width: number): string {
-  const texts = [...new Set(versions.map(versionText))];
-  const shown = texts.filter((_, index) => index === 0 || texts.slice(0, index + 1).join(", ").length <= width);
-  return `${cut(shown.join(", "), width)}${shown.length < texts.length ? ` +${texts.length - shown.length}` : ""}`;
 }
 
 function changeText(commit: Omit<RunningCommit, "sinceMs">, history: RolloutHistory): string {

@@ -1,4 +1,6 @@
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { versionText } from "../../core/rollout-history/questions/recognised.ts";
+import type { Recognised, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";
 
 export { numberText } from "../../core/rollout-history/questions/recognised.ts";
@@ -39,4 +41,15 @@ export function timeJson(ms: number | undefined): string | null {
 
 export function placeJson({ namespace, gitRepo, target }: RolloutHistory): object {
   return { namespace, gitRepo, target };
+}
+
+/** This keeps one long cell from widening every row. `-o wide` shows all. */
+const versionsWidth = 36;
+
+/** As many whole versions as fit, and the number of the others. */
+export function versionsText({ versions = [] }: Recognised = {}, view: Pick<View, "width">): string {
+  const width = view.width === Infinity ? Infinity : versionsWidth;
+  const texts = [...new Set(versions.map(versionText))];
+  const shown = texts.filter((_, index) => index === 0 || texts.slice(0, index + 1).join(", ").length <= width);
+  return `${cut(shown.join(", "), width)}${shown.length < texts.length ? ` +${texts.length - shown.length}` : ""}`;
 }
