@@ -33,6 +33,7 @@ function findings({
     event: "GitRepoReady",
     commit,
     rollout: {},
+    pullRequests: [],
   }));
   for (const waiting of [queue, []]) {
     const streams = [storeStream({ ...stream, dropped, queue: waiting as unknown as Message[] })];
