@@ -18,13 +18,13 @@ export class PlayedFleet {
   readonly #timer: NodeJS.Timeout;
 
   /** Fleet writes into `objects`. */
-  constructor(objects: KubernetesObjects, github: GitHubWorld) {
+  constructor(objects: KubernetesObjects, github: GitHubWorld, timings = fastTimings) {
     const now = () => Date.now();
     this.#github = github;
     this.#fleet = new Fleet({
       startMs: now(),
       git: this.#git,
-      timings: fastTimings,
+      timings,
       objects: fleetObjectsIn(objects, now),
       random: seededRandom(7),
     });

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
+import { fastTimings } from "../../simulator/world/fleet-timings.ts";
 import { RecordedHistory } from "../../simulator/world/git-recorded-history.ts";
 import type { ReceivedRequest } from "../../simulator/world/receiver.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
@@ -23,7 +24,8 @@ let mirrored: MirroredObjects;
 beforeAll(async () => {
   stage = await Stage.start();
   mirrored = new MirroredObjects(stage.client, namespace);
-  fleet = new PlayedFleet(mirrored.objects, stage.github);
+  // A new bundle is news only if it was seen at work. A real agent takes seconds, and a busy machine misses a tenth of one.
+  fleet = new PlayedFleet(mirrored.objects, stage.github, { ...fastTimings, agentApply: [1_500, 1_700] });
   fleet.now.addCluster({ name: "dev", labels: { env: "dev" } });
   for (const name of ["staging", "prod-1", "prod-2"]) fleet.now.addCluster({ name, labels: { stage: name.replace(/-.*/, "") } });
   await mirrored.written();
