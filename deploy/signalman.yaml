@@ -202,7 +202,7 @@ spec:
               memory: 512Mi
             requests:
               cpu: 100m
-              memory: 240Mi
+              memory: 280Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -82,7 +82,7 @@ replicas: 2
 resources:
   requests:
     cpu: 100m
-    memory: 240Mi
+    memory: 280Mi
   limits:
     memory: 512Mi
 
