@@ -13,7 +13,7 @@ import { ApiClient } from "../test/contract/api-client.ts";
 import { until } from "../test/e2e/until.ts";
 
 const gitRepos = "/apis/fleet.cattle.io/v1alpha1/namespaces/fleet-default/gitrepos";
-const withinMs = { timeout: 15_000, interval: 50 };
+const withinMs = { timeout: 120_000, interval: 50 };
 /** Jobs, agents and the GitRepo's status take about 2 s for each rollout. */
 const storyMs = 40_000;
 

@@ -116,7 +116,7 @@ test("every recorded object gives the same record after it has gone through `rec
     const differing = changes.find(({ object }) => !isDeepStrictEqual(project(recorded(object)), project(object)));
     expect(project(differing && recorded(differing.object)), file).toEqual(project(differing?.object));
   }
-}, 60_000);
+});
 
 test.each(Object.entries({ ...quotingErrors, ...dumpingErrors }))("%s fails a commit as soon if it is withheld", (_, error) => {
   expect(isPermanent(safeText(error.text(marker), true))).toBe(isPermanent(error.text(marker)));

@@ -37,4 +37,4 @@ test("under random faults and restarts, a success names what differs from the la
     expect(told, about).toEqual({ ...truth, changed: expect.arrayContaining(truth.changed) as unknown });
   }
   expect(all.filter(({ truth }) => truth.added.length + truth.removed.length > 0)).not.toEqual([]);
-}, 120_000);
+});
