@@ -44,7 +44,7 @@ const bundlesMax = 30;
 const noEdits: Edits = { removed: [], added: [], others: "none" };
 const unclear: Edits = { ...noEdits, others: "unclear" };
 
-/** See `Way` in move.ts. */
+/** The fields of `LandingsBetween` in move.ts that tags need. */
 interface Way {
   readonly gained: readonly Landing[];
   readonly lost: readonly Landing[];

@@ -34,7 +34,7 @@ export const orphanKeptMs = 86_400_000;
 /**
  * Makes the stream an orphan, and closes its pending marks ("No longer reported", "GitRepo deleted before this commit
  * was deployed"), so that no commit stays pending for ever. A moved stream closes nothing: another shard continues it. Calling
- * this again is harmless, and is needed while `closingWaits` is true.
+ * this again is harmless, and is needed while `awaitsGitToClose` is true.
  */
 export function orphan(state: DeliveryState, { stream, reason, knowledge = nothingKnown }: Left, now: number): void {
   // If the stream resumes, its wait for git history starts again.
