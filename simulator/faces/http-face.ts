@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { createServer as createTlsServer } from "node:https";
-import type { AddressInfo } from "node:net";
+import { reservePort } from "./reserved-port.ts";
 
 /** The HTTP server of a simulated service. `refuse` and `accept` do not change `url`. */
 export interface HttpFace {
@@ -35,9 +35,10 @@ export async function startHttpFace(
     });
   };
   const server = tls === undefined ? createServer(answer) : createTlsServer(tlsOptions(tls), answer);
-  server.listen(options.port ?? 0, host);
+  const reserved = (options.port ?? 0) === 0 ? await reservePort(host) : null;
+  const port = reserved?.port ?? options.port;
+  server.listen(port, host);
   await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
   const refuse = () => {
     if (server.listening) server.close();
     server.closeAllConnections();
@@ -52,6 +53,7 @@ export async function startHttpFace(
       const closed = server.listening ? once(server, "close") : Promise.resolve();
       refuse();
       await closed;
+      reserved?.release();
     },
   };
 }

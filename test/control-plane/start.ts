@@ -4,11 +4,10 @@ import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { rmSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { createServer } from "node:net";
-import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { reservePort } from "../../simulator/faces/reserved-port.ts";
 import { ApiClient } from "../contract/api-client.ts";
 
 /** A real kube-apiserver with an etcd of its own. */
@@ -39,15 +38,6 @@ const pollMs = 50;
 const binaries = process.env["KUBEBUILDER_ASSETS"] ?? join(import.meta.dirname, "bin");
 const serviceAccount = "system:serviceaccount:signalman:signalman";
 
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, "close");
-  return port;
-}
-
 /** A child process with its log in memory; killed with its parent at the latest. */
 class Program {
   readonly #child: ChildProcess;
@@ -57,7 +47,9 @@ class Program {
 
   constructor(name: string, commandLine: readonly string[]) {
     this.#name = name;
-    this.#child = spawn(join(binaries, name), commandLine, { stdio: ["ignore", "pipe", "pipe"] });
+    // With GOGC, Go collects its garbage less often, which leaves more CPU to the tests.
+    const env = { ...process.env, GOGC: "400" };
+    this.#child = spawn(join(binaries, name), commandLine, { env, stdio: ["ignore", "pipe", "pipe"] });
     this.#child.on("error", (error) => this.#remember(String(error)));
     for (const stream of [this.#child.stdout, this.#child.stderr])
       stream?.on("data", (chunk: Buffer) => this.#remember(String(chunk)));
@@ -102,8 +94,8 @@ async function until(program: Program, isReady: () => Promise<boolean>): Promise
 
 /** Adds the program to `programs` before waiting, so that cleanup can find it. */
 async function startEtcd(folder: string, programs: Program[]): Promise<string> {
-  const url = `http://127.0.0.1:${await freePort()}`;
-  const peerUrl = `http://127.0.0.1:${await freePort()}`;
+  const url = `http://127.0.0.1:${(await reservePort()).port}`;
+  const peerUrl = `http://127.0.0.1:${(await reservePort()).port}`;
   const program = new Program("etcd", [
     `--data-dir=${join(folder, "etcd")}`,
     `--listen-client-urls=${url}`,
@@ -228,7 +220,7 @@ export async function startControlPlane(): Promise<ControlPlane> {
   try {
     const { token, serviceAccountToken } = await writeCredentials(folder);
     const etcdUrl = await startEtcd(folder, programs);
-    const port = await freePort();
+    const { port } = await reservePort();
     const url = `https://127.0.0.1:${port}`;
     const startServer = async () => {
       const program = startApiServer(folder, { etcdUrl, port });

@@ -29,7 +29,7 @@ export class GiteaRepository {
 
   /** Makes acme/<name>, with one commit on main, and lets Signalman's user write to it. */
   static async create(gitea: RealGitea, name: string, files: Files): Promise<GiteaRepository> {
-    await gitea.call("POST", "/orgs/acme/repos", { name, default_branch: "main" });
+    await gitea.createRepository(name);
     const repository = new GiteaRepository(gitea, name, await createGitRepository({ now: () => Date.now() }));
     await repository.call("PUT", "/collaborators/signalman", { permission: "write" });
     await repository.git.commit(files, { message: "Begin" });

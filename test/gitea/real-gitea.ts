@@ -4,7 +4,7 @@ import { chown, copyFile, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { startHttpFace } from "../../simulator/faces/http-face.ts";
+import { reservePort } from "../../simulator/faces/reserved-port.ts";
 import { until } from "../e2e/until.ts";
 
 const run = promisify(execFile);
@@ -27,14 +27,13 @@ export class RealGitea {
 
   static async start(): Promise<RealGitea> {
     const program = process.env["GITEA_BIN"] ?? (await run(join(import.meta.dirname, "install.sh"))).stdout.trim();
-    const free = await startHttpFace(async () => {});
-    await free.close();
+    const url = `http://127.0.0.1:${(await reservePort()).port}`;
     const folder = await mkdtemp(join(tmpdir(), "signalman-gitea-"));
     // Another user may not be able to reach the cache.
     await copyFile(program, join(folder, "gitea"));
-    await writeFile(join(folder, "app.ini"), settingsOf(free.url));
+    await writeFile(join(folder, "app.ini"), settingsOf(url));
     if (nobody !== null) for (const it of [folder, join(folder, "app.ini")]) await chown(it, nobody.uid, nobody.gid);
-    const gitea = new RealGitea(free.url, folder);
+    const gitea = new RealGitea(url, folder);
     try {
       await gitea.#install();
     } catch (error) {
@@ -74,6 +73,13 @@ export class RealGitea {
     await rm(this.#folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
+  /** Makes the empty repository acme/<name>. */
+  async createRepository(name: string): Promise<void> {
+    await this.call("POST", "/orgs/acme/repos", { name, default_branch: "main" });
+    // This hook only refuses pushes to refs/pull/, which no test tries. It costs a third of the time of each push.
+    await rm(join(this.#folder, `data/gitea-repositories/acme/${name.toLowerCase()}.git/hooks/update`));
+  }
+
   /** A request below /api/v1, as the developer. Rejects with the status and Gitea's text unless it succeeds. */
   async call<Answer>(
     method: string,
@@ -95,7 +101,8 @@ export class RealGitea {
 
   #command(words: string) {
     const cwd = this.#folder;
-    const env = { PATH: process.env["PATH"], HOME: cwd, USER: nobody === null ? userInfo().username : "nobody" };
+    // With GOGC, Go collects its garbage less often. Each push starts Gitea's program several times, for its hooks.
+    const env = { PATH: process.env["PATH"], GOGC: "400", HOME: cwd, USER: nobody === null ? userInfo().username : "nobody" };
     return [
       join(cwd, "gitea"),
       ["--work-path", cwd, "--config", join(cwd, "app.ini"), ...words.split(" ")],
@@ -115,6 +122,8 @@ DISABLE_SSH = true
 [database]
 DB_TYPE = sqlite3
 SQLITE_JOURNAL_MODE = WAL
+; On a busy machine, a writer can hold the lock for longer than the default of 500 ms.
+SQLITE_TIMEOUT = 60000
 [security]
 INSTALL_LOCK = true
 [queue]

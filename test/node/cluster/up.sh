@@ -6,6 +6,8 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/settings.sh"
 certificates=$state/certificates
 mkdir -p "$state"/{log,pid,run}
+# Go's programs collect their garbage less often with this, which leaves more CPU to the tests.
+export GOGC=400
 
 # start NAME COMMAND…: a program in the node's network, with its log and its process id in files.
 start() {
