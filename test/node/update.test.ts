@@ -7,7 +7,7 @@ import { apply, get, namespace, pods, rolledOut, shell } from "./cluster.ts";
 import { Stage } from "./stage.ts";
 import { Rollouts } from "./rollouts.ts";
 
-/** The first release and the latest. Their manifests come from git, and run.sh has built their images. */
+/** The first release and the latest. Their manifests come from git, and build-images.sh has built their images. */
 const [first, latest] = ["de42d83", "18933d9d"];
 const isKnown =
   (await shell(`git cat-file -e ${first}^{commit} && git cat-file -e ${latest}^{commit} && echo known || true`)) !== "";

@@ -1,0 +1,37 @@
+import { writeFileSync } from "node:fs";
+import { relative } from "node:path";
+import type { Reporter, SerializedError, TestModule } from "vitest/node";
+
+const errorCharactersMax = 1_200;
+
+/**
+ * Writes what `.ci/run` adds up into the file that `SUMMARY_FILE` names: a line with the numbers of passed tests and of failures,
+ * then each failure. An error in a hook or outside of any test is a failure too. Vitest's JSON report leaves those out.
+ */
+export default class SummaryReporter implements Reporter {
+  onTestRunEnd(files: readonly TestModule[], unhandled: readonly SerializedError[]): void {
+    const passed = files.flatMap((it) => [...it.children.allTests("passed")]).length;
+    const failures = [...files.flatMap(failuresIn), ...unhandled.map((it) => failure(`unhandled, in ${fileOf(it)}`, it))];
+    writeFileSync(process.env["SUMMARY_FILE"] ?? "/dev/stdout", `${passed} ${failures.length}\n${failures.join("")}`);
+  }
+}
+
+function failuresIn(file: TestModule): readonly string[] {
+  const name = relative(process.cwd(), file.moduleId);
+  const inHooks = [file, ...file.children.allSuites()].flatMap((it) => it.errors().map((error) => failure(name, error)));
+  const inTests = [...file.children.allTests("failed")].map((it) => failure(`${name} > ${it.fullName}`, it.result().errors?.[0]));
+  return [...inHooks, ...inTests];
+}
+
+function fileOf(error: SerializedError): string {
+  const { VITEST_TEST_PATH: path } = error as { readonly VITEST_TEST_PATH?: string };
+  return path === undefined ? "Vitest" : relative(process.cwd(), path);
+}
+
+/** A long text is cut in the middle: a server's last words stand at its end. */
+function failure(where: string, error: SerializedError | undefined): string {
+  const text = error?.stack ?? error?.message ?? "";
+  const half = errorCharactersMax / 2;
+  const cut = text.length <= errorCharactersMax ? text : `${text.slice(0, half)}\n…\n${text.slice(-half)}`;
+  return `failed: ${where}\n  ${cut.replaceAll("\n", "\n  ")}\n`;
+}
