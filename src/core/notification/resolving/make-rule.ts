@@ -1,5 +1,6 @@
 import { defaultEvents } from "../schema/destination-events.ts";
 import { makeWebhookConfig } from "./make-webhook-config.ts";
+import type { Notification } from "../schema/notification.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenTiming } from "../schema/written-target.ts";
 import { accountOf } from "../../destination/account.ts";
@@ -7,15 +8,13 @@ import { hostKinds, isOnHost } from "../../destination/kinds.ts";
 import type { Condition } from "../conditions/condition.ts";
 import { parseDuration } from "../../fields/duration.ts";
 import { timingDefaults } from "./defaults.ts";
-import type { DestinationConfig, NotificationIdentity, Rule, Target, TargetSet, Timing } from "../rule.ts";
+import type { DestinationConfig, Rule, Target, TargetSet, Timing } from "../rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { hostConfig } from "../../destination/written-host.ts";
 
 /** The merged settings of the levels above a destination. */
 export interface RuleFrame {
-  readonly notification: NotificationIdentity;
   readonly generation: number;
-  readonly creationMs: number;
   readonly suspend: boolean;
   readonly target: Target;
   readonly targets: TargetSet;
@@ -26,14 +25,14 @@ export interface RuleFrame {
 }
 
 /** A complete destination (see `incompletenessOf`) with every default filled in. */
-export function makeRule(frame: RuleFrame, destination: WrittenDestination): Rule {
+export function makeRule(owner: Notification, frame: RuleFrame, destination: WrittenDestination): Rule {
   const config = configOf(destination, frame.namespace);
   const { events, order = traitsOf(config.type).keepsRollouts ? "every" : "latest", suspend = false } = destination;
   const byDefault = isOnHost(config) ? hostKinds[config.type].onByDefault : defaultEvents[config.type];
   return {
-    notification: frame.notification,
+    notification: owner.identity,
     generation: frame.generation,
-    creationMs: frame.creationMs,
+    creationMs: owner.creationMs,
     destination: destination.name,
     target: frame.target.name,
     targets: frame.targets,

@@ -1,61 +1,53 @@
 import { unreportedHelmOps } from "./helm-ops.ts";
+import type { Problem } from "../rule.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
 import { destinationsIn, targetOf, wholeDestination } from "./target-set.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 
-type Path = readonly (string | number)[];
-
 /**
  * Finds the problems that do not depend on a GitRepo: destinations that are incomplete in every target, and targets without a
  * `match`. `upper` is the ClusterNotification of the same name; null if there is none, or if `own` is a ClusterNotification.
  */
 export function problemsOf(own: Notification, upper: Notification | null): readonly NotificationProblem[] {
-  const spec: WrittenSpec = own.spec;
-  const above: WrittenSpec | null = upper?.spec ?? null;
-  const found = [...ofDestinations(own, { spec, above }), ...ofTargets(own, { spec, above }), ...unreportedHelmOps(own, above)];
+  const levels: Levels = { name: own.identity.name, spec: own.spec, above: upper?.spec ?? null };
+  const found = [...ofDestinations(levels), ...ofTargets(levels), ...unreportedHelmOps(own, levels.above)];
   return found.map((problem) => ({ notification: own.identity, problem }));
 }
 
 interface Levels {
+  readonly name: string;
   readonly spec: WrittenSpec;
   readonly above: WrittenSpec | null;
 }
 
-type Found = NotificationProblem["problem"];
-
 /** A destination may be incomplete if a target completes it. It then makes no rule for clusters outside of all targets. */
-function ofDestinations({ identity }: Notification, { spec, above }: Levels): readonly Found[] {
+function ofDestinations(levels: Levels): readonly Problem[] {
+  const { name, spec, above } = levels;
   if (above === null && [spec, ...(spec.targets ?? [])].every((it) => it.destinations === undefined)) {
-    const message = `A Notification needs a destination. Add "destinations". No ClusterNotification "${identity.name}" has some to inherit.`;
+    const message = `A Notification needs a destination. Add "destinations". No ClusterNotification "${name}" has some to inherit.`;
     return [{ code: "MissingField", path: ["spec", "destinations"], message }];
   }
   return (spec.destinations ?? []).flatMap((written, index) => {
     const isWholeInTarget = (spec.targets ?? []).some((target) => {
-      const whole = wholeDestination({ spec, above }, { target: target.name, destination: written.name });
+      const whole = wholeDestination(levels, { target: target.name, destination: written.name });
       return whole !== null && incompletenessOf(whole).length === 0;
     });
-    if (isWholeInTarget) return [];
-    const path = ["spec", "destinations", index];
-    return lacks(written, { levels: { spec, above }, target: "", path, name: identity.name });
+    return isWholeInTarget ? [] : lacks(written, levels, { target: "", path: ["spec", "destinations", index] });
   });
 }
 
-function ofTargets({ identity }: Notification, { spec, above }: Levels): readonly Found[] {
-  return (spec.targets ?? []).flatMap((target, index): readonly Found[] => {
+function ofTargets(levels: Levels): readonly Problem[] {
+  const { name, spec, above } = levels;
+  return (spec.targets ?? []).flatMap((target, index): readonly Problem[] => {
     const path = ["spec", "targets", index];
     const isClaiming = target.match !== undefined || targetOf(above, target.name)?.match !== undefined;
-    const message = `A target needs a match. Add clusterName, clusterGroup or clusterSelector. No ClusterNotification "${identity.name}" has a target "${target.name}" to inherit it from.`;
+    const message = `A target needs a match. Add clusterName, clusterGroup or clusterSelector. No ClusterNotification "${name}" has a target "${target.name}" to inherit it from.`;
     return [
       ...(isClaiming ? [] : [{ code: "MissingField", path: [...path, "match"], message }]),
       ...(target.destinations ?? []).flatMap((written, place) =>
-        lacks(written, {
-          levels: { spec, above },
-          target: target.name,
-          path: [...path, "destinations", place],
-          name: identity.name,
-        }),
+        lacks(written, levels, { target: target.name, path: [...path, "destinations", place] }),
       ),
     ];
   });
@@ -63,12 +55,15 @@ function ofTargets({ identity }: Notification, { spec, above }: Levels): readonl
 
 function lacks(
   written: WrittenDestination,
-  { levels, target, path, name }: { levels: Levels; target: string; path: Path; name: string },
-): readonly Found[] {
+  levels: Levels,
+  { target, path }: { target: string; path: Problem["path"] },
+): readonly Problem[] {
   const whole = wholeDestination(levels, { target, destination: written.name });
   const isInherited = destinationsIn(levels.above, target).some((it) => it.name === written.name);
   const isOverriding = isInherited || (target !== "" && (levels.spec.destinations ?? []).some((it) => it.name === written.name));
-  const remedy = isOverriding ? "" : `No ClusterNotification "${name}" has a destination "${written.name}" to inherit from.`;
+  const remedy = isOverriding
+    ? ""
+    : `No ClusterNotification "${levels.name}" has a destination "${written.name}" to inherit from.`;
   return incompletenessOf(whole ?? written, { written, remedy }).map((it) => {
     return { code: it.code, path: [...path, ...(it.path ?? [])], message: it.message };
   });

@@ -1,5 +1,5 @@
-import { settleContexts } from "./context-conflicts.ts";
-import { type Condition, compileCondition } from "../conditions/condition.ts";
+import { type Settled, settleContexts } from "./context-conflicts.ts";
+import { compileCondition } from "../conditions/condition.ts";
 import { attemptsOnFinal, finalNamesOf } from "./final-destinations.ts";
 import { canReport } from "./helm-ops.ts";
 import type { RuleFrame } from "./make-rule.ts";
@@ -28,12 +28,7 @@ export interface Resolution {
    * repository, and for a status context on its branch or revision. The result is cached until one of these changes. Costs
    * O(ClusterNotifications + Notifications of the namespace).
    */
-  rulesOf(gitRepo: SelectedGitRepo): RulesOfGitRepo;
-}
-
-export interface RulesOfGitRepo {
-  readonly rules: readonly Rule[];
-  readonly problems: readonly NotificationProblem[];
+  rulesOf(gitRepo: SelectedGitRepo): Settled;
 }
 
 /**
@@ -120,10 +115,12 @@ function resolve(
   const lower = levelsOf(notifications, "Notification");
   const upperByName = new Map(upper.map((it) => [it.notification.identity.name, it]));
   const lowerByNamespace = Map.groupBy(lower, (it) => it.notification.identity.namespace);
-  const conditionOf = compileOnce();
+  // Many rules share a condition.
+  const conditionOf = cachedBy((source: string) => source, compileCondition);
   const { installation, policy } = access;
   const named = (rule: Rule): Rule => (installation === "" ? rule : { ...rule, installation });
-  const rulesOfSelection = onceForEachSelection((selected) => rulesOfLevels(selected, { conditionOf, policy }).map(named));
+  // Most GitRepos share the same set of levels. There are no more sets than GitRepos.
+  const rulesOfSelection = cachedBy(selectionKey, (selected) => rulesOfLevels(selected, { conditionOf, policy }).map(named));
   const muted = new Set(invalid.filter((it) => it.kind === "Notification").map((it) => `${it.namespace}/${it.name}`));
   const rulesIn = (namespace: string, selection: Selection) =>
     rulesOfSelection(selection).map((rule) => {
@@ -137,8 +134,6 @@ function resolve(
     isWorkspace: (namespace) => notifying.has(namespace) || access.isWorkspace(namespace),
     finalRulesOf: finalRulesAmong(upper, rulesOfSelection),
   };
-  // A cache with one entry for each namespace: these rules are needed each time the clusters are checked.
-  const ofClusters = new Map<string, readonly Rule[]>();
   return {
     problems: [
       ...upper.flatMap(({ notification }) => problemsOf(notification, null)),
@@ -148,13 +143,11 @@ function resolve(
         return [...problemsOf(notification, above), ...withheldSecrets(notification, { upper: above, trust })];
       }),
     ],
-    clusterRulesOf(namespace) {
-      const known = ofClusters.get(namespace);
-      if (known !== undefined) return known;
-      const rules = rulesIn(namespace, { over: upper, under: lowerByNamespace.get(namespace) ?? [] });
-      ofClusters.set(namespace, rules);
-      return rules;
-    },
+    // These rules are needed each time the clusters are checked.
+    clusterRulesOf: cachedBy(
+      (namespace) => namespace,
+      (namespace) => rulesIn(namespace, { over: upper, under: lowerByNamespace.get(namespace) ?? [] }),
+    ),
     rulesOf: onceForEach((gitRepo) => {
       const over = upper.filter((it) => it.selects(gitRepo));
       const under = (lowerByNamespace.get(gitRepo.namespace) ?? []).filter((it) => it.selects(gitRepo));
@@ -191,7 +184,7 @@ function finalRulesAmong(
  * its streams asks for the rules. Bounded by `limits.gitReposKnownMax`.
  */
 function onceForEach(make: Resolution["rulesOf"]): Resolution["rulesOf"] {
-  const known = new Map<string, { gitRepo: SelectedGitRepo; rules: RulesOfGitRepo }>();
+  const known = new Map<string, { gitRepo: SelectedGitRepo; rules: Settled }>();
   return (gitRepo) => {
     const key = `${gitRepo.namespace}/${gitRepo.name}`;
     const before = known.get(key);
@@ -209,15 +202,8 @@ interface Selection {
   readonly under: readonly Level[];
 }
 
-/** Caches the rules for each set of levels, because most GitRepos share the same set. Bounded by the number of GitRepos. */
-function onceForEachSelection(make: (selection: Selection) => readonly Rule[]): (selection: Selection) => readonly Rule[] {
-  const known = new Map<string, readonly Rule[]>();
-  return (selection) => {
-    const key = JSON.stringify([...selection.over, ...selection.under].map(({ notification }) => notification.identity));
-    const rules = known.get(key) ?? make(selection);
-    known.set(key, rules);
-    return rules;
-  };
+function selectionKey({ over, under }: Selection): string {
+  return JSON.stringify([...over, ...under].map(({ notification }) => notification.identity));
 }
 
 function rulesOfLevels(
@@ -240,12 +226,13 @@ function levelsOf(notifications: readonly Notification[], kind: "Notification" |
     .map((notification) => ({ notification, selects: compileMatcher(notification) }));
 }
 
-/** Caches compiled conditions until a Notification changes, because many rules share a condition. */
-function compileOnce(): RuleFrame["conditionOf"] {
-  const known = new Map<string, Condition>();
-  return (source) => {
-    const condition = known.get(source) ?? compileCondition(source);
-    known.set(source, condition);
-    return condition;
+/** Calls `make` once for each key. The results are kept until a Notification changes. */
+function cachedBy<Input, Result>(keyOf: (input: Input) => string, make: (input: Input) => Result): (input: Input) => Result {
+  const known = new Map<string, Result>();
+  return (input) => {
+    const key = keyOf(input);
+    const result = known.get(key) ?? make(input);
+    known.set(key, result);
+    return result;
   };
 }

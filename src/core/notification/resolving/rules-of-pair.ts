@@ -46,37 +46,26 @@ interface InTarget extends Merging {
   readonly target: Target;
 }
 
-function rulesOfTarget(pair: Pair, inTarget: InTarget): Rule[] {
-  const [upper, lower] = pair;
-  const { name } = inTarget.target;
+function rulesOfTarget([upper, lower]: Pair, { targets, target, conditionOf, trust }: InTarget): Rule[] {
+  const { name } = target;
   const spec = lower?.spec ?? null;
-  const above = destinationsIn(upper?.spec ?? null, name);
-  const inherited = above.flatMap((destination) => {
-    const { whole, closed } = inheritIn(destination, { spec, target: name, trust: inTarget.trust });
-    const rules = ruleOf(whole, frameOf(pair, upper, inTarget));
-    return closed.length === 0 ? rules : rules.map((it): Rule => ({ ...it, inheritsNoSecret: true }));
-  });
-  const own = destinationsIn(spec, name).filter((it) => above.every((other) => other.name !== it.name));
-  return [...inherited, ...own.flatMap((it) => ruleOf(it, frameOf(pair, lower, inTarget)))];
-}
-
-function ruleOf(destination: WrittenDestination, frame: RuleFrame | null): Rule[] {
-  if (frame === null || incompletenessOf(destination).length > 0) return [];
-  return [makeRule(frame, destination)];
-}
-
-function frameOf([upper, lower]: Pair, owner: Notification | null, { targets, target, conditionOf }: InTarget): RuleFrame | null {
-  if (owner === null) return null;
-  const isTargetSuspended =
-    targetOf(lower?.spec ?? null, target.name)?.suspend ?? targetOf(upper?.spec ?? null, target.name)?.suspend;
-  return {
-    notification: owner.identity,
+  const isTargetSuspended = targetOf(spec, name)?.suspend ?? targetOf(upper?.spec ?? null, name)?.suspend;
+  const frame: RuleFrame = {
     generation: (upper?.generation ?? 0) + (lower?.generation ?? 0),
-    creationMs: owner.creationMs,
-    suspend: (lower?.spec.suspend ?? upper?.spec.suspend ?? false) || (isTargetSuspended ?? false),
+    suspend: (spec?.suspend ?? upper?.spec.suspend ?? false) || (isTargetSuspended ?? false),
     target,
     targets,
     conditionOf,
     namespace: lower?.identity.namespace ?? "",
   };
+  const rulesOf = (owner: Notification | null, destination: WrittenDestination) =>
+    owner === null || incompletenessOf(destination).length > 0 ? [] : [makeRule(owner, frame, destination)];
+  const above = destinationsIn(upper?.spec ?? null, name);
+  const inherited = above.flatMap((destination) => {
+    const { whole, closed } = inheritIn(destination, { spec, target: name, trust });
+    const rules = rulesOf(upper, whole);
+    return closed.length === 0 ? rules : rules.map((it): Rule => ({ ...it, inheritsNoSecret: true }));
+  });
+  const own = destinationsIn(spec, name).filter((it) => above.every((other) => other.name !== it.name));
+  return [...inherited, ...own.flatMap((it) => rulesOf(lower, it))];
 }

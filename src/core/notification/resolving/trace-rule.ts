@@ -1,8 +1,7 @@
 import { formatDuration } from "../../fields/duration.ts";
 import type { Notification } from "../schema/notification.ts";
-import type { NotificationIdentity, Origin, Rule } from "../rule.ts";
+import type { Origin, Rule } from "../rule.ts";
 import { wholeDestination } from "./target-set.ts";
-import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { hostNames } from "../../destination/hosts.ts";
 import { isOnHost, isWebhook } from "../../destination/kinds.ts";
@@ -24,7 +23,7 @@ export interface TracedField {
 export interface TracedRule {
   readonly fields: readonly TracedField[];
   /** Fields of a higher level that the rule does not inherit: credentials for another request, or fields of another type. */
-  readonly notInherited: readonly (TracedField & { readonly from: Origin })[];
+  readonly notInherited: readonly Written[];
   /** Every `suspend` that mutes the rule; empty if the rule is active. */
   readonly suspendedBy: readonly Origin[];
 }
@@ -90,30 +89,35 @@ function uniqueFields(fields: readonly Written[]): readonly Written[] {
   return [...first.values()];
 }
 
-/** Every field of the destination on every level, the lowest level first. On each level the target comes before the spec. */
-function writtenIn({ upper, lower }: Levels, { target, destination }: Rule): readonly Written[] {
-  return [lower, upper].flatMap((notification) => {
-    if (notification === null) return [];
-    const { identity } = notification;
-    const spec: WrittenSpec = notification.spec;
-    const place = spec.targets?.findIndex((it) => it.name === target) ?? -1;
-    return [
-      ...fieldsOf(spec.targets?.[place]?.destinations, {
-        identity,
-        destination,
-        path: ["spec", "targets", place, "destinations"],
-      }),
-      ...fieldsOf(spec.destinations, { identity, destination, path: ["spec", "destinations"] }),
-    ];
-  });
+/** A spec, or one of its targets. */
+interface Place extends Origin {
+  readonly written: WrittenSpec;
 }
 
-function fieldsOf(
-  list: readonly WrittenDestination[] | undefined,
-  { identity, destination, path }: { identity: NotificationIdentity; destination: string; path: Path },
-): readonly Written[] {
-  const index = list?.findIndex((it) => it.name === destination) ?? -1;
-  const written = list?.[index];
+/** The places that can set a target's fields, the lowest level first. On each level the target comes before the spec. */
+function placesOf({ upper, lower }: Levels, target: string): readonly Place[] {
+  return [lower, upper]
+    .filter((it) => it !== null)
+    .flatMap(({ identity: notification, spec }) => {
+      const { targets = [] }: WrittenSpec = spec;
+      const ofTargets = targets.map((written, index) => ({ notification, written, path: ["spec", "targets", index] }));
+      return [...ofTargets.filter((it) => it.written.name === target), { notification, written: spec, path: ["spec"] }];
+    });
+}
+
+function originIn({ notification, path }: Place, field: Path): Origin {
+  return { notification, path: [...path, ...field] };
+}
+
+/** Every field of the destination in every place, in the order of `placesOf`. */
+function writtenIn(levels: Levels, { target, destination }: Rule): readonly Written[] {
+  return placesOf(levels, target).flatMap((place) => fieldsOf(place, destination));
+}
+
+function fieldsOf(place: Place, destination: string): readonly Written[] {
+  const { destinations = [] } = place.written;
+  const index = destinations.findIndex((it) => it.name === destination);
+  const written = destinations[index];
   if (written === undefined) return [];
   const { name: _name, overridable: _overridable, webhook, ...own } = written;
   const host = chosenHost(written);
@@ -122,7 +126,7 @@ function fieldsOf(
     const { apiUrl, sshHost, auth, tls, [host.kind]: config } = host.written;
     leaves.push(...leavesOf({ apiUrl, sshHost, auth, tls }, [host.name]), ...leavesOf(config, [host.name, host.kind]));
   }
-  return leaves.map(({ field, value }) => ({ field, value, from: { notification: identity, path: [...path, index, ...field] } }));
+  return leaves.map(({ field, value }) => ({ field, value, from: originIn(place, ["destinations", index, ...field]) }));
 }
 
 /** The direct fields of an object. They are merged one by one; nested fields are not. */
@@ -167,45 +171,18 @@ function ofTarget({ target, targets }: Rule, levels: Levels): readonly TracedFie
     [["modified"], resolved.modified],
     ...(resolved.maxOffline === undefined ? [] : [[["maxOffline"], resolved.maxOffline] as [Path, unknown]]),
   ];
-  return fields.map(([field, value]) => ({ field, value, from: originOf(field, { target, levels }) }));
+  return fields.map(([field, value]) => {
+    const place = placesOf(levels, target).find((it) => at(it.written, field) !== undefined);
+    return { field, value, from: place === undefined ? null : originIn(place, field) };
+  });
 }
 
-/** Finds the origin of a field that both a spec and a target may set. The lowest level's target wins. */
-function originOf(field: Path, { target, levels }: { target: string; levels: Levels }): Origin | null {
-  for (const notification of [levels.lower, levels.upper]) {
-    const found = notification === null ? [] : placesOf(notification, target).filter((it) => at(it.written, field) !== undefined);
-    const [first] = found;
-    if (notification !== null && first !== undefined) {
-      return { notification: notification.identity, path: [...first.path, ...field] };
-    }
-  }
-  return null;
-}
-
-function placesOf({ spec }: Notification, target: string): readonly { readonly written: unknown; readonly path: Path }[] {
-  const { targets = [] }: WrittenSpec = spec;
-  const index = targets.findIndex((it) => it.name === target);
-  const whole = { written: spec, path: ["spec"] };
-  return index < 0 ? [whole] : [{ written: targets[index], path: ["spec", "targets", index] }, whole];
-}
-
-function suspensionsOf(fields: readonly Written[], { target }: Rule, { upper, lower }: Levels): readonly Origin[] {
-  const whole = firstSuspend([lower, upper], (it) => ({ written: it.spec, path: ["spec"] }));
-  const ofThisTarget = firstSuspend([lower, upper], (it) => placesOf(it, target).find(({ path }) => path.length > 1));
-  const destination = fields.find(({ field, value }) => field[0] === "suspend" && value === true);
-  return [whole, ofThisTarget, destination?.from ?? null].filter((it) => it !== null);
-}
-
-/** The first level that sets `suspend` decides. Returns null if it sets false, or if no level sets it. */
-function firstSuspend(
-  levels: readonly (Notification | null)[],
-  placeOf: (notification: Notification) => { readonly written: unknown; readonly path: Path } | undefined,
-): Origin | null {
-  for (const notification of levels) {
-    const place = notification === null ? undefined : placeOf(notification);
-    const configured = at(place?.written, ["suspend"]);
-    if (notification === null || place === undefined || configured === undefined) continue;
-    return configured === true ? { notification: notification.identity, path: [...place.path, "suspend"] } : null;
-  }
-  return null;
+/** Among the specs, and again among the targets, the first that sets `suspend` decides. */
+function suspensionsOf(fields: readonly Written[], { target }: Rule, levels: Levels): readonly Origin[] {
+  const setting = placesOf(levels, target).filter((it) => it.written.suspend !== undefined);
+  const deciding = [setting.find((it) => it.path.length === 1), setting.find((it) => it.path.length > 1)];
+  return [
+    ...deciding.flatMap((it) => (it?.written.suspend === true ? [originIn(it, ["suspend"])] : [])),
+    ...fields.filter(({ field, value }) => field[0] === "suspend" && value === true).map((it) => it.from),
+  ];
 }
