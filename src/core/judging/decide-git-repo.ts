@@ -118,34 +118,19 @@ function reportNews(
   now: number,
 ): { wakeAtMs: number; effects: CoreEffect[] } {
   const { gitRepo } = view;
-  const ofBranch = reportBehind(state, { rules, gitRepo, memory }, now);
-  const effects: CoreEffect[] = [...ofBranch.effects];
-  let { wakeAtMs } = ofBranch;
+  const reports: { wakeAtMs: number; effects: readonly CoreEffect[] }[] = [reportBehind(state, { rules, gitRepo, memory }, now)];
   for (const rule of rules) {
-    effects.push(...reportAdded(state, { rule, gitRepo }, now));
-    const ofPolling = reportPolling(state, { rule, gitRepo, memory }, now);
-    effects.push(...ofPolling.effects);
-    wakeAtMs = Math.min(wakeAtMs, ofPolling.wakeAtMs);
+    reports.push({ wakeAtMs: Infinity, effects: reportAdded(state, { rule, gitRepo }, now) });
+    reports.push(reportPolling(state, { rule, gitRepo, memory }, now));
   }
-  const ofBundles = reportBundlesByTargets(state, { view, memory, rules: rules.filter(asksForBundles) }, now);
-  effects.push(...ofBundles.effects);
-  wakeAtMs = Math.min(wakeAtMs, ofBundles.wakeAtMs);
-  return { wakeAtMs, effects };
-}
-
-/** Reports bundle events to `rules`, which all ask for them. Returns when to look again even if nothing changes. */
-function reportBundlesByTargets(
-  state: CoreState,
-  { view, memory, rules }: { view: GitRepoView; memory: RolloutMemory; rules: readonly Rule[] },
-  now: number,
-): { wakeAtMs: number; effects: CoreEffect[] } {
-  forgetBundles(state, { gitRepo: view.gitRepo, rules });
-  const results = [...Map.groupBy(rules, (it) => it.targets.key).values()].flatMap(([first, ...others]) => {
-    if (first === undefined) return [];
+  const ofBundles = rules.filter(asksForBundles);
+  forgetBundles(state, { gitRepo, rules: ofBundles });
+  for (const [first, ...others] of Map.groupBy(ofBundles, (it) => it.targets.key).values()) {
+    if (first === undefined) continue;
     const division = divisionOf(state, { view, memory, targets: first.targets }, now);
-    return [reportBundles(state, { rules: [first, ...others], division }, now)];
-  });
-  return { wakeAtMs: Math.min(Infinity, ...results.map((it) => it.wakeAtMs)), effects: results.flatMap((it) => it.effects) };
+    reports.push(reportBundles(state, { rules: [first, ...others], division }, now));
+  }
+  return { wakeAtMs: Math.min(...reports.map((it) => it.wakeAtMs)), effects: reports.flatMap((it) => it.effects) };
 }
 
 /** Passes the GitRepo's verdicts to its group, which reports them. */

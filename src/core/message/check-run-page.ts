@@ -1,7 +1,6 @@
-import { limits } from "../limits.ts";
 import type { ClusterCounts } from "../rollout/rollout.ts";
-import { cut } from "../template/cut.ts";
 import { escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
+import { nameText } from "./comment-words.ts";
 import { errorBlock } from "./error-text.ts";
 import type { Message } from "./message.ts";
 import { moreNotShown } from "./names.ts";
@@ -46,7 +45,7 @@ function rowsOf(counts: ClusterCounts): readonly string[] {
 }
 
 function row(state: string, { count, of, names }: { count: number; of: number; names: readonly string[] }): string {
-  const shown = names.map(nameOf).join(", ");
+  const shown = names.map(nameText).join(", ");
   const more = names.length > 0 && count > names.length ? `, and ${count - names.length} more` : "";
   return `| ${state} | ${count}/${of} | ${shown}${more} |`;
 }
@@ -57,7 +56,7 @@ function errorsOf({ message, clusters }: NonNullable<Message["rollout"]["failure
       ? [fencedBlock(errorBlock(message) || "Fleet gave no reason.")]
       : clusters.map((it) => {
           const block = fencedBlock(errorBlock(it.message) || "Fleet gave no reason.");
-          return `**${nameOf(it.cluster)}**, bundle ${nameOf(it.bundle)}\n\n${block}`;
+          return `**${nameText(it.cluster)}**, bundle ${nameText(it.bundle)}\n\n${block}`;
         });
   const shown: string[] = [];
   let left = budget;
@@ -68,8 +67,4 @@ function errorsOf({ message, clusters }: NonNullable<Message["rollout"]["failure
   }
   const missing = errors.length - shown.length;
   return [...shown, ...(missing === 0 ? [] : [moreNotShown(missing, "error")])].join("\n\n");
-}
-
-function nameOf(text: string): string {
-  return escapeMarkdown(cut(text, limits.nameInCommentMax));
 }

@@ -1,12 +1,10 @@
+import type { NotificationIdentity } from "../notification/rule.ts";
+
 /** Identifies our comment on a pull request: PR × instance × shard × Notification × tenant × destination. */
 export interface CommentOwner {
   /** `name` is `SIGNALMAN_NAME`, `cluster` the uid of the cluster in which the installation began. */
   readonly instance: { readonly name: string; readonly cluster: string; readonly shard: string };
-  readonly notification: {
-    readonly kind: "Notification" | "ClusterNotification";
-    readonly namespace: string;
-    readonly name: string;
-  };
+  readonly notification: NotificationIdentity;
   /** `Rule.owner`. */
   readonly owner?: string | undefined;
   /** `spec.destinations[].name`. */

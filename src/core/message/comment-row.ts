@@ -1,4 +1,5 @@
 import type { PullRequest } from "../git/relation.ts";
+import type { CommentData } from "../template/event-data.ts";
 import type { Changes } from "./changes.ts";
 
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
@@ -7,16 +8,7 @@ export interface CommentRow {
   readonly gitRepo: string;
   /** "" for the unnamed target. */
   readonly target: string;
-  readonly state:
-    | "deployed"
-    | "inProgress"
-    | "failed"
-    | "rolledBack"
-    | "rewritten"
-    | "removed"
-    | "reverted"
-    | "replaced"
-    | "unconfirmed";
+  readonly state: CommentData["rows"][number]["state"];
   /** Plain text that replaces the words for `state`, such as what the rollout waits for. Untrusted. */
   readonly headline?: string | undefined;
   /** See `Failure.isDrift`. It chooses the words for the state "failed". */

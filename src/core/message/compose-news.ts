@@ -1,20 +1,15 @@
 import type { EventType } from "../notification/rule.ts";
-import type { GitRepoRecord } from "../fleet/record.ts";
 import type { Failure, RolloutKey } from "../rollout/rollout.ts";
-import { cut } from "../template/cut.ts";
-import { reportedMetadata } from "./compose.ts";
+import { messageTextMax, reportedGitRepo } from "./compose.ts";
 import { shortenError } from "./error-text.ts";
-import type { Message, MessageCluster } from "./message.ts";
+import type { Message, MessageCluster, MessageGitRepo } from "./message.ts";
 
 /** The content of a message that is not about a rollout, but about a GitRepo itself, a bundle on a cluster, or a cluster. */
 export interface NewsContent {
   readonly event: EventType;
   readonly target: string;
   /** null if the event is not about a GitRepo. */
-  readonly gitRepo:
-    | (Pick<GitRepoRecord, "uid" | "namespace" | "name" | "repo" | "branch" | "revision"> &
-        Partial<Pick<GitRepoRecord, "labels" | "annotations">>)
-    | null;
+  readonly gitRepo: MessageGitRepo | null;
   /** null if there is no rollout (yet). */
   readonly key: RolloutKey | null;
   readonly startedMs: number;
@@ -24,14 +19,12 @@ export interface NewsContent {
   readonly failure: string;
 }
 
-const messageTextMax = 400;
 const noGitRepo = { uid: "", namespace: "", name: "", repo: "", branch: "", revision: "" };
 const noClusters = { total: 0, ready: 0, failed: 0, offline: 0, paused: 0, updating: 0 };
 
 /** Builds the message. Fields that do not apply are empty or 0. `id` and `sequence` are set when it is first in its queue. */
 export function composeNews(content: NewsContent, now: number): Message {
-  const { uid, namespace, name, repo, branch, revision } = content.gitRepo ?? noGitRepo;
-  const text = (it: string) => cut(it, messageTextMax);
+  const gitRepo = reportedGitRepo(content.gitRepo ?? noGitRepo);
   const failure = shortenError(content.failure, messageTextMax);
   const hasFailed = content.event === "BundleFailed" || content.event === "BundleDrifted" || isOfRepository(content.event);
   return {
@@ -45,20 +38,12 @@ export function composeNews(content: NewsContent, now: number): Message {
     rolledBackTo: "",
     rolledBackFrom: "",
     createdMs: now,
-    gitRepo: {
-      uid,
-      namespace,
-      name,
-      repo: text(repo),
-      branch: text(branch),
-      revision: text(revision),
-      ...reportedMetadata(content.gitRepo ?? {}),
-    },
+    gitRepo,
     target: content.target,
     ...(content.cluster !== undefined && { cluster: content.cluster }),
     ...(content.bundle !== undefined && { bundle: content.bundle }),
     rollout: {
-      key: content.key ?? { gitRepoUid: uid, commit: "", generation: 0, forceSyncGeneration: 0 },
+      key: content.key ?? { gitRepoUid: gitRepo.uid, commit: "", generation: 0, forceSyncGeneration: 0 },
       phase:
         content.event === "GitRepoRemoved"
           ? "removed"

@@ -1,4 +1,3 @@
-import type { GitRepoRecord } from "../fleet/record.ts";
 import type { CommitText, PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { EventType } from "../notification/rule.ts";
@@ -29,7 +28,7 @@ export interface MessageContent {
 
 /** A message has no space for long lists. It keeps the first three entries, and counts cover the rest. */
 const reasonsInMessage = 3;
-const messageTextMax = 400;
+export const messageTextMax = 400;
 const titleMax = 100;
 
 /**
@@ -37,7 +36,6 @@ const titleMax = 100;
  * counts the real bytes anyway). `id` and `sequence` are set when the message is first in its queue.
  */
 export function compose(rollout: Rollout, content: MessageContent, now: number): Message {
-  const { gitRepo } = rollout;
   const isBack = content.event === "GitRepoRolledBack";
   return {
     id: "",
@@ -50,15 +48,7 @@ export function compose(rollout: Rollout, content: MessageContent, now: number):
     rolledBackTo: isBack ? rollout.key.commit : "",
     rolledBackFrom: isBack ? "" : content.rolledBackFrom,
     createdMs: now,
-    gitRepo: {
-      uid: gitRepo.uid,
-      namespace: gitRepo.namespace,
-      name: gitRepo.name,
-      repo: cut(gitRepo.repo, messageTextMax),
-      branch: cut(gitRepo.branch, messageTextMax),
-      revision: cut(gitRepo.revision, messageTextMax),
-      ...reportedMetadata(gitRepo),
-    },
+    gitRepo: reportedGitRepo(rollout.gitRepo),
     target: rollout.target,
     rollout: reportedRollout(rollout, content),
     pullRequests: content.pullRequests.slice(0, limits.pullRequestsMax).map(reportedPullRequest),
@@ -73,13 +63,20 @@ export function reportedText({ author, firstLine }: CommitText): CommitText {
   return { author: cut(oneLine(author), titleMax), firstLine: cut(oneLine(firstLine), titleMax) };
 }
 
-/** A GitRepo's labels and annotations for a message. Most GitRepos have none, so empty maps are left out to save storage. */
-export function reportedMetadata({
-  labels = {},
-  annotations = {},
-}: Partial<Pick<GitRepoRecord, "labels" | "annotations">>): Pick<MessageGitRepo, "labels" | "annotations"> {
+/** Most GitRepos have no labels and annotations, so empty maps are left out to save storage. */
+export function reportedGitRepo(gitRepo: MessageGitRepo): MessageGitRepo {
+  const { labels = {}, annotations = {} } = gitRepo;
   const hasSome = (texts: object) => Object.keys(texts).length > 0;
-  return { ...(hasSome(labels) && { labels }), ...(hasSome(annotations) && { annotations }) };
+  return {
+    uid: gitRepo.uid,
+    namespace: gitRepo.namespace,
+    name: gitRepo.name,
+    repo: cut(gitRepo.repo, messageTextMax),
+    branch: cut(gitRepo.branch, messageTextMax),
+    revision: cut(gitRepo.revision, messageTextMax),
+    ...(hasSome(labels) && { labels }),
+    ...(hasSome(annotations) && { annotations }),
+  };
 }
 
 export function reportedPullRequest({ isCopy: _isCopy, ...pullRequest }: PullRequest): PullRequest {

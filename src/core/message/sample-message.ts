@@ -138,7 +138,6 @@ function sampleRollout(event: EventType): MessageRollout {
   switch (event) {
     case "GitRepoReady":
     case "GitRepoRolledBack":
-      return rollout;
     case "BundleDeployed":
     case "BundleDrifted":
     case "ClusterOffline":

@@ -44,19 +44,11 @@ export function statusDescription(message: Message): CommitState {
       return commitState("failure", withoutBlame(message, degradedSentence(rollout)));
     case "GitRepoRolledBack":
       return commitState("failure", { opening: rolledBack(message) });
-    case "BundleDeployed":
-    case "BundleFailed":
-    case "BundleDrifted":
-    case "ClusterOffline":
-    case "ClusterOnline":
-    case "GitRepoUnreadable":
-    case "GitRepoReadable":
-    case "GitRepoBehind":
-    case "GitRepoCaughtUp":
-      // The schema refuses these events for every destination that shows a status.
-      throw new Error(`${message.event} has no commit status`);
     case "GitRepoRemoved":
       return commitState("error", { opening: "GitRepo deleted before this commit was deployed" });
+    default:
+      // The schema refuses the other events for every destination that shows a status.
+      throw new Error(`${message.event} has no commit status`);
   }
 }
 
