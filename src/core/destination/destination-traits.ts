@@ -35,3 +35,14 @@ export interface DestinationTraits {
    */
   readonly keepsRollouts?: true;
 }
+
+/** Every trait is off. A destination starts from this, and names the traits that it has. */
+export const noTraits: DestinationTraits = {
+  marksCommits: false,
+  showsEnvironment: false,
+  announcesCommits: false,
+  followsText: "never",
+  repeatsMessage: false,
+  keepsRow: false,
+  namesPullRequests: false,
+};

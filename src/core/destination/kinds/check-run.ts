@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { statusUrlSchema } from "../../fields/url-schema.ts";
+import { noTraits } from "../destination-traits.ts";
 import { markEvents } from "../event-types.ts";
 import { type HostKind, plainContext } from "../kind.ts";
 
@@ -23,14 +24,6 @@ export const checkRun: HostKind<typeof schema, CheckRunConfig> = {
   schema,
   config: ({ detailsUrl = "" }) => ({ type: "checkRun", detailsUrl }),
   onByDefault: markEvents,
-  traits: {
-    marksCommits: true,
-    showsEnvironment: false,
-    announcesCommits: false,
-    followsText: "closely",
-    repeatsMessage: false,
-    keepsRow: false,
-    namesPullRequests: true,
-  },
+  traits: { ...noTraits, marksCommits: true, followsText: "closely", namesPullRequests: true },
   place: { noun: "check run", nameOf: (_, place) => `${plainContext(place)} rollout`, written: () => ({}) },
 };

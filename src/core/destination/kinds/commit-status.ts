@@ -5,6 +5,7 @@ import { parseDuration } from "../../fields/duration.ts";
 import { text } from "../../fields/shared-schemas.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { statusUrlSchema } from "../../fields/url-schema.ts";
+import { noTraits } from "../destination-traits.ts";
 import { markEvents } from "../event-types.ts";
 import { type CommitPlace, type HostKind, groupContext, plainContext } from "../kind.ts";
 import { renderName } from "../render-name.ts";
@@ -96,15 +97,7 @@ export const commitStatus: HostKind<typeof schema, CommitStatusConfig> = {
     return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl, ...gate };
   },
   onByDefault: markEvents,
-  traits: {
-    marksCommits: true,
-    showsEnvironment: false,
-    announcesCommits: true,
-    followsText: "closely",
-    repeatsMessage: false,
-    keepsRow: false,
-    namesPullRequests: true,
-  },
+  traits: { ...noTraits, marksCommits: true, announcesCommits: true, followsText: "closely", namesPullRequests: true },
   place: { noun: "commit status", nameOf: contextOf, written: (context) => ({ context }) },
 };
 

@@ -3,6 +3,7 @@ import { limits } from "../../limits.ts";
 import { text } from "../../fields/shared-schemas.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { environmentUrlSchema, statusUrlSchema } from "../../fields/url-schema.ts";
+import { noTraits } from "../destination-traits.ts";
 import { markEvents } from "../event-types.ts";
 import type { HostKind } from "../kind.ts";
 
@@ -56,15 +57,6 @@ export const deployment: HostKind<typeof schema, DeploymentConfig> = {
     return { type: "deployment", environment, environmentUrl, logUrl, production, transient };
   },
   onByDefault: markEvents,
-  traits: {
-    marksCommits: true,
-    showsEnvironment: true,
-    announcesCommits: false,
-    followsText: "loosely",
-    repeatsMessage: false,
-    keepsRow: false,
-    namesPullRequests: false,
-    skipsUnchanged: true,
-  },
+  traits: { ...noTraits, marksCommits: true, showsEnvironment: true, followsText: "loosely", skipsUnchanged: true },
   place: null,
 };

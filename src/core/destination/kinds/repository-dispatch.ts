@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { text } from "../../fields/shared-schemas.ts";
+import { noTraits } from "../destination-traits.ts";
 import { markEvents } from "../event-types.ts";
 import type { HostKind } from "../kind.ts";
 
@@ -28,14 +29,6 @@ export const repositoryDispatch: HostKind<typeof schema, RepositoryDispatchConfi
   schema,
   config: ({ eventType = "fleet" }) => ({ type: "repositoryDispatch", eventType }),
   onByDefault: markEvents.filter((it) => it !== "GitRepoDeploying"),
-  traits: {
-    marksCommits: false,
-    showsEnvironment: false,
-    announcesCommits: false,
-    followsText: "never",
-    repeatsMessage: true,
-    keepsRow: false,
-    namesPullRequests: true,
-  },
+  traits: { ...noTraits, repeatsMessage: true, namesPullRequests: true },
   place: null,
 };
