@@ -139,7 +139,7 @@ describe("a secret in the body", () => {
     [json, ' {"id": 12345678901234567890}', '{"key":"R0\\"UT&ING","id": 12345678901234567890}'],
     [json, "{ }", '{"key":"R0\\"UT&ING" }'],
     [form, "a=1", "key=R0%22UT%26ING&a=1"],
-  ])("is added to %s %s, and signed with it", async (contentType, body, expected) => {
+  ] as const)("is added to %s %s, and signed with it", async (contentType, body, expected) => {
     const fresh = signingSecret("n");
     const signing = { current: at("fresh"), previous: null };
     const { sent } = await send(
@@ -156,7 +156,7 @@ describe("a secret in the body", () => {
     [json, '{"key": "old"}'],
     [form, "key=old"],
     ["text/plain", "{}"],
-  ])("has no place in %s %s", async (contentType, body) => {
+  ] as const)("has no place in %s %s", async (contentType, body) => {
     expect(await send({ auth, format: "template", contentType, body }, { secrets })).toEqual({
       sent: [],
       outcome: { kind: "park", code: "TemplateFailed", reason: expect.stringContaining('auth.body cannot add "key"') },

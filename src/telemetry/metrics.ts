@@ -1,5 +1,6 @@
 import type { Counter, Gauge, Histogram, Registry } from "prom-client";
-import { hostEvents, webhookEvents } from "../core/notification/schema/destination-events.ts";
+import { hostEvents } from "../core/destination/event-types.ts";
+import { eventTypes } from "../core/template/event-types.ts";
 import { hostKindNames } from "../core/destination/kinds.ts";
 import { type MetricDefinition, metricDefinitions } from "./metric-definitions.ts";
 import { version } from "./version.ts";
@@ -72,7 +73,7 @@ export async function createMetrics(): Promise<Metrics> {
 /** Initialises the series used in alerts to 0, because Prometheus' `increase()` misses a series that starts at 1. */
 function startMessages(count: Metrics["count"]): void {
   const destinations = [
-    ["webhook", webhookEvents],
+    ["webhook", eventTypes],
     ["history", historyEvents],
     ...hostKindNames.map((it) => [it, hostEvents] as const),
   ] as const;

@@ -3,11 +3,11 @@ import { parseAllDocuments } from "yaml";
 import { check } from "../../src/commands/check.ts";
 import { templateContext } from "../../src/core/message/event-document.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
-import { webhookEvents } from "../../src/core/notification/schema/destination-events.ts";
+import { eventTypes } from "../../src/core/template/event-types.ts";
 import { parseNotification } from "../../src/core/notification/schema/parse-notification.ts";
 import { apiVersion } from "../../src/core/notification/schema/schema.ts";
 import type { WrittenDestination } from "../../src/core/notification/schema/written-destination.ts";
-import { escapingOf } from "../../src/core/template/escaping.ts";
+import { escapings } from "../../src/core/template/escaping.ts";
 import { renderTemplate } from "../../src/core/template/evaluate.ts";
 import { compileTemplate } from "../../src/core/template/parse-template.ts";
 import { readDocuments } from "./markdown.ts";
@@ -55,8 +55,8 @@ test.each(notifications)("$place: every template renders for every event", ({ te
       parsed.kind === "valid" ? (parsed.notification.spec.destinations ?? []) : [];
     for (const { webhook } of destinations) {
       if (webhook?.body === undefined) continue;
-      const escaping = escapingOf(webhook.contentType ?? "application/json");
-      for (const event of webhookEvents) {
+      const escaping = escapings[webhook.contentType ?? "application/json"];
+      for (const event of eventTypes) {
         const context = templateContext(sampleMessage(event), "stream");
         expect(renderTemplate(compileTemplate(webhook.body), { context, escaping })).not.toBe("");
       }

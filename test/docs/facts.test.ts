@@ -18,7 +18,9 @@ import { webhookTimeoutMinMs, webhookTimeoutMaxMs } from "../../src/core/notific
 import { gitHubQuestionGapMs } from "../../src/hosts/github/paced-fetch.ts";
 import { gitHubWritesNeedHourly } from "../../src/hosts/github/rate-limits.ts";
 import { timingDefaults, webhookTimeoutDefaultMs } from "../../src/core/notification/resolving/defaults.ts";
-import { defaultEvents, hostEvents, webhookEvents } from "../../src/core/notification/schema/destination-events.ts";
+import { defaultEvents } from "../../src/core/notification/schema/destination-events.ts";
+import { hostEvents } from "../../src/core/destination/event-types.ts";
+import { eventTypes } from "../../src/core/template/event-types.ts";
 import { formatDuration } from "../../src/core/fields/duration.ts";
 import { hosts } from "../../src/core/destination/hosts.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
@@ -44,14 +46,14 @@ describe("configuration.md", () => {
   const rows = rowsOf("docs/reference/configuration.md");
 
   test("lists the default events of each destination type", () => {
-    expect([...rows.keys()].filter((it) => /^(?:GitRepo|Bundle|Cluster)[A-Z]/.test(it))).toEqual([...webhookEvents]);
-    for (const event of webhookEvents) {
+    expect([...rows.keys()].filter((it) => /^(?:GitRepo|Bundle|Cluster)[A-Z]/.test(it))).toEqual([...eventTypes]);
+    for (const event of eventTypes) {
       const [, gitHub, webhook] = rows.get(event) ?? [];
       expect([event, gitHub?.replace("comments: ", "")]).toEqual([
         event,
         standing(event, { allowed: hostEvents, byDefault: hostEvents }),
       ]);
-      expect([event, webhook]).toEqual([event, standing(event, { allowed: webhookEvents, byDefault: defaultEvents.webhook })]);
+      expect([event, webhook]).toEqual([event, standing(event, { allowed: eventTypes, byDefault: defaultEvents.webhook })]);
     }
   });
 

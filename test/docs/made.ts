@@ -7,7 +7,6 @@ import type { Fate } from "../../src/core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../../src/core/message/sample-message.ts";
 import { type CommitState, fateDescription, statusDescription } from "../../src/core/message/status-description.ts";
 import { rowOf } from "../../src/core/delivery/sending/rollout-row.ts";
-import { escapingOf } from "../../src/core/template/escaping.ts";
 import { renderTemplate } from "../../src/core/template/evaluate.ts";
 import { compileTemplate } from "../../src/core/template/parse-template.ts";
 import { replay } from "../../src/commands/replay.ts";
@@ -100,7 +99,7 @@ function comment(): string {
 
 function rendered(template: string): string {
   const context = templateContext(sampleMessage("GitRepoReady"), stream);
-  return renderTemplate(compileTemplate(template), { context, escaping: escapingOf("application/json") });
+  return renderTemplate(compileTemplate(template), { context, escaping: "json" });
 }
 
 function cloudEventShown(): string {

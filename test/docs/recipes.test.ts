@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { check } from "../../src/commands/check.ts";
 import { render } from "../../src/commands/render.ts";
-import { webhookEvents } from "../../src/core/notification/schema/destination-events.ts";
+import { eventTypes } from "../../src/core/template/event-types.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
 
@@ -31,7 +31,7 @@ test.each(recipes)("%s passes `check`", async (file) => {
 
 test.each(recipes)("%s sends valid JSON for every event", async (file) => {
   let sent = 0;
-  for (const event of webhookEvents) {
+  for (const event of eventTypes) {
     for (const { request } of await rendered(file, event)) {
       expect(JSON.parse(request.body)).toBeTypeOf("object");
       sent += 1;

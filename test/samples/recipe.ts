@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import type { WrittenDestination } from "../../src/core/notification/schema/written-destination.ts";
-import type { WrittenWebhook } from "../../src/core/notification/schema/written-webhook.ts";
+import type { WrittenWebhook } from "../../src/core/notification/schema/webhook-schema.ts";
 
 /** The destination of docs/recipes/NAME.yaml. */
 export function recipe(name: string): WrittenDestination & { readonly webhook: WrittenWebhook } {

@@ -7,7 +7,8 @@ import { illnessStory } from "../../simulator/simulation/illness-story.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import { noSeams } from "../../simulator/simulation/seams.ts";
 import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
-import { hostEvents, webhookEvents } from "../../src/core/notification/schema/destination-events.ts";
+import { hostEvents } from "../../src/core/destination/event-types.ts";
+import { eventTypes } from "../../src/core/template/event-types.ts";
 import type { WrittenDestination } from "../../src/core/notification/schema/written-destination.ts";
 
 /** Few worlds have a failure that lasts until it is reported and then ends. Only those put a filter to the test. */
@@ -26,7 +27,7 @@ async function playWith(
 }
 
 test.each(seeds)("in world %i, receivers cannot tell a filter by `when` from one by `events`", async (seed) => {
-  const all = ({ github, events }: WrittenDestination) => events ?? (github === undefined ? webhookEvents : hostEvents);
+  const all = ({ github, events }: WrittenDestination) => events ?? (github === undefined ? eventTypes : hostEvents);
   const some = (destination: WrittenDestination) => {
     const dice = new Dice(seed).fork(destination.name);
     const certain = dice.pick(all(destination));

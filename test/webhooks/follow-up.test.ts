@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { withPath } from "../../src/core/message/webhook-follow-up.ts";
-import type { WrittenWebhook } from "../../src/core/notification/schema/written-webhook.ts";
+import type { WrittenWebhook } from "../../src/core/notification/schema/webhook-schema.ts";
 import { HttpError } from "../../src/http/http-error.ts";
 import { sampleRollout } from "../samples/rollout.ts";
 import { json, ThreadUnderTest } from "./thread-under-test.ts";

@@ -13,7 +13,7 @@ import type { EventType, Problem, WebhookConfig } from "../../core/notification/
 import { wholeDestination } from "../../core/notification/resolving/target-set.ts";
 import type { WrittenDestination } from "../../core/notification/schema/written-destination.ts";
 import type { WrittenSpec } from "../../core/notification/schema/written-target.ts";
-import type { WrittenWebhook } from "../../core/notification/schema/written-webhook.ts";
+import type { WrittenWebhook } from "../../core/notification/schema/webhook-schema.ts";
 import { TemplateError } from "../../core/template/template-problem.ts";
 
 /**

@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { secretOf } from "../fields/secret-of.ts";
-import type { SecretReference } from "../fields/secret-reference.ts";
+import { secretOf, type SecretReference } from "../fields/secret-reference.ts";
 import { type Site, withSshHost } from "./host.ts";
 import { type HostName, hostNames, hosts } from "./hosts.ts";
 import { chosenHost, type WrittenHosts } from "./written-host.ts";
@@ -9,9 +8,12 @@ const secretReference = z.object({ namespace: z.string(), name: z.string(), key:
 
 /** The stored form of an account. After the Notification is gone, the same account can still close its pending marks. */
 export const storedAccount = z.object({
+  /** Absent for the kind of host on which Signalman has its own account. Read it with `hostNameOf`. */
   host: z.enum(hostNames).exactOptional(),
+  /** The address as written, without a trailing slash; "" for the server of Signalman's own account. */
   apiUrl: z.string(),
   sshHost: z.string().exactOptional(),
+  /** The CA certificates to trust for this API. Default: the system's. */
   ca: secretReference.exactOptional(),
   credentials: z.discriminatedUnion("kind", [
     z.object({ kind: z.literal("token"), token: secretReference }),
@@ -20,20 +22,8 @@ export const storedAccount = z.object({
 });
 
 /** An account that a Notification names. null stands for Signalman's own. Secrets are only named here, and read on use. */
-export interface HostAccount {
-  /** Absent for the kind of host on which Signalman has its own account. Read it with `hostNameOf`. */
-  readonly host?: HostName;
-  /** The address as written, without a trailing slash; "" for the server of Signalman's own account. */
-  readonly apiUrl: string;
-  readonly sshHost?: string;
-  /** The CA certificates to trust for this API. Default: the system's. */
-  readonly ca?: SecretReference;
-  readonly credentials: HostCredentials;
-}
-
-export type HostCredentials =
-  | { readonly kind: "token"; readonly token: SecretReference }
-  | { readonly kind: "app"; readonly appId: SecretReference; readonly privateKey: SecretReference };
+export type HostAccount = Readonly<z.output<typeof storedAccount>>;
+export type HostCredentials = HostAccount["credentials"];
 
 /** True if Signalman's own account is on the server that has this host's repositories. Always false without an App or token. */
 export type IsOwnHost = (host: string) => boolean;

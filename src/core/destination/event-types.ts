@@ -1,24 +1,4 @@
-/** All event types. Among the events of a rollout, a later entry is more final. */
-export const eventTypes = [
-  "GitRepoAdded",
-  "GitRepoRemoved",
-  "GitRepoDeploying",
-  "GitRepoWaiting",
-  "GitRepoReady",
-  "GitRepoFailed",
-  "GitRepoRolledBack",
-  "GitRepoDegraded",
-  "BundleDeployed",
-  "BundleFailed",
-  "BundleDrifted",
-  "ClusterOffline",
-  "ClusterOnline",
-  "GitRepoUnreadable",
-  "GitRepoReadable",
-  "GitRepoBehind",
-  "GitRepoCaughtUp",
-] as const;
-export type EventType = (typeof eventTypes)[number];
+import type { EventType } from "../template/event-types.ts";
 
 /** The events that a mark on a commit shows. Events after a commit was deployed do not rewrite its mark. */
 export const markEvents = [

@@ -11,3 +11,8 @@ export interface WrittenSecret {
   readonly name: string;
   readonly key: string;
 }
+
+/** Completes a reference to a Secret. `namespace` is the default. */
+export function secretOf(written: WrittenSecret, namespace: string): SecretReference {
+  return { namespace: written.namespace ?? namespace, name: written.name, key: written.key };
+}

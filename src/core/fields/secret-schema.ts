@@ -1,13 +1,7 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
-import { dnsNamePattern, namespaceName, text } from "./shared-schemas.ts";
-
-const name = text({
-  max: limits.globLengthMax,
-  pattern: dnsNamePattern,
-  code: "InvalidName",
-  allowed: 'a Kubernetes name. Use lowercase letters, digits, "-" and "."',
-});
+import type { WrittenSecret } from "./secret-reference.ts";
+import { namespaceName, objectName, text } from "./shared-schemas.ts";
 
 const key = text({
   max: limits.globLengthMax,
@@ -17,7 +11,7 @@ const key = text({
 });
 
 const fields = {
-  name: name.describe("Name of the Secret."),
+  name: objectName().describe("Name of the Secret."),
   key: key.describe("Key in the Secret."),
 };
 
@@ -30,6 +24,6 @@ export const clusterSecretSchema = z.strictObject({ namespace: namespaceName.des
 export type SecretSchema = typeof secretSchema | typeof clusterSecretSchema;
 
 /** A reference to a Secret whose keys have fixed names. It has a `namespace` field if `secret` has one. */
-export function secretWithoutKey(secret: SecretSchema) {
+export function secretWithoutKey(secret: SecretSchema): z.ZodType<Omit<WrittenSecret, "key">> {
   return "namespace" in secret.shape ? clusterSecretSchema.omit({ key: true }) : secretSchema.omit({ key: true });
 }

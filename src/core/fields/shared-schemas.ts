@@ -132,13 +132,26 @@ export function mapOf(
   return schema.meta({ maxProperties: max });
 }
 
-export const dnsLabelPattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$";
-/** The name of a namespace. */
-export const namespaceName = text({
-  max: limits.labelValueMax,
-  pattern: dnsLabelPattern,
-  code: "InvalidName",
-  allowed: 'the name of a namespace. Use lowercase letters, digits and "-", with a letter or digit at both ends',
-});
+/** One label of a DNS name. `what` ends the error message "… is not …". */
+export function dnsLabel(what: string, max: number = limits.labelValueMax): z.ZodString {
+  return text({
+    max,
+    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$",
+    code: "InvalidName",
+    allowed: `${what}. Use lowercase letters, digits and "-", with a letter or digit at both ends`,
+  });
+}
+
+export const namespaceName = dnsLabel("the name of a namespace");
 
 export const dnsNamePattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$";
+
+/** The name of a Kubernetes object. `what` is as in `dnsLabel`. */
+export function objectName(what = "a Kubernetes name"): z.ZodString {
+  return text({
+    max: limits.globLengthMax,
+    pattern: dnsNamePattern,
+    code: "InvalidName",
+    allowed: `${what}. Use lowercase letters, digits, "-" and "."`,
+  });
+}

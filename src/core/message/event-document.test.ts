@@ -13,10 +13,6 @@ describe("the documented object", () => {
     expect(templateContextSchema.parse(templateContext(message, "s"))).toEqual(templateContext(message, "s"));
   });
 
-  test("the schema knows each event type", () => {
-    expect(eventDataSchema.shape.type.options).toEqual([...eventTypes]);
-  });
-
   test("every field has a description", () => {
     const missing: string[] = [];
     const walk = (

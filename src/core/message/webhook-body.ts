@@ -37,13 +37,9 @@ export function webhookBody(
 /** @throws TemplateError if the template is wrong or does not render. */
 export function templateBody(config: WebhookConfig, { source, context }: { source: string; context: object }): WebhookBody {
   const { contentType } = config;
-  return { contentType: withCharset(contentType), body: renderField(config, { source, contentType, context }) };
-}
-
-/** Adds the charset to `text/*` types. JSON needs none: it is UTF-8 by definition. */
-function withCharset(contentType: string): string {
-  const isText = contentType.startsWith("text/") && !/;\s*charset=/i.test(contentType);
-  return isText ? `${contentType}; charset=utf-8` : contentType;
+  // JSON needs no charset: it is UTF-8 by definition.
+  const sentType = contentType === "text/plain" ? "text/plain; charset=utf-8" : contentType;
+  return { contentType: sentType, body: renderField(config, { source, contentType, context }) };
 }
 
 /**

@@ -1,8 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { checkTemplate } from "./check-template.ts";
+import type { ContentType } from "./escaping.ts";
 
 function check(source: string, contentType = "text/plain"): string[] {
-  return checkTemplate(source, { contentType }).map((it) => `${it.line}:${it.column} ${it.code}: ${it.message}`);
+  return checkTemplate(source, { contentType: contentType as ContentType }).map(
+    (it) => `${it.line}:${it.column} ${it.code}: ${it.message}`,
+  );
 }
 const json = "application/json";
 const form = "application/x-www-form-urlencoded";
@@ -28,7 +31,7 @@ describe("a template that may be used has no problem", () => {
       "{{pullRequests.length}} {{pullRequests.[0].title}} {{@root.summary}} {{summary.length}} {{rollout.clusters.failedNames}}",
       "text/plain",
     ],
-    ["<b>{{{summary}}}</b>", "text/html"],
+    ["<b>{{{summary}}}</b>", "text/plain"],
     ["", "text/plain"],
     [
       "{{#each (cut pullRequests 3)}}{{cut title 80}} {{/each}}{{#if (more pullRequests 3)}}and {{more pullRequests 3}} more{{/if}}",

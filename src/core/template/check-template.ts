@@ -1,20 +1,11 @@
-import { type Escaping, escapingOf, rawRefusal } from "./escaping.ts";
+import { type ContentType, type Escaping, escapings, rawRefusal } from "./escaping.ts";
 import { afterJson, isSameJsonPosition, type JsonPosition, jsonRefusal, jsonStart } from "./json-position.ts";
 import { aKind, callComplaint, resultOf } from "./check-call.ts";
 import { jsonTrial } from "./json-trial.ts";
 import { parseTemplate } from "./parse-template.ts";
 import { contextShape, fieldNames, fieldOf, fullNames, type Shape, streamShape } from "./shape.ts";
 import { nearest } from "./suggest.ts";
-import type {
-  ConditionNode,
-  EachNode,
-  Expression,
-  OutputNode,
-  PathExpression,
-  Position,
-  TemplateNode,
-  WithNode,
-} from "./syntax.ts";
+import type { ConditionNode, ContextNode, Expression, OutputNode, PathExpression, Position, Template } from "./syntax.ts";
 import type { TemplateProblem, TemplateProblemCode } from "./template-problem.ts";
 
 /**
@@ -23,14 +14,15 @@ import type { TemplateProblem, TemplateProblemCode } from "./template-problem.ts
  */
 export function checkTemplate(
   source: string,
-  { contentType, shape = contextShape }: { readonly contentType: string; readonly shape?: Shape },
+  { contentType, shape = contextShape }: { readonly contentType: ContentType; readonly shape?: Shape },
 ): readonly TemplateProblem[] {
   const { template, problems } = parseTemplate(source);
-  const checker = new Checker({ escaping: escapingOf(contentType), root: shape, problems });
-  const end = checker.nodes(template.nodes, { contexts: [shape], isInEach: 0 }, jsonStart);
-  if (escapingOf(contentType) === "json" && problems.length === 0 && end.isInString)
+  const escaping = escapings[contentType];
+  const checker = new Checker({ escaping, root: shape, problems });
+  const end = checker.nodes(template, { contexts: [shape], isInEach: 0 }, jsonStart);
+  if (escaping === "json" && problems.length === 0 && end.isInString)
     checker.add("TemplateJson", { line: 1, column: 1 }, "The body ends inside of a string: a quote is missing.");
-  const trial = escapingOf(contentType) === "json" && checker.problems.length === 0 ? jsonTrial(template, shape) : null;
+  const trial = escaping === "json" && checker.problems.length === 0 ? jsonTrial(template, shape) : null;
   if (trial !== null) checker.problems.push(trial);
   return checker.problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
 }
@@ -53,7 +45,7 @@ class Checker {
   }
 
   /** Checks a sequence of nodes. Takes the JSON position before them and returns the position after them. */
-  nodes(nodes: readonly TemplateNode[], scope: Scope, json: JsonPosition): JsonPosition {
+  nodes(nodes: Template, scope: Scope, json: JsonPosition): JsonPosition {
     let position = json;
     for (const node of nodes) {
       if (node.kind === "content") position = afterJson(position, node.text);
@@ -88,7 +80,7 @@ class Checker {
     if (refusal !== null) this.add("TemplateJson", node.position, refusal);
   }
 
-  #block(node: ConditionNode | EachNode | WithNode, scope: Scope, json: JsonPosition): JsonPosition {
+  #block(node: ConditionNode | ContextNode, scope: Scope, json: JsonPosition): JsonPosition {
     const shape = this.#expression(node.value, scope);
     if (node.kind === "condition" && node.includeZero !== null) this.#expression(node.includeZero, scope);
     const end = this.nodes(node.body, this.#inside(node, scope, shape), json);
@@ -104,7 +96,7 @@ class Checker {
     return otherwise;
   }
 
-  #inside(node: ConditionNode | EachNode | WithNode, scope: Scope, shape: Shape | null): Scope {
+  #inside(node: ConditionNode | ContextNode, scope: Scope, shape: Shape | null): Scope {
     if (node.kind === "condition") return scope;
     if (node.kind === "with") {
       const isThis = node.value.kind === "path" && !node.value.isData && node.value.depth === 0 && node.value.parts.length === 0;

@@ -2,41 +2,16 @@
  * Masks each `}` that directly follows a tag, as in `{"text": {{json summary}}}`. The mask is one character that is not in the
  * source, so positions do not change. Reads tags like Handlebars' lexer: comments, strings and [segments] may hold braces.
  */
-export class ClosingBraces {
-  readonly #source: string;
-  readonly #mask: string;
-
-  constructor(source: string) {
-    this.#source = source;
-    this.#mask = unusedCharacter(source);
+export function maskClosingBraces(source: string, mask: string): string {
+  const tag = /\{\{/g;
+  let masked = "";
+  for (let open = tag.exec(source); open !== null; open = tag.exec(source)) {
+    const end = endOfTag(source, open.index);
+    if (end === null) break;
+    tag.lastIndex = end;
+    if (source[end] === "}") masked += source.slice(masked.length, end) + mask;
   }
-
-  /** The source with those braces masked. */
-  mask(): string {
-    const pieces: string[] = [];
-    let from = 0;
-    for (const brace of this.#find()) {
-      pieces.push(this.#source.slice(from, brace), this.#mask);
-      from = brace + 1;
-    }
-    pieces.push(this.#source.slice(from));
-    return pieces.join("");
-  }
-
-  /** Text as it was before `mask`. */
-  restore(text: string): string {
-    return text.replaceAll(this.#mask, "}");
-  }
-
-  *#find(): Generator<number> {
-    const tag = /\{\{/g;
-    for (let open = tag.exec(this.#source); open !== null; open = tag.exec(this.#source)) {
-      const end = endOfTag(this.#source, open.index);
-      if (end === null) return;
-      tag.lastIndex = end;
-      if (this.#source[end] === "}") yield end;
-    }
-  }
+  return masked + source.slice(masked.length);
 }
 
 const comment = /\{\{~?!(?:--[\s\S]*?--~?\}\}|(?!--)[\s\S]*?\}\})/y;
@@ -60,7 +35,7 @@ function endOfTag(source: string, open: number): number | null {
 }
 
 /** One of the 6,400 private-use characters that is not in the source. If the source has all of them, the last one. */
-function unusedCharacter(source: string): string {
+export function unusedCharacter(source: string): string {
   for (let code = 0xe000; code < 0xf8ff; code += 1) {
     const character = String.fromCharCode(code);
     if (!source.includes(character)) return character;

@@ -1,14 +1,19 @@
-import { escapeHtml } from "./escape-html.ts";
-import { escapeJson } from "./escape-json.ts";
 import { escapeMarkdown } from "./escape-markdown.ts";
-import { escapeUrl } from "./escape-url.ts";
 import type { TemplateProblemCode } from "./template-problem.ts";
-
-/** The escaping of `{{x}}`: for a JSON string, for HTML or XML, for a URL or a form, for GitHub's Markdown, or none. */
-export type Escaping = "json" | "html" | "url" | "markdown" | "text";
 
 /** GitHub's Markdown (RFC 7764). Inserted values are escaped, so they stay plain text. */
 export const gitHubMarkdown = "text/markdown; variant=GFM";
+
+/** The escaping of `{{x}}` in each content type that a template can have. */
+export const escapings = {
+  "application/json": "json",
+  "application/x-www-form-urlencoded": "url",
+  [gitHubMarkdown]: "markdown",
+  "text/plain": "text",
+} as const;
+
+export type ContentType = keyof typeof escapings;
+export type Escaping = (typeof escapings)[ContentType];
 
 /** The error for `{{{x}}}` in formats in which an unescaped value could change the structure; null if it is allowed. */
 export function rawRefusal(escaping: Escaping): { readonly code: TemplateProblemCode; readonly message: string } | null {
@@ -19,29 +24,18 @@ export function rawRefusal(escaping: Escaping): { readonly code: TemplateProblem
       return { code: "TemplateUnsupported", message: "{{{x}}} is not allowed in a URL or a form: write {{x}}." };
     case "markdown":
       return { code: "TemplateUnsupported", message: "{{{x}}} is not allowed in Markdown that GitHub shows: write {{x}}." };
-    case "html":
     case "text":
       return null;
   }
 }
 
-/** Chooses the escaping for a media type such as `application/json; charset=utf-8`; "text" for unknown types. */
-export function escapingOf(contentType: string): Escaping {
-  if (contentType === gitHubMarkdown) return "markdown";
-  const type = contentType.split(";", 1)[0]?.trim().toLowerCase() ?? "";
-  if (type === "application/json" || type === "text/json" || type.endsWith("+json")) return "json";
-  if (type === "text/html" || type === "application/xml" || type === "text/xml" || type.endsWith("+xml")) return "html";
-  return type === "application/x-www-form-urlencoded" ? "url" : "text";
-}
-
 export function escapeFor(escaping: Escaping, text: string): string {
   switch (escaping) {
     case "json":
-      return escapeJson(text);
-    case "html":
-      return escapeHtml(text);
+      // Lone surrogates are escaped too, so that encoding does not change them.
+      return JSON.stringify(text).slice(1, -1);
     case "url":
-      return escapeUrl(text);
+      return encodeURIComponent(text.toWellFormed());
     case "markdown":
       return escapeMarkdown(text);
     case "text":

@@ -166,7 +166,7 @@ describe("hostile templates and data", () => {
       "\\",
     );
     fc.assert(
-      fc.property(fc.array(piece, { maxLength: 30 }), fc.constantFrom<Escaping>("text", "json", "html"), (pieces, escaping) => {
+      fc.property(fc.array(piece, { maxLength: 30 }), fc.constantFrom<Escaping>("text", "json", "url"), (pieces, escaping) => {
         const source = pieces.join("");
         try {
           expect(typeof render(source, escaping)).toBe("string");

@@ -1,19 +1,9 @@
 import { templateStepsMax, templateOutputMax } from "./evaluate-limits.ts";
 import { escapeFor, type Escaping, rawRefusal } from "./escaping.ts";
-import { asText, callHelper, type HelperResult } from "./helpers.ts";
+import { asText, callHelper, isSafeIn } from "./helpers.ts";
 import { afterJson, jsonRefusal, jsonStart, type JsonPosition } from "./json-position.ts";
 import { isOpenRecord } from "./open-record.ts";
-import type { Template } from "./parse-template.ts";
-import type {
-  ConditionNode,
-  EachNode,
-  Expression,
-  OutputNode,
-  PathExpression,
-  Position,
-  TemplateNode,
-  WithNode,
-} from "./syntax.ts";
+import type { ConditionNode, ContextNode, Expression, OutputNode, PathExpression, Position, Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblemCode } from "./template-problem.ts";
 
 export interface Rendering {
@@ -33,7 +23,7 @@ export interface Rendering {
 export function renderTemplate(template: Template, { context, escaping }: Rendering): string {
   const evaluation = new Evaluation(escaping);
   try {
-    evaluation.run(template.nodes, { contexts: [context], frame: { values: { root: context }, parent: null } });
+    evaluation.run(template, { contexts: [context], frame: { values: { root: context }, parent: null } });
   } catch (error) {
     if (error instanceof RangeError) throw failure("TemplateBudget", start, error.message);
     throw error;
@@ -71,7 +61,7 @@ class Evaluation {
     return this.#pieces.join("");
   }
 
-  run(nodes: readonly TemplateNode[], scope: Scope): void {
+  run(nodes: Template, scope: Scope): void {
     for (const node of nodes) {
       switch (node.kind) {
         case "content":
@@ -97,35 +87,33 @@ class Evaluation {
     const refused = node.raw ? rawRefusal(this.#escaping) : null;
     if (refused !== null) throw failure(refused.code, node.position, refused.message);
     const value = this.#evaluate(node.value, scope);
-    const text = asText(isHelperResult(value) ? value.value : value);
-    if (this.#escaping === "json") this.#refuseInJson(node, value);
-    const isVerbatim = node.raw || (isHelperResult(value) && value.safeIn.has(this.#escaping));
-    this.#write(isVerbatim ? text : escapeFor(this.#escaping, text), node.position);
+    const text = asText(value);
+    const isSafe = node.value.kind === "call" && isSafeIn(node.value.helper, this.#escaping);
+    if (this.#escaping === "json") this.#refuseInJson(node, { value, isJson: isSafe });
+    this.#write(isSafe ? text : escapeFor(this.#escaping, text), node.position);
   }
 
-  #refuseInJson(node: OutputNode, value: unknown): void {
-    const isJson = isHelperResult(value) && value.safeIn.has("json");
-    const kind = typeof (isHelperResult(value) ? value.value : value);
-    const plain = kind === "number" || kind === "boolean" ? "number" : "text";
+  #refuseInJson(node: OutputNode, { value, isJson }: { value: unknown; isJson: boolean }): void {
+    const plain = typeof value === "number" || typeof value === "boolean" ? "number" : "text";
     const refusal = jsonRefusal(this.#json, isJson ? "json" : plain);
     if (refusal !== null) throw failure("TemplateJson", node.position, refusal);
   }
 
   #condition(node: ConditionNode, scope: Scope): void {
-    const value = this.#valueOf(node.value, scope);
-    const includesZero = node.includeZero !== null && Boolean(this.#valueOf(node.includeZero, scope));
+    const value = this.#evaluate(node.value, scope);
+    const includesZero = node.includeZero !== null && Boolean(this.#evaluate(node.includeZero, scope));
     const isTrue = !isEmpty(value) && (includesZero || Boolean(value));
     this.run(isTrue ? node.body : node.otherwise, sameContext(scope));
   }
 
-  #with(node: WithNode, scope: Scope): void {
-    const value = this.#valueOf(node.value, scope);
+  #with(node: ContextNode, scope: Scope): void {
+    const value = this.#evaluate(node.value, scope);
     if (isEmpty(value)) this.run(node.otherwise, sameContext(scope));
     else this.run(node.body, entered(scope, value));
   }
 
-  #each(node: EachNode, scope: Scope): void {
-    const value = this.#valueOf(node.value, scope);
+  #each(node: ContextNode, scope: Scope): void {
+    const value = this.#evaluate(node.value, scope);
     const entries = entriesOf(value);
     if (entries.length === 0) this.run(node.otherwise, sameContext(scope));
     for (const [index, { key, item }] of entries.entries()) {
@@ -136,28 +124,21 @@ class Evaluation {
     }
   }
 
-  #valueOf(expression: Expression, scope: Scope): unknown {
-    const value = this.#evaluate(expression, scope);
-    return isHelperResult(value) ? value.value : value;
-  }
-
-  /** Returns a value from the data, or a helper's result. */
   #evaluate(expression: Expression, scope: Scope): unknown {
     this.#step(expression.position);
     switch (expression.kind) {
       case "literal":
         return expression.value;
       case "path":
-        return lookUp(expression, scope);
+        return expression.isData ? lookUpData(expression, scope.frame) : lookUpField(expression, scope);
       case "call": {
-        const result = callHelper(
+        const value = callHelper(
           expression.helper,
-          expression.parameters.map((it) => this.#valueOf(it, scope)),
+          expression.parameters.map((it) => this.#evaluate(it, scope)),
         );
         // Results of nested helpers count as output, because each call may double the text.
-        const { value } = result;
         if (typeof value === "string" || Array.isArray(value)) this.#spend(value.length, expression.position);
-        return { ...result, [isResult]: true };
+        return value;
       }
     }
   }
@@ -191,11 +172,6 @@ class Evaluation {
 }
 
 const start: Position = { line: 1, column: 1 };
-const isResult = Symbol("result of a helper");
-
-function isHelperResult(value: unknown): value is HelperResult {
-  return typeof value === "object" && value !== null && isResult in value;
-}
 
 /** The scope of a body that keeps the context; as Handlebars does, an empty object stands in for a null one. */
 function sameContext(scope: Scope): Scope {
@@ -230,11 +206,7 @@ function isEmpty(value: unknown): boolean {
 function entriesOf(value: unknown): { key: string | number; item: unknown }[] {
   if (typeof value !== "object" || value === null) return [];
   if (Array.isArray(value)) return value.map((item: unknown, key) => ({ key, item }));
-  return Object.keys(value).map((key) => ({ key, item: ownValue(value, key) }));
-}
-
-function lookUp(path: PathExpression, scope: Scope): unknown {
-  return path.isData ? lookUpData(path, scope.frame) : lookUpField(path, scope);
+  return Object.keys(value).map((key) => ({ key, item: ownProperty(value, key)?.value }));
 }
 
 function lookUpData(path: PathExpression, frame: Frame): unknown {
@@ -273,10 +245,6 @@ function follow(value: unknown, parts: readonly string[], path: PathExpression):
     reached = property.value;
   }
   return reached;
-}
-
-function ownValue(value: object, key: string): unknown {
-  return ownProperty(value, key)?.value;
 }
 
 /** Returns undefined for inherited properties and for getters. */

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { changesSchema } from "./changes-data.ts";
+import { eventTypes } from "./event-types.ts";
 
 const time = z.string().describe("ISO 8601, UTC: 2026-11-23T12:00:00.000Z");
 const sha = z.string().describe("A commit's full SHA");
@@ -91,27 +92,7 @@ const installation = z.string().describe('The name of the installation that repo
 
 /** The documented event. Templates and CEL read it, and `format: event` sends it as `data`. */
 export const eventDataSchema = z.strictObject({
-  type: z
-    .enum([
-      "GitRepoAdded",
-      "GitRepoRemoved",
-      "GitRepoDeploying",
-      "GitRepoWaiting",
-      "GitRepoReady",
-      "GitRepoFailed",
-      "GitRepoRolledBack",
-      "GitRepoDegraded",
-      "BundleDeployed",
-      "BundleFailed",
-      "BundleDrifted",
-      "ClusterOffline",
-      "ClusterOnline",
-      "GitRepoUnreadable",
-      "GitRepoReadable",
-      "GitRepoBehind",
-      "GitRepoCaughtUp",
-    ])
-    .describe("The event"),
+  type: z.enum(eventTypes).describe("The event"),
   installation: z
     .string()
     .optional()

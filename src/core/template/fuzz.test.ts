@@ -182,7 +182,7 @@ const noTemplate = fc
   )
   .map((it) => it.join(""));
 const hostileTemplate = fc.array(node, { maxLength: 6 }).map((it) => it.join(""));
-const escapings = fc.constantFrom<Escaping>("text", "json", "html", "url", "markdown");
+const escapings = fc.constantFrom<Escaping>("text", "json", "url", "markdown");
 
 describe("hostile templates over hostile data", () => {
   test("end as text within the budget or as an error with a place, run no code, and change nothing", () => {
@@ -216,7 +216,7 @@ describe("hostile templates over hostile data", () => {
     ["10,000 comments", "{{! }}".repeat(5_000), {}],
     ["a whole template of ../", `{{${"../".repeat(10_000)}a}}`, { a: 1 }],
   ])("%s", (_, source, data) => {
-    for (const escaping of ["text", "json", "html", "url"] as const) survives(source, data, escaping);
+    for (const escaping of ["text", "json", "url", "markdown"] as const) survives(source, data, escaping);
   });
 
   test("data nested as deep as allowed is printed; deeper is an error that says so", () => {

@@ -5,7 +5,7 @@ import untypedUtils from "handlebars/dist/cjs/handlebars/utils.js";
 import { afterEach, describe, expect, test } from "vitest";
 import { escapeFor, type Escaping } from "./escaping.ts";
 import { renderTemplate } from "./evaluate.ts";
-import { callHelper } from "./helpers.ts";
+import { callHelper, isSafeIn } from "./helpers.ts";
 import { compileTemplate } from "./parse-template.ts";
 import { helperNames } from "./syntax.ts";
 import { TemplateError } from "./template-problem.ts";
@@ -44,8 +44,8 @@ function oracle(source: string, escaping: Escaping, data: object): string {
     handlebars.registerHelper(name, (...values: unknown[]) => {
       // The last one is Handlebars' own.
       const given = values.slice(0, -1).map((it) => (it instanceof Handlebars.SafeString ? it.toString() : it));
-      const { value, safeIn } = callHelper(name, given);
-      return safeIn.has(escaping) ? new Handlebars.SafeString(String(value)) : value;
+      const value = callHelper(name, given);
+      return isSafeIn(name, escaping) ? new Handlebars.SafeString(String(value)) : value;
     });
   }
   utils.escapeExpression = (value) => {
@@ -53,6 +53,11 @@ function oracle(source: string, escaping: Escaping, data: object): string {
     return value instanceof Handlebars.SafeString ? value.toString() : escapeFor(escaping, "".concat(value as string));
   };
   return handlebars.compile(source)(data);
+}
+
+/** Every format that escapes refuses `{{{x}}}` and `{{&x}}`. */
+function withoutRaw(source: string): string {
+  return source.replaceAll(/\{\{\{(.*?)\}\}\}|\{\{&(.*?)\}\}/g, "{{$1$2}}");
 }
 
 describe("the supported language renders as Handlebars does", () => {
@@ -81,7 +86,7 @@ describe("the supported language renders as Handlebars does", () => {
     "plain",
   ])("%s", (source) => {
     expect(render(source)).toBe(oracle(source, "text", context));
-    expect(render(source, "html")).toBe(oracle(source, "html", context));
+    expect(render(withoutRaw(source), "markdown")).toBe(oracle(withoutRaw(source), "markdown", context));
   });
 
   test("null in a list, where Handlebars puts an empty object in the place of the context", () => {
@@ -98,7 +103,8 @@ describe("the supported language renders as Handlebars does", () => {
   test("random templates over random data", () => {
     let compared = 0;
     fc.assert(
-      fc.property(program(root, 3), data, fc.constantFrom<Escaping>("text", "html"), (source, value, escaping) => {
+      fc.property(program(root, 3), data, fc.constantFrom<Escaping>("text", "markdown"), (written, value, escaping) => {
+        const source = escaping === "text" ? written : withoutRaw(written);
         const expected = oracle(source, escaping, value);
         let actual: string;
         try {

@@ -7,16 +7,10 @@ import { cut } from "./cut.ts";
 import { plainJson, tooDeep } from "./plain-json.ts";
 import type { HelperName } from "./syntax.ts";
 
-/** A helper's result. It is escaped like any other value, except in the formats listed in `safeIn`. */
-export interface HelperResult {
-  readonly value: unknown;
-  readonly safeIn: ReadonlySet<Escaping>;
+/** True if the helper's result needs no further escaping. JSON is not safe in a URL or in Markdown. */
+export function isSafeIn(name: HelperName, escaping: Escaping): boolean {
+  return (name === "json" && escaping === "json") || (name === "md" && escaping === "markdown");
 }
-
-const nowhere: ReadonlySet<Escaping> = new Set();
-/** The formats in which JSON needs no further escaping. It is not safe in a URL or in Markdown. */
-const whereJsonIs: ReadonlySet<Escaping> = new Set<Escaping>(["json", "html", "text"]);
-const whereMarkdownIs: ReadonlySet<Escaping> = new Set<Escaping>(["markdown"]);
 
 /**
  * Calls a template helper:
@@ -31,35 +25,32 @@ const whereMarkdownIs: ReadonlySet<Escaping> = new Set<Escaping>(["markdown"]);
  * - `more x n`: the number of entries that `cut x n` leaves out.
  * - `eq a b`, `lt a b`, `gt a b`: whether a is equal to b, less than b, greater than b.
  */
-export function callHelper(name: HelperName, [value, other]: readonly unknown[]): HelperResult {
+export function callHelper(name: HelperName, [value, other]: readonly unknown[]): unknown {
   switch (name) {
     case "json":
-      return { value: plainJson(value), safeIn: whereJsonIs };
+      return plainJson(value);
     case "md":
-      return { value: escapeMarkdown(asText(value)), safeIn: whereMarkdownIs };
+      return escapeMarkdown(asText(value));
     case "discord":
-      return { value: escapeDiscord(asText(value)), safeIn: nowhere };
+      return escapeDiscord(asText(value));
     case "short":
-      return { value: short(asText(value)), safeIn: nowhere };
+      return short(asText(value));
     case "hash":
-      return { value: hash("sha256", asText(value)).slice(0, 40), safeIn: nowhere };
+      return hash("sha256", asText(value)).slice(0, 40);
     case "date":
-      return { value: minute(value), safeIn: nowhere };
+      return minute(value);
     case "seconds":
-      return { value: secondsOf(value), safeIn: nowhere };
+      return secondsOf(value);
     case "cut":
-      return {
-        value: Array.isArray(value) ? value.slice(0, countOf(other)) : cut(asText(value), countOf(other)),
-        safeIn: nowhere,
-      };
+      return Array.isArray(value) ? value.slice(0, countOf(other)) : cut(asText(value), countOf(other));
     case "more":
-      return { value: Array.isArray(value) ? Math.max(0, value.length - countOf(other)) : 0, safeIn: nowhere };
+      return Array.isArray(value) ? Math.max(0, value.length - countOf(other)) : 0;
     case "eq":
-      return { value: (value ?? null) === (other ?? null), safeIn: nowhere };
+      return (value ?? null) === (other ?? null);
     case "lt":
-      return { value: isLess(value, other), safeIn: nowhere };
+      return isLess(value, other);
     case "gt":
-      return { value: isLess(other, value), safeIn: nowhere };
+      return isLess(other, value);
   }
 }
 

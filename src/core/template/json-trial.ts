@@ -1,7 +1,7 @@
 import { renderTemplate } from "./evaluate.ts";
 import { openRecord } from "./open-record.ts";
-import type { Template } from "./parse-template.ts";
 import type { Shape } from "./shape.ts";
+import type { Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";
 
 /**

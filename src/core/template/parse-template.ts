@@ -1,9 +1,9 @@
 import { parse, parser, parseWithoutProcessing } from "handlebars/dist/cjs/handlebars/compiler/base.js";
 import { limits } from "../limits.ts";
-import { ClosingBraces } from "./closing-braces.ts";
+import { maskClosingBraces, unusedCharacter } from "./closing-braces.ts";
 import { oneLine } from "./one-line.ts";
-import { readTree } from "./read-tree.ts";
-import type { Position, TemplateNode } from "./syntax.ts";
+import { type ParsedTemplate, readTree } from "./read-tree.ts";
+import { type Position, positionAt, type Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";
 
 /** Blocks open at once, counted before parsing: Handlebars' parser copies its stack for every token. */
@@ -11,40 +11,27 @@ const templateOpenBlocksMax = 200;
 /** The nesting depth of blocks and subexpressions. Real templates need 5, and the evaluator is recursive. */
 const templateDepthMax = 50;
 
-/** A template that can be rendered any number of times. */
-export interface Template {
-  readonly nodes: readonly TemplateNode[];
-}
-
-/** The result of parsing: the part that can be evaluated, and a problem for each unsupported part. */
-export interface ParsedTemplate {
-  readonly template: Template;
-  readonly problems: readonly TemplateProblem[];
-}
-
 /**
  * Parses a template by Handlebars' own grammar (4.7) and white space rules, and keeps the supported parts: expressions, paths,
  * if, unless, each, with, else chains, literals, subexpressions, hash arguments, white space control, comments.
  */
 export function parseTemplate(source: string): ParsedTemplate {
-  const empty = { nodes: [] };
   if (source.length > limits.templateSourceMax) {
     const message = `The template has ${source.length} characters; at most ${limits.templateSourceMax} are allowed. Shorten it.`;
-    return { template: empty, problems: [{ code: "TemplateTooLarge", line: 1, column: 1, message }] };
+    return { template: [], problems: [{ code: "TemplateTooLarge", line: 1, column: 1, message }] };
   }
   const crowded = openBlocksExceeded(source);
-  if (crowded !== null) return { template: empty, problems: [tooDeepProblem(crowded)] };
-  const closing = new ClosingBraces(source);
+  if (crowded !== null) return { template: [], problems: [tooDeepProblem(crowded)] };
+  const mask = unusedCharacter(source);
   let tree: hbs.AST.Program;
   try {
-    tree = parseBraces(source, closing);
+    tree = parseBraces(source, mask);
   } catch (error) {
-    return { template: empty, problems: [syntaxProblem(error)] };
+    return { template: [], problems: [syntaxProblem(error)] };
   }
   const tooDeep = deepest(tree);
-  if (tooDeep !== null) return { template: empty, problems: [tooDeepProblem(tooDeep)] };
-  const { nodes, problems } = readTree(parse(tree), (text) => closing.restore(text));
-  return { template: { nodes }, problems };
+  if (tooDeep !== null) return { template: [], problems: [tooDeepProblem(tooDeep)] };
+  return readTree(parse(tree), mask);
 }
 
 /** @throws TemplateError with the first problem. */
@@ -59,13 +46,13 @@ export function compileTemplate(source: string): Template {
  * Parses `{"text": {{json summary}}}` too. Handlebars refuses it, because it reads the last three braces as the end of a `{{{`.
  * Only after that error, a brace that follows a tag is taken as text. A source that Handlebars can parse is never changed.
  */
-function parseBraces(source: string, closing: ClosingBraces): hbs.AST.Program {
+function parseBraces(source: string, mask: string): hbs.AST.Program {
   try {
     return parseWithoutProcessing(source);
   } catch (error) {
     const isBrace = error instanceof Error && /got 'CLOSE_(UNESCAPED|RAW_BLOCK)'/.test(error.message);
     if (!isBrace) throw error;
-    return parseWithoutProcessing(closing.mask());
+    return parseWithoutProcessing(maskClosingBraces(source, mask));
   }
 }
 
@@ -92,11 +79,6 @@ function openBlocksExceeded(source: string): Position | null {
     if (Math.max(blocks, links, brackets) > templateOpenBlocksMax) return positionAt(source, token.index);
   }
   return null;
-}
-
-function positionAt(source: string, index: number): Position {
-  const lines = source.slice(0, index).split("\n");
-  return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }
 
 /** Finds, without recursion, a position at which the tree is too deep for a recursive walk; null if there is none. */

@@ -8,21 +8,24 @@ import {
   helpersOfTwo,
   type PathExpression,
   type Position,
+  type Template,
   type TemplateNode,
 } from "./syntax.ts";
 import type { TemplateProblem, TemplateProblemCode } from "./template-problem.ts";
 
+/** The result of parsing: the part that can be evaluated, and a problem for each unsupported part. */
+export interface ParsedTemplate {
+  readonly template: Template;
+  readonly problems: readonly TemplateProblem[];
+}
+
 /**
- * Converts Handlebars' tree into our own, and reports each unsupported part. `restore` unmasks text (`ClosingBraces`). Recursive:
+ * Converts Handlebars' tree into our own, and reports each unsupported part. `mask` stands for "}" (`maskClosingBraces`). Recursive:
  * the tree's depth must be bounded.
  */
-export function readTree(
-  tree: hbs.AST.Program,
-  restore: (text: string) => string,
-): { nodes: TemplateNode[]; problems: TemplateProblem[] } {
-  const problems: TemplateProblem[] = [];
-  const reader = new Reader(problems, restore);
-  return { nodes: reader.program(tree), problems };
+export function readTree(tree: hbs.AST.Program, mask: string): ParsedTemplate {
+  const reader = new Reader(mask);
+  return { template: reader.program(tree), problems: reader.problems };
 }
 
 type Call = Pick<hbs.AST.MustacheStatement, "path" | "params" | "hash" | "loc">;
@@ -35,11 +38,10 @@ const unsupported: Readonly<Record<string, string>> = {
 };
 
 class Reader {
-  readonly #problems: TemplateProblem[];
-  readonly #restore: (text: string) => string;
-  constructor(problems: TemplateProblem[], restore: (text: string) => string) {
-    this.#problems = problems;
-    this.#restore = restore;
+  readonly problems: TemplateProblem[] = [];
+  readonly #mask: string;
+  constructor(mask: string) {
+    this.#mask = mask;
   }
 
   program(program: hbs.AST.Program | undefined): TemplateNode[] {
@@ -49,7 +51,7 @@ class Reader {
   #statement(statement: hbs.AST.Statement): TemplateNode[] {
     switch (statement.type) {
       case "ContentStatement": {
-        const text = this.#restore((statement as hbs.AST.ContentStatement).value);
+        const text = (statement as hbs.AST.ContentStatement).value.replaceAll(this.#mask, "}");
         return text === "" ? [] : [{ kind: "content", text }];
       }
       case "CommentStatement":
@@ -90,7 +92,7 @@ class Reader {
     }
     const name = path.text;
     if (!isBlockName(name)) return this.#refuse(block, ...notABlock(name));
-    const value = this.#onlyParameter(block, name);
+    const value = this.#parameters(block, name)?.[0] ?? null;
     const includeZero = this.#includeZero(block, name);
     if (value === null) return [];
     const position = positionOf(block);
@@ -122,10 +124,6 @@ class Reader {
     if (!isHelperCall) return path;
     this.#refuse(call, "TemplateUnknownHelper", unknownHelper(name));
     return null;
-  }
-
-  #onlyParameter(call: Call, name: string): Expression | null {
-    return this.#parameters(call, name)?.[0] ?? null;
   }
 
   /** Returns null if the number of arguments is wrong or an argument was refused. */
@@ -180,7 +178,7 @@ class Reader {
   }
 
   #refuse(node: { loc: hbs.AST.SourceLocation }, code: TemplateProblemCode, message: string): [] {
-    this.#problems.push({ code, ...positionOf(node), message });
+    this.problems.push({ code, ...positionOf(node), message });
     return [];
   }
 }

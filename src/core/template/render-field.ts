@@ -1,6 +1,7 @@
-import { escapingOf } from "./escaping.ts";
+import { type ContentType, escapings } from "./escaping.ts";
 import { renderTemplate } from "./evaluate.ts";
-import { compileTemplate, type Template } from "./parse-template.ts";
+import { compileTemplate } from "./parse-template.ts";
+import type { Template } from "./syntax.ts";
 
 /** Parsed templates by configuration and source, freed with the configuration. Bounded by the number of its fields. */
 const parsed = new WeakMap<object, Map<string, Template>>();
@@ -11,7 +12,7 @@ const parsed = new WeakMap<object, Map<string, Template>>();
  */
 export function renderField(
   config: object,
-  { source, contentType, context }: { source: string; contentType: string; context: object },
+  { source, contentType, context }: { source: string; contentType: ContentType; context: object },
 ): string {
   let templates = parsed.get(config);
   if (templates === undefined) {
@@ -23,5 +24,5 @@ export function renderField(
     template = compileTemplate(source);
     templates.set(source, template);
   }
-  return renderTemplate(template, { context, escaping: escapingOf(contentType) });
+  return renderTemplate(template, { context, escaping: escapings[contentType] });
 }

@@ -4,8 +4,17 @@ export interface Position {
   readonly column: number;
 }
 
+/** The position of the character at `index`. */
+export function positionAt(source: string, index: number): Position {
+  const lines = source.slice(0, index).split("\n");
+  return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
+}
+
+/** A template that can be rendered any number of times. */
+export type Template = readonly TemplateNode[];
+
 /** A node of a template as it is evaluated and checked: the supported subset of Handlebars' tree. */
-export type TemplateNode = ContentNode | OutputNode | ConditionNode | EachNode | WithNode;
+export type TemplateNode = ContentNode | OutputNode | ConditionNode | ContextNode;
 
 export interface ContentNode {
   readonly kind: "content";
@@ -29,15 +38,10 @@ export interface ConditionNode {
   readonly otherwise: readonly TemplateNode[];
   readonly position: Position;
 }
-export interface EachNode {
-  readonly kind: "each";
-  readonly value: Expression;
-  readonly body: readonly TemplateNode[];
-  readonly otherwise: readonly TemplateNode[];
-  readonly position: Position;
-}
-export interface WithNode {
-  readonly kind: "with";
+
+/** `{{#each}}` and `{{#with}}`, whose bodies have a context of their own. */
+export interface ContextNode {
+  readonly kind: "each" | "with";
   readonly value: Expression;
   readonly body: readonly TemplateNode[];
   readonly otherwise: readonly TemplateNode[];

@@ -97,7 +97,7 @@ interface Marked {
 function environmentOf({ message, stream, config, instance }: Attempt<DeploymentConfig>): string | Outcome {
   if (config.environment === "") return statusContext({ name: instance.name, place: plainContext(message) });
   const context = templateContext(message, stream);
-  const field = { source: config.environment, contentType: "text/plain", context };
+  const field = { source: config.environment, contentType: "text/plain", context } as const;
   const text = rendered("deployment.environment", () => renderField(config, field));
   if (typeof text !== "string") return text;
   const name = oneLine(text).trim();

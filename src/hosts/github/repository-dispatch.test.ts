@@ -5,7 +5,7 @@ import {
   neverAborted,
   type DestinationUnderTest,
 } from "../../../test/github/destination-under-test.ts";
-import { webhookEvents } from "../../core/notification/schema/destination-events.ts";
+import { eventTypes } from "../../core/template/event-types.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { repositoryDispatch } from "./repository-dispatch.ts";
 
@@ -30,7 +30,7 @@ test("wakes a workflow with the event as its payload, and the message's id", asy
   expect(payload).toMatchObject({ id: sampleMessage("GitRepoReady").id, type: "GitRepoReady" });
 });
 
-test.each(webhookEvents)("the payload of %s has no more properties than GitHub takes", async (event) => {
+test.each(eventTypes)("the payload of %s has no more properties than GitHub takes", async (event) => {
   expect(await apply(sampleMessage(event))).toEqual({ kind: "delivered" });
 });
 

@@ -6,7 +6,7 @@ import type { CommentRow } from "../../message/comment-row.ts";
 import type { ForHistory, GateTime } from "../../message/for-history.ts";
 import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { type EntryState, words } from "../../pull-requests/ledger.ts";
-import { eventTypes } from "../../destination/event-types.ts";
+import { eventTypes } from "../../template/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
 

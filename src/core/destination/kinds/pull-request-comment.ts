@@ -2,8 +2,9 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { gitHubMarkdown } from "../../template/escaping.ts";
 import { commentShape } from "../../template/shape.ts";
-import { dnsLabelPattern, mapOf, text } from "../../fields/shared-schemas.ts";
+import { dnsLabel, mapOf, text } from "../../fields/shared-schemas.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
+import { noTraits } from "../destination-traits.ts";
 import { hostEvents } from "../event-types.ts";
 import type { HostKind } from "../kind.ts";
 
@@ -20,13 +21,6 @@ export interface PullRequestCommentConfig {
 }
 
 const sourcesMax = 100;
-
-const sourceName = text({
-  max: limits.labelValueMax,
-  pattern: dnsLabelPattern,
-  code: "InvalidName",
-  allowed: 'the name of a source. Use lowercase letters, digits and "-", with a letter or digit at both ends',
-});
 
 const sourceRepository = text({
   max: 255,
@@ -62,7 +56,7 @@ const schema = z
       .boolean()
       .optional()
       .describe("Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."),
-    sources: mapOf(sourceName, sourceRepository, { max: sourcesMax })
+    sources: mapOf(dnsLabel("the name of a source"), sourceRepository, { max: sourcesMax })
       .optional()
       .describe(
         "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart: acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that a bundle deploys. Default: none.",
@@ -74,14 +68,6 @@ export const pullRequestComment: HostKind<typeof schema, PullRequestCommentConfi
   schema,
   config: ({ body = "", ...options }) => ({ type: "pullRequestComment", body, ...options }),
   onByDefault: hostEvents,
-  traits: {
-    marksCommits: false,
-    showsEnvironment: false,
-    announcesCommits: false,
-    followsText: "loosely",
-    repeatsMessage: false,
-    keepsRow: true,
-    namesPullRequests: true,
-  },
+  traits: { ...noTraits, followsText: "loosely", keepsRow: true, namesPullRequests: true },
   place: null,
 };

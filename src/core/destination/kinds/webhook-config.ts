@@ -7,6 +7,8 @@ export type WebhookMethod = (typeof webhookMethods)[number];
 export const webhookFormats = ["event", "cloudevents", "template"] as const;
 export type WebhookFormat = (typeof webhookFormats)[number];
 
+export const webhookContentTypes = ["application/json", "application/x-www-form-urlencoded", "text/plain"] as const;
+
 export type WebhookAuth =
   | { readonly kind: "none" }
   | { readonly kind: "bearer"; readonly secret: SecretReference }
@@ -60,7 +62,7 @@ export interface WebhookConfig {
   readonly headers: Readonly<Record<string, string>>;
   readonly format: WebhookFormat;
   /** Content type of a template's body. */
-  readonly contentType: string;
+  readonly contentType: (typeof webhookContentTypes)[number];
   /** Handlebars source; "" unless format is "template". */
   readonly body: string;
   readonly auth: WebhookAuth;

@@ -1,5 +1,6 @@
 import { eventShape, fieldNames, fieldOf, fullNames, type Shape } from "../../template/shape.ts";
 import { nearest } from "../../template/suggest.ts";
+import { type Position, positionAt } from "../../template/syntax.ts";
 import { aKind, operandComplaint } from "./check-operands.ts";
 import { hasFunction, parseCondition } from "./condition.ts";
 import { type Parsed, partsOf } from "./metered-environment.ts";
@@ -10,11 +11,8 @@ import type { ProblemCode } from "../../fields/problem-codes.ts";
 /** Steps of all patterns of one `when` together, as RE2 compiles them: typical patterns have 50. */
 const patternSizeMax = 500;
 
-export interface ConditionProblem {
+export interface ConditionProblem extends Position {
   readonly code: ProblemCode;
-  /** Line and column count from 1. */
-  readonly line: number;
-  readonly column: number;
   readonly message: string;
 }
 
@@ -33,19 +31,14 @@ export const answerRoot: Root = new Map([["answer", null]]);
 export const responseRoot: Root = new Map([...answerRoot, ["status", { kind: "number" }]]);
 
 /**
- * Finds all problems of a condition; empty if it is valid. Unknown names are errors, as in templates. Types are checked as far as
+ * Finds all problems of an expression; empty if it is valid. Unknown names are errors, as in templates. Types are checked as far as
  * possible without an event: comparing a string with a number is always a mistake.
  */
-export function checkCondition(source: string, root: Root = eventRoot): readonly ConditionProblem[] {
-  return check(source, root, wantedResults.condition);
-}
-
-/** Finds all problems of an expression that gives a value to keep. */
-export function checkValue(source: string, root: Root): readonly ConditionProblem[] {
-  return check(source, root, wantedResults.value);
-}
-
-function check(source: string, root: Root, { kinds, remedy, example }: WantedResult) {
+export function checkCondition(
+  source: string,
+  root: Root = eventRoot,
+  { kinds, remedy, example }: WantedResult = wantedResults.condition,
+): readonly ConditionProblem[] {
   let parsed: Parsed;
   try {
     parsed = parseCondition(source);
@@ -285,9 +278,4 @@ function syntaxProblem(text: string, example: string): ConditionProblem {
   const detail = what === "" ? text : what;
   const message = `This is not CEL: ${detail.split("\n", 1)[0] ?? ""}. Write ${example}.`;
   return { code: "ConditionSyntax", line: Number(line), column: Number(column), message };
-}
-
-function positionAt(source: string, offset: number): { line: number; column: number } {
-  const before = source.slice(0, offset).split("\n");
-  return { line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };
 }

@@ -1,3 +1,4 @@
+import { aKind as inTemplate } from "../../template/check-call.ts";
 import type { Shape } from "../../template/shape.ts";
 
 /** The shapes of the operands of a CEL function or operator. A shape is null if it depends on the event. */
@@ -34,15 +35,7 @@ function typeMismatch(shapes: readonly (Shape | null)[], allowed: Kinds, rule: s
   return found === undefined || found === null ? "" : `${rule}; this is ${aKind(found)}.`;
 }
 
-/** "a number". */
-export function aKind({ kind }: Shape): string {
-  const kinds = {
-    text: "a string",
-    number: "a number",
-    boolean: "true or false",
-    nothing: "null",
-    list: "a list",
-    object: "an object",
-  };
-  return kinds[kind];
+/** "a number". What a template calls nothing is null in CEL. */
+export function aKind(shape: Shape): string {
+  return shape.kind === "nothing" ? "null" : inTemplate(shape);
 }

@@ -43,7 +43,7 @@ export function parseCondition(source: string): Parsed {
   return parse(source);
 }
 
-/** Compiles an expression in which `checkCondition` or `checkValue` finds nothing wrong. */
+/** Compiles an expression in which `checkCondition` finds nothing wrong. */
 export function compileCondition(source: string): Expression {
   const meter = new ConditionMeter();
   const parsed = parseCondition(source);

@@ -1,8 +1,8 @@
 import { webhookTimeoutDefaultMs } from "./defaults.ts";
 import { parseDuration } from "../../fields/duration.ts";
-import { secretOf } from "../../fields/secret-of.ts";
+import { secretOf } from "../../fields/secret-reference.ts";
 import type { FollowUp, WebhookAuth, WebhookConfig, WebhookSigning, WebhookTls } from "../../destination/kinds/webhook-config.ts";
-import type { WrittenAuth, WrittenSigning, WrittenTls, WrittenWebhook } from "../schema/written-webhook.ts";
+import type { WrittenWebhook } from "../schema/webhook-schema.ts";
 
 /** Fills in every default of a webhook. `namespace` is the default for its Secrets. */
 export function makeWebhookConfig(webhook: WrittenWebhook, namespace: string): WebhookConfig {
@@ -40,7 +40,7 @@ function followUpOf({ remember = {}, followUp, method: own = "POST" }: WrittenWe
   return { per, remember, lostWhen, requests };
 }
 
-function authOf(auth: WrittenAuth | undefined, namespace: string): WebhookAuth {
+function authOf(auth: WrittenWebhook["auth"], namespace: string): WebhookAuth {
   if (auth?.bearer !== undefined) return { kind: "bearer", secret: secretOf(auth.bearer.secretRef, namespace) };
   if (auth?.header !== undefined) {
     return { kind: "header", name: auth.header.name, secret: secretOf(auth.header.secretRef, namespace) };
@@ -51,14 +51,14 @@ function authOf(auth: WrittenAuth | undefined, namespace: string): WebhookAuth {
   return { kind: "basic", username: secretOf(usernameSecretRef, namespace), password: secretOf(passwordSecretRef, namespace) };
 }
 
-function signingOf(signing: WrittenSigning | undefined, namespace: string): WebhookSigning | null {
+function signingOf(signing: WrittenWebhook["signing"], namespace: string): WebhookSigning | null {
   if (signing === undefined) return null;
   const { secretRef, previousSecretRef } = signing;
   const previous = previousSecretRef === undefined ? null : secretOf(previousSecretRef, namespace);
   return { current: secretOf(secretRef, namespace), previous };
 }
 
-function tlsOf(tls: WrittenTls | undefined, namespace: string): WebhookTls | null {
+function tlsOf(tls: WrittenWebhook["tls"], namespace: string): WebhookTls | null {
   if (tls === undefined) return null;
   const { caSecretRef, clientCertSecretRef } = tls;
   // The keys of a Secret of type kubernetes.io/tls.

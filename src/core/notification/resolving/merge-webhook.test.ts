@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { mergeWebhook } from "./merge-webhook.ts";
-import type { WrittenWebhook } from "../schema/written-webhook.ts";
+import type { WrittenWebhook } from "../schema/webhook-schema.ts";
 
 const secret = (key: string) => ({ namespace: "platform", name: "hook", key });
 const credentials: WrittenWebhook = {

@@ -1,5 +1,5 @@
 import { isSameValue } from "../../fleet/same-record.ts";
-import type { WrittenWebhook } from "../schema/written-webhook.ts";
+import type { WrittenWebhook } from "../schema/webhook-schema.ts";
 
 /**
  * Overrides a webhook with the lower level's fields. An override that changes the address (`url`, `urlSecretRef`) does not

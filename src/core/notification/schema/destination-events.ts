@@ -1,11 +1,10 @@
 import { oneOf } from "../../fields/found.ts";
 import type { Complaint } from "../../fields/shared-schemas.ts";
 import type { WrittenDestination } from "./written-destination.ts";
-import { type EventType, hostEvents } from "../../destination/event-types.ts";
+import type { EventType } from "../rule.ts";
+import { hostEvents } from "../../destination/event-types.ts";
 import { historyEvents } from "../../destination/kinds/history-config.ts";
 import { chosenHost } from "../../destination/written-host.ts";
-
-export { hostEvents } from "../../destination/event-types.ts";
 
 /** Events about one bundle on one cluster, and about one cluster. They have their own streams. */
 export const bundleEvents = ["BundleDeployed", "BundleFailed", "BundleDrifted"] as const satisfies readonly EventType[];
@@ -16,22 +15,6 @@ export const pollingEvents = ["GitRepoUnreadable", "GitRepoReadable"] as const s
 
 /** Whether Fleet follows the head of a GitRepo's branch. */
 export const behindEvents = ["GitRepoBehind", "GitRepoCaughtUp"] as const satisfies readonly EventType[];
-
-/** Every event that a destination can ask for. */
-export const webhookEvents = [
-  "GitRepoAdded",
-  "GitRepoRemoved",
-  "GitRepoDeploying",
-  "GitRepoWaiting",
-  "GitRepoReady",
-  "GitRepoFailed",
-  "GitRepoRolledBack",
-  "GitRepoDegraded",
-  ...bundleEvents,
-  ...clusterEvents,
-  ...pollingEvents,
-  ...behindEvents,
-] as const satisfies readonly EventType[];
 
 /** The default for a destination's `events`. */
 export const defaultEvents = {

@@ -1,13 +1,15 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { conditionComplaint } from "../conditions/condition-complaint.ts";
-import { foreignEvents, hostEvents, webhookEvents } from "./destination-events.ts";
+import { foreignEvents } from "./destination-events.ts";
+import { hostEvents } from "../../destination/event-types.ts";
+import { eventTypes } from "../../template/event-types.ts";
 import { formerEventsNames } from "./former-events.ts";
 import { hostSchema, accountCel } from "../../destination/host-schema.ts";
 import { historySchema } from "../../destination/kinds/history-config.ts";
 import { historyCel, historyComplaints } from "./history-complaints.ts";
 import { incompletenessOf } from "./incomplete.ts";
-import { type CelRule, checked, type Complaint, dnsLabelPattern, setOf, text } from "../../fields/shared-schemas.ts";
+import { type CelRule, checked, type Complaint, dnsLabel, setOf, text } from "../../fields/shared-schemas.ts";
 import { clusterSecretSchema, type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
 import { webhookFieldNames, webhookSchema } from "./webhook-schema.ts";
 import type { WrittenDestination } from "./written-destination.ts";
@@ -15,13 +17,10 @@ import { type HostName, hostNames, hosts } from "../../destination/hosts.ts";
 import type { WrittenHost } from "../../destination/written-host.ts";
 
 const common = {
-  name: text({
-    max: limits.destinationNameMax,
-    pattern: dnsLabelPattern,
-    code: "InvalidName",
-    allowed: 'a valid name. Use lowercase letters, digits and "-", with a letter or digit at both ends',
-  }).describe("The destination's name, unique in the Notification. Its streams are stored under this name."),
-  events: setOf(z.enum(webhookEvents), { max: webhookEvents.length })
+  name: dnsLabel("a valid name", limits.destinationNameMax).describe(
+    "The destination's name, unique in the Notification. Its streams are stored under this name.",
+  ),
+  events: setOf(z.enum(eventTypes), { max: eventTypes.length })
     .optional()
     .describe(
       "The events to send. Default for a git host: GitRepoDeploying (except for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. " +
@@ -31,7 +30,7 @@ const common = {
     max: limits.conditionMax,
     code: "MissingField",
     allowed: "an expression. Write what must be true of the event",
-    complain: (value) => conditionComplaint(value),
+    complain: conditionComplaint,
   })
     .optional()
     .describe(

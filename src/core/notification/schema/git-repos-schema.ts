@@ -21,19 +21,16 @@ const fieldsOf = (kind: "GitRepo" | "HelmOp") => ({
 const namespacesOf = (kind: "GitRepo" | "HelmOp") =>
   setOf(pattern("namespaces"), { max: globsMax }).describe(`Patterns; one of them must match the ${kind}'s namespace.`);
 
-/** Selects the GitRepos of a Notification. */
 export const gitReposSchema = z
   .strictObject(fieldsOf("GitRepo"))
   .partial()
   .describe("The GitRepos to report. Default: all in the Notification's namespace.");
 
-/** The same for a ClusterNotification. */
 export const clusterGitReposSchema = z
   .strictObject({ ...fieldsOf("GitRepo"), namespaces: namespacesOf("GitRepo") })
   .partial()
   .describe("The GitRepos to report. Default: all, in every namespace.");
 
-/** Selects the HelmOps that a Notification reports in addition to its GitRepos. */
 export const helmOpsSchema = z
   .strictObject(fieldsOf("HelmOp"))
   .partial()
@@ -41,7 +38,6 @@ export const helmOpsSchema = z
     "The HelmOps to report, only to webhooks and the history. {} selects all in the Notification's namespace. Default: none.",
   );
 
-/** The same for a ClusterNotification. */
 export const clusterHelmOpsSchema = z
   .strictObject({ ...fieldsOf("HelmOp"), namespaces: namespacesOf("HelmOp") })
   .partial()

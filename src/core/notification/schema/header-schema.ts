@@ -43,12 +43,12 @@ const reservedPrefixes = ["webhook-", "signalman-"];
 
 const namePattern = "^[-A-Za-z0-9!#$%&'*+.^_`|~]+$";
 
-const name = text({
+const nameOptions = {
   max: headerNameMax,
   pattern: namePattern,
   code: "InvalidHeaderName",
   allowed: "the name of a header. Use letters, digits and -",
-});
+} as const;
 
 const value = text({
   min: 0,
@@ -88,10 +88,7 @@ const celNames = (names: Readonly<Record<string, string>>) =>
 
 /** The name of a header whose value is a secret: `Authorization` is allowed here. */
 export const headerNameSchema = text({
-  max: headerNameMax,
-  pattern: namePattern,
-  code: "InvalidHeaderName",
-  allowed: "the name of a header. Use letters, digits and -",
+  ...nameOptions,
   complain: (value) => complainOfName(value, reserved),
   cel: [
     {
@@ -112,6 +109,6 @@ const cel = [
   },
 ];
 
-export const headersSchema = mapOf(name, value, { max: headersMax, complain, cel }).describe(
+export const headersSchema = mapOf(text(nameOptions), value, { max: headersMax, complain, cel }).describe(
   "Extra request headers. Values may be templates. For a secret, use auth.",
 );

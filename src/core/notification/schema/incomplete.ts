@@ -4,7 +4,7 @@ import { historyComplaints } from "./history-complaints.ts";
 import { namesGitRepo } from "../../destination/kinds/commit-status.ts";
 import type { Complaint } from "../../fields/shared-schemas.ts";
 import type { WrittenDestination } from "./written-destination.ts";
-import type { WrittenWebhook } from "./written-webhook.ts";
+import type { WrittenWebhook } from "./webhook-schema.ts";
 import { complainOfMethod } from "./webhook-follow-up-schema.ts";
 import { type ChosenHost, chosenHost } from "../../destination/written-host.ts";
 import { hostNames } from "../../destination/hosts.ts";

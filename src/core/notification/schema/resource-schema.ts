@@ -1,17 +1,9 @@
 import { z } from "zod";
-import { limits } from "../../limits.ts";
 import { apiVersion, clusterNotificationSpecSchema, notificationSpecSchema } from "./schema.ts";
-import { checked, dnsNamePattern, namespaceName, text } from "../../fields/shared-schemas.ts";
-
-const name = text({
-  max: limits.globLengthMax,
-  pattern: dnsNamePattern,
-  code: "InvalidName",
-  allowed: 'a Kubernetes name. Use lowercase letters, digits, "-" and "."',
-});
+import { checked, namespaceName, objectName } from "../../fields/shared-schemas.ts";
 
 const metadata = z.looseObject({
-  name,
+  name: objectName(),
   namespace: namespaceName.optional(),
   generation: z.number().optional(),
   creationTimestamp: z.string().nullish(),
@@ -36,10 +28,7 @@ export const notificationSchema = z.strictObject({
   status: z.unknown().optional(),
 });
 
-export const clusterNotificationSchema = z.strictObject({
-  apiVersion: z.literal(apiVersion),
-  kind: z.enum(kinds),
+export const clusterNotificationSchema = notificationSchema.extend({
   metadata: clusterMetadata,
   spec: clusterNotificationSpecSchema,
-  status: z.unknown().optional(),
 });

@@ -7,7 +7,7 @@ import { complainOfComments } from "./one-comment.ts";
 import { clusterTargetsSchema, targetsSchema } from "./target-schema.ts";
 import { maxOfflineSchema } from "./max-offline-schema.ts";
 import { timingSchema } from "./timing-schema.ts";
-import { complainOfNames } from "./unique-names.ts";
+import { namedList } from "./named-list.ts";
 
 export const apiGroup = "signalman.dev";
 export const apiVersion = "signalman.dev/v1alpha1";
@@ -28,16 +28,7 @@ const common = {
     ),
 };
 
-/** The metadata that both lists of destinations share. */
-const listMeta = { "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"] };
 const listDescription = `The destinations that receive messages: 1 to ${limits.destinationsMax}.`;
-
-const destinations = checked(z.array(destinationSchema).min(1).max(limits.destinationsMax), {
-  complain: (list) => complainOfNames("Destination", list),
-});
-const clusterDestinations = checked(z.array(clusterDestinationSchema).min(1).max(limits.destinationsMax), {
-  complain: (list) => complainOfNames("Destination", list),
-});
 
 const emptySpec = {
   code: "MissingField",
@@ -45,14 +36,12 @@ const emptySpec = {
   message: 'The spec is empty. Add "destinations", or a field that overrides the ClusterNotification of the same name.',
 } as const;
 
-/** `spec` of a Notification. */
 export const notificationSpecSchema = checked(
   z.strictObject({
     ...common,
     gitRepos: gitReposSchema.optional(),
     helmOps: helmOpsSchema.optional(),
-    destinations: destinations
-      .meta(listMeta)
+    destinations: namedList("Destination", destinationSchema, limits.destinationsMax)
       .optional()
       .describe(`${listDescription} Optional if a target or the ClusterNotification of the same name has some.`),
     targets: targetsSchema.optional(),
@@ -60,13 +49,12 @@ export const notificationSpecSchema = checked(
   { complain: (spec) => (Object.keys(spec).length === 0 ? [emptySpec] : complainOfComments(spec)) },
 );
 
-/** `spec` of a ClusterNotification. */
 export const clusterNotificationSpecSchema = checked(
   z.strictObject({
     ...common,
     gitRepos: clusterGitReposSchema.optional(),
     helmOps: clusterHelmOpsSchema.optional(),
-    destinations: clusterDestinations.meta(listMeta).describe(listDescription),
+    destinations: namedList("Destination", clusterDestinationSchema, limits.destinationsMax).describe(listDescription),
     targets: clusterTargetsSchema.optional(),
   }),
   { complain: complainOfComments },

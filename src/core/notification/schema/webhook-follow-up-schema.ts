@@ -1,13 +1,11 @@
 import { z } from "zod";
-import { followUpScopes, hasBody, webhookMethods } from "../../destination/kinds/webhook-config.ts";
+import { followUpScopes, hasBody, type WebhookMethod, webhookMethods } from "../../destination/kinds/webhook-config.ts";
 import { type CelRule, checked, type Complaint, mapOf, text } from "../../fields/shared-schemas.ts";
-import { templateComplaints } from "../../fields/template-complaints.ts";
 import { webhookPathSchema } from "../../fields/url-schema.ts";
 import { limits } from "../../limits.ts";
-import { followUpShape } from "../../template/shape.ts";
 import { answerRoot, responseRoot } from "../conditions/check-condition.ts";
-import { conditionComplaint, valueComplaint } from "../conditions/condition-complaint.ts";
-import type { WrittenWebhook } from "./written-webhook.ts";
+import { conditionComplaint } from "../conditions/condition-complaint.ts";
+import { wantedResults } from "../conditions/wanted-results.ts";
 
 /** Slack needs two values. They are stored with every stream. */
 const valuesMax = 5;
@@ -26,7 +24,9 @@ export const rememberSchema = mapOf(
     code: "InvalidName",
     allowed: "the name of a value. Use letters and digits, and begin with a small letter",
   }),
-  expression("where the value is in the answer, like answer.id", (value) => valueComplaint(value, answerRoot)),
+  expression("where the value is in the answer, like answer.id", (value) =>
+    conditionComplaint(value, answerRoot, wantedResults.value),
+  ),
   {
     max: valuesMax,
     complain: (values) => {
@@ -45,6 +45,23 @@ export const rememberSchema = mapOf(
   "Values to keep from the answer to the first request, by name: CEL expressions over `answer`, each giving a string or a whole number. followUp reads them as remembered.NAME.",
 );
 
+export function complainOfUnsentBody({
+  method,
+  body,
+}: {
+  method?: WebhookMethod | undefined;
+  body?: string | undefined;
+}): readonly Complaint[] {
+  if (body === undefined || method === undefined || hasBody(method)) return [];
+  return [{ code: "UnusedField", path: ["body"], message: `${method} sends no body. Remove it, or write method: POST.` }];
+}
+
+export const unsentBodyCel: CelRule = {
+  rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])",
+  message: "GET and HEAD send no body",
+  fieldPath: ".body",
+};
+
 const request = checked(
   z
     .strictObject({
@@ -60,19 +77,7 @@ const request = checked(
       ),
     })
     .partial(),
-  {
-    complain: ({ method, body }) => {
-      if (body === undefined || method === undefined || hasBody(method)) return [];
-      return [{ code: "UnusedField", path: ["body"], message: `${method} sends no body. Remove it, or write method: POST.` }];
-    },
-    cel: [
-      {
-        rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])",
-        message: "GET and HEAD send no body",
-        fieldPath: ".body",
-      },
-    ],
-  },
+  { complain: complainOfUnsentBody, cel: [unsentBodyCel] },
 );
 
 export const followUpSchema = z
@@ -100,36 +105,11 @@ export const followUpSchema = z
   })
   .describe("The requests for later messages, which continue what the first request made: an edit, a reply. Needs remember.");
 
-/** Checks `remember` and `followUp` against each other and against their webhook. They are always written at one level. */
-export function complainOfFollowUp(webhook: WrittenWebhook): readonly Complaint[] {
-  const { remember, followUp, method = "POST" } = webhook;
-  if (followUp === undefined) {
-    const message = "Only followUp reads these values. Add followUp beside it, or remove remember.";
-    return remember === undefined ? [] : [{ code: "UnusedField", path: ["remember"], message }];
-  }
-  if (remember === undefined) {
-    const message = "followUp needs values from the first answer. Add remember beside it, like remember: { id: answer.id }.";
-    return [{ code: "MissingField", path: ["remember"], message }];
-  }
-  return [...complainOfMethod(method), ...complainOfTemplates(webhook)];
-}
-
 /** Refuses to store what a mere read returns: an author could otherwise read from servers that only Signalman can reach. */
-export function complainOfMethod(method: (typeof webhookMethods)[number]): readonly Complaint[] {
+export function complainOfMethod(method: WebhookMethod): readonly Complaint[] {
   if (hasBody(method)) return [];
   const message = `${method} makes nothing to follow up. Write method: POST, or remove remember and followUp.`;
   return [{ code: "UnusedField", path: ["remember"], message }];
-}
-
-/** An override may inherit its content type from another level, so its bodies are checked as text by default. */
-function complainOfTemplates({ url, urlSecretRef, contentType, remember = {}, followUp }: WrittenWebhook): readonly Complaint[] {
-  const shape = followUpShape(Object.keys(remember));
-  const bodyType = contentType ?? (url === undefined && urlSecretRef === undefined ? "text/plain" : "application/json");
-  return (followUp?.requests ?? []).flatMap(({ path = "", body = "" }, index) => {
-    const check = (field: string, source: string, type: string) =>
-      source === "" ? [] : templateComplaints(source, { contentType: type, shape, path: ["followUp", "requests", index, field] });
-    return [...check("path", path, "application/x-www-form-urlencoded"), ...check("body", body, bodyType)];
-  });
 }
 
 export const followUpCel: readonly CelRule[] = [

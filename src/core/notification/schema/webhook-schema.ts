@@ -7,13 +7,20 @@ import { headersSchema } from "./header-schema.ts";
 import { type CelRule, checked, type Complaint, text } from "../../fields/shared-schemas.ts";
 import { type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
-import { hasBody, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";
+import { hasBody, webhookContentTypes, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";
 import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-schema.ts";
-import { complainOfFollowUp, followUpCel, followUpSchema, rememberSchema } from "./webhook-follow-up-schema.ts";
+import {
+  complainOfMethod,
+  complainOfUnsentBody,
+  followUpCel,
+  followUpSchema,
+  rememberSchema,
+  unsentBodyCel,
+} from "./webhook-follow-up-schema.ts";
 import { mentionsSchema } from "./webhook-mentions-schema.ts";
-import { statusShape } from "../../template/shape.ts";
+import type { ContentType } from "../../template/escaping.ts";
+import { followUpShape, statusShape } from "../../template/shape.ts";
 import { webhookUrlSchema } from "../../fields/url-schema.ts";
-import type { WrittenWebhook } from "./written-webhook.ts";
 import { durationText } from "../../fields/duration-schema.ts";
 
 /** The timeout of one webhook attempt: a shorter one is useless, and a longer one would outlive the Lease. */
@@ -41,7 +48,7 @@ const fields = (secret: SecretSchema) => ({
       "event sends the documented JSON of the event, cloudevents the same as a CloudEvent (1.0, structured), template sends body. Default event.",
     ),
   contentType: z
-    .enum(["application/json", "application/x-www-form-urlencoded", "text/plain"])
+    .enum(webhookContentTypes)
     .describe(
       "The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked before it is sent. Default application/json.",
     ),
@@ -69,6 +76,11 @@ const fields = (secret: SecretSchema) => ({
     "How long one request may take. Default 10s.",
   ),
 });
+
+const partialSchema = (secret: SecretSchema) => z.strictObject(fields(secret)).partial();
+
+/** `spec.destinations[].webhook` as written. Absent fields come from the level above or are defaults. */
+export type WrittenWebhook = z.output<ReturnType<typeof partialSchema>>;
 
 export const webhookFieldNames = Object.keys(fields(secretSchema));
 
@@ -129,10 +141,9 @@ function complainOfBodyAuth({ auth, method = "POST", contentType }: WrittenWebho
 
 /** Checks `body` and `contentType`, which only `format: template` uses. */
 function complainOfFormat(webhook: WrittenWebhook): readonly Complaint[] {
-  const { format, method } = webhook;
-  if (webhook.body !== undefined && method !== undefined && !hasBody(method)) {
-    return [{ code: "UnusedField", path: ["body"], message: `${method} sends no body. Remove it, or write method: POST.` }];
-  }
+  const { format } = webhook;
+  const unsent = complainOfUnsentBody(webhook);
+  if (unsent.length > 0) return unsent;
   if (format === undefined || format === "template") return complainOfTemplate(webhook);
   return (["body", "contentType"] as const).flatMap((field): Complaint[] => {
     if (webhook[field] === undefined) return [];
@@ -159,12 +170,33 @@ function complainOfTemplate({
   });
 }
 
+/** Checks `remember` and `followUp` against each other and against their webhook. They are always written at one level. */
+function complainOfFollowUp(webhook: WrittenWebhook): readonly Complaint[] {
+  const { remember, followUp, method = "POST" } = webhook;
+  if (followUp === undefined) {
+    const message = "Only followUp reads these values. Add followUp beside it, or remove remember.";
+    return remember === undefined ? [] : [{ code: "UnusedField", path: ["remember"], message }];
+  }
+  if (remember === undefined) {
+    const message = "followUp needs values from the first answer. Add remember beside it, like remember: { id: answer.id }.";
+    return [{ code: "MissingField", path: ["remember"], message }];
+  }
+  return [...complainOfMethod(method), ...complainOfRequests(webhook)];
+}
+
+/** An override may inherit its content type from another level, so its bodies are checked as text by default. */
+function complainOfRequests({ url, urlSecretRef, contentType, remember = {}, followUp }: WrittenWebhook): readonly Complaint[] {
+  const shape = followUpShape(Object.keys(remember));
+  const bodyType = contentType ?? (url === undefined && urlSecretRef === undefined ? "text/plain" : "application/json");
+  return (followUp?.requests ?? []).flatMap(({ path = "", body = "" }, index) => {
+    const check = (field: string, source: string, type: ContentType) =>
+      source === "" ? [] : templateComplaints(source, { contentType: type, shape, path: ["followUp", "requests", index, field] });
+    return [...check("path", path, "application/x-www-form-urlencoded"), ...check("body", body, bodyType)];
+  });
+}
+
 const cel: readonly CelRule[] = [
-  {
-    rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])",
-    message: "GET and HEAD send no body",
-    fieldPath: ".body",
-  },
+  unsentBodyCel,
   {
     rule: "!has(self.url) || !has(self.urlSecretRef)",
     message: "url and urlSecretRef are both set",
@@ -200,7 +232,5 @@ const cel: readonly CelRule[] = [
 
 /** A webhook as a Notification may write it: every field may come from the ClusterNotification of the same name. */
 export function webhookSchema(secret: SecretSchema) {
-  return checked(z.strictObject(fields(secret)).partial(), { complain: complainOfCombination, cel }).describe(
-    "An HTTP request to any receiver.",
-  );
+  return checked(partialSchema(secret), { complain: complainOfCombination, cel }).describe("An HTTP request to any receiver.");
 }

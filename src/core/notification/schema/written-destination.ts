@@ -1,5 +1,5 @@
 import type { EventType } from "../rule.ts";
-import type { WrittenWebhook } from "./written-webhook.ts";
+import type { WrittenWebhook } from "./webhook-schema.ts";
 import type { WrittenHosts } from "../../destination/written-host.ts";
 
 /** One entry of `spec.destinations`, of either kind, as written. Absent fields come from the level above or are defaults. */
