@@ -18,7 +18,7 @@ const histories = [
   "src/{main,commands/render/render-trial,hosts/github/authorities}.test.ts",
   "test/{notifications/smuggling,tidy/lint}.test.ts",
   "src/hosts/gitlab/git.test.ts",
-  "test/scenarios/many-commits.test.ts",
+  "test/scenarios/{many-commits,written-bytes}.test.ts",
   "test/contract/{git-host,recordings}.simulated.test.ts",
   "test/{properties,pull-requests,replay,simulation,truth}/**/*.test.ts",
 ];

@@ -10,14 +10,15 @@ const sharedFieldsMin = 3;
  */
 export function withoutRepeats(rows: readonly FieldRow[], earlierRows: readonly FieldRow[] = []): FieldRow[] {
   const all = [...earlierRows, ...rows];
-  const listed = earlierRows.map(pathOf);
+  const listed = earlierRows.map((it) => fieldsOf(all, pathOf(it)));
   const shortened: string[] = [];
   return rows.flatMap((row) => {
     const path = pathOf(row);
     if (shortened.some((it) => isBelow(path, it))) return [];
-    const note = listed.map((it) => sameFieldsNote(all, path, it)).find((it) => it !== null);
+    const own = fieldsOf(all, path);
+    const note = listed.map((it) => sameFieldsNote(own, it)).find((it) => it !== null);
     if (note === undefined) {
-      listed.push(path);
+      listed.push(own);
       return [row];
     }
     shortened.push(path);
@@ -26,19 +27,22 @@ export function withoutRepeats(rows: readonly FieldRow[], earlierRows: readonly 
   });
 }
 
-function sameFieldsNote(rows: readonly FieldRow[], path: string, earlierPath: string): string | null {
-  const own = fieldsOf(rows, path);
-  const earlier = fieldsOf(rows, earlierPath);
+/** The rows below a path, by their names and as texts that do not contain the path. */
+interface Fields {
+  readonly path: string;
+  readonly texts: ReadonlyMap<string, string>;
+}
+
+function sameFieldsNote({ texts: own }: Fields, { path: earlierPath, texts: earlier }: Fields): string | null {
   if (own.size < sharedFieldsMin || [...own].some(([name, text]) => earlier.get(name) !== text)) return null;
   const lacking = [...earlier.keys()].filter((it) => !own.has(it)).map((it) => `\`${it}\``);
   return `It has the fields of \`${earlierPath}\`${lacking.length === 0 ? "" : `, except ${lacking.join(", ")}`}.`;
 }
 
-/** The rows below a path, by their names and as texts that do not contain the path. */
-function fieldsOf(rows: readonly FieldRow[], path: string): Map<string, string> {
+function fieldsOf(rows: readonly FieldRow[], path: string): Fields {
   const below = rows.filter((it) => isBelow(pathOf(it), path));
   const nameOf = (row: FieldRow) => pathOf(row).slice(pathOf(row).indexOf(".", path.length) + 1);
-  return new Map(below.map((it) => [nameOf(it), it.join("|").replace(path, "")]));
+  return { path, texts: new Map(below.map((it) => [nameOf(it), it.join("|").replace(path, "")])) };
 }
 
 function pathOf([name = ""]: FieldRow): string {

@@ -17,7 +17,6 @@ import {
 import { answerRegistration } from "./github-registration.ts";
 import { principalName } from "./github-api-app.ts";
 import type { OperationAnswer } from "./github-api-operation.ts";
-import type { GitHubGraphqlSchema } from "./github-graphql-schema.ts";
 import { plainHeaders, readBody, startHttpFace, type HttpFace, type HttpFaceOptions } from "./http-face.ts";
 
 export interface GitHubApiOptions extends HttpFaceOptions {
@@ -33,6 +32,9 @@ export interface GitHubApiOptions extends HttpFaceOptions {
 /** Larger than any body that GitHub accepts at the endpoints that Signalman writes to. */
 const bodyBytesMax = 4 * 1024 * 1024;
 
+const restSchema = shared(async () => (await import("./github-api-schema.ts")).loadGitHubSchema());
+const graphqlSchema = shared(async () => (await import("./github-graphql-schema.ts")).loadGitHubGraphqlSchema());
+
 /**
  * Serves a world as GitHub's REST and GraphQL API, with the world's faults and outages. The paths of github.com are at the root
  * (`GITHUB_API_URL=<url>`). Those of GHES are under `/api/v3` and `/api/graphql`, and send no rate limit headers, because GHES
@@ -43,9 +45,9 @@ export async function startGitHubApi(
   options: GitHubApiOptions = {},
 ): Promise<Pick<HttpFace, "url" | "close">> {
   const isValidated = options.validate ?? true;
-  const schema = isValidated ? (await import("./github-api-schema.ts")).loadGitHubSchema() : null;
+  const schema = isValidated ? await restSchema() : null;
   const ending = new AbortController();
-  const surroundings = { world, schema, graphqlSchema: isValidated ? readGraphqlSchema() : async () => null };
+  const surroundings = { world, schema, graphqlSchema: isValidated ? graphqlSchema : async () => null };
   const serving: Serving = {
     surroundings,
     signal: ending.signal,
@@ -66,10 +68,10 @@ export async function startGitHubApi(
   };
 }
 
-/** Loads the schema once, on first use. */
-function readGraphqlSchema(): ApiSurroundings["graphqlSchema"] {
-  let reading: Promise<GitHubGraphqlSchema> | null = null;
-  return () => (reading ??= import("./github-graphql-schema.ts").then((it) => it.loadGitHubGraphqlSchema()));
+/** A schema is loaded on first use. All servers of a process share it, because to compile it takes longer than most tests. */
+function shared<Schema>(load: () => Promise<Schema>): () => Promise<Schema> {
+  let loading: Promise<Schema> | null = null;
+  return () => (loading ??= load());
 }
 
 interface Serving {

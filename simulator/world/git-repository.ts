@@ -62,7 +62,7 @@ export interface GitRepositoryOptions {
 export async function createGitRepository(options: GitRepositoryOptions): Promise<GitRepository> {
   const directory = await mkdtemp(join(tmpdir(), "signalman-git-"));
   const defaultBranch = options.defaultBranch ?? "main";
-  await runGit(directory, ["init", "--quiet", "--bare", "--initial-branch", defaultBranch, directory]);
+  await runGit(directory, ["init", "--quiet", "--bare", "--template=", "--initial-branch", defaultBranch, directory]);
   return new TemporaryGitRepository(directory, defaultBranch, options.now);
 }
 
