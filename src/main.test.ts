@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import manifest from "../package.json" with { type: "json" };
-import { verbs } from "./settings/setting.ts";
+import { verbs } from "./settings/verbs.ts";
 
 const root = join(import.meta.dirname, "..");
 const program = join(root, "bin/signalman");

@@ -1,5 +1,5 @@
 import { overview } from "./settings/settings-help.ts";
-import { type Verb, verbs } from "./settings/setting.ts";
+import { type Verb, verbs } from "./settings/verbs.ts";
 import { stopOnSignals } from "./stop-on-signals.ts";
 import { nearest } from "./core/template/suggest.ts";
 import { version } from "./telemetry/version.ts";

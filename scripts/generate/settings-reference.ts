@@ -1,5 +1,6 @@
-import { flagOf, verbTexts } from "../../src/settings/settings-help.ts";
-import { type Setting, verbs } from "../../src/settings/setting.ts";
+import { flagOf } from "../../src/settings/settings-help.ts";
+import type { Setting } from "../../src/settings/setting.ts";
+import { verbs, verbTexts } from "../../src/settings/verbs.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
 import { tableRow } from "./table-row.ts";
 
@@ -27,6 +28,6 @@ verb prints its settings. A verb that is called wrongly, or refuses to start, pr
 
 function rowOf(setting: Setting): string {
   const { flag, variable, description } = setting;
-  const flagText = flag === null ? "" : `\`${flagOf(setting)}\``;
-  return tableRow([flagText, variable === null ? "" : `\`${variable}\``, description]);
+  const flagText = flag === undefined ? "" : `\`${flagOf(setting)}\``;
+  return tableRow([flagText, variable === undefined ? "" : `\`${variable}\``, description]);
 }

@@ -8,7 +8,7 @@ import { gitRepo, shaOf } from "../../bench/rollout-objects.ts";
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import { type Verb, verbs } from "../settings/setting.ts";
+import { type Verb, verbs } from "../settings/verbs.ts";
 import { readSettings } from "../settings/settings.ts";
 import { Connections } from "./connections.ts";
 import { explain } from "./explain.ts";

@@ -5,7 +5,7 @@ import { networkInterfaces } from "node:os";
 import type { IncomingMessage } from "node:http";
 import { pino } from "pino";
 import { afterEach, describe, expect, test } from "vitest";
-import { settingsTable } from "../settings/settings-table.ts";
+import { sampleSettings } from "../../test/samples/settings.ts";
 import { Health } from "../telemetry/health.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
 import { type RunningServer, type ServerOptions, startServer, hookBytesMax } from "./server.ts";
@@ -61,7 +61,7 @@ describe("the operations port", () => {
 
   const hasIPv6 = Object.values(networkInterfaces()).some((it) => it?.some(({ address }) => address === "::1"));
   test.runIf(hasIPv6)("by default it answers over IPv4 and over IPv6, as clusters have either", async () => {
-    const { port } = new URL((await start({ host: settingsTable.host.fallback })).opsUrl);
+    const { port } = new URL((await start({ host: sampleSettings().host })).opsUrl);
     for (const address of ["127.0.0.1", "[::1]"]) expect((await fetch(`http://${address}:${port}/healthz`)).status).toBe(200);
   });
 

@@ -1,6 +1,7 @@
 import { parseCommitAsTyped, parsePullRequest } from "./change-values.ts";
-import type { Setting, Verb } from "./setting.ts";
-import { parseInteger, parseName, parseOneOf, parseText, parseUrl } from "./setting-values.ts";
+import type { Setting } from "./setting.ts";
+import { parseInteger, parseName, parseOneOf, parseUrl } from "./setting-values.ts";
+import type { Verb } from "./verbs.ts";
 
 /** The verbs that read the history of rollouts with the user's kubeconfig. */
 export const historyReaders: readonly Verb[] = ["status", "history", "board"];
@@ -12,35 +13,26 @@ export const historySettings = {
     variable: "SIGNALMAN_BOARD_URL",
     placeholder: "URL",
     parse: parseUrl,
-    fallback: "",
     usedBy: ["run"],
     description: "Address at which people open the board. Statuses, check runs and comments then link to their rollout there.",
   },
   kubeContext: {
     flag: "context",
-    variable: null,
     placeholder: "NAME",
-    parse: parseText,
-    fallback: "",
     usedBy: historyReaders,
     description: "Context of the kubeconfig. Default: the current one.",
   },
   shownNamespace: {
     flag: "namespace",
     short: "n",
-    variable: null,
     placeholder: "NAME",
     parse: parseName({ max: 63 }),
-    fallback: "",
     usedBy: historyReaders,
     description: "Namespace of the GitRepos. Default: that of the context.",
   },
   allNamespaces: {
     flag: "all-namespaces",
     short: "A",
-    variable: null,
-    placeholder: null,
-    parse: null,
     fallback: false,
     usedBy: historyReaders,
     description: "Shows the GitRepos of all namespaces.",
@@ -48,7 +40,6 @@ export const historySettings = {
   historyOutput: {
     flag: "output",
     short: "o",
-    variable: null,
     placeholder: "FORM",
     parse: parseOneOf(["text", "wide", "json"] as const),
     fallback: "text",
@@ -57,7 +48,6 @@ export const historySettings = {
   },
   askedPullRequest: {
     flag: "pull-request",
-    variable: null,
     placeholder: "NUMBER",
     parse: parsePullRequest,
     fallback: null,
@@ -66,7 +56,6 @@ export const historySettings = {
   },
   askedCommit: {
     flag: "commit",
-    variable: null,
     placeholder: "SHA",
     parse: parseCommitAsTyped,
     fallback: null,
@@ -75,19 +64,13 @@ export const historySettings = {
   },
   askedCluster: {
     flag: "cluster",
-    variable: null,
     placeholder: "NAME",
-    parse: parseText,
-    fallback: "",
     usedBy: ["status"],
     description: "Shows what runs on this downstream cluster: its name in Rancher, or in Fleet.",
   },
   askedTime: {
     flag: "at",
-    variable: null,
     placeholder: "TIME",
-    parse: parseText,
-    fallback: "",
     usedBy: ["history"],
     description:
       "Shows what ran at this time: '2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z. A time without a zone is local.",
@@ -95,9 +78,7 @@ export const historySettings = {
   // These two have no variable: many shells set HOST, which would open the board to the network.
   boardHost: {
     flag: "host",
-    variable: null,
     placeholder: "ADDRESS",
-    parse: parseText,
     fallback: "127.0.0.1",
     usedBy: ["board"],
     description:
@@ -105,7 +86,6 @@ export const historySettings = {
   },
   boardPort: {
     flag: "port",
-    variable: null,
     placeholder: "NUMBER",
     parse: parseInteger({ min: 0, max: 65_535 }),
     fallback: 3100,

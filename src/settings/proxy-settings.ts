@@ -1,6 +1,7 @@
 import { parseNoProxy } from "../http/proxy-choice.ts";
-import type { Setting, Verb } from "./setting.ts";
+import type { Setting } from "./setting.ts";
 import { parseProxy } from "./setting-values.ts";
+import type { Verb } from "./verbs.ts";
 
 /** The verbs that call GitHub or a webhook's receiver. */
 const usedBy: readonly Verb[] = ["run", "render", "send", "explain", "setup", "wait"];
@@ -8,30 +9,25 @@ const usedBy: readonly Verb[] = ["run", "render", "send", "explain", "setup", "w
 /** The part of `settingsTable` about proxies. */
 export const proxySettings = {
   httpsProxy: {
-    flag: null,
     variable: "HTTPS_PROXY",
     otherVariable: "https_proxy",
     placeholder: "URL",
     parse: parseProxy,
-    fallback: "",
     isSecret: true,
     usedBy,
     description:
       "Proxy for GitHub and webhooks at https:// addresses; http://HOST:PORT or https://HOST:PORT, with USER:PASSWORD@ if the proxy needs them.",
   },
   httpProxy: {
-    flag: null,
     variable: "HTTP_PROXY",
     otherVariable: "http_proxy",
     placeholder: "URL",
     parse: parseProxy,
-    fallback: "",
     isSecret: true,
     usedBy,
     description: "Proxy for GitHub and webhooks at http:// addresses.",
   },
   noProxy: {
-    flag: null,
     variable: "NO_PROXY",
     otherVariable: "no_proxy",
     placeholder: "HOSTS",

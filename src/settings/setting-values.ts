@@ -7,10 +7,6 @@ import { type HostName, hostNames } from "../core/destination/host-names.ts";
 
 /** Parsers of setting values. Each throws an Error whose message completes a sentence such as `PORT "x" …`. */
 
-export function parseText(text: string): string {
-  return text;
-}
-
 export function parseInteger({ min, max }: { min: number; max: number }): (text: string) => number {
   return (text) => {
     const number = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN;

@@ -1,7 +1,7 @@
 import { siteAtHost, siteOfApi } from "../core/destination/hosts/github-site.ts";
 import { generatesCode } from "./generates-code.ts";
 import { ownPrivateKey } from "../secrets/private-key.ts";
-import type { Verb } from "./setting.ts";
+import type { Verb } from "./verbs.ts";
 import type { SettingProblem } from "./setting-problem.ts";
 import { trialInstance } from "./trial-instance.ts";
 import type { Settings } from "./settings-table.ts";

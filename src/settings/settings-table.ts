@@ -2,18 +2,18 @@ import { limits } from "../core/limits.ts";
 import { parseAllowedEgress } from "../http/egress.ts";
 import { historyReaders, historySettings } from "./history-settings.ts";
 import { proxySettings } from "./proxy-settings.ts";
-import type { Setting, Verb } from "./setting.ts";
+import type { Setting } from "./setting.ts";
 import {
   parseDurationWithin,
   parseInteger,
   parseName,
   parseOneOf,
   parseRepositoryGrant,
-  parseText,
   parseUrl,
   parseHostName,
 } from "./setting-values.ts";
 import { verbSettings } from "./verb-settings.ts";
+import type { Verb } from "./verbs.ts";
 
 /** A day. A cluster is reported offline only after three intervals. */
 const checkinIntervalMaxMs = 86_400_000;
@@ -35,8 +35,6 @@ export const settingsTable = {
     flag: "kubeconfig",
     variable: "KUBECONFIG",
     placeholder: "FILE",
-    parse: parseText,
-    fallback: "",
     usedBy: kubernetes,
     description: "Kubeconfig of the management cluster. Default: the Pod's own service account, else ~/.kube/config.",
   },
@@ -45,7 +43,6 @@ export const settingsTable = {
     variable: "SIGNALMAN_NAMESPACE",
     placeholder: "NAME",
     parse: parseName({ max: 63 }),
-    fallback: "",
     usedBy: ["run", "setup"],
     description: "Namespace of the Lease (run) or of the Secret (setup). Default: the Pod's own (run only), else signalman.",
   },
@@ -54,17 +51,14 @@ export const settingsTable = {
     variable: "SIGNALMAN_NAME",
     placeholder: "NAME",
     parse: parseName({ max: 40 }),
-    fallback: "",
     usedBy: ["run", "render", "send", "replay"],
     description:
       "Distinguishes installations that share a repository or a receiver: in status contexts, comments, events and stream names.",
   },
   podUid: {
-    flag: null,
     variable: "POD_UID",
     placeholder: "UID",
     parse: parseName({ max: 63 }),
-    fallback: "",
     usedBy: ["run"],
     description: "UID of the Pod. Lets a restarted container take over its own Lease without waiting for it to expire.",
   },
@@ -73,15 +67,11 @@ export const settingsTable = {
     variable: "SIGNALMAN_SHARD_ID",
     placeholder: "ID",
     parse: parseName({ max: 63 }),
-    fallback: "",
     usedBy: ["run"],
     description: "Handles the GitRepos whose label fleet.cattle.io/shard-ref has this value. Default: those without the label.",
   },
   app: {
     flag: "no-app",
-    variable: null,
-    placeholder: null,
-    parse: null,
     fallback: true,
     usedBy: ["run"],
     description: "Disables the HTTP endpoint for GitHub's webhooks; no inbound traffic is needed then.",
@@ -90,23 +80,17 @@ export const settingsTable = {
     flag: "restart-on",
     variable: "RESTART_ON",
     placeholder: "FOLDER",
-    parse: parseText,
-    fallback: "",
     usedBy: ["run"],
     description:
       "Exits when a file in this folder changes, so that the container restarts. Use it for a mounted Secret that also provides variables.",
   },
   watcher: {
     flag: "no-watcher",
-    variable: null,
-    placeholder: null,
-    parse: null,
     fallback: true,
     usedBy: ["run"],
     description: "Disables the watcher: only the endpoint for GitHub's webhooks runs.",
   },
   appId: {
-    flag: null,
     variable: "APP_ID",
     placeholder: "NUMBER",
     parse: parseInteger({ min: 1, max: Number.MAX_SAFE_INTEGER }),
@@ -115,77 +99,55 @@ export const settingsTable = {
     description: "Id of the GitHub App.",
   },
   privateKey: {
-    flag: null,
     variable: "PRIVATE_KEY",
     placeholder: "PEM",
-    parse: parseText,
-    fallback: "",
     isSecret: true,
     usedBy: gitHub,
     description: "Private key of the GitHub App: PEM, PEM with \\n for line ends, or base64 of it.",
   },
   privateKeyPath: {
-    flag: null,
     variable: "PRIVATE_KEY_PATH",
     placeholder: "FILE",
-    parse: parseText,
-    fallback: "",
     usedBy: gitHub,
     description: "File with the private key of the GitHub App.",
   },
   webhookSecret: {
-    flag: null,
     variable: "WEBHOOK_SECRET",
     placeholder: "TEXT",
-    parse: parseText,
-    fallback: "",
     isSecret: true,
     usedBy: ["run"],
     description: "Secret of the GitHub App's webhooks. Without it, the webhook endpoint is disabled.",
   },
   gitHubToken: {
-    flag: null,
     variable: "GITHUB_TOKEN",
     placeholder: "TOKEN",
-    parse: parseText,
-    fallback: "",
     isSecret: true,
     usedBy: [...gitHub, "wait"],
     description: "Used instead of a GitHub App. For wait, any token that can read commit statuses, such as the workflow's own.",
   },
   gheHost: {
-    flag: null,
     variable: "GHE_HOST",
     placeholder: "HOST",
-    parse: parseText,
-    fallback: "",
     usedBy: [...gitHubHosts, "wait"],
     description: "Host of your GitHub, as in github.example.com or acme.ghe.com. Default: github.com.",
   },
   gheSshHost: {
-    flag: null,
     variable: "GHE_SSH_HOST",
     placeholder: "HOST",
     parse: parseHostName,
-    fallback: "",
     usedBy: gitHubHosts,
     description: "The host in the GitRepos' SSH addresses, if it is not the host of your GitHub.",
   },
   gitHubApiUrl: {
-    flag: null,
     variable: "GITHUB_API_URL",
     placeholder: "URL",
     parse: parseUrl,
-    fallback: "",
     usedBy: [...gitHubHosts, "wait"],
     description: "Base URL of GitHub's API, if neither github.com nor GHE_HOST gives the right one.",
   },
   extraAuthorities: {
-    flag: null,
     variable: "NODE_EXTRA_CA_CERTS",
     placeholder: "FILE",
-    parse: parseText,
-    fallback: "",
     usedBy: [...gitHub, "setup", "wait"],
     description: "PEM file with additional CA certificates to trust for GitHub and webhook receivers. Node reads it at startup.",
   },
@@ -201,16 +163,12 @@ export const settingsTable = {
   },
   strictEgress: {
     flag: "strict-egress",
-    variable: null,
-    placeholder: null,
-    parse: null,
     fallback: false,
     usedBy: egressGuarded,
     description: "Refuses webhooks to private addresses too, and not only to link-local, loopback and metadata addresses.",
   },
   allowEgress: {
     flag: "allow-egress",
-    variable: null,
     placeholder: "CIDR|HOST",
     parse: parseAllowedEgress,
     isList: true,
@@ -235,8 +193,6 @@ export const settingsTable = {
     flag: "host",
     variable: "HOST",
     placeholder: "ADDRESS",
-    parse: parseText,
-    fallback: "",
     usedBy: ["run"],
     description: "Address that both servers listen on. Default: all IPv4 and IPv6 addresses.",
   },
@@ -273,11 +229,12 @@ export const settingsTable = {
 
 export type SettingName = keyof typeof settingsTable;
 
-type ValueOf<S extends Setting> = S extends { readonly parse: (text: string) => infer T }
-  ? S extends { readonly isList: true }
-    ? readonly T[]
-    : T
-  : boolean;
+type OneValueOf<S extends Setting> = S extends { readonly parse: (text: string) => infer Value }
+  ? Value
+  : S extends { readonly placeholder: string }
+    ? string
+    : boolean;
+type ValueOf<S extends Setting> = S extends { readonly isList: true } ? readonly OneValueOf<S>[] : OneValueOf<S>;
 
 /** The value of every setting: from its flag, else its variable, else the default. `--no-x` sets `x` to false. */
 export type Settings = { readonly [Name in SettingName]: ValueOf<(typeof settingsTable)[Name]> };

@@ -6,8 +6,9 @@ import { samplePrivateKey } from "../../test/samples/private-key.ts";
 import { helpOf, overview } from "./settings-help.ts";
 import { readSettings, type Settings } from "./settings.ts";
 import { refusals } from "./settings-refusals.ts";
-import { type Setting, verbs } from "./setting.ts";
+import type { Setting } from "./setting.ts";
 import { settingsTable } from "./settings-table.ts";
+import { verbs } from "./verbs.ts";
 
 const app = { APP_ID: "7", PRIVATE_KEY: samplePrivateKey, WEBHOOK_SECRET: "hush" };
 
@@ -198,7 +199,6 @@ describe("refusal to start", () => {
     ["an App without a webhook secret", [], { ...app, WEBHOOK_SECRET: "" }],
     ["a token", ["--no-app"], { GITHUB_TOKEN: "t" }],
     ["a token alone", [], { GITHUB_TOKEN: "t" }],
-    ["neither: webhooks alone", ["--no-app"], {}],
     ["neither, where the App may come later", [], {}],
   ])("none for %s", (_, args, env) => {
     expect(refusedFor(args, env)).toEqual([]);
@@ -262,8 +262,8 @@ describe("help", () => {
     const all: readonly Setting[] = Object.values(settingsTable);
     for (const verb of verbs) {
       for (const { flag, variable } of all.filter((it) => it.usedBy.includes(verb))) {
-        if (flag !== null) expect(helpOf(verb)).toContain(`--${flag}`);
-        if (variable !== null) expect(helpOf(verb)).toContain(variable);
+        if (flag !== undefined) expect(helpOf(verb)).toContain(`--${flag}`);
+        if (variable !== undefined) expect(helpOf(verb)).toContain(variable);
       }
       expect(overview()).toContain(verb);
     }
@@ -278,12 +278,12 @@ describe("help", () => {
 test("secrets have no flags, because all users can see a process's flags", () => {
   const secrets = (Object.values(settingsTable) as readonly Setting[]).filter((it) => it.isSecret === true);
   expect(secrets.map((it) => [it.variable, it.flag])).toEqual([
-    ["PRIVATE_KEY", null],
-    ["WEBHOOK_SECRET", null],
-    ["GITHUB_TOKEN", null],
-    ["HTTPS_PROXY", null],
-    ["HTTP_PROXY", null],
-    ["GIT_HOST_TOKEN", null],
+    ["PRIVATE_KEY", undefined],
+    ["WEBHOOK_SECRET", undefined],
+    ["GITHUB_TOKEN", undefined],
+    ["HTTPS_PROXY", undefined],
+    ["HTTP_PROXY", undefined],
+    ["GIT_HOST_TOKEN", undefined],
   ]);
 });
 

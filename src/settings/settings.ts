@@ -1,11 +1,11 @@
 import { parseArgs, type ParseArgsOptionDescriptor } from "node:util";
 import { nearest } from "../core/template/suggest.ts";
-import type { Setting, Verb } from "./setting.ts";
+import type { Setting } from "./setting.ts";
 import type { SettingProblem } from "./setting-problem.ts";
 import { type SettingName, type Settings, settingsTable } from "./settings-table.ts";
-import { verbTexts } from "./settings-help.ts";
 import { refusals } from "./settings-refusals.ts";
 import { withoutLastLineEnd } from "../secrets/without-last-line-end.ts";
+import { type Verb, verbTexts } from "./verbs.ts";
 
 export type { Settings };
 
@@ -33,8 +33,8 @@ export function readSettings(verb: Verb, { args, env }: Source): ReadSettings {
   if (wantsHelp) return { kind: "help" };
   const settings: Record<string, unknown> = {};
   for (const [name, setting] of entries) {
-    const isUsed = setting.usedBy.includes(verb);
-    const read = isUsed ? readSetting(setting, { given: flags[setting.flag ?? ""], env }) : { value: setting.fallback };
+    const source = setting.usedBy.includes(verb) ? { given: flags[setting.flag ?? ""], env } : { given: undefined, env: {} };
+    const read = readSetting(setting, source);
     if ("problem" in read) problems.push(read.problem);
     else settings[name] = read.value;
   }
@@ -54,9 +54,13 @@ interface ReadFlags {
 
 function readFlags(verb: Verb, args: readonly string[]): ReadFlags {
   const options: Record<string, ParseArgsOptionDescriptor> = { help: { type: "boolean", short: "h" } };
-  for (const [, { flag, short, parse, isList = false, usedBy }] of entries) {
-    if (flag === null || !usedBy.includes(verb)) continue;
-    options[flag] = { type: parse === null ? "boolean" : "string", multiple: isList, ...(short !== undefined && { short }) };
+  for (const [, { flag, short, placeholder, isList = false, usedBy }] of entries) {
+    if (flag === undefined || !usedBy.includes(verb)) continue;
+    options[flag] = {
+      type: placeholder === undefined ? "boolean" : "string",
+      multiple: isList,
+      ...(short !== undefined && { short }),
+    };
   }
   const { values, positionals, tokens } = parseArgs({
     // kubectl takes `-o=json`, where parseArgs would read the value "=json".
@@ -103,8 +107,8 @@ function readSetting(
   setting: Setting,
   { given, env }: { given: Given; env: Source["env"] },
 ): { readonly value: unknown } | { readonly problem: SettingProblem } {
-  const { flag, variable, parse, isList = false, isSecret = false, fallback } = setting;
-  if (parse === null) return { value: given === true ? fallback !== true : fallback };
+  const { flag, variable, placeholder, parse = String, isList = false, isSecret = false, fallback = "" } = setting;
+  if (placeholder === undefined) return { value: given === true ? fallback !== true : fallback };
   const texts = given === undefined ? textsOfVariable(setting, env) : Array.isArray(given) ? given : [given];
   const source = given === undefined ? variable : `--${flag}`;
   try {
@@ -117,7 +121,7 @@ function readSetting(
 
 /** The value of the variable; commas divide a list. */
 function textsOfVariable({ variable, otherVariable = "", isList = false }: Setting, env: Source["env"]): readonly string[] {
-  if (variable === null) return [];
+  if (variable === undefined) return [];
   const text = withoutLastLineEnd(env[variable] ?? "") || withoutLastLineEnd(env[otherVariable] ?? "");
   const texts = isList ? text.split(",").map((it) => it.trim()) : [text];
   return texts.filter((it) => it !== "");
@@ -125,7 +129,7 @@ function textsOfVariable({ variable, otherVariable = "", isList = false }: Setti
 
 function readValue(
   text: string,
-  { parse, source, isSecret }: { parse: (text: string) => unknown; source: string | null; isSecret: boolean },
+  { parse, source, isSecret }: { parse: (text: string) => unknown; source: string | undefined; isSecret: boolean },
 ): unknown {
   if (text === "") throw new Error(`${source} is empty. Give it a value, or leave it out.`);
   try {

@@ -1,5 +1,5 @@
 import { type EventType, eventTypes } from "../core/notification/rule.ts";
-import type { Setting, Verb } from "./setting.ts";
+import type { Setting } from "./setting.ts";
 import {
   parseAppName,
   parseCommit,
@@ -8,11 +8,11 @@ import {
   parseName,
   parseOneOf,
   parseRepositoryName,
-  parseText,
   parseUrl,
   parseGitHost,
 } from "./setting-values.ts";
 import { hostNames } from "../core/destination/host-names.ts";
+import type { Verb } from "./verbs.ts";
 
 /** GitHub ends a job on its hosted runners after 6 h; on a self-hosted runner a job may run for days. */
 const waitMaxMs = 86_400_000;
@@ -31,7 +31,6 @@ const parseEvent: (text: string) => EventType | "" = parseOneOf(eventTypes);
 export const verbSettings = {
   output: {
     flag: "output",
-    variable: null,
     placeholder: "FORM",
     parse: parseOneOf(checkOutputs),
     fallback: "text",
@@ -41,16 +40,13 @@ export const verbSettings = {
   },
   event: {
     flag: "event",
-    variable: null,
     placeholder: "EVENT",
     parse: parseEvent,
-    fallback: "",
     usedBy: trying,
     description: `Event type: ${eventTypes.join(", ")}. Required.`,
   },
   gitRepo: {
     flag: "gitrepo",
-    variable: null,
     placeholder: "NAMESPACE/NAME",
     parse: parseGitRepoName,
     fallback: null,
@@ -59,25 +55,18 @@ export const verbSettings = {
   },
   notificationName: {
     flag: "notification",
-    variable: null,
     placeholder: "NAME",
-    parse: parseText,
-    fallback: "",
     usedBy: trying,
     description: "Only the Notification or ClusterNotification of this name.",
   },
   destination: {
     flag: "destination",
-    variable: null,
     placeholder: "NAME",
-    parse: parseText,
-    fallback: "",
     usedBy: trying,
     description: "Only the destinations of this name.",
   },
   renderOutput: {
     flag: "output",
-    variable: null,
     placeholder: "FORM",
     parse: parseOneOf(["text", "json"] as const),
     fallback: "text",
@@ -86,7 +75,6 @@ export const verbSettings = {
   },
   explainOutput: {
     flag: "output",
-    variable: null,
     placeholder: "FORM",
     parse: parseOneOf(["text", "json"] as const),
     fallback: "text",
@@ -95,9 +83,6 @@ export const verbSettings = {
   },
   explainNotifications: {
     flag: "notifications",
-    variable: null,
-    placeholder: null,
-    parse: null,
     fallback: false,
     usedBy: ["explain"],
     description: "Shows instead what Notifications send for the GitRepo, and where each field comes from.",
@@ -116,17 +101,13 @@ export const verbSettings = {
     variable: "GITHUB_SHA",
     placeholder: "SHA",
     parse: parseCommit,
-    fallback: "",
     usedBy: ["wait"],
     description:
       "Full SHA of the commit to wait for. GitHub Actions sets the variable to the commit that triggered the workflow (for a push, the newest).",
   },
   context: {
     flag: "context",
-    variable: null,
     placeholder: "NAME",
-    parse: parseText,
-    fallback: "",
     usedBy: ["wait"],
     description:
       "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with the target in brackets. Required.",
@@ -145,16 +126,12 @@ export const verbSettings = {
     variable: "GIT_HOST_API_URL",
     placeholder: "URL",
     parse: parseUrl,
-    fallback: "",
     usedBy: ["wait"],
     description: "The address of a git host other than GitHub, as in a destination's apiUrl.",
   },
   gitHostToken: {
-    flag: null,
     variable: "GIT_HOST_TOKEN",
     placeholder: "TOKEN",
-    parse: parseText,
-    fallback: "",
     isSecret: true,
     usedBy: ["wait"],
     description: "A token that can read the repository at --api-url.",
@@ -163,15 +140,12 @@ export const verbSettings = {
     flag: "branch",
     variable: "GITHUB_REF_NAME",
     placeholder: "NAME",
-    parse: parseText,
-    fallback: "",
     usedBy: ["wait"],
     description:
       "The branch on which to look for a newer commit that deployed this one, if Fleet skipped it. Default: the workflow's branch, else the repository's default branch.",
   },
   waitTimeoutMs: {
     flag: "timeout",
-    variable: null,
     placeholder: "DURATION",
     parse: parseDurationWithin({ minMs: 1_000, maxMs: waitMaxMs }),
     fallback: waitDefaultMs,
@@ -180,35 +154,28 @@ export const verbSettings = {
   },
   organization: {
     flag: "organization",
-    variable: null,
     placeholder: "NAME",
     parse: parseName({ max: 39 }),
-    fallback: "",
     usedBy: ["setup"],
     description: "The organization on GitHub that the App belongs to. Default: the user who is logged in to GitHub.",
   },
   appName: {
     flag: "app-name",
-    variable: null,
     placeholder: "NAME",
     parse: parseAppName,
-    fallback: "",
     usedBy: ["setup"],
     description: "Name of the App. It must be unique on GitHub; you can change it on GitHub's page. Default: Signalman.",
   },
   publicUrl: {
     flag: "public-url",
-    variable: null,
     placeholder: "URL",
     parse: parseUrl,
-    fallback: "",
     usedBy: ["setup"],
     description:
       "URL at which GitHub reaches Signalman (your Ingress). Webhooks go to URL/api/github/webhooks. Without it, no webhooks arrive.",
   },
   appExtras: {
     flag: "with",
-    variable: null,
     placeholder: "checks",
     parse: parseOneOf(appExtras),
     isList: true,
@@ -219,18 +186,13 @@ export const verbSettings = {
   },
   once: {
     flag: "once",
-    variable: null,
-    placeholder: null,
-    parse: null,
     fallback: false,
     usedBy: ["demo"],
     description: "Plays the story to its end, prints what was sent, and exits.",
   },
   notifications: {
     flag: "notification",
-    variable: null,
     placeholder: "FILE",
-    parse: parseText,
     isList: true,
     fallback: [],
     usedBy: ["replay"],
@@ -238,18 +200,12 @@ export const verbSettings = {
   },
   commits: {
     flag: "commits",
-    variable: null,
     placeholder: "FILE",
-    parse: parseText,
-    fallback: "",
     usedBy: ["replay"],
     description: "History of the repository: JSON lines {sha, parents, message, pullRequest?}. Default: the recording's own.",
   },
   gitHubConfirms: {
     flag: "github-confirms",
-    variable: null,
-    placeholder: null,
-    parse: null,
     fallback: false,
     usedBy: ["replay"],
     description:

@@ -3,7 +3,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
-import { type Setting, verbs } from "../../src/settings/setting.ts";
+import type { Setting } from "../../src/settings/setting.ts";
+import { verbs } from "../../src/settings/verbs.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
 import { type Block, parseDocument, readDocuments, root } from "./markdown.ts";
 

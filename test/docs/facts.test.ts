@@ -27,7 +27,8 @@ import type { EventType } from "../../src/core/notification/rule.ts";
 import { helperNames } from "../../src/core/template/syntax.ts";
 import { hooksPath } from "../../src/hosts/github/start-github.ts";
 import { readSettings } from "../../src/settings/settings.ts";
-import { verbs } from "../../src/settings/setting.ts";
+import type { Setting } from "../../src/settings/setting.ts";
+import { verbs } from "../../src/settings/verbs.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
 import { samplePrivateKey } from "../samples/private-key.ts";
 import { readDocuments, root } from "./markdown.ts";
@@ -207,7 +208,7 @@ test("the index has every verb", () => {
 });
 
 test("every variable in the documents is a real setting", () => {
-  const known = new Set(Object.values(settingsTable).map((it) => it.variable));
+  const known = new Set(Object.values<Setting>(settingsTable).map((it) => it.variable));
   const named = [...documents.values()]
     .filter(({ file }) => !/^docs\/reference\/(events|notification|settings)\.md$/.test(file))
     .flatMap(({ file, codes, blocks }) => {

@@ -4,7 +4,7 @@ import type { Invocation } from "../invocation.ts";
 
 /** The variables without which `explain` would read another cluster, or judge in another way. */
 const { kubeconfig, agentCheckinIntervalMs, repositoryPolicy } = settingsTable;
-const essential = new Set([kubeconfig, agentCheckinIntervalMs, repositoryPolicy].map((it): string | null => it.variable));
+const essential = new Set([kubeconfig, agentCheckinIntervalMs, repositoryPolicy].map((it): string => it.variable));
 
 /**
  * Reads the settings of `explain`. A terminal may have an APP_ID or a proxy that is meant for another program. If such a variable

@@ -5,7 +5,7 @@ import { oneLine } from "../../core/template/one-line.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import type { Instance } from "../../destinations/destination.ts";
 import { readSettings, type Settings } from "../../settings/settings.ts";
-import type { Verb } from "../../settings/setting.ts";
+import type { Verb } from "../../settings/verbs.ts";
 import { printSettings } from "../../settings/print-settings.ts";
 import { validOf } from "../check/check-source.ts";
 import { readNotifications } from "../check/read-notifications.ts";

@@ -1,0 +1,69 @@
+/** The purpose of each verb, and the arguments that it takes after its flags. */
+export const verbTexts = {
+  run: {
+    operands: "",
+    does: "Watches Fleet, reports what was deployed where, and receives GitHub's webhooks. Runs until it is stopped.",
+  },
+  demo: {
+    operands: "",
+    does: "Runs the whole product against a simulated cluster, Fleet and GitHub, with a page in the browser.",
+  },
+  check: {
+    operands: "FILE…",
+    does:
+      "Checks Notifications without a cluster: files, folders, or - for the standard input. Prints one line per error, as " +
+      "file:line:column: message [code]. Exits with 1 if there are errors, 2 for wrong usage or an unreadable file.",
+  },
+  render: {
+    operands: "FILE…",
+    does: "Prints the exact HTTP requests that Notifications would send for a sample rollout, or for a GitRepo's current state. Masks secrets. Sends nothing.",
+  },
+  send: {
+    operands: "FILE…",
+    does:
+      "Tests a receiver by sending the requests that render prints, for a sample rollout or a GitRepo's current state. " +
+      "Prints each result, and exits with 1 if a message was not delivered. Does not affect the streams of signalman run.",
+  },
+  explain: {
+    operands: "NAMESPACE/GITREPO",
+    does:
+      "Shows whether a GitRepo's commit is deployed. If not, shows what it waits for and since when, and exits with 1. " +
+      "If it can ask the git host, also shows a head of the branch that Fleet has not seen. " +
+      "With --notifications, shows what is sent for the GitRepo, and by which Notification.",
+  },
+  status: {
+    operands: "[NAMESPACE/GITREPO]",
+    does:
+      "Shows what runs where, and since when, as a table of apps and stages. With --pull-request or --commit, shows where " +
+      "that change is, and where not yet. Reads the history that a Notification keeps.",
+  },
+  history: {
+    operands: "[NAMESPACE/GITREPO]",
+    does: "Lists the rollouts of a GitRepo, or of all, newest first. With --at, shows what ran at that time.",
+  },
+  board: {
+    operands: "",
+    does: "Serves a page that shows what runs where, each app's timeline, and each rollout. It only reads, with your kubeconfig.",
+  },
+  wait: {
+    operands: "",
+    does:
+      "Waits until a commit is deployed, without access to the cluster. Follows Signalman's commit status and prints each change. " +
+      "Exit codes: 0 deployed, possibly as part of a newer commit; 1 failed or rolled back; 2 wrong usage, or GitHub refused the request; 3 timed out.",
+  },
+  record: { operands: "FILE", does: "Writes a recording of the cluster's Fleet objects: no Secrets, no contents of bundles." },
+  replay: {
+    operands: "FILE…",
+    does: "Plays recordings through the product under a virtual clock and prints every request that would be sent, one JSON line each.",
+  },
+  setup: {
+    operands: "",
+    does:
+      "Creates the GitHub App and stores its keys in the Secret that deploy/ reads. Serves a local page where you review " +
+      "the App's permissions and continue to GitHub. Prints no secrets.",
+  },
+};
+
+export type Verb = keyof typeof verbTexts;
+
+export const verbs = Object.keys(verbTexts) as readonly Verb[];
