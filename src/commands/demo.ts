@@ -1,12 +1,10 @@
-import type { Writable } from "node:stream";
+import events from "node:events";
 import { demoStory } from "../../simulator/story/demo-story.ts";
 import { Narrator } from "../../simulator/story/narrator.ts";
 import { playStory } from "../../simulator/story/play-story.ts";
 import { Promises } from "../../simulator/story/promises.ts";
-import { readSettings, type Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/print-settings.ts";
 import { type Stage, startStage } from "./demo/start-stage.ts";
-import type { Invocation } from "./invocation.ts";
+import { type Call, command, messageOf } from "./command.ts";
 
 /** A step of the story takes about 3 s. A step that takes this long is stuck. */
 const patienceMs = 20_000;
@@ -17,22 +15,12 @@ const patienceMs = 20_000;
  * page, prints every request that GitHub and the receiver got, and exits.
  * Exit codes: 0 if the story finished with every promise kept, or the user took over; otherwise 1.
  */
-export async function demo(invocation: Invocation): Promise<number> {
-  const read = readSettings("demo", invocation);
-  if (read.kind !== "settings") return printSettings("demo", read, invocation);
-  try {
-    return await play(invocation, read.settings);
-  } catch (error) {
-    // For example, git is not installed. The simulated GitHub uses a real repository.
-    invocation.stderr.write(`signalman demo: ${error instanceof Error ? error.message : String(error)}\n`);
-    return 1;
-  }
-}
+export const demo = command("demo", play, messageOf);
 
-async function play(invocation: Invocation, settings: Settings): Promise<number> {
-  const { stdout, stderr, signal = new AbortController().signal } = invocation;
+/** Rejects, for example, if git is not installed. The simulated GitHub uses a real repository. */
+async function play({ settings: { once, port, logLevel }, stdout, stderr, signal }: Call): Promise<number> {
   const print = (line: string) => void stdout.write(`${line}\n`);
-  const { once, port, logLevel } = settings;
+  const colours = (stdout as { isTTY?: boolean }).isTTY === true;
   const stage = await startStage({ port: once ? null : port, logLevel, stderr, signal });
   try {
     const { world, product, page, kubeconfig } = stage;
@@ -41,7 +29,7 @@ async function play(invocation: Invocation, settings: Settings): Promise<number>
     print(`GitHub      ${world.urls.gitHub}`);
     print(`Receiver    ${world.urls.receiver}`);
     print(`Signalman   ${product.opsUrl}/metrics (process ${product.pid})`);
-    return await narrate(stage, { print, stdout, signal, once });
+    return await narrate(stage, { print, colours, signal, once });
   } finally {
     await stage.close();
   }
@@ -49,15 +37,14 @@ async function play(invocation: Invocation, settings: Settings): Promise<number>
 
 interface Narration {
   readonly print: (line: string) => void;
-  readonly stdout: Writable;
+  readonly colours: boolean;
   readonly signal: AbortSignal;
   readonly once: boolean;
 }
 
 async function narrate(stage: Stage, narration: Narration): Promise<number> {
   const { world, board } = stage;
-  const { print, stdout, signal, once } = narration;
-  const colours = (stdout as { isTTY?: boolean }).isTTY === true;
+  const { print, colours, signal, once } = narration;
   const narrator = new Narrator(world, { print, colours, now: Date.now });
   const promises = new Promises(world);
   const problems = await playDemoStory(stage, narrator, narration);
@@ -72,10 +59,7 @@ async function narrate(stage: Stage, narration: Narration): Promise<number> {
   if (once) return problems?.length === 0 ? 0 : 1;
   print("The demo runs until you press Ctrl-C. Use the page's buttons, or explore with kubectl and curl.");
   if (board !== null) print(`The board shows what runs now, and what happened before: ${board.url}`);
-  await new Promise<void>((resolve) => {
-    if (signal.aborted) resolve();
-    signal.addEventListener("abort", () => resolve(), { once: true });
-  });
+  if (!signal.aborted) await events.once(signal, "abort");
   narrator.stop();
   return problems === null || problems.length === 0 ? 0 : 1;
 }
@@ -96,7 +80,7 @@ async function playDemoStory(
     await playStory(world, steps, { onStep, patienceMs, signal: AbortSignal.any([signal, takenOver]) });
     return [];
   } catch (error) {
-    return takenOver.aborted ? null : [error instanceof Error ? error.message : String(error)];
+    return takenOver.aborted ? null : [messageOf(error)];
   } finally {
     page?.step(null);
   }

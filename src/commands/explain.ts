@@ -1,19 +1,19 @@
 import { parseSourceName } from "../core/fleet/helm-op.ts";
 import { systemClock } from "../clock/system-clock.ts";
-import type { Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/print-settings.ts";
+import { readSettings } from "../settings/settings.ts";
+import { settingsTable } from "../settings/settings-table.ts";
 import { clusterProblem } from "./cluster-problem.ts";
-import { Connections } from "./connections.ts";
 import { explainRules } from "./explain/explain-rules.ts";
 import { explanations, rolloutJson } from "./explain/explanation.ts";
 import { heldBackReports, heldBackText } from "./explain/held-back-reports.ts";
-import { readExplainSettings } from "./explain/read-explain-settings.ts";
 import { rulesInForce } from "./explain/rules-in-force.ts";
 import { rulesJson, rulesText } from "./explain/rules-text.ts";
 import { unseenHead, unseenHeadJson, unseenHeadText } from "./explain/unseen-head.ts";
 import { overall, verdictsOf } from "./explain/verdicts.ts";
 import type { Invocation } from "./invocation.ts";
 import { LiveCluster } from "./live-cluster.ts";
+import { type Call, command } from "./command.ts";
+import type { GitRepoName } from "./missing-git-repo-error.ts";
 
 /**
  * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed, in each target. If not, shows which part of the rule
@@ -23,43 +23,42 @@ import { LiveCluster } from "./live-cluster.ts";
  * With `--notifications`: shows what is sent for the GitRepo, and where each field comes from.
  * Exit codes: 0 success; 1 a Notification has a problem; 2 wrong usage.
  */
-export async function explain(invocation: Invocation): Promise<number> {
-  const { stdout, stderr, signal = new AbortController().signal } = invocation;
-  const { read, whyNoHost } = readExplainSettings(invocation);
-  if (read.kind !== "settings") return printSettings("explain", read, invocation);
-  const { settings, operands } = read;
+export function explain(invocation: Invocation): Promise<number> {
+  const { env, whyNoHost } = usableVariables(invocation);
+  const perform = (call: Call) => answer(call, whyNoHost);
+  return command("explain", perform, (error) => clusterProblem(error, { forbidden }))({ ...invocation, env });
+}
+
+/** The variables without which `explain` would read another cluster, or judge in another way. */
+const { kubeconfig, agentCheckinIntervalMs, repositoryPolicy } = settingsTable;
+const essential = new Set<string>([kubeconfig, agentCheckinIntervalMs, repositoryPolicy].map((it) => it.variable));
+
+/**
+ * A terminal may have an APP_ID or a proxy that is meant for another program. If such a variable is unusable, `explain` goes on
+ * without the git host, and `whyNoHost` says why.
+ */
+function usableVariables({ args, env }: Invocation): { env: Invocation["env"]; whyNoHost: string } {
+  const whole = readSettings("explain", { args, env });
+  if (whole.kind !== "refused") return { env, whyNoHost: "" };
+  const kept = Object.fromEntries(Object.entries(env).filter(([name]) => essential.has(name)));
+  return { env: kept, whyNoHost: whole.problems.map((it) => it.message).join(" ") };
+}
+
+async function answer(call: Call, whyNoHost: string): Promise<number> {
+  const { settings, operands, stdout, say, misuse } = call;
   const named = parseSourceName(operands[0] ?? "");
-  if (operands.length !== 1 || named === null) {
-    const message = "name one GitRepo as NAMESPACE/NAME, or a HelmOp as NAMESPACE/helmop/NAME.";
-    return printSettings("explain", { kind: "refused", problems: [{ code: "WrongArguments", message }] }, invocation);
-  }
-  const connections = new Connections(settings);
-  const asked = { ...named, settings, connections, mayAskHost: whyNoHost === "" };
-  if (!asked.mayAskHost && !settings.explainNotifications)
-    stderr.write(`signalman explain: the git host is not asked for the branch's head: ${whyNoHost}\n`);
-  try {
-    const { text, isOk } = await (settings.explainNotifications ? sendings(asked, signal) : deployment(asked, signal));
-    stdout.write(text);
-    return isOk ? 0 : 1;
-  } catch (error) {
-    stderr.write(`signalman explain: ${clusterProblem(error, { forbidden })}\n`);
-    return 1;
-  } finally {
-    await connections.close();
-  }
+  if (operands.length !== 1 || named === null)
+    return misuse("name one GitRepo as NAMESPACE/NAME, or a HelmOp as NAMESPACE/helmop/NAME.");
+  if (whyNoHost !== "" && !settings.explainNotifications) say(`the git host is not asked for the branch's head: ${whyNoHost}`);
+  const asked = { ...named, mayAskHost: whyNoHost === "" };
+  const { text, isOk } = await (settings.explainNotifications ? sendings(asked, call) : deployment(asked, call));
+  stdout.write(text);
+  return isOk ? 0 : 1;
 }
 
 /** No role in one namespace can allow `explain`, because BundleDeployments are in the namespaces of their clusters. */
 const forbidden =
   'explain reads beyond your namespace. Use an administrator\'s kubeconfig, or run "signalman status", which the role signalman-viewer allows.';
-
-interface Asked {
-  readonly namespace: string;
-  readonly name: string;
-  readonly settings: Settings;
-  readonly connections: Connections;
-  readonly mayAskHost: boolean;
-}
 
 interface Answer {
   readonly text: string;
@@ -67,8 +66,9 @@ interface Answer {
 }
 
 /** Is the commit deployed? */
-async function deployment(asked: Asked, signal: AbortSignal): Promise<Answer> {
-  const { namespace, name, settings, connections } = asked;
+async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean }, call: Call): Promise<Answer> {
+  const { namespace, name } = asked;
+  const { settings, connections, signal } = call;
   const client = await connections.kubernetes();
   const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
   const now = systemClock.now();
@@ -94,7 +94,7 @@ async function deployment(asked: Asked, signal: AbortSignal): Promise<Answer> {
 }
 
 /** Explains which messages are sent for the GitRepo. */
-async function sendings({ namespace, name, settings, connections }: Asked, signal: AbortSignal): Promise<Answer> {
+async function sendings({ namespace, name }: GitRepoName, { settings, connections, signal }: Call): Promise<Answer> {
   const client = await connections.kubernetes();
   const rules = await explainRules(client, { namespace, name, grants: settings.repositoryPolicy }, signal);
   const text = settings.explainOutput === "json" ? rulesJson(rules) : rulesText(rules);

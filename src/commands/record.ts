@@ -5,69 +5,51 @@ import { createGzip } from "node:zlib";
 import { FedDeployments } from "../core/fleet/errors/error-source.ts";
 import { withoutCredentials } from "../core/fleet/without-credentials.ts";
 import { systemClock } from "../clock/system-clock.ts";
-import { KubernetesClient } from "../kubernetes/client.ts";
-import { credentialsSource, loadCredentials } from "../kubernetes/credentials.ts";
+import type { KubernetesClient } from "../kubernetes/client.ts";
 import { tryList } from "../kubernetes/list-each.ts";
 import { missingKinds } from "../kubernetes/missing-kinds.ts";
 import { Reflector } from "../kubernetes/reflector.ts";
 import { resourcePath } from "../kubernetes/resource-path.ts";
 import { kindsWithout } from "../kubernetes/watch-fleet.ts";
-import { readSettings } from "../settings/settings.ts";
-import { printSettings } from "../settings/print-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
-import type { Invocation } from "./invocation.ts";
 import { stripObject } from "./record/strip-object.ts";
+import { type Call, command } from "./command.ts";
 
 /**
  * `record FILE`: writes the changes of the cluster's Fleet objects to a gzipped file until SIGINT or SIGTERM, for a bug report or
  * `replay`. Values, bundle contents and what errors may quote of a Secret are left out.
  * Exit codes: 0 success; 1 the cluster cannot be read or the file cannot be written; 2 wrong usage.
  */
-export async function record(invocation: Invocation): Promise<number> {
-  const { stderr } = invocation;
-  const read = readSettings("record", invocation);
-  if (read.kind !== "settings") return printSettings("record", read, invocation);
-  const [file, ...others] = read.operands;
-  if (file === undefined || others.length > 0) {
-    const message = "name one FILE to write to, for instance fleet.jsonl.gz.";
-    return printSettings("record", { kind: "refused", problems: [{ code: "WrongArguments", message }] }, invocation);
-  }
-  const { signal = new AbortController().signal } = invocation;
-  try {
-    const credentials = await loadCredentials(credentialsSource(read.settings.kubeconfig), systemClock);
-    try {
-      const client = new KubernetesClient({ credentials, clock: systemClock });
-      // Fail early on a forbidden kind. Its watch would never sync, and every change would be recorded as initial state.
-      const kinds = kindsWithout(await missingKinds(client, signal));
-      await Promise.all(kinds.map(({ resource }) => tryList(client, resource, signal)));
-      const lines = await writeRecording({ client, kinds, file, invocation });
-      stderr.write(`signalman record: ${lines} changes in ${file}\n`);
-      return 0;
-    } finally {
-      await credentials.close();
-    }
-  } catch (error) {
-    stderr.write(`signalman record: ${clusterProblem(error)}\n`);
-    return 1;
-  }
+export const record = command("record", recordCluster, clusterProblem);
+
+async function recordCluster(call: Call): Promise<number> {
+  const { operands, connections, signal, say, misuse } = call;
+  const [file, ...others] = operands;
+  if (file === undefined || others.length > 0) return misuse("name one FILE to write to, for instance fleet.jsonl.gz.");
+  const client = await connections.kubernetes();
+  // Fail early on a forbidden kind. Its watch would never sync, and every change would be recorded as initial state.
+  const kinds = kindsWithout(await missingKinds(client, signal));
+  await Promise.all(kinds.map(({ resource }) => tryList(client, resource, signal)));
+  const lines = await writeRecording({ client, kinds, file }, call);
+  say(`${lines} changes in ${file}`);
+  return 0;
 }
 
 interface Recorder {
   readonly client: KubernetesClient;
   readonly kinds: ReturnType<typeof kindsWithout>;
   readonly file: string;
-  readonly invocation: Invocation;
 }
 
 /** Returns the number of recorded changes. Throws as soon as a write fails. */
-async function writeRecording({ client, kinds, file, invocation }: Recorder): Promise<number> {
-  const output = await open(file, "w").catch((error: unknown) => {
-    throw unwritable(file, error);
-  });
+async function writeRecording({ client, kinds, file }: Recorder, { signal, say }: Call): Promise<number> {
+  const unwritable = (error: Error) => {
+    const message = `${file} cannot be written: ${error.message}. Choose a file in an existing, writable folder with free space.`;
+    throw new Error(message, { cause: error });
+  };
+  const output = await open(file, "w").catch(unwritable);
   const gzip = createGzip();
-  const written = pipeline(gzip, output.createWriteStream()).catch((error: unknown) => {
-    throw unwritable(file, error);
-  });
+  const written = pipeline(gzip, output.createWriteStream()).catch(unwritable);
   const startedMs = systemClock.now();
   const write = (line: unknown) => gzip.write(`${withoutCredentials(JSON.stringify(line))}\n`);
   const namespace = client.namespace === "default" ? "fleet-default" : client.namespace;
@@ -94,7 +76,7 @@ async function writeRecording({ client, kinds, file, invocation }: Recorder): Pr
         write({ ms: isSynced ? systemClock.now() - startedMs : 0, type, kind, object });
         lines += 1;
       },
-      onProblem: ({ path, message }) => invocation.stderr.write(`signalman record: ${path}: ${message}\n`),
+      onProblem: ({ path, message }) => say(`${path}: ${message}`),
       onRecovered: () => {},
     });
   });
@@ -103,20 +85,13 @@ async function writeRecording({ client, kinds, file, invocation }: Recorder): Pr
     isSynced = true;
   };
   void noteSynced();
-  invocation.stderr.write(`signalman record: writing to ${file}; stop with Ctrl-C\n`);
-  const { signal } = invocation;
+  say(`writing to ${file}; stop with Ctrl-C`);
   try {
-    if (signal !== undefined && !signal.aborted) await Promise.race([once(signal, "abort"), written]);
+    if (!signal.aborted) await Promise.race([once(signal, "abort"), written]);
   } finally {
     await Promise.all(reflectors.map((it) => it.stop()));
   }
   gzip.end();
   await written;
   return lines;
-}
-
-/** The error for a missing folder, a missing permission or a full disk. */
-function unwritable(file: string, error: unknown): Error {
-  const message = `${file} cannot be written: ${(error as Error).message}. Choose a file in an existing, writable folder with free space.`;
-  return new Error(message, { cause: error });
 }

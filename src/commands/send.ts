@@ -1,13 +1,11 @@
 import { oneLine } from "../core/template/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import type { Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/print-settings.ts";
-import type { Invocation } from "./invocation.ts";
 import { isLiveEvent } from "./render/live-events.ts";
 import { codeOf } from "./render/render-trial.ts";
 import { shownRequest } from "./render/shown-request.ts";
 import { silenceOf, titleOf, type Trial } from "./render/trial.ts";
-import { type Found, withTrials } from "./render/with-trials.ts";
+import { withTrials } from "./render/with-trials.ts";
 import { trialInstance } from "../settings/trial-instance.ts";
 import { apart } from "./send/apart.ts";
 import { type SentTrial, sendTrial } from "./send/send-trial.ts";
@@ -19,26 +17,22 @@ import { hostTitleOf } from "../core/destination/account.ts";
  * and the network path.
  * Exit codes: 0 success; 1 a Notification is invalid or a message was not delivered; 2 wrong usage or an unreadable file.
  */
-export async function send(invocation: Invocation): Promise<number> {
-  const { stdout, stderr } = invocation;
-  return await withTrials("send", invocation, async ({ trials, settings, instance, connections, signal }: Found) => {
-    const refused = sampleOnHost(trials, settings);
-    if (refused !== "") {
-      return printSettings("send", { kind: "refused", problems: [{ code: "WrongArguments", message: refused }] }, invocation);
-    }
-    const options = { settings, connections, signal, instance: { ...instance, name: trialInstance } };
-    let exitCode = 0;
-    for (const it of trials) {
-      signal.throwIfAborted();
-      const trial = apart(it, systemClock.now());
-      const sent = await sendTrial(trial, options);
-      stdout.write(settings.renderOutput === "json" ? asJson(sent, trial) : asText(sent, trial));
-      stderr.write(resultLine(sent, trial));
-      if (sent.outcome.kind !== "delivered") exitCode = 1;
-    }
-    return exitCode;
-  });
-}
+export const send = withTrials("send", async (call) => {
+  const { trials, settings, signal, stdout, say, misuse } = call;
+  const refused = sampleOnHost(trials, settings);
+  if (refused !== "") return misuse(refused);
+  const options = { ...call, instance: { ...call.instance, name: trialInstance } };
+  let exitCode = 0;
+  for (const it of trials) {
+    signal.throwIfAborted();
+    const trial = apart(it, systemClock.now());
+    const sent = await sendTrial(trial, options);
+    stdout.write(settings.renderOutput === "json" ? asJson(sent, trial) : asText(sent, trial));
+    say(resultLine(sent, trial));
+    if (sent.outcome.kind !== "delivered") exitCode = 1;
+  }
+  return exitCode;
+});
 
 /** The error if a sample would go to GitHub, otherwise "". Nothing is sent then: a partial send would need manual cleanup. */
 function sampleOnHost(trials: readonly Trial[], { gitRepo, event }: Settings): string {
@@ -101,5 +95,5 @@ function resultLine(sent: SentTrial, trial: Trial): string {
   const { outcome } = sent;
   const reason = oneLine(reasonOf(sent));
   const code = outcome.kind === "delivered" ? "" : ` [${codeOf(outcome)}]`;
-  return `signalman send: ${titleOf(trial)} ${verdicts[verdictOf(sent)]}${reason === "" ? "" : `: ${reason}`}${code}\n`;
+  return `${titleOf(trial)} ${verdicts[verdictOf(sent)]}${reason === "" ? "" : `: ${reason}`}${code}`;
 }

@@ -5,15 +5,13 @@ import { systemClock } from "../clock/system-clock.ts";
 import { ownSite } from "../core/destination/hosts/github-site.ts";
 import { convertManifest, type RegisteredApp } from "../hosts/github/convert-manifest.ts";
 import { type AnonymousAccess, reachGitHub } from "../hosts/github/reach-github.ts";
-import { readSettings, type Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/print-settings.ts";
+import type { Settings } from "../settings/settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
-import { Connections } from "./connections.ts";
-import type { Invocation } from "./invocation.ts";
 import { appManifest } from "./setup/app-manifest.ts";
 import { AppSecret } from "./setup/app-secret.ts";
 import { donePage, type Page, refusalPage } from "./setup/pages.ts";
 import { registration } from "./setup/registration.ts";
+import { type Call, command } from "./command.ts";
 
 /** The time for a user to read GitHub's page and press its button. GitHub's code is valid for an hour. */
 const setupMs = 900_000;
@@ -22,43 +20,20 @@ const setupMs = 900_000;
  * `setup`: registers the GitHub App through GitHub's manifest flow and stores its keys in the Secret that deploy/ reads. No
  * secret is printed, logged or written to a file. Exit codes: 0 success; 1 failure; 2 wrong usage.
  */
-export async function setup(invocation: Invocation): Promise<number> {
-  const { stderr, signal = new AbortController().signal } = invocation;
-  const read = readSettings("setup", invocation);
-  if (read.kind !== "settings") return printSettings("setup", read, invocation);
-  const { settings } = read;
-  const connections = new Connections(settings);
+export const setup = command("setup", register, (error) => oneLine(problemOf(error)));
+
+async function register({ settings, connections, signal, stdout, say }: Call): Promise<number> {
   const until = AbortSignal.any([signal, AbortSignal.timeout(setupMs)]);
-  try {
-    const namespace = settings.namespace || "signalman";
-    const secret = new AppSecret({ client: await connections.kubernetes(), namespace });
-    await secret.check(signal);
-    const { ownFetch: fetch } = await connections.http();
-    const gitHub = { apiUrl: ownSite(settings).apiUrl, fetch, now: () => systemClock.now() };
-    // The browser may have a proxy that this process lacks. It would then register an App whose keys cannot be fetched.
-    await reachGitHub(gitHub, signal);
-    return (await register({ settings, secret, gitHub, invocation }, until)) ? 0 : 1;
-  } catch (error) {
-    stderr.write(`signalman setup: ${oneLine(problemOf(error))}\n`);
-    return 1;
-  } finally {
-    await connections.close();
-  }
-}
-
-interface Registering {
-  readonly settings: Settings;
-  readonly secret: AppSecret;
-  readonly gitHub: AnonymousAccess;
-  readonly invocation: Invocation;
-}
-
-async function register({ settings, secret, gitHub, invocation }: Registering, until: AbortSignal): Promise<boolean> {
-  const { stdout, stderr } = invocation;
+  const secret = new AppSecret(await connections.kubernetes(), settings.namespace || "signalman");
+  await secret.check(signal);
+  const { ownFetch: fetch } = await connections.http();
+  const gitHub = { apiUrl: ownSite(settings).apiUrl, fetch, now: () => systemClock.now() };
+  // The browser may have a proxy that this process lacks. It would then register an App whose keys cannot be fetched.
+  await reachGitHub(gitHub, signal);
   const { organization, appName, publicUrl, port, appExtras: extras } = settings;
   const owner = organization === "" ? "" : `/organizations/${encodeURIComponent(organization)}`;
   const appYaml = await readFile(new URL("../../app.yml", import.meta.url), "utf8");
-  return await registration(
+  const isDone = await registration(
     {
       port,
       gitHubPage: `${ownSite(settings).webUrl}${owner}/settings/apps/new`,
@@ -67,17 +42,25 @@ async function register({ settings, secret, gitHub, invocation }: Registering, u
         stdout.write(`Open ${url} in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.\n`),
       complete: async (code) => {
         const completed = await complete(code, { settings, secret, gitHub });
-        (completed.isDone ? stdout : stderr).write(completed.text);
+        if (completed.isDone) stdout.write(completed.text);
+        else say(completed.text);
         return completed;
       },
-      onTooLate: () => stderr.write(tooLate),
+      onTooLate: () => say(tooLate),
     },
     until,
   );
+  return isDone ? 0 : 1;
 }
 
 const tooLate =
-  "signalman setup: the App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the App on GitHub and run setup again.\n";
+  "the App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the App on GitHub and run setup again.";
+
+interface Registering {
+  readonly settings: Settings;
+  readonly secret: AppSecret;
+  readonly gitHub: AnonymousAccess;
+}
 
 interface Completed {
   readonly page: Page;
@@ -86,10 +69,8 @@ interface Completed {
 }
 
 /** Exchanges the code and stores the keys. Cannot be cancelled: the App exists, and GitHub returns its keys only once. */
-async function complete(code: string, { settings, secret, gitHub }: Omit<Registering, "invocation">): Promise<Completed> {
-  const failed = (text: string): Completed => {
-    return { page: refusalPage(502, text), isDone: false, text: `signalman setup: ${oneLine(text)}\n` };
-  };
+async function complete(code: string, { settings, secret, gitHub }: Registering): Promise<Completed> {
+  const failed = (text: string): Completed => ({ page: refusalPage(502, text), isDone: false, text: oneLine(text) });
   let app: RegisteredApp;
   try {
     app = await convertManifest(code, gitHub);

@@ -1,7 +1,7 @@
 import { presentAppsOf } from "../core/rollout-history/questions/apps.ts";
 import { clusterNamesOf, contentsOf } from "../core/rollout-history/questions/on-cluster.ts";
 import { nearest } from "../core/template/suggest.ts";
-import type { Invocation } from "./invocation.ts";
+import { command } from "./command.ts";
 import { appsAnswer, clusterAnswer } from "./status/apps-answer.ts";
 import { changeAnswer } from "./status/change-answer.ts";
 import { type Found, answerFromHistory } from "./terminal/answer-from-history.ts";
@@ -10,8 +10,8 @@ import { type Found, answerFromHistory } from "./terminal/answer-from-history.ts
  * `status [NS/GITREPO]`: what runs on each stage of each app. With `--cluster`: what runs there. With `--pull-request` or
  * `--commit`: where that change is.
  */
-export function status(invocation: Invocation): Promise<number> {
-  return answerFromHistory("status", invocation, ({ askedPullRequest, askedCommit, askedCluster }, view) => {
+export const status = command("status", (call) =>
+  answerFromHistory("status", call, ({ askedPullRequest, askedCommit, askedCluster }, view) => {
     const flags = { "--pull-request": askedPullRequest, "--commit": askedCommit, "--cluster": askedCluster || null };
     const [one, other] = Object.entries(flags).flatMap(([flag, value]) => (value === null ? [] : flag));
     if (other !== undefined) return { code: "SettingConflict", message: `${one} and ${other} are both given. Keep one.` };
@@ -28,5 +28,5 @@ export function status(invocation: Invocation): Promise<number> {
         meant === null ? "Its GitRepos may be in another namespace (use -A), or have no history." : `Did you mean ${meant}?`;
       return `no history names the cluster ${cluster}. ${remedy}`;
     };
-  });
-}
+  }),
+);

@@ -1,12 +1,10 @@
 import { systemClock } from "../clock/system-clock.ts";
 import type { SettingProblem } from "../settings/setting-problem.ts";
-import { readSettings, type Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/print-settings.ts";
-import type { Invocation } from "./invocation.ts";
-import { startHttpClient } from "./start-http-client.ts";
+import type { Settings } from "../settings/settings.ts";
 import { type Followed, followStatus } from "./wait/follow-status.ts";
 import { StatusReader } from "./wait/status-reader.ts";
 import { waitingHost } from "./wait/waiting-host.ts";
+import { command } from "./command.ts";
 
 const exitCodes: Readonly<Record<Followed["kind"], number>> = { deployed: 0, failed: 1, refused: 2, timeUp: 3 };
 
@@ -18,19 +16,14 @@ const exitCodes: Readonly<Record<Followed["kind"], number>> = { deployed: 0, fai
  * - 2: wrong usage, or the host refuses the request
  * - 3: timed out
  */
-export async function wait(invocation: Invocation): Promise<number> {
-  const { stdout, stderr, signal = new AbortController().signal } = invocation;
-  const read = readSettings("wait", invocation);
-  if (read.kind !== "settings") return printSettings("wait", read, invocation);
-  const { settings } = read;
+export const wait = command("wait", async ({ settings, connections, signal, stdout, say, refuse }) => {
   const problems = missing(settings);
   const { repository, commit, context, waitTimeoutMs: timeoutMs } = settings;
-  if (problems.length > 0 || repository === null) return printSettings("wait", { kind: "refused", problems }, invocation);
-  const http = startHttpClient(settings);
+  if (problems.length > 0 || repository === null) return refuse(...problems);
+  const http = await connections.http();
   const waiting = waitingHost(settings, http.ownFetch);
   const place = { owner: repository.owner, repository: repository.name, commit, context, branch: settings.waitBranch };
   const reader = new StatusReader(waiting, place);
-  const onRemark = (text: string) => void stderr.write(`signalman wait: ${text}\n`);
   const { kind, reason } = await followStatus(
     {
       place,
@@ -38,14 +31,13 @@ export async function wait(invocation: Invocation): Promise<number> {
       clock: systemClock,
       look: (now, stopped) => reader.look(now, stopped),
       onStatus: (text) => void stdout.write(`${text}\n`),
-      onRemark,
+      onRemark: say,
     },
     signal,
   );
-  await http.close();
-  if (reason !== "") onRemark(reason);
+  if (reason !== "") say(reason);
   return exitCodes[kind];
-}
+});
 
 function missing({
   repository,

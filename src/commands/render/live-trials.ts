@@ -7,9 +7,7 @@ import { systemClock } from "../../clock/system-clock.ts";
 import { GitReader } from "../../hosts/git-reader.ts";
 import { clusterUid } from "../../kubernetes/cluster-uid.ts";
 import { Installation } from "../../kubernetes/installation.ts";
-import type { Settings } from "../../settings/settings.ts";
 import { assumedSite } from "../assumed-site.ts";
-import type { Connections } from "../connections.ts";
 import { LiveCluster } from "../live-cluster.ts";
 import { liveJudgement } from "../live-rollout.ts";
 import { isGrouping } from "../../core/group/repository-group.ts";
@@ -19,13 +17,8 @@ import { liveMessage } from "./live-message.ts";
 import { streamKeyOf, type Trial, type Trials } from "./trial.ts";
 import { withNamespace } from "./with-namespace.ts";
 import { ownSite } from "../../core/destination/hosts/github-site.ts";
-
-interface Subject {
-  readonly gitRepo: { readonly namespace: string; readonly name: string };
-  readonly event: LiveEvent;
-  readonly settings: Settings;
-  readonly connections: Connections;
-}
+import type { Call } from "../command.ts";
+import type { GitRepoName } from "../missing-git-repo-error.ts";
 
 /**
  * The messages that Notifications would send for a GitRepo's current state, using the judge and the stored streams of `run`. A
@@ -34,8 +27,8 @@ interface Subject {
  */
 export async function liveTrials(
   notifications: readonly Notification[],
-  { gitRepo: { namespace, name }, event, settings, connections }: Subject,
-  signal: AbortSignal,
+  { namespace, name, event }: GitRepoName & { readonly event: LiveEvent },
+  { settings, connections, signal }: Call,
 ): Promise<Trials> {
   const client = await connections.kubernetes();
   const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
@@ -53,13 +46,11 @@ export async function liveTrials(
     },
   );
   const { rules, problems } = resolution.rulesOf(gitRepo);
-  const remarks = new Set(
-    rules.length === 0
-      ? [
-          `none of these Notifications selects ${namespace}/${name}. A Notification selects GitRepos in its own namespace that match spec.gitRepos`,
-        ]
-      : [],
-  );
+  const remarks = new Set<string>();
+  if (rules.length === 0)
+    remarks.add(
+      `none of these Notifications selects ${namespace}/${name}. A Notification selects GitRepos in its own namespace that match spec.gitRepos`,
+    );
   const trials: Trial[] = [];
   for (const rule of rules) {
     const { rollout } = liveJudgement(rule, { live, cluster, now });

@@ -4,68 +4,57 @@ import type { Notification } from "../../core/notification/schema/notification.t
 import { oneLine } from "../../core/template/one-line.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import type { Instance } from "../../destinations/destination.ts";
-import { readSettings, type Settings } from "../../settings/settings.ts";
+import type { Settings } from "../../settings/settings.ts";
 import type { Verb } from "../../settings/verbs.ts";
-import { printSettings } from "../../settings/print-settings.ts";
 import { validOf } from "../check/check-source.ts";
 import { readNotifications } from "../check/read-notifications.ts";
 import { clusterProblem } from "../cluster-problem.ts";
-import { Connections } from "../connections.ts";
-import type { Invocation } from "../invocation.ts";
+import type { Command } from "../invocation.ts";
 import { isLiveEvent, liveEvents } from "./live-events.ts";
 import { sampleTrials } from "./sample-trials.ts";
 import type { Trial, Trials } from "./trial.ts";
+import { type Call, command } from "../command.ts";
+import type { EventType } from "../../core/notification/rule.ts";
 
-/** The trials: the rules that were asked for, each with the message that it would get. */
-export interface Found {
+export interface TrialCall extends Call {
+  /** The rules that were asked for, each with the message that it would get. */
   readonly trials: readonly Trial[];
-  readonly settings: Settings;
   /** The Signalman instance that would send the messages. */
   readonly instance: Instance;
-  readonly connections: Connections;
-  readonly signal: AbortSignal;
 }
 
 /**
- * Prepares the trials for `render` and `send`: reads the files, validates them as `check` does, and resolves them for a sample or
- * for the GitRepo of `--gitrepo`. Returns the exit code of `use`, or:
+ * Makes `render` or `send`, which reads the files, validates them as `check` does, and resolves them for a sample or for the
+ * GitRepo of `--gitrepo`. Its exit code is that of `use`, or:
  * - 1 if a Notification is invalid or the cluster cannot be read
  * - 2 for wrong usage or an unreadable file
  */
-export async function withTrials(verb: Verb, invocation: Invocation, use: (found: Found) => Promise<number>): Promise<number> {
-  const { stdin, stderr, signal = new AbortController().signal } = invocation;
-  const read = readSettings(verb, invocation);
-  if (read.kind !== "settings") return printSettings(verb, read, invocation);
-  const { settings, operands } = read;
-  const misuse = (message: string) => {
-    return printSettings(verb, { kind: "refused", problems: [{ code: "WrongArguments", message }] }, invocation);
-  };
-  const wrong = wrongCall(settings, operands);
-  if (wrong !== "") return misuse(wrong);
-  const written = await readNotifications(operands, { stdin, signal });
-  if (written.kind === "misuse") return misuse(written.message);
-  if (written.kind === "wrong") {
-    stderr.write(written.text);
-    return 1;
-  }
-  const notifications = written.notifications.map(validOf).filter((it) => it !== null);
-  const connections = new Connections(settings);
-  try {
-    const { trials, problems, remarks, clusterUid } = await trialsOf(notifications, { settings, connections }, signal);
-    for (const { problem } of problems) stderr.write(`signalman ${verb}: ${oneLine(problem.message)} [${problem.code}]\n`);
-    for (const remark of remarks) stderr.write(`signalman ${verb}: ${oneLine(remark)}\n`);
+export function withTrials(verb: Verb, use: (call: TrialCall) => Promise<number>): Command {
+  const perform = async (call: Call) => {
+    const { settings, operands, say, misuse } = call;
+    const { event, gitRepo } = settings;
+    if (operands.length === 0) return misuse("name at least one file, folder, or - for the standard input.");
+    if (event === "") return misuse("--event is missing. Write --event GitRepoReady, for instance.");
+    if (gitRepo !== null && !isLiveEvent(event)) {
+      const can = liveEvents.join(", ");
+      return misuse(
+        `${event} cannot be built from a GitRepo's current state. Omit --gitrepo to use a sample, or choose one of ${can}.`,
+      );
+    }
+    const written = await readNotifications(operands, call);
+    if (typeof written === "number") return written;
+    const notifications = written.map(validOf).filter((it) => it !== null);
+    const { trials, problems, remarks, clusterUid } = await trialsOf(notifications, event, call);
+    for (const { problem } of problems) say(`${oneLine(problem.message)} [${problem.code}]`);
+    for (const remark of remarks) say(oneLine(remark));
     const unknown = unknownName(trials, settings);
     if (unknown !== "") return misuse(unknown);
     const instance = { name: settings.name, cluster: clusterUid, shard: "" };
     const asked = trials.filter((it) => isAskedFor(it, settings)).map((it) => unlessGate(named(it, settings.name)));
-    const exitCode = await use({ trials: asked, settings, instance, connections, signal });
+    const exitCode = await use({ ...call, trials: asked, instance });
     return exitCode === 0 && problems.length > 0 ? 1 : exitCode;
-  } catch (error) {
-    stderr.write(`signalman ${verb}: ${clusterProblem(error)}\n`);
-    return 1;
-  } finally {
-    await connections.close();
-  }
+  };
+  return command(verb, perform, clusterProblem);
 }
 
 /** Gives the trial the installation's name, as `run` does with its rules and messages. */
@@ -81,25 +70,13 @@ function unlessGate(trial: Trial): Trial {
     : { ...trial, unfit: "it is a gate, which follows healthy time and not events" };
 }
 
-function wrongCall({ event, gitRepo }: Settings, operands: readonly string[]): string {
-  if (operands.length === 0) return "name at least one file, folder, or - for the standard input.";
-  if (event === "") return "--event is missing. Write --event GitRepoReady, for instance.";
-  if (gitRepo === null || isLiveEvent(event)) return "";
-  const can = liveEvents.join(", ");
-  return `${event} cannot be built from a GitRepo's current state. Omit --gitrepo to use a sample, or choose one of ${can}.`;
-}
-
-async function trialsOf(
-  notifications: readonly Notification[],
-  { settings, connections }: { settings: Settings; connections: Connections },
-  signal: AbortSignal,
-): Promise<Trials> {
-  const { event, gitRepo } = settings;
-  if (event === "") throw new Error("no event was asked for");
+async function trialsOf(notifications: readonly Notification[], event: EventType, call: Call): Promise<Trials> {
+  const { settings } = call;
+  const { gitRepo } = settings;
   if (gitRepo === null || !isLiveEvent(event)) return sampleTrials(notifications, event, settings);
   // Imported late, because a sample needs no Kubernetes client.
   const { liveTrials } = await import("./live-trials.ts");
-  return await liveTrials(notifications, { gitRepo, event, settings, connections }, signal);
+  return await liveTrials(notifications, { ...gitRepo, event }, call);
 }
 
 function isAskedFor({ rule }: Trial, { destination, notificationName }: Settings): boolean {

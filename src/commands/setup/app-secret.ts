@@ -10,26 +10,17 @@ const setupStoreTries = 3;
 /** The Secret that deploy/signalman.yaml reads; its keys are variables of `run`. */
 export const secretName = "signalman-github-app";
 
-interface AppSecretOptions {
-  readonly client: KubernetesClient;
-  readonly namespace: string;
-}
-
 /** The Secret with an App's keys, which is created once and never overwritten: another App's keys may be in use. */
 export class AppSecret {
-  readonly #options: AppSecretOptions;
-
-  constructor(options: AppSecretOptions) {
-    this.#options = options;
-  }
-
-  get namespace(): string {
-    return this.#options.namespace;
-  }
-
+  readonly #client: KubernetesClient;
+  readonly namespace: string;
   /** `signalman/signalman-github-app` */
-  get name(): string {
-    return `${this.#options.namespace}/${secretName}`;
+  readonly name: string;
+
+  constructor(client: KubernetesClient, namespace: string) {
+    this.#client = client;
+    this.namespace = namespace;
+    this.name = `${namespace}/${secretName}`;
   }
 
   /** Throws if a dry run cannot create the Secret. Call it before registering, because GitHub returns the keys only once. */
@@ -64,7 +55,7 @@ export class AppSecret {
     values: Readonly<Record<string, string>>,
     options: { readonly signal: AbortSignal; readonly query: Readonly<Record<string, string>> },
   ): Promise<void> {
-    const { client, namespace } = this.#options;
+    const { namespace } = this;
     const data = Object.entries(values).map(([key, value]) => [key, Buffer.from(value).toString("base64")]);
     const labels = { "app.kubernetes.io/name": "signalman" };
     const secret = {
@@ -74,12 +65,12 @@ export class AppSecret {
       metadata: { name: secretName, namespace, labels },
       data: Object.fromEntries(data) as Record<string, string>,
     };
-    await client.create(resourcePath(resources.secrets, { namespace }), secret, options);
+    await this.#client.create(resourcePath(resources.secrets, { namespace }), secret, options);
   }
 
   /** The message for an error that concerns the Secret; "" for other errors. */
   #refusal(error: unknown): string {
-    const { namespace } = this.#options;
+    const { namespace } = this;
     const status = error instanceof KubernetesError ? error.status : 0;
     if (status === 409) {
       return (

@@ -8,13 +8,11 @@ import { type Present, nothingPresent } from "../../core/rollout-history/questio
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import { listFleetCounts } from "../../kubernetes/read-present.ts";
-import { printSettings } from "../../settings/print-settings.ts";
 import type { SettingProblem } from "../../settings/setting-problem.ts";
-import { type Settings, readSettings } from "../../settings/settings.ts";
-import { Connections } from "../connections.ts";
+import type { Settings } from "../../settings/settings.ts";
 import { historyProblem, noHistory, shownNamespace } from "../history-scope.ts";
 import { type SilentWriter, writersOf } from "../history-writers.ts";
-import type { Invocation } from "../invocation.ts";
+import type { Call } from "../command.ts";
 import { silenceText } from "../silence-text.ts";
 import { line, printableJson } from "./table.ts";
 import { type Answer, type View, timeJson, timeText } from "./view.ts";
@@ -36,19 +34,14 @@ export interface Found {
 export type Question = (settings: Settings, view: View) => SettingProblem | ((found: Found) => Answer | string);
 
 /** What `status` and `history` share. Exit codes: 0 answered, also with "not known"; 1 not readable, or no such GitRepo; 2 wrong usage. */
-export async function answerFromHistory(verb: "status" | "history", invocation: Invocation, question: Question): Promise<number> {
-  const { stdout, stderr, signal = new AbortController().signal } = invocation;
-  const refuse = (problem: SettingProblem) => printSettings(verb, { kind: "refused", problems: [problem] }, invocation);
-  const read = readSettings(verb, invocation);
-  if (read.kind !== "settings") return printSettings(verb, read, invocation);
-  const { settings, operands } = read;
+export async function answerFromHistory(verb: "status" | "history", call: Call, question: Question): Promise<number> {
+  const { settings, operands, connections, signal, stdout, stderr, refuse } = call;
   const asked = askedGitRepo(operands, settings);
   if ("code" in asked) return refuse(asked);
   const view = viewOf(settings, stdout);
   const answerOf = question(settings, view);
   if (typeof answerOf !== "function") return refuse(answerOf);
   const say = (message: string) => stderr.write(line(`signalman ${verb}: ${message}`));
-  const connections = new Connections(settings);
   let { namespace } = asked;
   try {
     const [client, { listRolloutHistories }] = await Promise.all([
@@ -73,8 +66,6 @@ export async function answerFromHistory(verb: "status" | "history", invocation: 
   } catch (error) {
     say(historyProblem(error, namespace));
     return 1;
-  } finally {
-    await connections.close();
   }
 }
 
