@@ -4,13 +4,14 @@ import type { HttpRequest } from "../http/request.ts";
 import { maskedSecret } from "../secrets/masked-secret.ts";
 import type { SlotMemories } from "../engine/slot-memories.ts";
 import { shownHeaders } from "../hosts/github/assumed-github.ts";
-import { assumedSite, type GitHubSettings } from "./assumed-site.ts";
+import { assumedSite } from "./assumed-site.ts";
 import type { AssumedHosts } from "../hosts/assumed-hosts.ts";
 import { type KeptHistory, historyName } from "../core/rollout-history/kept-history.ts";
 import { resourcePath } from "../kubernetes/resource-path.ts";
 import { resources } from "../kubernetes/resources.ts";
 import { toHistoryObject } from "../kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../ports/ports.ts";
+import type { SiteSettings } from "../core/destination/hosts/github-site.ts";
 
 /** A request as `replay` and `render` show it. */
 export interface ShownRequest {
@@ -28,7 +29,7 @@ interface AssumedIoOptions {
   readonly slots: SlotMemories;
   readonly hosts: AssumedHosts;
   /** The settings that locate Signalman's own GitHub. */
-  readonly settings: GitHubSettings;
+  readonly settings: SiteSettings;
   /** The account of the destination; null for Signalman's own. */
   readonly account: HostAccount | null;
   /** Gets every write before it is answered. */

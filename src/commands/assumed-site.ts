@@ -3,8 +3,6 @@ import { type HostAccount, hostNameOf, siteOf } from "../core/destination/accoun
 import { gitHubCom, ownSite, siteAtHost, type SiteSettings } from "../core/destination/hosts/github-site.ts";
 import type { Site } from "../core/destination/host.ts";
 
-export type GitHubSettings = SiteSettings;
-
 /** Names that other git hosts have: gitlab.com, gitlab.example.com, dev.azure.com, acme.visualstudio.com. */
 const otherHost = /(?:^|\.)(?:gitlab|bitbucket|azure|visualstudio|gitea|forgejo|codeberg)(?:\.|$)/;
 
@@ -12,7 +10,7 @@ const otherHost = /(?:^|\.)(?:gitlab|bitbucket|azure|visualstudio|gitea|forgejo|
  * The GitHub that `run` would use for a host's repositories, for commands that send nothing. If the settings name no GitHub, a
  * host that does not match `otherHost` counts as a GHES. So a user can replay a recording without knowing the settings of `run`.
  */
-export function assumedSite(settings: GitHubSettings, host: string): Site {
+export function assumedSite(settings: SiteSettings, host: string): Site {
   if (settings.gheHost !== "" || settings.gitHubApiUrl !== "") return ownSite(settings);
   return otherHost.test(host) ? gitHubCom : siteAtHost(host);
 }
@@ -20,7 +18,7 @@ export function assumedSite(settings: GitHubSettings, host: string): Site {
 /** Moves the repository of a sample message to the server that the destination writes to. */
 export function onItsHost(
   message: Message,
-  { settings, account }: { settings: GitHubSettings; account: HostAccount | null },
+  { settings, account }: { settings: SiteSettings; account: HostAccount | null },
 ): Message {
   const { webUrl, hosts } = siteOf(account) ?? ownSite(settings);
   if (hosts.has("github.com")) return message;

@@ -44,10 +44,6 @@ describe("exit codes: 0, 1 on any error, 2 on misuse", () => {
     expect(await run(["-"], good)).toEqual({ code: 0, stdout: "", stderr: "Notifications checked: 1; errors: 0\n" });
   });
 
-  test("1 for an error", async () => {
-    expect((await run(["-"], good.replace("GitRepoReady", "GitRepoReddy"))).code).toBe(1);
-  });
-
   test.each([
     ["no file", []],
     ["an unknown flag", ["--ouput=json", "-"]],

@@ -6,7 +6,6 @@ import { type HostWrite, observedFetch } from "../hosts/shared/observed-fetch.ts
 import type { HttpClient } from "../http/client.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
 import type { Credentials } from "../kubernetes/credentials.ts";
-import type { SecretReader } from "../kubernetes/secret-reader.ts";
 import type { Settings } from "../settings/settings.ts";
 import type { HostOf } from "../hosts/connect-hosts.ts";
 
@@ -18,7 +17,6 @@ export class Connections {
   readonly #settings: Settings;
   #credentials: Promise<Credentials> | null = null;
   #http: Promise<HttpClient> | null = null;
-  #gitHub: Promise<GitHub> | null = null;
   #accounts: Promise<AccountClients> | null = null;
   /** Gets every write to a git host, once it was answered. */
   onHostWrite: (write: HostWrite) => void = () => {};
@@ -35,17 +33,11 @@ export class Connections {
     return new KubernetesClient({ credentials, clock: systemClock });
   }
 
-  /** GitHub access by App or by token. Without either, every request fails. Never listens for webhooks. */
-  gitHub(): Promise<GitHub> {
-    this.#gitHub ??= this.#startGitHub();
-    return this.#gitHub;
-  }
-
   /** The git hosts that destinations use. An account's Secrets are read from the cluster. */
   async hosts(signal: AbortSignal): Promise<HostOf> {
     const { connectHosts } = await import("../hosts/connect-hosts.ts");
     const http = await this.http();
-    const secret = async (reference: SecretReference) => (await this.secrets(signal)).read(reference);
+    const secret = (reference: SecretReference) => this.secret(reference, signal);
     return connectHosts({
       gitHubClients: async (account, abort) => (await (this.#accounts ??= this.#connectAccounts(secret))).of(account, abort),
       fetchTrusting: (ca) => observedFetch(http.fetchTrusting(ca), (write) => this.onHostWrite(write)),
@@ -54,10 +46,10 @@ export class Connections {
     });
   }
 
-  /** Secrets of the cluster. */
-  async secrets(signal: AbortSignal): Promise<SecretReader> {
+  /** Reads a Secret of the cluster. */
+  async secret(reference: SecretReference, signal: AbortSignal): Promise<string> {
     const { SecretReader } = await import("../kubernetes/secret-reader.ts");
-    return new SecretReader({ client: await this.kubernetes(), signal });
+    return await new SecretReader({ client: await this.kubernetes(), signal }).read(reference);
   }
 
   http(): Promise<HttpClient> {
@@ -82,7 +74,8 @@ export class Connections {
     return new AccountClients({ own: clients, connect, secret });
   }
 
-  async #startGitHub(): Promise<GitHub> {
+  /** GitHub access by App or by token. Without either, every request fails. Never listens for webhooks. */
+  async gitHub(): Promise<GitHub> {
     const { startGitHub } = await import("../hosts/github/start-github.ts");
     const { createLog } = await import("../telemetry/log.ts");
     const { createMetrics } = await import("../telemetry/metrics.ts");

@@ -2,13 +2,12 @@ import type { HostAccount } from "../core/destination/account.ts";
 import type { DestinationIo } from "../destinations/destination.ts";
 import type { SlotMemories } from "../engine/slot-memories.ts";
 import type { HttpClient } from "../http/client.ts";
-import type { SecretReader } from "../kubernetes/secret-reader.ts";
 import type { HostOf } from "../hosts/connect-hosts.ts";
 
 interface DestinationIoOptions {
   readonly hostOf: HostOf;
   readonly http: HttpClient;
-  readonly secrets: () => Promise<Pick<SecretReader, "read">>;
+  readonly secret: DestinationIo["secret"];
   readonly slots: SlotMemories;
 }
 
@@ -16,13 +15,13 @@ interface DestinationIoOptions {
 export function destinationIo({
   hostOf,
   http,
-  secrets,
+  secret,
   slots,
 }: DestinationIoOptions): (account: HostAccount | null) => Omit<DestinationIo, "rows" | "now"> {
   return (account) => ({
     host: hostOf(account),
     http: (request, signal) => http.request(request, signal),
-    secret: async (reference) => (await secrets()).read(reference),
+    secret,
     inSlot: (slot, work) => slots.inSlot(slot, work),
   });
 }

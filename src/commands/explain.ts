@@ -77,7 +77,7 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
   const verdicts = verdictsOf(rules, { cluster, live, now });
   const whole = overall(verdicts, { cluster, live, now });
   const heldBack = heldBackReports(cluster.streams, live.view.gitRepo.uid);
-  const unseen = asked.mayAskHost ? await unseenHead(live, { rules, settings, connections }, signal) : null;
+  const unseen = asked.mayAskHost ? await unseenHead(live, rules, call) : null;
   const isOk = whole.phase === "ready";
   if (settings.explainOutput === "json") {
     const targets = verdicts.map(({ rollout, notifications }) => ({

@@ -37,7 +37,7 @@ async function replayFiles(call: Call): Promise<number> {
       (request) => stdout.write(`${JSON.stringify(request)}\n`),
       (reason) => withheld.add(reason),
     );
-    for (const it of [...unselecting(input), ...withheld]) say(oneLine(it));
+    for (const it of [...unselecting(placed, recording), ...withheld]) say(oneLine(it));
     if (withheld.size > 0) exitCode = 1;
   }
   return exitCode;

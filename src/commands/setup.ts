@@ -30,14 +30,14 @@ async function register({ settings, connections, signal, stdout, say }: Call): P
   const gitHub = { apiUrl: ownSite(settings).apiUrl, fetch, now: () => systemClock.now() };
   // The browser may have a proxy that this process lacks. It would then register an App whose keys cannot be fetched.
   await reachGitHub(gitHub, signal);
-  const { organization, appName, publicUrl, port, appExtras: extras } = settings;
+  const { organization, port } = settings;
   const owner = organization === "" ? "" : `/organizations/${encodeURIComponent(organization)}`;
   const appYaml = await readFile(new URL("../../app.yml", import.meta.url), "utf8");
   const isDone = await registration(
     {
       port,
       gitHubPage: `${ownSite(settings).webUrl}${owner}/settings/apps/new`,
-      manifestFor: (redirectUrl) => appManifest(appYaml, { name: appName, publicUrl, extras, redirectUrl }),
+      manifestFor: (redirectUrl) => appManifest(appYaml, settings, redirectUrl),
       onReady: (url) =>
         stdout.write(`Open ${url} in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.\n`),
       complete: async (code) => {

@@ -24,7 +24,7 @@ const gitHub: readonly Verb[] = ["run", "render", "send", "explain"];
 const gitHubHosts: readonly Verb[] = [...gitHub, "replay", "setup"];
 /** The verbs that call addresses from Notifications. */
 const egressGuarded: readonly Verb[] = ["run", "send", "explain"];
-const logLevels = ["trace", "debug", "info", "warn", "error", "fatal"] as const;
+export const logLevels = ["trace", "debug", "info", "warn", "error", "fatal"] as const;
 
 /**
  * The single definition of every flag and variable. Parsing, `--help`, docs/reference/settings.md and the startup checks all use

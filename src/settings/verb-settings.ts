@@ -20,8 +20,6 @@ const waitDefaultMs = 1_200_000;
 
 /** How `check` prints what it found. */
 export const checkOutputs = ["text", "json", "github"] as const;
-/** The permissions that `setup` asks GitHub for on request. */
-export const appExtras = ["checks"] as const;
 /** The verbs that take a Notification and an event. */
 const trying: readonly Verb[] = ["render", "send"];
 /** "": not given. */
@@ -177,7 +175,7 @@ export const verbSettings = {
   appExtras: {
     flag: "with",
     placeholder: "checks",
-    parse: parseOneOf(appExtras),
+    parse: parseOneOf(["checks"] as const),
     isList: true,
     fallback: [],
     usedBy: ["setup"],

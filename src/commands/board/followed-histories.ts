@@ -21,20 +21,22 @@ export interface Reading {
   readonly lastHeardMs: number;
 }
 
-interface Options {
+/** What the board reads with. */
+export interface Reader {
   readonly client: KubernetesClient;
   /** "" for all. */
   readonly namespace: string;
   readonly clock: Clock;
-  readonly warn: (text: string) => void;
+  /** Aborted when the board stops. */
+  readonly signal: AbortSignal;
 }
 
 /** The histories of a namespace, kept current by one watch, however many pages ask. */
 export class FollowedHistories {
-  readonly #options: Options;
+  readonly #options: Reader;
+  readonly #warn: (text: string) => void;
   readonly #byUid = new Map<string, RolloutHistory>();
   readonly #reflector: Reflector<RolloutHistory>;
-  readonly #stopping = new AbortController();
   #all: readonly RolloutHistory[] | null = null;
   #reading: Promise<Reading> | null = null;
   /** The histories count as current once the server was heard at or after this time. */
@@ -43,9 +45,10 @@ export class FollowedHistories {
   #watchProblem: ReflectorProblem | null = null;
   #warned = "";
 
-  constructor(options: Options) {
+  constructor(options: Reader, warn: (text: string) => void) {
     const { client, clock, namespace } = options;
     this.#options = options;
+    this.#warn = warn;
     this.#doubtMs = clock.now();
     this.#reflector = watchRolloutHistories({
       client,
@@ -72,7 +75,6 @@ export class FollowedHistories {
   }
 
   async stop(): Promise<void> {
-    this.#stopping.abort();
     await this.#reflector.stop();
   }
 
@@ -80,15 +82,14 @@ export class FollowedHistories {
     const { stats } = this.#reflector;
     const isHeard = await this.#hears();
     const problem = isHeard ? "" : await this.#problem();
-    if (problem !== "" && problem !== this.#warned && !this.#stopping.signal.aborted) this.#options.warn(problem);
+    if (problem !== "" && problem !== this.#warned && !this.#options.signal.aborted) this.#warn(problem);
     this.#warned = problem;
     return { histories: stats.lists === 0 ? null : this.all, problem, lastHeardMs: stats.lastHeardMs };
   }
 
   async #hears(): Promise<boolean> {
-    const { clock } = this.#options;
+    const { clock, signal } = this.#options;
     const { stats } = this.#reflector;
-    const { signal } = this.#stopping;
     const isHeard = () => stats.lastHeardMs >= this.#doubtMs;
     if (isHeard() && (stats.failures > this.#failures || clock.now() > stats.lastHeardMs + quietMs)) {
       this.#doubtMs = Math.max(clock.now(), stats.lastHeardMs + 1);
@@ -102,10 +103,10 @@ export class FollowedHistories {
 
   /** The watch advises for the service account of `run`. A request of its own gives the error that `status` would get. */
   async #problem(): Promise<string> {
-    const { client, namespace } = this.#options;
+    const { client, namespace, signal } = this.#options;
     const list: KubernetesClient["list"] = (path, options) => client.list(path, { ...options, timeoutMs: patienceMs });
     try {
-      await tryList({ list }, { ...resources.rolloutHistories, namespace }, this.#stopping.signal);
+      await tryList({ list }, { ...resources.rolloutHistories, namespace }, signal);
     } catch (error) {
       return historyProblem(error, namespace);
     }

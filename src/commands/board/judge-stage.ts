@@ -12,13 +12,13 @@ export interface JudgeOptions {
   readonly client: KubernetesClient;
   readonly clock: Clock;
   readonly checkinIntervalMs: number;
+  readonly signal: AbortSignal;
 }
 
 /** The verdict of `explain` on a stage, cluster by cluster. Throws KubernetesError or MissingGitRepoError. */
 export async function judgeStage(
   { namespace, gitRepo: name, target }: RolloutHistory,
-  { client, clock, checkinIntervalMs }: JudgeOptions,
-  signal: AbortSignal,
+  { client, clock, checkinIntervalMs, signal }: JudgeOptions,
 ): Promise<ClustersAnswer> {
   const cluster = await LiveCluster.look(client, { checkinIntervalMs, signal, only: { namespace, name } });
   const now = clock.now();

@@ -10,7 +10,6 @@ const keptMs = { min: 1_500, max: 30_000 };
 export class LiveClusters {
   readonly #options: JudgeOptions;
   readonly #answers = new Map<string, { answer: Promise<ClustersAnswer>; untilMs: number }>();
-  readonly #stopping = new AbortController();
 
   constructor(options: JudgeOptions) {
     this.#options = options;
@@ -27,7 +26,7 @@ export class LiveClusters {
     const forbidden = "The clusters are shown to readers who may list Fleet's objects. Ask the cluster admin for that right.";
     // The first view must not wait for the judge and the Notifications' libraries to load.
     const answer = import("./judge-stage.ts")
-      .then((it) => it.judgeStage(history, this.#options, this.#stopping.signal))
+      .then((it) => it.judgeStage(history, this.#options))
       .catch((error: unknown) => ({
         problem: `Not shown: ${clusterProblem(error, { forbidden })}`,
       }));
@@ -36,9 +35,5 @@ export class LiveClusters {
     return answer.finally(() => {
       entry.untilMs = clock.now() + Math.min(keptMs.max, Math.max(keptMs.min, 10 * (clock.now() - askedMs)));
     });
-  }
-
-  stop(): void {
-    this.#stopping.abort();
   }
 }

@@ -1,10 +1,9 @@
-import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
 import type { Present } from "../../core/rollout-history/questions/present.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
-import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { listFleetCounts } from "../../kubernetes/read-present.ts";
 import { type Writers, writersOf } from "../history-writers.ts";
+import type { Reader } from "./followed-histories.ts";
 
 /** An answer is kept for ten times as long as it took, within these bounds, so that open pages do not load the API server. */
 const keptMs = { min: 3_000, max: 30_000 };
@@ -12,22 +11,14 @@ const keptMs = { min: 3_000, max: 30_000 };
 const patienceMs = 500;
 const ageMaxMs = 40_000;
 
-interface Options {
-  readonly client: KubernetesClient;
-  /** "" for all. */
-  readonly namespace: string;
-  readonly clock: Clock;
-}
-
 /** Fleet's counts and the Leases of `run`. They are read only while a page asks, and shared by all pages. */
 export class LivePresent {
-  readonly #options: Options;
-  readonly #stopping = new AbortController();
+  readonly #options: Reader;
   #counts: { readonly value: Present["counts"]; readonly readMs: number } | null = null;
   #counting = { done: Promise.resolve(), untilMs: 0 };
   #writers: { readonly answer: Promise<Writers>; readonly untilMs: number } | null = null;
 
-  constructor(options: Options) {
+  constructor(options: Reader) {
     this.#options = options;
   }
 
@@ -42,21 +33,17 @@ export class LivePresent {
 
   /** Never rejects. */
   writers(histories: readonly RolloutHistory[]): Promise<Writers> {
-    const { client, clock } = this.#options;
+    const { client, clock, signal } = this.#options;
     const now = clock.now();
     if (this.#writers === null || this.#writers.untilMs <= now)
-      this.#writers = { answer: writersOf(histories, { client, now, signal: this.#stopping.signal }), untilMs: now + keptMs.min };
+      this.#writers = { answer: writersOf(histories, { client, now, signal }), untilMs: now + keptMs.min };
     return this.#writers.answer;
   }
 
-  stop(): void {
-    this.#stopping.abort();
-  }
-
   async #count(): Promise<void> {
-    const { client, clock, namespace } = this.#options;
+    const { client, clock, namespace, signal } = this.#options;
     const readMs = clock.now();
-    const value = await listFleetCounts(client, namespace, this.#stopping.signal);
+    const value = await listFleetCounts(client, namespace, signal);
     // A reader without the right would otherwise fill the audit log with refusals.
     const wantedMs = value.size === 0 ? keptMs.max : 10 * (clock.now() - readMs);
     this.#counting.untilMs = clock.now() + Math.min(keptMs.max, Math.max(keptMs.min, wantedMs));

@@ -23,12 +23,13 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
   const [client, { texts: files }] = await Promise.all([connections.kubernetes(), loadPageFiles()]);
   const namespace = shownNamespace(settings, client);
   const scope = namespace === "" ? "all namespaces" : `namespace ${namespace}`;
-  const histories = new FollowedHistories({ client, namespace, clock: systemClock, warn });
-  const clusters = new LiveClusters({ client, clock: systemClock, checkinIntervalMs: settings.agentCheckinIntervalMs });
-  const live = new LivePresent({ client, namespace, clock: systemClock });
+  const stopping = new AbortController();
+  const reader = { client, namespace, clock: systemClock, signal: stopping.signal };
+  const histories = new FollowedHistories(reader, warn);
+  const clusters = new LiveClusters({ ...reader, checkinIntervalMs: settings.agentCheckinIntervalMs });
+  const live = new LivePresent(reader);
   const stop = async () => {
-    clusters.stop();
-    live.stop();
+    stopping.abort();
     await histories.stop();
     await connections.close();
   };

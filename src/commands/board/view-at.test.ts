@@ -11,11 +11,12 @@ import type { RolloutHistory } from "../../core/rollout-history/rollout-history.
 import { type Address, queryOf, readAddress } from "./address.ts";
 import { viewAt } from "./view-at.ts";
 import type { AppView, BoardView } from "./views.ts";
+import { nothingPresent } from "../../core/rollout-history/questions/present.ts";
 
 const hourMs = 3_600_000;
 const app = "fleet-default/shop";
 const shown = (address: Address, ...histories: readonly RolloutHistory[]) =>
-  viewAt(address, { apps: appsOf(histories), now: firstRolloutMs + 50 * hourMs });
+  viewAt(address, { apps: appsOf(histories), present: nothingPresent, now: firstRolloutMs + 50 * hourMs });
 
 test("an address survives its query, whatever is in it", () => {
   const address = { app: "a/helmop/b", target: "eu & us#1", commit: "1.2.3+x" };

@@ -3,7 +3,7 @@ import { repositoryKeyOf } from "../../core/git/parse-repository.ts";
 import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
 import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
-import { type Present, nothingPresent } from "../../core/rollout-history/questions/present.ts";
+import type { Present } from "../../core/rollout-history/questions/present.ts";
 import { numberText, plainTitle, versionText } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { nearest } from "../../core/template/suggest.ts";
@@ -23,7 +23,7 @@ const clustersListed = 300;
 interface Known {
   /** Sorted, trouble first. */
   readonly apps: readonly App[];
-  readonly present?: Present;
+  readonly present: Present;
   readonly now: number;
 }
 
@@ -44,7 +44,7 @@ export function viewAt(address: Address, known: Known): View {
   return { kind: "nothing", title: "This target is not known", text: `${address.app} has no history of ${target}.`, link };
 }
 
-function boardView({ apps: all, present = nothingPresent }: Known, address: Address): BoardView {
+function boardView({ apps: all, present }: Known, address: Address): BoardView {
   const { cluster, find } = address;
   const { apps: shown, unlistedCount } =
     cluster === undefined ? { apps: all, unlistedCount: 0 } : contentsOf(all, cluster, present);

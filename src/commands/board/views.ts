@@ -1,7 +1,6 @@
 import type { Stage, StageState } from "../../core/rollout-history/questions/apps.ts";
-import type { Change } from "../../core/rollout-history/questions/change.ts";
 import type { Figures } from "../../core/rollout-history/questions/figures.ts";
-import type { LackingVersion } from "../../core/rollout-history/questions/lacking.ts";
+import type { Lacking } from "../../core/rollout-history/questions/lacking.ts";
 import type {
   CurrentCommit,
   PastFailure,
@@ -32,7 +31,7 @@ export type View = BoardView | AppView | RolloutView | NothingView;
 export interface BoardView {
   readonly kind: "board";
   /** One page of the apps that match the filter. */
-  readonly apps: readonly BoardApp[];
+  readonly apps: readonly { readonly namespace: string; readonly name: string; readonly stages: readonly StageNow[] }[];
   readonly page: number;
   readonly pages: number;
   /** How many apps match, by their worst state. Trouble comes first. */
@@ -41,12 +40,6 @@ export interface BoardView {
   readonly clusters: readonly string[];
   /** With a cluster: the number of stages that it may have too, because their history does not list all their clusters. */
   readonly unlistedCount: number;
-}
-
-export interface BoardApp {
-  readonly namespace: string;
-  readonly name: string;
-  readonly stages: readonly StageNow[];
 }
 
 /** A stage as it is now. */
@@ -59,16 +52,8 @@ export interface StageNow
   readonly remark?: string | undefined;
   /** NAMESPACE/GITREPO. */
   readonly app: string;
-  /** What the stage before runs and this one does not. Absent if that is known to be nothing. */
-  readonly lacks?: {
-    readonly from: string;
-    readonly count: number;
-    /** The newest few. */
-    readonly changes: readonly Change[];
-    /** Set if only versions can be compared. */
-    readonly versions?: readonly LackingVersion[] | undefined;
-    readonly isComplete: boolean;
-  };
+  /** What the stage before runs and this one does not: the newest few of `count`. Absent if that is known to be nothing. */
+  readonly lacks?: Omit<Lacking, "from" | "to"> & { readonly from: string; readonly count: number };
 }
 
 export interface AppView {

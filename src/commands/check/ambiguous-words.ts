@@ -1,5 +1,5 @@
-import { isScalar, type Node, Scalar, visit } from "yaml";
-import type { PlacedDocument, Position } from "./position.ts";
+import { type Node, Scalar, visit } from "yaml";
+import { type PlacedDocument, type Position, positionAt } from "./position.ts";
 
 /** Words that are booleans in YAML 1.1, and so for kubectl, but strings in YAML 1.2 and for Signalman. */
 const words = /^(y|n|yes|no|on|off)$/i;
@@ -13,10 +13,9 @@ export function ambiguousWords(node: Node, { lines }: PlacedDocument): readonly 
   const found: AmbiguousWord[] = [];
   visit(node, {
     Scalar(key, scalar) {
-      if (!isScalar(scalar) || scalar.type !== Scalar.PLAIN || typeof scalar.value !== "string") return;
+      if (scalar.type !== Scalar.PLAIN || typeof scalar.value !== "string") return;
       if (!words.test(scalar.value) || (key === "key" && scalar.value === "on")) return;
-      const { line, col } = lines.linePos(scalar.range?.[0] ?? 0);
-      found.push({ word: scalar.value, line, column: col });
+      found.push({ word: scalar.value, ...positionAt(scalar.range?.[0] ?? 0, lines) });
     },
   });
   return found;

@@ -210,7 +210,7 @@ afterEach(async () => {
 /** Reads the folder or the named files. Returns each text's length, or the reason why it was not read. */
 async function read(...names: readonly string[]): Promise<readonly string[]> {
   const operands = names.length === 0 ? [folder] : names.map((it) => (it.startsWith("/") || it === "-" ? it : join(folder, it)));
-  const sources = await readSources(operands, { stdin: Readable.from([good]) });
+  const sources = await readSources(operands, { stdin: Readable.from([good]), signal: new AbortController().signal });
   return sources.map((it) => `${it.file.replace(folder, ".")}: ${"text" in it ? it.text.length : it.reason}`);
 }
 
@@ -241,6 +241,9 @@ test("an endless file is read only up to the limit", async () => {
 
 test("isNamed is set for named files and the standard input, not for files in folders", async () => {
   await writeFile(join(folder, "a.yaml"), good);
-  const sources = await readSources([folder, join(folder, "a.yaml"), "-"], { stdin: Readable.from([good]) });
+  const sources = await readSources([folder, join(folder, "a.yaml"), "-"], {
+    stdin: Readable.from([good]),
+    signal: new AbortController().signal,
+  });
   expect(sources.map((it) => "isNamed" in it)).toEqual([false, true, true]);
 });

@@ -11,9 +11,10 @@ import type { NotificationIdentity, Problem } from "../../core/notification/rule
 import { apiGroup } from "../../core/notification/schema/schema.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import { ambiguousWords } from "./ambiguous-words.ts";
-import { type PlacedDocument, type Position, positionOf } from "./position.ts";
+import { type PlacedDocument, type Position, positionAt, positionOf } from "./position.ts";
 import type { Source } from "./source.ts";
 import { unreadableCharacter, type YamlError, yamlErrors } from "./yaml-errors.ts";
+import { objectOf } from "../../core/fleet/raw-value.ts";
 
 /** One line of what `check` prints. */
 export interface Finding extends Position {
@@ -78,7 +79,7 @@ export function checkSource(source: Source): CheckedSource {
 
 function newNames({ object, place }: CheckedNotification): readonly Finding[] {
   const message = '"on" is named "events" now. Rename it; the old name still works.';
-  return formerEventsIn(fieldsOf(object)).map((path) => place({ code: "RenamedField", path, message }));
+  return formerEventsIn(objectOf(object)).map((path) => place({ code: "RenamedField", path, message }));
 }
 
 /** Reports a duplicate within one file: the API server keeps only the last. Two files may be for two different clusters. */
@@ -102,8 +103,7 @@ function withoutObjects({ file, isNamed = false }: Source, documents: readonly D
 }
 
 function yamlFinding({ offset, message }: YamlError, { lines, file }: { lines: LineCounter; file: string }): Finding {
-  const { line, col } = lines.linePos(offset);
-  return { file, line: Math.max(line, 1), column: Math.max(col, 1), code: "InvalidYaml", message };
+  return { file, ...positionAt(offset, lines), code: "InvalidYaml", message };
 }
 
 function lineStartsOf(text: string): readonly number[] {
@@ -116,7 +116,7 @@ function checkObject(
   { placed, file }: { placed: PlacedDocument; file: string },
 ): { findings: readonly Finding[]; notification: CheckedNotification } {
   const place = (found: Problem): Finding => {
-    const problem = { ...found, path: pathAsWritten(fieldsOf(value), found.path) };
+    const problem = { ...found, path: pathAsWritten(objectOf(value), found.path) };
     const position = positionOf({ ...problem, path: [...prefix, ...problem.path] }, placed);
     return { file, ...position, code: problem.code as ProblemCode, message: formatProblem(problem) };
   };
@@ -144,7 +144,7 @@ function objectsOf(document: Document): readonly FoundObject[] {
 /** Flattens Lists. As for kubectl, a List may contain Lists; the depth of the document limits the recursion. */
 function withoutLists(object: FoundObject): readonly FoundObject[] {
   const { value, prefix, node } = object;
-  const { kind, items: values } = fieldsOf(value);
+  const { kind, items: values } = objectOf(value);
   const items = isMap(node) ? node.get("items", true) : null;
   if (!String(kind).endsWith("List") || !isSeq(items) || !Array.isArray(values)) return [object];
   return values.flatMap((it: unknown, index) => {
@@ -158,15 +158,11 @@ function withoutLists(object: FoundObject): readonly FoundObject[] {
  * misspelt or missing group. Other groups may have a kind of the same name.
  */
 function isOurs(value: unknown): boolean {
-  const { apiVersion, kind } = fieldsOf(value);
+  const { apiVersion, kind } = objectOf(value);
   const [group = "", ...version] = typeof apiVersion === "string" ? apiVersion.split("/") : [];
   if (group === apiGroup) return kind !== "Delivery";
   const isOurKind = kind === "Notification" || kind === "ClusterNotification";
   return isOurKind && (version.length === 0 || nearest(group, [apiGroup]) !== null);
-}
-
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
 }
 
 /** The parsed Notification; null if it is invalid. */

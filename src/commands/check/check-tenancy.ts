@@ -4,9 +4,7 @@ import type { Notification } from "../../core/notification/schema/notification.t
 import { keyOf } from "../../core/state/notification-set.ts";
 import { type CheckedNotification, type Finding, validOf } from "./check-source.ts";
 import { doubtsWithoutGrant } from "./doubts-without-grant.ts";
-
-/** Stands for the namespace of a file that leaves it to `kubectl apply -n`. */
-const unknownNamespace = "NAMESPACE";
+import { anyGitRepo, unknownNamespace, withNamespace } from "./placed-anywhere.ts";
 
 /**
  * Finds contexts that belong to others, and changes of final destinations. A context is an error if it names a namespace of the
@@ -37,18 +35,14 @@ function problemsOf(
   written: Notification,
   { upper, isWorkspace }: { upper: readonly Notification[]; isWorkspace: (namespace: string) => boolean },
 ): ReadonlyMap<string, Problem> {
-  const isCluster = written.identity.kind === "ClusterNotification";
-  const identity = isCluster
-    ? written.identity
-    : { ...written.identity, namespace: written.identity.namespace || unknownNamespace };
-  const notification = { ...written, identity };
-  const levels = isCluster ? [notification] : [...upper, notification];
+  const notification = withNamespace(written, unknownNamespace);
+  const { identity } = notification;
+  const levels = identity.kind === "ClusterNotification" ? [notification] : [...upper, notification];
   const resolution = resolveRules(levels.map(withoutLabels), { isWorkspace });
   const patterns = levels.filter((it) => it.identity.name === identity.name).flatMap((it) => it.spec.gitRepos?.names ?? []);
-  const names = ["GITREPO", ...patterns.map((it) => it.replaceAll(/[*?]/g, "X"))];
-  const place = { labels: {}, repo: "https://github.com/OWNER/REPOSITORY", branch: "", revision: "" };
+  const names = [anyGitRepo.name, ...patterns.map((it) => it.replaceAll(/[*?]/g, "X"))];
   const found = namespacesOf(notification)
-    .flatMap((namespace) => names.flatMap((name) => resolution.rulesOf({ ...place, namespace, name }).problems))
+    .flatMap((namespace) => names.flatMap((name) => resolution.rulesOf({ ...anyGitRepo, namespace, name }).problems))
     .filter((it) => keyOf(it.notification) === keyOf(identity))
     .map((it) => it.problem)
     .filter(

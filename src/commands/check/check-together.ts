@@ -3,6 +3,7 @@ import type { Problem } from "../../core/notification/rule.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import { type CheckedNotification, type Finding, validOf } from "./check-source.ts";
 import { tryTemplates } from "./try-templates.ts";
+import { anyGitRepo, unknownNamespace, withNamespace, withoutSelection } from "./placed-anywhere.ts";
 
 /**
  * Finds the problems that depend on all files:
@@ -12,10 +13,7 @@ import { tryTemplates } from "./try-templates.ts";
  * A Notification is skipped if the ClusterNotification of the same name is invalid.
  */
 export function checkTogether(checked: readonly CheckedNotification[]): readonly Finding[] {
-  const upper = checked
-    .map(validOf)
-    .filter((it) => it?.identity.kind === "ClusterNotification")
-    .filter((it) => it !== null);
+  const upper = checked.flatMap((it) => validOf(it) ?? []).filter((it) => it.identity.kind === "ClusterNotification");
   const broken = new Set(
     checked.flatMap(({ parsed }) =>
       parsed.kind === "invalid" && parsed.identity.kind === "ClusterNotification" ? [parsed.identity.name] : [],
@@ -45,22 +43,8 @@ function overridesOnlySettings({ spec }: Notification): boolean {
  * different GitRepos, or be for different clusters.
  */
 function ownConflicts(notification: Notification): readonly Problem[] {
-  const { identity, spec } = notification;
-  const { gitRepos: _gitRepos, ...all } = spec;
-  const namespace = identity.namespace || "NAMESPACE";
-  const anywhere = {
-    ...notification,
-    identity: { ...identity, ...(identity.kind === "Notification" && { namespace }) },
-    spec: all,
-  };
-  const gitRepo = {
-    namespace,
-    name: "GITREPO",
-    labels: {},
-    repo: "https://github.com/OWNER/REPOSITORY",
-    branch: "",
-    revision: "",
-  };
-  const { problems } = resolveRules([anywhere]).rulesOf(gitRepo);
+  const anywhere = withoutSelection(withNamespace(notification, unknownNamespace));
+  const namespace = notification.identity.namespace || unknownNamespace;
+  const { problems } = resolveRules([anywhere]).rulesOf({ ...anyGitRepo, namespace });
   return problems.map((it) => it.problem).filter((it) => it.code === "ContextConflict");
 }

@@ -77,9 +77,14 @@ function nodeOf(value: unknown): Node | null {
   return isScalar(node) && node.value === null ? null : node;
 }
 
-function startOf(node: Node | null, { lines }: PlacedDocument): Position {
-  const { line, col } = lines.linePos(node?.range?.[0] ?? 0);
+/** The position of an offset from the start of the file. */
+export function positionAt(offset: number, lines: LineCounter): Position {
+  const { line, col } = lines.linePos(offset);
   return { line: Math.max(line, 1), column: Math.max(col, 1) };
+}
+
+function startOf(node: Node | null, { lines }: PlacedDocument): Position {
+  return positionAt(node?.range?.[0] ?? 0, lines);
 }
 
 /**

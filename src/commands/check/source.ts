@@ -28,20 +28,19 @@ const extensions = /\.(ya?ml|json)$/i;
  */
 export async function readSources(
   operands: readonly string[],
-  { stdin, signal }: { stdin: Readable; signal?: AbortSignal },
+  { stdin, signal }: { stdin: Readable; signal: AbortSignal },
 ): Promise<readonly (Source | Unreadable)[]> {
   const sources: (Source | Unreadable)[] = [];
   for (const operand of operands) {
     if (operand === "-") {
-      if (signal !== undefined) addAbortSignal(signal, stdin);
-      sources.push({ ...(await readSource({ file: "-", stream: stdin })), isNamed: true });
+      sources.push({ ...(await readSource({ file: "-", stream: addAbortSignal(signal, stdin) })), isNamed: true });
     } else if (await isFolder(operand)) sources.push(...(await readFolder(operand, signal)));
     else sources.push({ ...(await readFile(operand, signal)), isNamed: true });
   }
   return sources;
 }
 
-async function readFolder(folder: string, signal?: AbortSignal): Promise<readonly (Source | Unreadable)[]> {
+async function readFolder(folder: string, signal: AbortSignal): Promise<readonly (Source | Unreadable)[]> {
   const sources: (Source | Unreadable)[] = [];
   for (const file of await filesOf(folder)) sources.push(typeof file === "string" ? await readFile(file, signal) : file);
   const nothing = { file: folder, reason: "the folder has no file that ends with .yaml, .yml or .json" };
@@ -74,7 +73,7 @@ async function filesOf(folder: string): Promise<readonly (string | Unreadable)[]
   return files;
 }
 
-async function readFile(file: string, signal?: AbortSignal): Promise<Source | Unreadable> {
+async function readFile(file: string, signal: AbortSignal): Promise<Source | Unreadable> {
   return await readSource({ file, stream: createReadStream(file, { signal }) });
 }
 

@@ -9,6 +9,7 @@ import { demoNotification } from "../../../simulator/story/demo-notification.ts"
 import { readSettings, type Settings } from "../../settings/settings.ts";
 import { type Board, startBoard } from "../board/start-board.ts";
 import { explain } from "../explain.ts";
+import { logLevels } from "../../settings/settings-table.ts";
 
 export interface StageOptions {
   /** The port of the page. 0 picks a free port; null serves no page and no board. */
@@ -33,11 +34,12 @@ export interface Stage {
 }
 
 /** Starts the simulators, Signalman as a child process, the page and the board. If one cannot start, cleans up and rejects. */
-export async function startStage({ port, logLevel, stderr, signal }: StageOptions): Promise<Stage> {
+export async function startStage(options: StageOptions): Promise<Stage> {
+  const { port, signal } = options;
   const world = await startDemoWorld();
   const directory = await mkdtemp(join(tmpdir(), "signalman-demo-"));
   const kubeconfig = join(directory, "kubeconfig");
-  const product = new ProductProcess(productOptions({ world, kubeconfig, logLevel, stderr }));
+  const product = new ProductProcess(productOptions(world, kubeconfig, options));
   const takenOver = new AbortController();
   let page: DemoPage | null = null;
   let board: Board | null = null;
@@ -80,19 +82,12 @@ async function explainNow(kubeconfig: string, signal: AbortSignal): Promise<stri
   return output.join("");
 }
 
-interface ProductSurroundings {
-  readonly world: DemoWorld;
-  readonly kubeconfig: string;
-  readonly logLevel: Settings["logLevel"];
-  readonly stderr: Writable;
-}
-
 /** The product's flags and variables. Signalman reaches the simulators on this machine and nothing else. */
-function productOptions({ world, kubeconfig, logLevel, stderr }: ProductSurroundings): ProductProcessOptions {
+function productOptions(world: DemoWorld, kubeconfig: string, { logLevel, stderr }: StageOptions): ProductProcessOptions {
   const { app, privateKey } = world.gitHub.installations;
   // The log would clutter the story, so only errors are shown by default.
-  const shown = levels.indexOf(logLevel === "info" ? "error" : logLevel);
-  const isShown = (line: string) => levels.findIndex((level) => line.startsWith(`{"level":"${level}"`)) >= shown;
+  const shown = logLevels.indexOf(logLevel === "info" ? "error" : logLevel);
+  const isShown = (line: string) => logLevels.findIndex((level) => line.startsWith(`{"level":"${level}"`)) >= shown;
   return {
     args: [
       "--no-app",
@@ -100,7 +95,7 @@ function productOptions({ world, kubeconfig, logLevel, stderr }: ProductSurround
       "--ops-port=0",
       "--allow-egress=127.0.0.1/32",
       `--kubeconfig=${kubeconfig}`,
-      `--log-level=${shown < levels.indexOf("info") ? logLevel : "info"}`,
+      `--log-level=${shown < logLevels.indexOf("info") ? logLevel : "info"}`,
     ],
     // POD_UID lets a restarted process take over its own Lease at once, as in a Pod.
     env: { APP_ID: String(app.id), PRIVATE_KEY: privateKey, GITHUB_API_URL: world.urls.gitHub, POD_UID: "demo" },
@@ -109,5 +104,3 @@ function productOptions({ world, kubeconfig, logLevel, stderr }: ProductSurround
     },
   };
 }
-
-const levels: readonly string[] = ["trace", "debug", "info", "warn", "error", "fatal"];

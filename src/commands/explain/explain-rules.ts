@@ -13,7 +13,7 @@ import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { listEach } from "../../kubernetes/list-each.ts";
 import { resources } from "../../kubernetes/resources.ts";
 import { fleetKinds } from "../../kubernetes/watch-fleet.ts";
-import { MissingGitRepoError } from "../missing-git-repo-error.ts";
+import { type GitRepoName, MissingGitRepoError } from "../missing-git-repo-error.ts";
 import { isOnHost } from "../../core/destination/kinds.ts";
 
 /** The messages that Notifications send for a GitRepo, and why. */
@@ -27,9 +27,7 @@ export interface ExplainedRules {
   readonly remarks: readonly string[];
 }
 
-interface Asked {
-  readonly namespace: string;
-  readonly name: string;
+interface Asked extends GitRepoName {
   /** The `--repository-policy` of `run`; empty if it is not known. */
   readonly grants: readonly RepositoryGrant[];
 }

@@ -1,6 +1,5 @@
 import { errorLine } from "../../core/message/error-text.ts";
 import type { ClusterVerdict } from "../../core/rollout/count-clusters.ts";
-import type { Judgement } from "../../core/rollout/judge.ts";
 import type { Reason } from "../../core/rollout/rollout.ts";
 import { countsOf, type Explained, isInFailure, reasonLine, unreadable, verdict } from "./explanation.ts";
 import type { Verdict } from "./verdicts.ts";
@@ -18,7 +17,7 @@ const troubleFirst: readonly ClusterVerdict["status"][] = ["failed", "offline", 
 
 /** What `explain` prints, for a page: with every cluster, and without the letters of the rule's parts. */
 export function explanationByCluster(
-  { rollout, hasRun, eachCluster }: Verdict & Pick<Judgement, "eachCluster">,
+  { rollout, hasRun, eachCluster }: Verdict,
   known: Omit<Explained, "hasRun">,
 ): ExplanationByCluster {
   const { failure, gitRepo, key, waitingFor } = rollout;

@@ -18,12 +18,8 @@ export function heldBackReports(streams: Iterable<StreamState>, gitRepoUid: stri
     if (stream.heldBack === undefined || (stream.gitRepoUid !== gitRepoUid && !stream.shownBy.uids.includes(gitRepoUid)))
       continue;
     const { cause, reason, sinceMs } = stream.heldBack;
-    const {
-      notification: { kind, name },
-      destination,
-      target,
-    } = stream.identity;
-    const place = { notification: `${kind} ${name}`, destination, target };
+    const { notification, destination, target } = stream.identity;
+    const place = { notification: `${notification.kind} ${notification.name}`, destination, target };
     reports.set(JSON.stringify(place), {
       ...place,
       cause,

@@ -1,7 +1,7 @@
 import { sourceKindOf } from "../../core/fleet/helm-op.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { formatPath, formatProblem } from "../../core/notification/schema/problem.ts";
-import type { NotificationIdentity, Origin, Rule } from "../../core/notification/rule.ts";
+import type { Origin, Rule } from "../../core/notification/rule.ts";
 import type { TracedField, TracedRule } from "../../core/notification/resolving/trace-rule.ts";
 import { cut } from "../../core/template/cut.ts";
 import { oneLine } from "../../core/template/one-line.ts";
@@ -20,7 +20,8 @@ export function rulesText({ gitRepo, rules, problems, notSelecting, remarks }: E
   const muted = suspended ? `\n  muted${except}: its annotation signalman.dev/suspend is "true"` : "";
   const isHelmOp = sourceKindOf(name) === "HelmOp";
   const alone = isHelmOp ? "\n  webhooks only: a chart has no commit" : "";
-  const opening = `${namespace}/${name}: ${rules.length === 0 ? "no Notification sends anything for it" : counted(rules.length, "rule")}${alone}${muted}\n`;
+  const count = rules.length === 1 ? "1 rule" : `${rules.length} rules`;
+  const opening = `${namespace}/${name}: ${rules.length === 0 ? "no Notification sends anything for it" : count}${alone}${muted}\n`;
   return [
     opening,
     ...rules.map(ruleText),
@@ -71,19 +72,15 @@ function section(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [`${title}:\n${lines.map((it) => `  ${it}\n`).join("")}`];
 }
 
-function counted(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? "" : "s"}`;
-}
-
 /** The rules as one JSON object. Paths are strings that follow the YAML structure. */
 export function rulesJson({ gitRepo, rules, problems, notSelecting, remarks }: ExplainedRules): string {
   const { namespace, name, suspended } = gitRepo;
-  const origin = (from: Origin | null) => (from === null ? null : { ...placed(from.notification), path: formatPath(from.path) });
+  const origin = (from: Origin | null) => (from === null ? null : { ...from.notification, path: formatPath(from.path) });
   const field = (it: TracedField) => ({ field: formatPath(it.field), value: it.value, from: origin(it.from) });
   const json = {
     gitRepo: { namespace, name, suspended },
     rules: rules.map(({ rule, traced }) => ({
-      notification: placed(rule.notification),
+      notification: rule.notification,
       destination: rule.destination,
       type: rule.config.type,
       target: rule.target,
@@ -92,14 +89,10 @@ export function rulesJson({ gitRepo, rules, problems, notSelecting, remarks }: E
       notInherited: traced.notInherited.map(field),
     })),
     problems: problems.map(({ notification, problem: { code, path, message } }) => {
-      return { notification: placed(notification), code, path: formatPath(path), message };
+      return { notification, code, path: formatPath(path), message };
     }),
-    notSelecting: notSelecting.map(placed),
+    notSelecting,
     remarks,
   };
   return `${JSON.stringify(json, null, 2)}\n`;
-}
-
-function placed({ kind, namespace, name }: NotificationIdentity): NotificationIdentity {
-  return { kind, namespace, name };
 }

@@ -9,10 +9,9 @@ import { shouldFollowBranch } from "../../core/news/branch-watch.ts";
 import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import { oneLine } from "../../core/template/one-line.ts";
-import type { Settings } from "../../settings/settings.ts";
-import type { Connections } from "../connections.ts";
 import type { LiveGitRepo } from "../live-cluster.ts";
 import { duration } from "./duration.ts";
+import type { Call } from "../command.ts";
 
 /** A person waits for the explanation, which is useful without the host's answer too. */
 const patienceMs = 5_000;
@@ -24,17 +23,11 @@ export interface UnseenHead {
   readonly sinceMs: number;
 }
 
-interface Asker {
-  readonly rules: readonly Rule[];
-  readonly settings: Settings;
-  readonly connections: Connections;
-}
-
 /** Asks the git host. null if Fleet has the head or follows no branch, the namespace has no grant, or no answer comes in time. */
-export async function unseenHead({ view, memory }: LiveGitRepo, asker: Asker, signal: AbortSignal): Promise<UnseenHead | null> {
-  if (!shouldFollowBranch(view.gitRepo) || !knownPolicy(asker.settings.repositoryPolicy)(view.gitRepo)) return null;
-  const patience = { clock: systemClock, signal, afterMs: patienceMs };
-  const head = await withinDeadline(patience, (deadline) => headOf(view.gitRepo, asker, deadline.signal)).catch(() => null);
+export async function unseenHead({ view, memory }: LiveGitRepo, rules: readonly Rule[], call: Call): Promise<UnseenHead | null> {
+  if (!shouldFollowBranch(view.gitRepo) || !knownPolicy(call.settings.repositoryPolicy)(view.gitRepo)) return null;
+  const patience = { clock: systemClock, signal: call.signal, afterMs: patienceMs };
+  const head = await withinDeadline(patience, ({ signal }) => headOf(view.gitRepo, rules, { ...call, signal })).catch(() => null);
   const { commit, pollingCommit, accepted } = view.gitRepo;
   const isRefused = head === pollingCommit && accepted?.status === "False";
   return head === null || head === commit || isRefused ? null : { head, sinceMs: memory.behindMs };
@@ -43,8 +36,8 @@ export async function unseenHead({ view, memory }: LiveGitRepo, asker: Asker, si
 /** Tries the accounts of the GitRepo's own rules, and then the App or token in the settings. */
 async function headOf(
   { repo, branch }: GitRepoRecord,
-  { rules, settings, connections }: Asker,
-  signal: AbortSignal,
+  rules: readonly Rule[],
+  { settings, connections, signal }: Call,
 ): Promise<string | null> {
   const repository = parseRepository(repo);
   const byKey = new Map<string, HostAccount>();

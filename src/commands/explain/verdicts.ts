@@ -6,22 +6,19 @@ import type { Rollout } from "../../core/rollout/rollout.ts";
 import { liveJudgement, type Snapshot, storedOutcome } from "../live-rollout.ts";
 
 /** The verdict on the clusters of one target. */
-export interface Verdict {
-  readonly rollout: Rollout;
+export interface Verdict extends Pick<Judgement, "rollout" | "eachCluster"> {
   /** The Notifications that judge like this; empty if none selects the GitRepo. */
   readonly notifications: readonly string[];
   /** The commit was deployed there at some time, even if it is unhealthy now; null if `run` has stored nothing about it. */
   readonly hasRun: boolean | null;
 }
 
-type Detailed = Verdict & Pick<Judgement, "eachCluster">;
-
 /** One verdict for each target that has clusters. Notifications with the same targets and settings share their verdicts. */
-export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly Detailed[] {
+export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly Verdict[] {
   const { live, cluster } = snapshot;
   if (rules.length === 0) return [{ ...byDefaults(snapshot), notifications: [], hasRun: null }];
   const alike = Map.groupBy(rules, (it) => JSON.stringify([it.targets.key, it.target]));
-  const verdicts = [...alike.values()].map((same): Detailed => {
+  const verdicts = [...alike.values()].map((same): Verdict => {
     // A destination that has sent nothing about the commit may have stored nothing about it.
     const { rollout, eachCluster } = worstOf(same.map((it) => liveJudgement(it, snapshot)));
     const outcomes = same.flatMap((it) => storedOutcome(it, rollout, cluster) ?? []);

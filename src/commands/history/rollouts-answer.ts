@@ -1,15 +1,13 @@
 import { shortSha } from "../../core/message/names.ts";
 import { gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
-import { plainTitle } from "../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
-import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, table } from "../terminal/table.ts";
-import { type Answer, type View, numberText, placeJson, timeJson, timeText, versionsText } from "../terminal/view.ts";
+import { type Answer, type View, authorText, placeJson, timeJson, timeText, versionsText } from "../terminal/view.ts";
 
-/** These keep one long cell from widening every row. `-o wide` shows all. */
-const authorMax = 20;
+/** This keeps one long cell from widening every row. `-o wide` shows all. */
 const landingsMax = 3;
 
 /** The rollouts of all these histories in one list, newest first. */
@@ -55,9 +53,8 @@ export function placeCellsAmong(histories: readonly RolloutHistory[], view: View
 
 function rolloutCells(rollout: PastRollout, view: View): Row["cells"] {
   const { commit, outcome, startedMs, endedMs, wasFound, pullRequests, pushes = [], mayLackPullRequests } = rollout;
-  const { width } = view;
   const brought = [...pullRequests.map(numberText), ...pushes.map((it) => shortSha(it.commit))];
-  const shown = width === Infinity ? brought : brought.slice(0, landingsMax);
+  const shown = view.width === Infinity ? brought : brought.slice(0, landingsMax);
   const more = brought.length > shown.length ? [`+${brought.length - shown.length}`] : [];
   const { title, author } = changeOf(rollout);
   return {
@@ -66,7 +63,7 @@ function rolloutCells(rollout: PastRollout, view: View): Row["cells"] {
     OUTCOME: outcome === "rolledBack" ? "rolled back" : outcome,
     TOOK: endedMs === undefined || wasFound === true ? "" : duration(endedMs - startedMs),
     BRINGS: [...shown, ...more, ...(mayLackPullRequests === true ? ["?"] : [])].join(","),
-    AUTHOR: width === Infinity ? author : cut(author, authorMax),
+    AUTHOR: authorText(author, view),
     TITLE: title,
   };
 }

@@ -15,7 +15,7 @@ import { asGroup } from "./as-group.ts";
 import { type LiveEvent, phaseOfEvent } from "./live-events.ts";
 import { liveMessage } from "./live-message.ts";
 import { streamKeyOf, type Trial, type Trials } from "./trial.ts";
-import { withNamespace } from "./with-namespace.ts";
+import { withNamespace } from "../check/placed-anywhere.ts";
 import { ownSite } from "../../core/destination/hosts/github-site.ts";
 import type { Call } from "../command.ts";
 import type { GitRepoName } from "../missing-git-repo-error.ts";

@@ -3,11 +3,9 @@ import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../../simulator/world/receiver.ts";
 import { sampleSettings } from "../../../test/samples/settings.ts";
-import { rowOf } from "../../core/delivery/sending/rollout-row.ts";
 import type { PullRequest } from "../../core/git/relation.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { eventTypes } from "../../core/notification/rule.ts";
-import { applyTo } from "../../hosts/index.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { systemClock } from "../../clock/system-clock.ts";
 import { shownHeaders } from "../../hosts/github/assumed-github.ts";
@@ -20,9 +18,9 @@ import type { Settings } from "../../settings/settings.ts";
 import type { ShownRequest } from "../assumed-io.ts";
 import { checkSource, validOf } from "../check/check-source.ts";
 import { destinationIo } from "../destination-io.ts";
-import { renderTrial } from "./render-trial.ts";
+import { applyStep, renderTrial } from "./render-trial.ts";
 import { sampleTrials } from "./sample-trials.ts";
-import { attemptOf, silenceOf, type Trial } from "./trial.ts";
+import { silenceOf, type Trial } from "./trial.ts";
 import { onlyGitHub } from "../../../test/github/host-of.ts";
 
 const instance = { name: "blue", cluster: "0b6a6f8e-5f5b-4a3e-9f63-1d1f2c5a7e11", shard: "" };
@@ -109,12 +107,10 @@ async function sent(trial: Trial): Promise<ShownRequest[]> {
   const ioOf = destinationIo({
     hostOf: onlyGitHub(async () => clients),
     http,
-    secrets: async () => ({ read: async ({ key }) => secrets[key] ?? "" }),
+    secret: async ({ key }) => secrets[key] ?? "",
     slots: new SlotMemories(),
   });
-  const { message } = trial;
-  const ours = { rows: () => [rowOf(message)], now: () => message.createdMs };
-  const outcome = await applyTo(attemptOf(trial, instance), { ...ioOf(trial.rule.account), ...ours }, signal);
+  const outcome = await applyStep(trial, ioOf(trial.rule.account), { instance, signal });
   expect(outcome).toMatchObject({ kind: "delivered" });
   const hooks = receiver.requests.map(({ method, path, headers, body }) => ({ method, url: face.url + path, headers, body }));
   receiver.requests.length = 0;

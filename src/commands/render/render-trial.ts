@@ -1,13 +1,14 @@
 import { rowOf } from "../../core/delivery/sending/rollout-row.ts";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
-import type { Instance } from "../../destinations/destination.ts";
+import type { DestinationIo, Instance } from "../../destinations/destination.ts";
 import { applyTo } from "../../hosts/index.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { assumedIo, type ShownRequest } from "../assumed-io.ts";
-import type { GitHubSettings } from "../assumed-site.ts";
-import { attemptOf, silenceOf, type Trial } from "./trial.ts";
+import { silenceOf, type Trial } from "./trial.ts";
 import { inSteps } from "./trial-steps.ts";
 import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
+import type { SiteSettings } from "../../core/destination/hosts/github-site.ts";
+import { parseRepository } from "../../core/git/parse-repository.ts";
 
 /** The requests that a rule would send. `silence` is the reason if it sends nothing, otherwise "". */
 export interface RenderedTrial {
@@ -17,9 +18,9 @@ export interface RenderedTrial {
   readonly failure: Extract<Outcome, { kind: "park" | "retry" | "unknown" }> | null;
 }
 
-interface RenderOptions {
+export interface RenderOptions {
   readonly instance: Instance;
-  readonly settings: GitHubSettings;
+  readonly settings: SiteSettings;
   readonly signal: AbortSignal;
 }
 
@@ -42,20 +43,25 @@ export async function renderTrial(trial: Trial, options: RenderOptions): Promise
   };
 }
 
-/** Passes a message to the same `apply` that `run` uses, with I/O that adds each write to `requests` and sends nothing. */
-export async function renderStep(
-  step: Trial,
-  { instance, settings, signal }: RenderOptions,
-  requests: ShownRequest[],
-): Promise<Outcome> {
-  const { message, rule, thread } = step;
+/** Performs a step with I/O that adds each write to `requests` and sends nothing. */
+export async function renderStep(step: Trial, options: RenderOptions, requests: ShownRequest[]): Promise<Outcome> {
   const io = assumedIo({
     slots: new SlotMemories(),
     hosts: new AssumedHosts(),
-    settings,
-    account: rule.account,
-    onRequest: (request) => requests.push(thread === undefined ? request : { ...request, isFollowUp: true }),
+    settings: options.settings,
+    account: step.rule.account,
+    onRequest: (request) => requests.push(step.thread === undefined ? request : { ...request, isFollowUp: true }),
   });
-  const ours = { rows: () => [rowOf(message)], now: () => message.createdMs };
-  return await applyTo(attemptOf(step, instance), { ...io, ...ours }, signal);
+  return await applyStep(step, io, options);
+}
+
+/** Makes the attempt that `run` would make. */
+export async function applyStep(
+  step: Trial,
+  io: Omit<DestinationIo, "rows" | "now">,
+  { instance, signal }: Pick<RenderOptions, "instance" | "signal">,
+): Promise<Outcome> {
+  const { rule, message, stream, thread } = step;
+  const attempt = { rule, message, stream, instance, repository: parseRepository(message.gitRepo.repo), verify: false, thread };
+  return await applyTo(attempt, { ...io, rows: () => [rowOf(message)], now: () => message.createdMs }, signal);
 }

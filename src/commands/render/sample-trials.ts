@@ -6,11 +6,12 @@ import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { EventType, Rule } from "../../core/notification/rule.ts";
 import { isGrouping } from "../../core/group/repository-group.ts";
 import { asGroup } from "./as-group.ts";
-import { type GitHubSettings, onItsHost } from "../assumed-site.ts";
+import { onItsHost } from "../assumed-site.ts";
 import { streamKeyOf, type Trials } from "./trial.ts";
-import { withNamespace } from "./with-namespace.ts";
+import { withNamespace, withoutSelection } from "../check/placed-anywhere.ts";
 import { isWebhook } from "../../core/destination/kinds.ts";
 import { traitsOf } from "../../core/destination/traits.ts";
+import type { SiteSettings } from "../../core/destination/hosts/github-site.ts";
 
 /**
  * The messages that Notifications would send for a sample GitRepo in each of their namespaces, with overrides resolved as in
@@ -20,7 +21,7 @@ import { traitsOf } from "../../core/destination/traits.ts";
 export function sampleTrials(
   notifications: readonly Notification[],
   event: EventType,
-  settings: GitHubSettings = { gheHost: "", gitHubApiUrl: "" },
+  settings: SiteSettings = { gheHost: "", gitHubApiUrl: "" },
 ): Trials {
   const selecting = notifications.map((it) => withoutSelection(withNamespace(it, defaultNamespace)));
   const namespaces = new Set(selecting.map((it) => it.identity.namespace).filter((it) => it !== ""));
@@ -45,11 +46,6 @@ const defaultNamespace = "fleet-default";
 function mayReadEndsFailure({ config, when }: Rule): boolean {
   const getsWholeEvent = isWebhook(config) ? config.format !== "template" : traitsOf(config.type).repeatsMessage;
   return getsWholeEvent || JSON.stringify([config, when?.source]).includes("endsFailure");
-}
-
-function withoutSelection(notification: Notification): Notification {
-  const { gitRepos: _gitRepos, ...spec } = notification.spec;
-  return { ...notification, spec };
 }
 
 function messageOf({ event, namespace, target }: { event: EventType; namespace: string; target: string }): Message {

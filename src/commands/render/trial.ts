@@ -1,13 +1,11 @@
 import { behindIdentity, bundleIdentity, clusterIdentity, gitRepoIdentity } from "../../core/news/news-identity.ts";
 import { streamKey } from "../../core/delivery/stream/stream.ts";
-import { parseRepository } from "../../core/git/parse-repository.ts";
 import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
 import type { Thread } from "../../core/message/webhook-thread.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import type { NotificationProblem } from "../../core/notification/schema/notification.ts";
 import type { Rule } from "../../core/notification/rule.ts";
-import type { Attempt, Instance } from "../../destinations/destination.ts";
 
 /** A rule, and the message that it would send. */
 export interface Trial {
@@ -29,11 +27,6 @@ export interface Trials {
   readonly remarks: readonly string[];
   /** For comment markers: the uid of the cluster in which the installation began, or a placeholder for a sample. */
   readonly clusterUid: string;
-}
-
-/** The attempt that `run` would make. */
-export function attemptOf({ rule, message, stream, thread }: Trial, instance: Instance): Omit<Attempt, "config"> {
-  return { rule, message, stream, instance, repository: parseRepository(message.gitRepo.repo), verify: false, thread };
 }
 
 /** The key of the stream that `run` would use. Assumes that a cluster's display name is its object name. */

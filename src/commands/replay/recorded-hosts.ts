@@ -5,14 +5,15 @@ import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
 import type { HostOf } from "../../hosts/connect-hosts.ts";
 import { GitReader } from "../../hosts/git-reader.ts";
 import type { RepositoryHost } from "../../ports/ports.ts";
-import { assumedSite, type GitHubSettings } from "../assumed-site.ts";
+import { assumedSite } from "../assumed-site.ts";
 import type { Branch } from "./polled-head.ts";
 import type { RecordedCommits } from "./recorded-commits.ts";
 import { NotRecordedError, RecordedGit } from "./recorded-git.ts";
+import type { SiteSettings } from "../../core/destination/hosts/github-site.ts";
 
 interface Recorded {
   readonly commits: RecordedCommits;
-  readonly settings: GitHubSettings;
+  readonly settings: SiteSettings;
   readonly clock: Clock;
   /** The head of a branch; null if it is unknown, so that later polls confirm a commit. */
   readonly headOf: (branch: Branch) => string | null;

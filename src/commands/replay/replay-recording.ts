@@ -7,13 +7,12 @@ import { FedDeployments } from "../../core/fleet/errors/error-source.ts";
 import { recordKindOf } from "../../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind } from "../../core/fleet/record.ts";
 import { reportedRelation } from "../../core/message/event-document.ts";
-import type { DestinationIo } from "../../destinations/destination.ts";
 import { Actor } from "../../engine/actor.ts";
 import { Engine } from "../../engine/engine.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { assumedIo, type ShownRequest } from "../assumed-io.ts";
-import { assumedSite, type GitHubSettings } from "../assumed-site.ts";
+import { assumedSite } from "../assumed-site.ts";
 import { type Branch, polledHead } from "./polled-head.ts";
 import { MemoryDeliveryStore } from "./memory-delivery-store.ts";
 import { type RecordedCommit, RecordedCommits } from "./recorded-commits.ts";
@@ -21,7 +20,7 @@ import { recordedReader } from "./recorded-hosts.ts";
 import type { RecordedChange, Recording } from "./recording.ts";
 import { withheldBy } from "./withheld.ts";
 import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
-import { ownSite } from "../../core/destination/hosts/github-site.ts";
+import { ownSite, type SiteSettings } from "../../core/destination/hosts/github-site.ts";
 
 /** One request that would have been sent. */
 export interface ReplayedRequest {
@@ -48,7 +47,7 @@ export interface Replay {
   readonly notifications: readonly unknown[];
   /** GitHub can be asked where a branch's head is. */
   readonly gitHubConfirms?: boolean;
-  readonly settings?: GitHubSettings;
+  readonly settings?: SiteSettings;
   /** `SIGNALMAN_NAME`. */
   readonly name?: string;
 }
@@ -73,7 +72,10 @@ export async function replayRecording(
     clock,
     store: new MemoryDeliveryStore(),
     host: recordedReader({ commits: recorded.commits, settings, clock, headOf }),
-    io: (send) => replayIo({ send, slots, hosts, settings, clock, startedMs: recording.startedMs, onRequest }),
+    io: (send) => {
+      const show = (request: ShownRequest) => onRequest(replayed(send, request, clock.now() - recording.startedMs));
+      return assumedIo({ settings, account: send.rule.account, slots, hosts, onRequest: show });
+    },
     slots,
     instance: { name, cluster: "replay", shard: "" },
     note: (effect) => {
@@ -141,44 +143,18 @@ function fleetChanges(change: RecordedChange, fed: FedDeployments): FleetChange[
     : [{ kind: "remove", recordKind: recordKindOf(kind), uid: metadata.uid }];
 }
 
-interface ReplayIoOptions {
-  readonly send: Send;
-  readonly slots: SlotMemories;
-  readonly hosts: AssumedHosts;
-  readonly settings: GitHubSettings;
-  readonly clock: VirtualClock;
-  readonly startedMs: number;
-  readonly onRequest: (request: ReplayedRequest) => void;
-}
-
-function replayIo({
-  send,
-  slots,
-  hosts,
-  settings,
-  clock,
-  startedMs,
-  onRequest,
-}: ReplayIoOptions): Omit<DestinationIo, "rows" | "now"> {
-  const { message, rule } = send;
-  return assumedIo({
-    settings,
-    account: rule.account,
-    slots,
-    hosts,
-    onRequest: ({ body, ...request }) =>
-      onRequest({
-        ms: clock.now() - startedMs,
-        gitRepo: `${message.gitRepo.namespace}/${message.gitRepo.name}`,
-        destination: rule.destination,
-        target: message.target,
-        cluster: message.cluster?.name ?? "",
-        event: message.event,
-        commit: message.commit,
-        relation: reportedRelation(message),
-        request: { ...request, body: parsedBody(body) },
-      }),
-  });
+function replayed({ message, rule }: Send, { body, ...request }: ShownRequest, ms: number): ReplayedRequest {
+  return {
+    ms,
+    gitRepo: `${message.gitRepo.namespace}/${message.gitRepo.name}`,
+    destination: rule.destination,
+    target: message.target,
+    cluster: message.cluster?.name ?? "",
+    event: message.event,
+    commit: message.commit,
+    relation: reportedRelation(message),
+    request: { ...request, body: parsedBody(body) },
+  };
 }
 
 /** A JSON body is shown as JSON, any other as text. */

@@ -30,13 +30,7 @@ function unsent({ rule, message }: { rule: Rule; message: Message }, why: string
 }
 
 /** One remark for each Notification that selects no GitRepo of the recording. `notifications` are valid raw objects. */
-export function unselecting({
-  recording,
-  notifications,
-}: {
-  recording: Recording;
-  notifications: readonly unknown[];
-}): readonly string[] {
+export function unselecting(notifications: readonly unknown[], recording: Recording): readonly string[] {
   const records = recording.changes.map(({ object }) => project(object)).filter((it) => it?.kind === "GitRepo");
   const names = [...new Set(records.map(({ namespace, name }) => `${namespace}/${name}`))].sort();
   return notifications.flatMap((object) => {

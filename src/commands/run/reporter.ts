@@ -93,22 +93,12 @@ export class Reporter {
     await pause({ clock, ms, signal: AbortSignal.any([signal, superseded.signal]) });
   }
 
-  async #warn({ notification, uid, problems, failing }: NotificationReport): Promise<void> {
-    const [problem] = problems;
-    if (problem !== undefined) {
-      const note = formatProblem(problem);
-      await this.#writeEvent({ notification, uid, type: "Warning", reason: problem.code, action: "Validate", note });
-    }
-    if (failing !== null && failing.code !== "Retrying") {
-      await this.#writeEvent({
-        notification,
-        uid,
-        type: "Warning",
-        reason: failing.code,
-        action: "Deliver",
-        note: failing.message,
-      });
-    }
+  async #warn({ notification, uid, problems: [problem], failing }: NotificationReport): Promise<void> {
+    const warning = { notification, uid, type: "Warning" } as const;
+    if (problem !== undefined)
+      await this.#writeEvent({ ...warning, reason: problem.code, action: "Validate", note: formatProblem(problem) });
+    if (failing !== null && failing.code !== "Retrying")
+      await this.#writeEvent({ ...warning, reason: failing.code, action: "Deliver", note: failing.message });
   }
 
   async #writeEvent(event: KubernetesEventInput): Promise<void> {

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
-import type { Instance } from "../../destinations/destination.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { steadyClock } from "../../clock/steady-clock.ts";
 import { systemClock } from "../../clock/system-clock.ts";
@@ -12,10 +11,10 @@ import { Lease } from "../../kubernetes/lease.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { Health } from "../../telemetry/health.ts";
 import type { Log } from "../../telemetry/log.ts";
-import { createMetrics, type Metrics } from "../../telemetry/metrics.ts";
+import { createMetrics } from "../../telemetry/metrics.ts";
 import { startHttpClient } from "../start-http-client.ts";
 import { awaitCluster } from "./await-cluster.ts";
-import { Term } from "./term.ts";
+import { Term, type TermOptions } from "./term.ts";
 
 export interface Signalman {
   /** "http://127.0.0.1:9090": /metrics, /healthz, /readyz. */
@@ -63,7 +62,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
     const cluster = await awaitCluster({ client: kubernetes, namespace: place.namespace, clock, health, log, signal });
     if (cluster === null || isStopping) return;
     const identity = identityOf(settings);
-    const instance: Instance = { name: settings.name, cluster, shard: settings.shardId };
+    const instance = { name: settings.name, cluster, shard: settings.shardId };
     const options = { clock, log, metrics, health, kubernetes, github, http, instance, identity, settings };
     const elected = new Lease({
       client: kubernetes,
@@ -84,7 +83,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
       onProblem: (problem) => log.warn(problem, "a problem with the lease"),
     });
     lease = elected;
-    followLease(elected, { clock, health, metrics, shard: settings.shardId, signal });
+    followLease(elected, options, signal);
   }
 
   async function stop(): Promise<void> {
@@ -117,16 +116,12 @@ function identityOf({ podUid }: Settings): string {
   return `${hostname()}-${podUid || randomUUID()}`;
 }
 
-interface LeaseFollower {
-  readonly clock: Clock;
-  readonly health: Health;
-  readonly metrics: Metrics;
-  readonly shard: string;
-  readonly signal: AbortSignal;
-}
-
 /** A standby is ready once it knows the Lease holder. It needs no caches until it takes the Lease. */
-function followLease(lease: Lease, { clock, health, metrics, shard, signal }: LeaseFollower): void {
+function followLease(
+  lease: Lease,
+  { clock, health, metrics, instance: { shard } }: Omit<TermOptions, "lease">,
+  signal: AbortSignal,
+): void {
   metrics.beforeScrape((set) => set("signalman_lease_held", { shard }, lease.isHeld ? 1 : 0), signal);
   const look = () => {
     if (signal.aborted) return;

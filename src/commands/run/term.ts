@@ -185,15 +185,14 @@ export class Term {
     const secrets = new SecretReader({ client, signal: this.#held });
     const secret = (reference: SecretReference) => secrets.read(reference);
     const accounts = new AccountClients({ own: github.clients, connect: github.connect, secret });
-    const clients: AccountClients["of"] = (account, signal) => accounts.of(account, signal);
     const hostOf = connectHosts({
-      gitHubClients: clients,
+      gitHubClients: (account, signal) => accounts.of(account, signal),
       fetchTrusting: http.fetchTrusting,
       secret,
       now: () => clock.now(),
     });
     const slots = new SlotMemories();
-    const ioOf = destinationIo({ hostOf, http, secrets: async () => secrets, slots });
+    const ioOf = destinationIo({ hostOf, http, secret, slots });
     this.#ownIo = ioOf(null);
     const otherWriters = new OtherWriters();
     const histories = countedHistories(this.#histories, metrics);

@@ -1,16 +1,13 @@
-import { rowOf } from "../../core/delivery/sending/rollout-row.ts";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import { isHistory } from "../../core/notification/resolving/context-conflicts.ts";
-import type { DestinationIo, Instance } from "../../destinations/destination.ts";
-import { applyTo } from "../../hosts/index.ts";
+import type { DestinationIo } from "../../destinations/destination.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { shownHeaders } from "../../hosts/github/assumed-github.ts";
 import type { ShownRequest } from "../assumed-io.ts";
-import type { GitHubSettings } from "../assumed-site.ts";
 import type { Connections } from "../connections.ts";
 import { destinationIo } from "../destination-io.ts";
-import { renderStep, renderTrial } from "../render/render-trial.ts";
-import { attemptOf, type Trial } from "../render/trial.ts";
+import { applyStep, type RenderOptions, renderStep, renderTrial } from "../render/render-trial.ts";
+import type { Trial } from "../render/trial.ts";
 import { inSteps } from "../render/trial-steps.ts";
 
 /** A request that was sent, and the status of its answer; null if none came. */
@@ -28,30 +25,27 @@ export interface SentTrial {
 
 const onlyRunWrites = 'only run writes a history, so that it holds no trial; "signalman render" shows the write';
 
-interface SendOptions {
-  readonly instance: Instance;
-  readonly settings: GitHubSettings;
-  readonly connections: Connections;
-  readonly signal: AbortSignal;
-}
-
 /**
  * Sends a trial once. It is rendered first, and not sent if that fails. Webhooks are shown as rendered, because the renderer
  * never sees secrets. GitHub writes are shown as sent, because they depend on what GitHub already has.
  */
-export async function sendTrial(trial: Trial, { instance, settings, connections, signal }: SendOptions): Promise<SentTrial> {
+export async function sendTrial(
+  trial: Trial,
+  options: RenderOptions & { readonly connections: Connections },
+): Promise<SentTrial> {
   if (isHistory(trial.rule)) return { requests: [], silence: onlyRunWrites, outcome: { kind: "delivered" } };
-  const options = { instance, settings, signal };
   const { silence, failure } = await renderTrial(trial, options);
   if (silence !== "" || failure !== null) return { requests: [], silence, outcome: failure ?? { kind: "delivered" } };
   const requests: SentRequest[] = [];
   const rendered: ShownRequest[] = [];
-  const { message } = trial;
-  const io: DestinationIo = {
-    ...(await wireIo({ connections, signal }))(trial.rule.account),
-    rows: () => [rowOf(message)],
-    now: () => message.createdMs,
-  };
+  const { connections, signal } = options;
+  // The cluster is asked for Secrets only if the destination needs them.
+  const io = destinationIo({
+    hostOf: await connections.hosts(signal),
+    http: await connections.http(),
+    secret: (reference) => connections.secret(reference, signal),
+    slots: new SlotMemories(),
+  })(trial.rule.account);
   const http: DestinationIo["http"] = async (request, abort) => {
     const value = rendered.shift();
     if (value === undefined) throw new Error("the destination sends more requests than were rendered");
@@ -70,18 +64,8 @@ export async function sendTrial(trial: Trial, { instance, settings, connections,
   const outcome = await inSteps(trial, async (step) => {
     // A follow-up is rendered again, with the values that the receiver has really given.
     await renderStep(step, options, rendered);
-    return await applyTo(attemptOf(step, instance), { ...io, http }, signal);
+    return await applyStep(step, { ...io, http }, options);
   });
   const isSilent = outcome.kind === "delivered" && requests.length === 0;
   return { requests, outcome, silence: isSilent ? `${io.host.title} is already up to date` : "" };
-}
-
-/** Connects to GitHub, and to the cluster for Secrets, only if the destination needs them. */
-async function wireIo({ connections, signal }: Pick<SendOptions, "connections" | "signal">) {
-  return destinationIo({
-    hostOf: await connections.hosts(signal),
-    http: await connections.http(),
-    secrets: () => connections.secrets(signal),
-    slots: new SlotMemories(),
-  });
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { parse } from "yaml";
 import { hooksPath } from "../../hosts/github/start-github.ts";
-import type { appExtras } from "../../settings/verb-settings.ts";
+import type { Settings } from "../../settings/settings.ts";
 
 const appFile = z.object({
   name: z.string(),
@@ -12,24 +12,11 @@ const appFile = z.object({
   default_events: z.array(z.string()),
 });
 
-/** Permissions that not every team wants, by the name that `setup --with` takes. */
-export type AppExtra = (typeof appExtras)[number];
-
 /**
  * The webhook's address without a public URL. GitHub lists deliveries only for a webhook that is on, and Signalman reads that list
  * (hosts/github/missed-hooks.ts). Nobody can own a name below .invalid (RFC 2606), so nobody else gets the payloads.
  */
 const nowhere = "https://signalman.invalid";
-
-interface ManifestOptions {
-  /** The App's name; "" uses the name in app.yml. */
-  readonly name: string;
-  /** The URL at which GitHub reaches Signalman; "" if there is none. */
-  readonly publicUrl: string;
-  /** The optional permissions that the App asks for. */
-  readonly extras: readonly AppExtra[];
-  readonly redirectUrl: string;
-}
 
 /**
  * The manifest of the App to register, with the permissions and events of app.yml
@@ -37,10 +24,11 @@ interface ManifestOptions {
  */
 export function appManifest(
   appYaml: string,
-  { name, publicUrl, extras, redirectUrl }: ManifestOptions,
+  { appName: name, publicUrl, appExtras }: Settings,
+  redirectUrl: string,
 ): Readonly<Record<string, unknown>> {
   const { default_events, default_permissions, ...app } = appFile.parse(parse(appYaml));
-  const isWriting = extras.includes("checks");
+  const isWriting = appExtras.includes("checks");
   // "Re-run" on a check arrives as a check_run or check_suite event.
   const events = [...(publicUrl === "" ? [] : default_events), ...(isWriting ? ["check_run", "check_suite"] : [])];
   const permissions = { ...default_permissions, ...(isWriting && { checks: "write" }) };

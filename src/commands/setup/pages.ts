@@ -8,14 +8,8 @@ export interface Page {
   readonly body: string;
 }
 
-interface Beginning {
-  /** GitHub's registration page, with the `state` parameter. */
-  readonly registerUrl: string;
-  readonly manifest: Readonly<Record<string, unknown>>;
-}
-
-/** The page with the form that posts the manifest. Only a browser that is logged in to GitHub can post it. */
-export function startPage({ registerUrl, manifest }: Beginning): Page {
+/** The page with the form that posts the manifest to `registerUrl`. Only a browser that is logged in to GitHub can post it. */
+export function startPage(registerUrl: string, manifest: Readonly<Record<string, unknown>>): Page {
   const permissions = Object.entries(manifest["default_permissions"] as Readonly<Record<string, string>>);
   const rows = permissions.map(([name, level]) => `<li>${escapeHtml(name)}: ${escapeHtml(level)}</li>`);
   const { host } = new URL(registerUrl);

@@ -35,10 +35,8 @@ export async function registration(options: RegistrationOptions, signal: AbortSi
     const url = URL.parse(request.url ?? "", base);
     if (request.headers.host !== new URL(base).host) return refusalPage(421, `Wrong host name. Use ${base}.`);
     if (request.method !== "GET" || url === null) return refusalPage(405, "Only GET requests are allowed.");
-    if (url.pathname === secretPath) {
-      const registerUrl = `${options.gitHubPage}?state=${state}`;
-      return startPage({ registerUrl, manifest: options.manifestFor(`${base}/registered`) });
-    }
+    if (url.pathname === secretPath)
+      return startPage(`${options.gitHubPage}?state=${state}`, options.manifestFor(`${base}/registered`));
     if (url.pathname !== "/registered") return refusalPage(404, "Open the address that the terminal shows.");
     const code = url.searchParams.get("code") ?? "";
     if (!isSame(url.searchParams.get("state") ?? "", state)) {

@@ -5,13 +5,9 @@ import { type Lacking, lackingIn } from "../../core/rollout-history/questions/la
 import { type ClusterContents, remarkOn } from "../../core/rollout-history/questions/on-cluster.ts";
 import { numberText, plainTitle, titleOf, versionText } from "../../core/rollout-history/questions/recognised.ts";
 import type { RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
-import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, line, table } from "../terminal/table.ts";
-import { type Answer, type View, agoText, placeJson, timeJson, versionsText } from "../terminal/view.ts";
-
-/** This keeps one long cell from widening every row. `-o wide` shows all. */
-const authorMax = 20;
+import { type Answer, type View, agoText, authorText, placeJson, timeJson, versionsText } from "../terminal/view.ts";
 
 /** The table of apps and stages. Only `showsLacking` makes it unpack any rollouts, so it stays quick for many apps. */
 export function appsAnswer(apps: readonly App[], { showsLacking }: { readonly showsLacking: boolean }, view: View): Answer {
@@ -53,7 +49,6 @@ function rowOf(app: App, stage: Stage, view: View): Row {
   const { current, knownSinceMs } = history;
   const runs = onCluster === undefined ? history.running : onCluster.runs;
   const sinceMs = runs === current ? undefined : runs?.sinceMs;
-  const author = runs?.lastChange?.author ?? "";
   return {
     cells: {
       ...stageCells(app, stage, view),
@@ -63,7 +58,7 @@ function rowOf(app: App, stage: Stage, view: View): Row {
       STATE: stateText(stage, runs?.commit),
       CLUSTERS: present === undefined ? "" : `${present.ready}/${present.total}`,
       GATE: gateText(history, view),
-      AUTHOR: view.width === Infinity ? author : cut(author, authorMax),
+      AUTHOR: authorText(runs?.lastChange?.author ?? "", view),
       TITLE: runs === undefined ? "" : changeText(runs, history),
     },
     notes: [...notesOf(history, view), remarkOn(stage)],

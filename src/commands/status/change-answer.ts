@@ -51,7 +51,7 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
   const rows = places.map((it) => ({
     cells: {
       ...stageCells(it.app, it.stage, view),
-      STATE: stateWords[it.state],
+      STATE: stateWords[it.state] ?? it.state,
       SINCE: agoText(it.sinceMs, view),
       DETAIL: detailOf(it, view),
     },
@@ -61,21 +61,11 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
   return `${heading}${table(rows, view.width)}${otherApps === 0 ? "" : others}`;
 }
 
-const stateWords: Readonly<Record<PresenceState, string>> = {
-  runs: "runs",
-  degraded: "degraded",
-  ran: "ran",
+/** The other states are shown by their names. */
+const stateWords: Readonly<Partial<Record<PresenceState, string>>> = {
   unchanged: "no change",
-  leaving: "leaving",
-  deploying: "deploying",
-  failed: "failed",
-  replaced: "replaced",
   rolledBack: "rolled back",
-  reverted: "reverted",
-  rewritten: "rewritten",
-  overwritten: "overwritten",
   unconfirmed: "not confirmed",
-  removed: "removed",
   notYet: "not yet",
   unknown: "not known",
 };

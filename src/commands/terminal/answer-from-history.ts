@@ -12,10 +12,12 @@ import type { SettingProblem } from "../../settings/setting-problem.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { historyProblem, noHistory, shownNamespace } from "../history-scope.ts";
 import { type SilentWriter, writersOf } from "../history-writers.ts";
-import type { Call } from "../command.ts";
+import { type Call, command } from "../command.ts";
+import type { Command } from "../invocation.ts";
 import { silenceText } from "../silence-text.ts";
 import { line, printableJson } from "./table.ts";
 import { type Answer, type View, timeJson, timeText } from "./view.ts";
+import type { GitRepoName } from "../missing-git-repo-error.ts";
 
 /** The width of lines that do not go to a terminal. */
 const pipeWidth = 160;
@@ -34,7 +36,11 @@ export interface Found {
 export type Question = (settings: Settings, view: View) => SettingProblem | ((found: Found) => Answer | string);
 
 /** What `status` and `history` share. Exit codes: 0 answered, also with "not known"; 1 not readable, or no such GitRepo; 2 wrong usage. */
-export async function answerFromHistory(verb: "status" | "history", call: Call, question: Question): Promise<number> {
+export function answerFromHistory(verb: "status" | "history", question: Question): Command {
+  return command(verb, (call) => ask(verb, call, question));
+}
+
+async function ask(verb: "status" | "history", call: Call, question: Question): Promise<number> {
   const { settings, operands, connections, signal, stdout, stderr, refuse } = call;
   const asked = askedGitRepo(operands, settings);
   if ("code" in asked) return refuse(asked);
@@ -98,17 +104,8 @@ function viewOf({ historyOutput, allNamespaces }: Settings, stdout: Writable & {
   };
 }
 
-/** Each is "" if it is not given. */
-interface AskedGitRepo {
-  readonly namespace: string;
-  readonly name: string;
-}
-
-/** Reads `NAMESPACE/NAME` as `explain` does, and `NAME` or `KIND/NAME` as kubectl does. */
-function askedGitRepo(
-  operands: readonly string[],
-  { shownNamespace: given, askedTime }: Settings,
-): AskedGitRepo | SettingProblem {
+/** Reads `NAMESPACE/NAME` as `explain` does, and `NAME` or `KIND/NAME` as kubectl does. What is not given is "". */
+function askedGitRepo(operands: readonly string[], { shownNamespace: given, askedTime }: Settings): GitRepoName | SettingProblem {
   // A shell splits `--at 2h ago`, and the duration alone means the same.
   const words = operands.filter((it) => askedTime === "" || it !== "ago");
   const [text] = words;
@@ -140,7 +137,7 @@ function historiesNamed(name: string, all: readonly RolloutHistory[]): readonly 
   return besides(besides(ofGitRepo, ofApp), ofObject);
 }
 
-function noSuchHistory({ namespace, name }: AskedGitRepo, all: readonly RolloutHistory[]): string {
+function noSuchHistory({ namespace, name }: GitRepoName, all: readonly RolloutHistory[]): string {
   const known = [...all, ...appsOf(all).map((it) => ({ namespace: it.namespace, gitRepo: it.name }))];
   const near = nearest(name, new Set(known.map((it) => it.gitRepo)));
   const meant = known.find((it) => it.gitRepo === near);

@@ -3,8 +3,6 @@ import type { Recognised, RolloutHistory } from "../../core/rollout-history/roll
 import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";
 
-export { numberText } from "../../core/rollout-history/questions/recognised.ts";
-
 /** How an answer is shown. */
 export interface View {
   readonly now: number;
@@ -43,8 +41,13 @@ export function placeJson({ namespace, gitRepo, target }: RolloutHistory): objec
   return { namespace, gitRepo, target };
 }
 
-/** This keeps one long cell from widening every row. `-o wide` shows all. */
+/** These keep one long cell from widening every row. `-o wide` shows all. */
 const versionsWidth = 36;
+const authorWidth = 20;
+
+export function authorText(author: string, { width }: View): string {
+  return width === Infinity ? author : cut(author, authorWidth);
+}
 
 /** As many whole versions as fit, and the number of the others. */
 export function versionsText({ versions = [] }: Recognised = {}, view: Pick<View, "width">): string {

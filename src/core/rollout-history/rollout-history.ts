@@ -64,17 +64,13 @@ export interface Recognised {
   readonly lastChange?: LastChange | undefined;
 }
 
-/** The newest pull request or push, up to a commit, that changed the target. */
-export interface LastChange {
+/**
+ * The newest pull request or push, up to a commit, that changed the target. A pull request is given by its merge commit, its title
+ * and the login that opened it.
+ */
+export interface LastChange extends PastPush {
   /** Absent for a push. */
   readonly number?: number | undefined;
-  /** The pushed commit, or the pull request's merge commit. */
-  readonly commit: string;
-  /** The pull request's title and the login that opened it, or the pushed commit's first line and author. Each may be "". */
-  readonly title: string;
-  readonly author: string;
-  /** "" if it is not known. */
-  readonly url: string;
 }
 
 export interface CurrentCommit extends Recognised {

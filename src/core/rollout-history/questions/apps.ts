@@ -4,8 +4,6 @@ import { type Present, type PresentCounts, nothingPresent, presentCounts } from 
 import { groupedByApp } from "./same-app.ts";
 import { inStageOrder } from "./stage-order.ts";
 
-export { ownerOf } from "./same-app.ts";
-
 /** What a team calls an app: one GitRepo with its targets, or the GitRepos of its stages (same-app.ts). */
 export interface App {
   /** That of its first stage. */

@@ -1,7 +1,8 @@
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
-import { type App, ownerOf } from "./apps.ts";
+import type { App } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
+import { ownerOf } from "./same-app.ts";
 
 /** A change as a person names it. `repository` is the end of a repository's address in lower case, such as `acme/shop`, or "". */
 export type AskedChange =

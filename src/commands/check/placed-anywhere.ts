@@ -1,0 +1,19 @@
+import type { Notification } from "../../core/notification/schema/notification.ts";
+
+/** Stands for the namespace of a file that leaves it to `kubectl apply -n`. */
+export const unknownNamespace = "NAMESPACE";
+
+/** Stands for the GitRepos that a Notification selects, which no file shows. */
+export const anyGitRepo = { name: "GITREPO", labels: {}, repo: "https://github.com/OWNER/REPOSITORY", branch: "", revision: "" };
+
+/** Sets a default namespace, because a file may leave the namespace to `kubectl apply -n`. */
+export function withNamespace(notification: Notification, namespace: string): Notification {
+  const { identity } = notification;
+  if (identity.kind === "ClusterNotification") return notification;
+  return { ...notification, identity: { ...identity, namespace: identity.namespace || namespace } };
+}
+
+export function withoutSelection(notification: Notification): Notification {
+  const { gitRepos: _gitRepos, ...spec } = notification.spec;
+  return { ...notification, spec };
+}
