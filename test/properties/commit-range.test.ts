@@ -42,7 +42,8 @@ async function found({ base, head }: Pair, list: readonly CommitNode[] | null): 
     }));
     return await Promise.resolve({ status: 200, headers: {}, data: { total_commits: list.length, commits } });
   });
-  const range = await commitRange({ octokit, repository, base, head }, new AbortController().signal);
+  const { signal } = new AbortController();
+  const range = await commitRange({ octokit, repository, signal, login: async () => "" }, base, head);
   return range.map(({ sha, parents }) => ({ sha, parents }));
 }
 

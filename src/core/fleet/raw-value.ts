@@ -11,6 +11,15 @@ export type RawObject = Readonly<Record<string, unknown>>;
 
 const nothing: RawObject = Object.freeze({});
 
+/** null if the text is not JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
+
 export function objectOf(value: unknown): RawObject {
   return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as RawObject) : nothing;
 }

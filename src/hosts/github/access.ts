@@ -8,8 +8,6 @@ export interface Access {
   readonly signal: AbortSignal;
   /** The author of our comments and check runs: "signalman[bot]", or the token's user. */
   readonly login: () => Promise<string>;
-  /** Headers that give a write its priority (`worth`). */
-  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /** The parameters that every REST request has. */

@@ -7,7 +7,7 @@ import { checkRunPage } from "../../core/message/check-run-page.ts";
 import { escapeMarkdown } from "../../core/template/escape-markdown.ts";
 import type { CheckRunConfig } from "../../core/destination/kinds/check-run.ts";
 import { placeName } from "../../core/destination/kinds.ts";
-import { wholeList } from "./whole-list.ts";
+import { pagedList } from "./whole-list.ts";
 import {
   type CommitMark,
   markCommits,
@@ -22,7 +22,7 @@ import { type StatusWrite, statusWrites } from "../../destinations/commit-status
 import type { Attempt, Destination } from "../../destinations/destination.ts";
 import { rendered } from "../../destinations/rendered.ts";
 import { writerKey } from "../../destinations/writer-key.ts";
-import type { Access } from "./access.ts";
+import { type Access, parametersOf } from "./access.ts";
 import { worth } from "./paced-fetch.ts";
 import type { GitHubRepository } from "./github-host.ts";
 
@@ -76,27 +76,25 @@ function checkRunMark(
     writesOnce: true,
     contentOf: (write) => contentOf({ state: write.state, title: write.description, summary: pageOf(write), detailsUrl }),
     ask: (place, { sha }) => fetchShown(place, { sha, name, externalId, isLinked: detailsUrl !== "" }),
-    async write({ octokit, repository, signal }, write, { id, state: shown }) {
+    async write(place, write, { id, state: shown }) {
       const { state } = write;
       // A completed run cannot be reopened: GitHub answers 200 but keeps the old outcome (Mergifyio/mergify#1989). So create a
       // new run; GitHub shows the newest run of a name.
       const isUpdated = id !== 0 && (state !== "pending" || shown === "pending");
       const content = {
-        owner: repository.owner,
-        repo: repository.name,
+        ...parametersOf(place),
         ...(state === "pending"
           ? { status: "in_progress" as const }
           : { status: "completed" as const, conclusion: conclusions[state] }),
         ...(detailsUrl !== "" && { details_url: detailsUrl }),
         output: { title: write.description, summary: pageOf(write) },
         headers: worth(write.worth),
-        request: { signal },
       };
       if (isUpdated) {
-        await octokit.rest.checks.update({ ...content, check_run_id: id });
+        await place.octokit.rest.checks.update({ ...content, check_run_id: id });
         return id;
       }
-      const { data } = await octokit.rest.checks.create({ ...content, name, head_sha: write.sha, external_id: externalId });
+      const { data } = await place.octokit.rest.checks.create({ ...content, name, head_sha: write.sha, external_id: externalId });
       // A truncated answer arrives as a string. The state on GitHub is then unknown.
       if (typeof data.id !== "number") throw new Error("GitHub's answer has no check run");
       return data.id;
@@ -120,18 +118,16 @@ export type ListedRun = Omit<DescribedRun, "conclusion"> & { readonly conclusion
 
 /** Our App's check runs on a commit, newest first. Without `filter`, GitHub lists only the newest run of each name. */
 export async function checkRunsOfApp(
-  { octokit, repository, signal, login }: Access,
+  access: Access,
   query: { ref: string; check_name?: string; filter?: "all" },
 ): Promise<readonly ListedRun[]> {
-  const bot = await login();
-  const names = { owner: repository.owner, repo: repository.name };
+  const bot = await access.login();
+  const runs = pagedList(pagesMax, async (paging) => {
+    const { data } = await access.octokit.rest.checks.listForRef({ ...parametersOf(access), ...query, ...paging });
+    return data.check_runs;
+  });
   const ours: ListedRun[] = [];
-  for (let page = 1; page <= pagesMax; page += 1) {
-    const { data } = await octokit.rest.checks.listForRef({ ...names, ...query, per_page: 100, page, request: { signal } });
-    const runs = wholeList(data.check_runs);
-    ours.push(...runs.filter((it) => `${it.app?.slug}[bot]` === bot));
-    if (runs.length < 100) break;
-  }
+  for await (const run of runs) if (`${run.app?.slug}[bot]` === bot) ours.push(run);
   return ours.toSorted((one, other) => other.id - one.id);
 }
 

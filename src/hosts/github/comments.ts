@@ -1,7 +1,7 @@
 import type { CommentWrite, HostComments } from "../../ports/git-host.ts";
 import { type Access, parametersOf } from "./access.ts";
 import { worth } from "./paced-fetch.ts";
-import { wholeList } from "./whole-list.ts";
+import { pagedList } from "./whole-list.ts";
 
 /** Pages of 100 comments that are searched for ours: conversations on GitHub stay below 5,000 comments. */
 const commentPagesMax = 50;
@@ -13,16 +13,15 @@ export function gitHubComments(access: Access): HostComments {
     asText: (body) => body,
     async *own(pullRequest) {
       const login = await access.login();
-      for (let page = 1; page <= commentPagesMax; page += 1) {
+      const comments = pagedList(commentPagesMax, async (paging) => {
         const { data } = await octokit.rest.issues.listComments({
           ...parametersOf(access),
           issue_number: pullRequest,
-          per_page: 100,
-          page,
+          ...paging,
         });
-        for (const { id, body = "", user } of wholeList(data)) if (user?.login === login) yield { id, body };
-        if (data.length < 100) return;
-      }
+        return data;
+      });
+      for await (const { id, body = "", user } of comments) if (user?.login === login) yield { id, body };
     },
     async create(comment) {
       const { data } = await octokit.rest.issues.createComment({ ...contentOf(comment), issue_number: comment.pullRequest });

@@ -1,32 +1,26 @@
-import type { Octokit } from "@octokit/rest";
-import type { CommitNode, Repository } from "../../core/git/relation.ts";
+import type { CommitNode } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { ListedCommit } from "../../ports/git-host.ts";
+import { type Access, parametersOf } from "./access.ts";
 
 /** GitHub's maximum page size for a comparison (github-facts §1.6). */
 const commitsInPage = 100;
-
-interface Comparison {
-  readonly octokit: Octokit;
-  readonly repository: Repository;
-  readonly base: string;
-  readonly head: string;
-}
 
 /**
  * The commits in base..head with their parents, oldest first. Keeps the newest `limits.rangeCommitsMax`. If GitHub cannot compare
  * the range (no common ancestor, or too long), returns only the head, so that at least its pull request is found.
  */
-export async function commitRange(comparison: Comparison, signal: AbortSignal): Promise<readonly ListedCommit[]> {
+export async function commitRange(access: Access, base: string, head: string): Promise<readonly ListedCommit[]> {
+  const basehead = `${base}...${head}`;
   try {
-    const first = await page(comparison, 1, signal);
+    const first = await page(access, basehead, 1);
     const pages = Math.ceil(first.total / commitsInPage);
     const from = Math.max(2, pages - limits.rangeCommitsMax / commitsInPage + 1);
     const commits = from > 2 ? [] : [...first.commits];
-    for (let number = from; number <= pages; number += 1) commits.push(...(await page(comparison, number, signal)).commits);
+    for (let number = from; number <= pages; number += 1) commits.push(...(await page(access, basehead, number)).commits);
     return commits.slice(-limits.rangeCommitsMax);
   } catch (error) {
-    if (isIncomparable(error)) return [{ sha: comparison.head, parents: [], message: "" }];
+    if (isIncomparable(error)) return [{ sha: head, parents: [], message: "" }];
     throw error;
   }
 }
@@ -48,17 +42,15 @@ interface ComparedCommit {
 }
 
 async function page(
-  { octokit, repository, base, head }: Comparison,
+  access: Access,
+  basehead: string,
   number: number,
-  signal: AbortSignal,
 ): Promise<{ total: number; commits: readonly ListedCommit[] }> {
-  const { data } = await octokit.rest.repos.compareCommitsWithBasehead({
-    owner: repository.owner,
-    repo: repository.name,
-    basehead: `${base}...${head}`,
+  const { data } = await access.octokit.rest.repos.compareCommitsWithBasehead({
+    ...parametersOf(access),
+    basehead,
     per_page: commitsInPage,
     page: number,
-    request: { signal },
   });
   const commits = data.commits.flatMap((it) => nodesOf([it]).map((node) => ({ ...node, message: it.commit.message })));
   return { total: data.total_commits, commits };

@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import { positionOf } from "../../core/delivery/stream/receiver-position.ts";
+import { objectOf, parseJson } from "../../core/fleet/raw-value.ts";
 import { limits } from "../../core/limits.ts";
 import { templateContext } from "../../core/message/event-document.ts";
 import { renderUrl } from "../../core/message/render-url.ts";
@@ -9,7 +10,8 @@ import { plainContext } from "../../core/destination/kind.ts";
 import type { DeploymentConfig } from "../../core/destination/kinds/deployment.ts";
 import { cut } from "../../core/template/cut.ts";
 import { oneLine } from "../../core/template/one-line.ts";
-import { wholeList } from "./whole-list.ts";
+import type { Worth } from "../../ports/git-host.ts";
+import { pagedList, wholeList } from "./whole-list.ts";
 import {
   type CommitMark,
   markCommits,
@@ -22,8 +24,7 @@ import { statusContext } from "../../core/destination/status-context.ts";
 import { type StatusWrite, statusWrites } from "../../destinations/commit-status-writes.ts";
 import type { Attempt, Destination } from "../../destinations/destination.ts";
 import { rendered, templateFailed } from "../../destinations/rendered.ts";
-import { type Payload, payloadOf } from "./deployment-payload.ts";
-import type { Access } from "./access.ts";
+import { type Access, parametersOf } from "./access.ts";
 import { worth } from "./paced-fetch.ts";
 import type { GitHubRepository } from "./github-host.ts";
 
@@ -118,13 +119,12 @@ function deploymentMark(marked: Marked): CommitMark<GitHubRepository> {
     contentOf: (write) =>
       contentOf({ state: stateOf(write), description: write.description, rollout: rolloutOf(write), links: linksOf(write) }),
     ask: (place, { sha }) => fetchShown(place, { sha, marked }),
-    async write(hosted, write, { id: known }) {
-      const place = { ...hosted, headers: worth(write.worth) };
+    async write(place, write, { id: known }) {
       // Create no deployment only to mark it as replaced. But a commit that ran before a failure is still deployed, and needs
       // one.
       if (known === 0 && !isRunning(write) && write.hasRun !== true) return 0;
       const state = stateOf(write);
-      const id = known === 0 ? await begin(place, { sha: write.sha, marked: { ...marked, rollout: rolloutOf(write) } }) : known;
+      const id = known === 0 ? await begin(place, write, { ...marked, rollout: rolloutOf(write) }) : known;
       if (state === "success") await retireFormer(place, { id, environment, key });
       await addStatus(place, { id, state, description: write.description, links: linksOf(write) });
       return id;
@@ -184,6 +184,12 @@ async function fetchShown(place: Access, { sha, marked }: { sha: string; marked:
   return { id: found, ...contentOf({ state, description, links, rollout: isRunning ? marked.rollout : "" }) };
 }
 
+/** What we keep in a deployment to find it again. */
+interface Payload {
+  readonly stream?: unknown;
+  readonly rollout?: unknown;
+}
+
 interface Query {
   readonly sha?: string;
   readonly environment?: string;
@@ -195,65 +201,43 @@ async function findDeployment(place: Access, query: Query, isOurs: (payload: Pay
 }
 
 /** Newest first. */
-async function* deploymentsOf(
-  { octokit, repository, signal }: Access,
-  query: Query,
-  isOurs: (payload: Payload) => boolean,
-): AsyncGenerator<number> {
-  for (let page = 1; page <= limits.statusPagesMax; page += 1) {
-    const { data } = await octokit.rest.repos.listDeployments({
-      owner: repository.owner,
-      repo: repository.name,
-      ...query,
-      task,
-      per_page: 100,
-      page,
-      request: { signal },
-    });
-    for (const it of wholeList(data)) if (isOurs(payloadOf(it.payload))) yield it.id;
-    if (data.length < 100) return;
-  }
+async function* deploymentsOf(place: Access, query: Query, isOurs: (payload: Payload) => boolean): AsyncGenerator<number> {
+  const deployments = pagedList(limits.statusPagesMax, async (paging) => {
+    const { data } = await place.octokit.rest.repos.listDeployments({ ...parametersOf(place), ...query, task, ...paging });
+    return data;
+  });
+  for await (const { id, payload } of deployments)
+    if (isOurs(objectOf(typeof payload === "string" ? parseJson(payload) : payload))) yield id;
 }
 
-async function newestStatus({ octokit, repository, signal }: Access, id: number) {
-  const { data } = await octokit.rest.repos.listDeploymentStatuses({
-    owner: repository.owner,
-    repo: repository.name,
+async function newestStatus(place: Access, id: number) {
+  const { data } = await place.octokit.rest.repos.listDeploymentStatuses({
+    ...parametersOf(place),
     deployment_id: id,
     per_page: 1,
-    request: { signal },
   });
   return wholeList(data)[0] ?? null;
 }
 
 /** Creates a deployment. First closes an earlier deployment of the same commit that is still in progress. */
-async function begin(place: Access, { sha, marked }: { sha: string; marked: Marked }): Promise<number> {
+async function begin(place: Access, write: { sha: string; worth: Worth }, marked: Marked): Promise<number> {
   const { key, rollout, epoch } = marked;
   const isEarlier = (payload: Payload) => payload.stream === key && payload.rollout !== rollout;
-  const earlier = epoch > 0 ? await findDeployment(place, { sha }, isEarlier) : null;
+  const earlier = epoch > 0 ? await findDeployment(place, { sha: write.sha }, isEarlier) : null;
   if (earlier !== null && ((await newestStatus(place, earlier))?.state ?? "in_progress") === "in_progress")
     await addStatus(place, { id: earlier, state: "inactive", description: "" });
-  return await create(place, { sha, marked });
-}
-
-async function create(
-  { octokit, repository, signal, headers }: Access,
-  { sha, marked }: { sha: string; marked: Marked },
-): Promise<number> {
   const { production, transient } = marked.config;
-  const { data } = await octokit.rest.repos.createDeployment({
-    owner: repository.owner,
-    repo: repository.name,
-    ref: sha,
+  const { data } = await place.octokit.rest.repos.createDeployment({
+    ...parametersOf(place),
+    ref: write.sha,
     task,
     auto_merge: false,
     required_contexts: [],
     environment: marked.environment,
     ...(production !== null && { production_environment: production }),
     ...(transient && { transient_environment: true }),
-    payload: { stream: marked.key, rollout: marked.rollout },
-    ...(headers && { headers }),
-    request: { signal },
+    payload: { stream: key, rollout },
+    headers: worth(write.worth),
   });
   if (!("id" in data)) throw new Error("GitHub returned a deployment without an id");
   return data.id;
@@ -284,17 +268,15 @@ async function findFormer(place: Access, query: Query, { id, key }: { id: number
 }
 
 async function addStatus(
-  { octokit, repository, signal }: Access,
+  place: Access,
   { id, state, description, links = noLinks }: { id: number; state: State; description: string; links?: Links },
 ): Promise<void> {
-  await octokit.rest.repos.createDeploymentStatus({
-    owner: repository.owner,
-    repo: repository.name,
+  await place.octokit.rest.repos.createDeploymentStatus({
+    ...parametersOf(place),
     deployment_id: id,
     state,
     description,
     ...Object.fromEntries(Object.entries(links).filter(([, url]) => url !== "")),
     auto_inactive: false,
-    request: { signal },
   });
 }

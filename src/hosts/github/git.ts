@@ -14,16 +14,16 @@ import { describe, mergedPullRequest, openPullRequests } from "./pull-requests.t
 export type KnownHeads = Map<string, { readonly etag: string; readonly sha: string }>;
 
 export function gitOnGitHub(access: Access, heads: KnownHeads): HostGit {
-  const { octokit, signal } = access;
+  const { octokit } = access;
   return {
     pullRequestSign: hosts.github.pullRequestSign,
     relation: (base, head) => compare(access, `${base}...${head}`),
     branchHead: (branch, options) => branchHead(access, { branch, ...options }, heads),
     defaultBranch: async () => (await octokit.rest.repos.get(parametersOf(access))).data.default_branch,
-    range: async (base, head) => parentsFirst(await commitRange({ ...access, base, head }, signal)),
-    describe: (commits, branch) => describe({ ...access, branch }, commits, signal),
-    openPullRequests: (branch) => openPullRequests({ ...access, branch }, signal),
-    mergedPullRequest: (number) => mergedPullRequest({ ...access, branch: "" }, number, signal),
+    range: async (base, head) => parentsFirst(await commitRange(access, base, head)),
+    describe: (commits, branch) => describe(access, commits, branch),
+    openPullRequests: (branch) => openPullRequests(access, branch),
+    mergedPullRequest: (number) => mergedPullRequest(access, number),
     diff: (sha) => gitHubDiff(access, sha),
   };
 }

@@ -1,6 +1,6 @@
-import type { Octokit } from "@octokit/rest";
 import { isFullSha } from "../../core/git/copies.ts";
-import type { CommitNode, PullRequest, Repository } from "../../core/git/relation.ts";
+import type { CommitNode, PullRequest } from "../../core/git/relation.ts";
+import type { Access } from "./access.ts";
 import { countedFor } from "./paced-fetch.ts";
 import type { FoundCommit } from "../../ports/git-host.ts";
 import { type MergedRequest, withPullRequests } from "../shared/merged-request.ts";
@@ -38,22 +38,12 @@ const commitsInQuery = 50;
 const fields =
   "number title url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{__typename login}";
 
-interface Place {
-  readonly octokit: Octokit;
-  readonly repository: Repository;
-  readonly branch: string;
-}
-
 /** Adds the message and the pull request to each commit that GitHub knows. */
-export async function describe(
-  place: Place,
-  commits: readonly CommitNode[],
-  signal: AbortSignal,
-): Promise<readonly FoundCommit[]> {
+export async function describe(access: Access, commits: readonly CommitNode[], branch: string): Promise<readonly FoundCommit[]> {
   const found = [];
   const valid = commits.filter(({ sha }) => /^[0-9a-f]{7,64}$/.test(sha));
   // For a commit of the default branch, GitHub promises only the pull request that introduced it, and no promotion.
-  const promotions = `recent:pullRequests(baseRefName:${JSON.stringify(place.branch)},states:[MERGED],orderBy:{field:UPDATED_AT,direction:DESC},first:20){nodes{${fields}}}`;
+  const promotions = `recent:pullRequests(baseRefName:${JSON.stringify(branch)},states:[MERGED],orderBy:{field:UPDATED_AT,direction:DESC},first:20){nodes{${fields}}}`;
   let recent: readonly (Node | null)[] = [];
   for (let start = 0; start < valid.length; start += commitsInQuery) {
     const batch = valid.slice(start, start + commitsInQuery);
@@ -61,8 +51,8 @@ export async function describe(
       ({ sha }, index) =>
         `c${index}:object(${isFullSha(sha) ? "oid" : "expression"}:"${sha}"){... on Commit{oid message author{name} parents(first:8){nodes{oid}} associatedPullRequests(first:5){nodes{${fields}}}}}`,
     );
-    if (start === 0 && place.branch !== "") objects.push(promotions);
-    const answer = await query<Answer>(place, `nameWithOwner ${objects.join(" ")}`, signal);
+    if (start === 0 && branch !== "") objects.push(promotions);
+    const answer = await query<Answer>(access, `nameWithOwner ${objects.join(" ")}`);
     recent = answer?.recent?.nodes ?? recent;
     for (const [index, node] of batch.entries()) {
       const commit = answer?.[`c${index}`];
@@ -77,7 +67,7 @@ export async function describe(
       found.push({ sha, parents, message: commit.message ?? "", author: commit.author?.name ?? "", requests });
     }
   }
-  return await withOwnCommits(place, withPullRequests(found, place.branch), signal);
+  return await withOwnCommits(access, withPullRequests(found, branch));
 }
 
 interface OwnCommits {
@@ -96,11 +86,7 @@ interface OwnCommits {
 const pullRequestsInQuery = 20;
 
 /** Adds the commits of the branch to each commit with which a squash or a rebase ended. */
-async function withOwnCommits(
-  place: Place,
-  commits: readonly FoundCommit[],
-  signal: AbortSignal,
-): Promise<readonly FoundCommit[]> {
+async function withOwnCommits(access: Access, commits: readonly FoundCommit[]): Promise<readonly FoundCommit[]> {
   const numberOf = ({ sha, parents, pullRequest }: FoundCommit) =>
     parents.length === 1 && pullRequest?.mergeCommit === sha && pullRequest.headSha !== sha ? [pullRequest.number] : [];
   const numbers = commits.flatMap(numberOf);
@@ -111,7 +97,7 @@ async function withOwnCommits(
       .map(
         (it) => `p${it}:pullRequest(number:${it}){commits(last:100){nodes{commit{oid message parents(first:2){nodes{oid}}}}}}`,
       );
-    Object.assign(answers, await query(place, selections.join(" "), signal));
+    Object.assign(answers, await query(access, selections.join(" ")));
   }
   return commits.map((it) => {
     const ownCommits = answers[`p${numberOf(it).join("")}`]?.commits.nodes.flatMap((node) =>
@@ -123,9 +109,9 @@ async function withOwnCommits(
   });
 }
 
-export async function mergedPullRequest(place: Place, number: number, signal: AbortSignal): Promise<PullRequest | null> {
+export async function mergedPullRequest(access: Access, number: number): Promise<PullRequest | null> {
   try {
-    const answer = await query<{ pullRequest: Node | null }>(place, `pullRequest(number:${number}){${fields}}`, signal);
+    const answer = await query<{ pullRequest: Node | null }>(access, `pullRequest(number:${number}){${fields}}`);
     const node = answer?.pullRequest;
     return node?.merged && node.mergeCommit ? toPullRequest(node, node.mergeCommit.oid) : null;
   } catch (error) {
@@ -135,20 +121,15 @@ export async function mergedPullRequest(place: Place, number: number, signal: Ab
   }
 }
 
-export async function openPullRequests(place: Place, signal: AbortSignal): Promise<readonly PullRequest[]> {
+export async function openPullRequests(access: Access, branch: string): Promise<readonly PullRequest[]> {
   const answer = await query<{ pullRequests: { nodes: readonly (Node & { isCrossRepository: boolean })[] } }>(
-    place,
-    `pullRequests(headRefName:${JSON.stringify(place.branch)},states:[OPEN],first:100){nodes{${fields} isCrossRepository}}`,
-    signal,
+    access,
+    `pullRequests(headRefName:${JSON.stringify(branch)},states:[OPEN],first:100){nodes{${fields} isCrossRepository}}`,
   );
   return (answer?.pullRequests.nodes ?? []).filter((it) => !it.isCrossRepository).map((it) => toPullRequest(it, it.headRefOid));
 }
 
-async function query<Found>(
-  { octokit, repository: { owner, name } }: Place,
-  selection: string,
-  signal: AbortSignal,
-): Promise<Found | null> {
+async function query<Found>({ octokit, repository: { owner, name }, signal }: Access, selection: string): Promise<Found | null> {
   const answer = await octokit.graphql<{ repository: Found | null }>(
     `query($owner:String!,$name:String!){repository(owner:$owner,name:$name){${selection}}}`,
     { owner, name, headers: countedFor(owner), request: { signal } },

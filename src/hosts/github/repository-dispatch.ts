@@ -2,6 +2,7 @@ import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import { eventBody } from "../../core/message/event-document.ts";
 import type { RepositoryDispatchConfig } from "../../core/destination/kinds/repository-dispatch.ts";
 import { hostOutcome } from "../../destinations/host-outcome.ts";
+import { parametersOf } from "./access.ts";
 import { worth } from "./paced-fetch.ts";
 import { notOnHost } from "../../destinations/commit-marks.ts";
 import type { Destination } from "../../destinations/destination.ts";
@@ -18,15 +19,13 @@ export const repositoryDispatch: Destination<RepositoryDispatchConfig, GitHubRep
     if (repository === null) return notOnHost(message.gitRepo.repo);
     let isWrite = false;
     try {
-      const { octokit } = await io.host.open(repository, signal);
+      const access = await io.host.open(repository, signal);
       isWrite = true;
-      await octokit.rest.repos.createDispatchEvent({
-        owner: repository.owner,
-        repo: repository.name,
+      await access.octokit.rest.repos.createDispatchEvent({
+        ...parametersOf(access),
         event_type: config.eventType,
         client_payload: { id: message.id, ...(JSON.parse(eventBody(message, stream)) as Record<string, unknown>) },
         headers: worth(message.isUnchanged === true ? "unchanged" : "outcome"),
-        request: { signal },
       });
       return { kind: "delivered" };
     } catch (error) {

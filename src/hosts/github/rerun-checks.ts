@@ -1,4 +1,5 @@
 import type { Repository } from "../../core/git/relation.ts";
+import { parametersOf } from "./access.ts";
 import { checkRunsOfApp, checkSlot, type ListedRun } from "./check-run.ts";
 import { slotOn } from "../../destinations/commit-marks.ts";
 import type { DestinationIo } from "../../destinations/destination.ts";
@@ -21,12 +22,10 @@ export async function rerunChecks(
       const [run] = await checkRunsOfApp(place, { ref: sha, check_name: name });
       if (run === undefined) return { kind: "delivered" };
       await place.octokit.rest.checks.update({
-        owner: repository.owner,
-        repo: repository.name,
+        ...parametersOf(place),
         check_run_id: run.id,
         ...stateOf(run),
         output: { title: run.output.title ?? name, summary: run.output.summary ?? "" },
-        request: { signal },
       });
       return { kind: "delivered" };
     });

@@ -3,24 +3,18 @@ import type { HostStatus, HostStatuses } from "../../ports/git-host.ts";
 import { type ListedStatus, listedStatuses } from "../shared/listed-statuses.ts";
 import { type Access, parametersOf } from "./access.ts";
 import { worth } from "./paced-fetch.ts";
-import { wholeList } from "./whole-list.ts";
+import { pagedList } from "./whole-list.ts";
 
 /** Reads the combined status, which has only the newest status of each context. One context may hold a thousand. */
 export function gitHubStatuses(access: Access): HostStatuses {
   async function* listed(sha: string): AsyncIterable<ListedStatus> {
-    for (let page = 1; page <= limits.statusPagesMax; page += 1) {
-      const { data } = await access.octokit.rest.repos.getCombinedStatusForRef({
-        ...parametersOf(access),
-        ref: sha,
-        per_page: 100,
-        page,
-      });
-      const statuses = wholeList(data.statuses);
-      for (const { id, context, state, description, target_url } of statuses) {
-        const texts = { description: description ?? "", targetUrl: target_url ?? "" };
-        yield { id, status: { context, state: state as HostStatus["state"], ...texts } };
-      }
-      if (statuses.length < 100) return;
+    const statuses = pagedList(limits.statusPagesMax, async (paging) => {
+      const { data } = await access.octokit.rest.repos.getCombinedStatusForRef({ ...parametersOf(access), ref: sha, ...paging });
+      return data.statuses;
+    });
+    for await (const { id, context, state, description, target_url } of statuses) {
+      const texts = { description: description ?? "", targetUrl: target_url ?? "" };
+      yield { id, status: { context, state: state as HostStatus["state"], ...texts } };
     }
   }
 

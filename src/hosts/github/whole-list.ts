@@ -1,3 +1,5 @@
+const pageItemsMax = 100;
+
 /**
  * Throws if a list from GitHub is incomplete. Octokit returns a truncated body as a string. Treating that as an empty list would
  * wrongly suggest that we have written nothing there.
@@ -5,4 +7,16 @@
 export function wholeList<Item>(data: readonly Item[]): readonly Item[] {
   if (!Array.isArray(data)) throw new Error("GitHub's answer was cut off");
   return data;
+}
+
+/** The items of a list that GitHub gives in pages. A page is asked for only when its first item is wanted. */
+export async function* pagedList<Item>(
+  pagesMax: number,
+  ask: (paging: { readonly per_page: number; readonly page: number }) => Promise<readonly Item[]>,
+): AsyncGenerator<Item> {
+  for (let page = 1; page <= pagesMax; page += 1) {
+    const items = wholeList(await ask({ per_page: pageItemsMax, page }));
+    yield* items;
+    if (items.length < pageItemsMax) return;
+  }
 }

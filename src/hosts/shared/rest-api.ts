@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import type { z } from "zod";
+import { parseJson } from "../../core/fleet/raw-value.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import { AnswerError } from "./answer-error.ts";
 import type { RestMemory } from "./rest-memory.ts";
@@ -138,12 +139,4 @@ export class RestApi {
 
 function isRedirect({ status }: Response): boolean {
   return status >= 300 && status < 400;
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }
