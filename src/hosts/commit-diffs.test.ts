@@ -21,7 +21,7 @@ beforeEach(async () => {
 afterEach(() => github.close());
 
 function readerWith(octokit: Octokit): GitReader {
-  const clients = { forRepository: async () => octokit, botLogin: async () => "ada", forget() {} };
+  const clients = { forRepository: async () => octokit, botLogin: async () => "ada" };
   return new GitReader({ hostOf: onlyGitHub(async () => clients), clock: new VirtualClock(github.world.now()) });
 }
 

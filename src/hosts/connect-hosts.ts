@@ -5,7 +5,8 @@ import type { GuardedFetch } from "../http/guarded-fetch.ts";
 import type { GitHost } from "../ports/git-host.ts";
 import { certificates } from "../secrets/tls-identity.ts";
 import { type SecretSource, UsableSecrets } from "../secrets/usable-secrets.ts";
-import { type GitHubAccess, gitHubHost } from "./github/github-host.ts";
+import type { GitHubClients } from "./github/clients.ts";
+import { gitHubHost } from "./github/github-host.ts";
 import type { KnownHeads } from "./github/git.ts";
 import { dialects } from "./index.ts";
 import { RestMemory } from "./shared/rest-memory.ts";
@@ -16,7 +17,7 @@ import { usableToken } from "./shared/usable-token.ts";
 export type HostOf = (account: HostAccount | null) => GitHost;
 
 export interface HostConnections extends SecretSource {
-  readonly gitHubClients: (account: HostAccount | null, signal: AbortSignal) => Promise<GitHubAccess>;
+  readonly gitHubClients: (account: HostAccount | null, signal: AbortSignal) => Promise<GitHubClients>;
   readonly fetchTrusting: GuardedFetch["fetchTrusting"];
   readonly now: () => number;
   /** Ends requests that take too long. Real time by default. */

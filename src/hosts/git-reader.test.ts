@@ -28,7 +28,6 @@ const log = pino({ level: "warn" }, { write: (line: string) => warnings.push(lin
 const clientsOf = (octokit: Octokit): GitHubClients => ({
   forRepository: async () => octokit,
   botLogin: async () => "ada",
-  forget() {},
 });
 const hostWith = (octokit: Octokit, clock = new VirtualClock(github.world.now())) =>
   new GitReader({ hostOf: onlyGitHub(async () => clientsOf(octokit)), clock, log });

@@ -6,7 +6,7 @@ import { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
 import type { BundleContent } from "../../simulator/world/fleet-content.ts";
 import type { Clock } from "../../src/clock/clock.ts";
 import type { CoreState } from "../../src/core/state/core-state.ts";
-import type { Fetch } from "../../src/hosts/github/clients.ts";
+import type { Fetch } from "../../src/http/guarded-fetch.ts";
 import { pacedFetch, paceOf } from "../../src/hosts/github/paced-fetch.ts";
 import { silent } from "../../src/hosts/github/new-octokit.ts";
 import { settingOf } from "../scenarios/scenario-setting.ts";

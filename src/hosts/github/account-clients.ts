@@ -55,21 +55,18 @@ export class AccountClients {
     const key = JSON.stringify([accountKey(account), account.ca]);
     const content = hash("sha256", JSON.stringify(read), "hex");
     const known = this.#known.get(key);
-    const clients = known?.content === content ? known.clients : this.#make(account, read);
+    const clients = known?.content === content ? known.clients : this.#connect(connectionOf(account, read));
     this.#known.delete(key);
     this.#known.set(key, { content, clients });
     const [oldest] = this.#known.keys();
     if (oldest !== undefined && this.#known.size > gitHubAccountsMax) this.#known.delete(oldest);
     return await clients;
   }
+}
 
-  #make(
-    { apiUrl, sshHost, credentials: named }: HostAccount,
-    read: Pick<Connection, "ca" | "credentials">,
-  ): Promise<GitHubClients> {
-    const { namespace, name } = named.kind === "token" ? named.token : named.privateKey;
-    return this.#connect({ apiUrl, sshHost, ...read, name: `${namespace}/${name}` });
-  }
+function connectionOf({ apiUrl, sshHost, credentials }: HostAccount, read: Pick<Connection, "ca" | "credentials">): Connection {
+  const { namespace, name } = credentials.kind === "token" ? credentials.token : credentials.privateKey;
+  return { apiUrl, sshHost, ...read, name: `${namespace}/${name}` };
 }
 
 async function readCredentials(credentials: HostCredentials, secrets: UsableSecrets): Promise<ReadCredentials> {

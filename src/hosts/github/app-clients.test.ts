@@ -3,8 +3,8 @@ import { pino } from "pino";
 import { describe, expect, test, vi } from "vitest";
 import { acmeShop, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
 import { AppClients } from "./app-clients.ts";
-import type { Fetch } from "./clients.ts";
 import { createProbot } from "./create-probot.ts";
 
 const privateKey = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ type: "pkcs1", format: "pem" });

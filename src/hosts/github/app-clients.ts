@@ -65,6 +65,7 @@ export class AppClients implements GitHubClients {
     return await asked;
   }
 
+  /** Clears the cached installations, after an installation was added, removed or changed. */
   forget(): void {
     this.#installations.clear();
     this.#octokits.clear();

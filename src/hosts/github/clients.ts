@@ -7,9 +7,4 @@ export interface GitHubClients {
   forRepository(repository: Repository, signal: AbortSignal): Promise<Octokit>;
   /** The login of the author of our comments: "<app>[bot]", or the token's user. */
   botLogin(repository: Repository, signal: AbortSignal): Promise<string>;
-  /** Clears the cached installations, after an installation was added, removed or changed. */
-  forget(): void;
 }
-
-/** Octokit's `request.fetch`. */
-export type { Fetch } from "../../http/guarded-fetch.ts";

@@ -1,6 +1,7 @@
 import { limits } from "../../core/limits.ts";
 import { gitHubFailure } from "./failure.ts";
-import { type AnonymousAccess, anonymousClient } from "./reach-github.ts";
+import { newOctokit } from "./new-octokit.ts";
+import type { AnonymousAccess } from "./reach-github.ts";
 
 /** A GitHub App's details, which GitHub returns only once, at registration. */
 export interface RegisteredApp {
@@ -19,7 +20,7 @@ export interface RegisteredApp {
  * the keys again. Error messages contain neither the code nor the keys. The caller cannot abort, because the App already exists.
  */
 export async function convertManifest(code: string, access: AnonymousAccess): Promise<RegisteredApp> {
-  const octokit = anonymousClient(access);
+  const octokit = await newOctokit({ baseUrl: access.apiUrl, fetch: access.fetch });
   const signal = AbortSignal.timeout(limits.gitHubRequestMs);
   let data;
   try {

@@ -1,6 +1,6 @@
 import type { Probot } from "probot";
+import type { Fetch } from "../../http/guarded-fetch.ts";
 import type { Log } from "../../telemetry/log.ts";
-import type { Fetch } from "./clients.ts";
 import { versionedFetch } from "./versioned-fetch.ts";
 
 export interface CreateProbotOptions {

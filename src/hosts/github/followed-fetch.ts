@@ -1,5 +1,5 @@
 import type { Clock } from "../../clock/clock.ts";
-import type { Fetch } from "./clients.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
 
 const renamesKnownMax = 1_000;
 /** A renamed repository's address is looked up again after this: another repository may have taken the old name. */

@@ -9,10 +9,8 @@ import { gitHubStatuses } from "./statuses.ts";
 /** The destinations that only GitHub has use `Access` beside the port. */
 export type GitHubRepository = HostedRepository & Access;
 
-export type GitHubAccess = Pick<GitHubClients, "forRepository" | "botLogin">;
-
 export function gitHubHost(
-  connect: (signal: AbortSignal) => Promise<GitHubAccess>,
+  connect: (signal: AbortSignal) => Promise<GitHubClients>,
   heads: KnownHeads = new Map(),
 ): GitHost<GitHubRepository> {
   return {

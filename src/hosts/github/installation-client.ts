@@ -1,7 +1,7 @@
 import type { Octokit } from "@octokit/rest";
 import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
-import type { Fetch } from "./clients.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
 import type { GraphqlError } from "./complaint.ts";
 import { gitHubFailure } from "./failure.ts";
 import { newOctokit } from "./new-octokit.ts";

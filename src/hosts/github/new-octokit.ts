@@ -1,5 +1,5 @@
 import type { Octokit } from "@octokit/rest";
-import type { Fetch } from "./clients.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
 import { versionedFetch } from "./versioned-fetch.ts";
 
 /** A client for the REST API at `baseUrl`, and for GraphQL beside it. The library is loaded on first use. */

@@ -1,4 +1,3 @@
-import type { Octokit } from "@octokit/rest";
 import type { Repository } from "../../core/git/relation.ts";
 import type { GitHubClients } from "./clients.ts";
 import { NotInstalledError } from "../shared/not-installed-error.ts";
@@ -8,17 +7,15 @@ import { NotInstalledError } from "../shared/not-installed-error.ts";
  * where a token or a lookup of "acme/shop" goes.
  */
 export function onHosts(clients: GitHubClients, hosts: ReadonlySet<string>): GitHubClients {
-  const check = (repository: Repository) => checkHost(repository, hosts);
   return {
-    async forRepository(repository, signal): Promise<Octokit> {
-      check(repository);
+    async forRepository(repository, signal) {
+      checkHost(repository, hosts);
       return await clients.forRepository(repository, signal);
     },
-    async botLogin(repository, signal): Promise<string> {
-      check(repository);
+    async botLogin(repository, signal) {
+      checkHost(repository, hosts);
       return await clients.botLogin(repository, signal);
     },
-    forget: () => clients.forget(),
   };
 }
 

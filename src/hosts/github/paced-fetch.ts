@@ -1,7 +1,7 @@
 import { limits } from "../../core/limits.ts";
 import type { Clock } from "../../clock/clock.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
 import { timedFetch } from "../shared/timed-fetch.ts";
-import type { Fetch } from "./clients.ts";
 import { complaintOf } from "./complaint.ts";
 import { type Account, RateLimits } from "./rate-limits.ts";
 import { SpacedQueue } from "./spaced-queue.ts";

@@ -1,9 +1,7 @@
-import { Octokit } from "@octokit/rest";
 import { limits } from "../../core/limits.ts";
-import type { Fetch } from "./clients.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
 import { gitHubFailure } from "./failure.ts";
-import { silent } from "./new-octokit.ts";
-import { versionedFetch } from "./versioned-fetch.ts";
+import { newOctokit } from "./new-octokit.ts";
 
 /** The way to GitHub's API for requests that need no credentials. */
 export interface AnonymousAccess {
@@ -12,15 +10,12 @@ export interface AnonymousAccess {
   readonly now: () => number;
 }
 
-export function anonymousClient({ apiUrl, fetch }: AnonymousAccess): Octokit {
-  return new Octokit({ baseUrl: apiUrl, log: silent, request: { fetch: versionedFetch(fetch) } });
-}
-
 /** Rejects if GitHub's API does not answer. A refusal counts as an answer: an Enterprise Server may refuse anonymous users. */
 export async function reachGitHub(access: AnonymousAccess, stopped: AbortSignal): Promise<void> {
+  const octokit = await newOctokit({ baseUrl: access.apiUrl, fetch: access.fetch });
   const signal = AbortSignal.any([stopped, AbortSignal.timeout(limits.gitHubRequestMs)]);
   try {
-    await anonymousClient(access).rest.rateLimit.get({ request: { signal } });
+    await octokit.rest.rateLimit.get({ request: { signal } });
   } catch (error) {
     stopped.throwIfAborted();
     const { kind, reason } = gitHubFailure(error, access.now());

@@ -1,12 +1,12 @@
 import type { Clock } from "../../clock/clock.ts";
 import { ownSite, siteOfApi } from "../../core/destination/hosts/github-site.ts";
-import type { GuardedFetch } from "../../http/guarded-fetch.ts";
+import type { Fetch, GuardedFetch } from "../../http/guarded-fetch.ts";
 import type { HookHandler } from "../../http/server.ts";
 import type { Settings } from "../../settings/settings.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 import type { Connect, Connection } from "./account-clients.ts";
 import { AppClients } from "./app-clients.ts";
-import type { Fetch, GitHubClients } from "./clients.ts";
+import type { GitHubClients } from "./clients.ts";
 import { createProbot } from "./create-probot.ts";
 import { followedFetch } from "./followed-fetch.ts";
 import { gitHubFailure } from "./failure.ts";
@@ -102,9 +102,8 @@ async function startApp(options: StartGitHubOptions): Promise<Pick<GitHub, "clie
   const { baseUrl, hosts, fetch } = wayTo({ apiUrl: "", ca: null, name: "", limited: "owner" }, options);
   const probot = await createProbot({ appId, privateKey: ownPrivateKey(settings), webhookSecret, baseUrl, fetch, log });
   const own = new AppClients(probot, { clock: options.clock, baseUrl, fetch, onMissing: (it) => missing.miss(it) });
-  const clients = onHosts(own, hosts);
   const onInstalled = () => {
-    clients.forget();
+    own.forget();
     options.onInstalled();
   };
   const missing = new MissingInstallations({
@@ -120,7 +119,7 @@ async function startApp(options: StartGitHubOptions): Promise<Pick<GitHub, "clie
   if (isWorking !== undefined) fetchMissedHooks({ probot, clock, isWorking, onProblem });
   const middleware = app ? await probot.getNodeMiddleware({ path: hooksPath }) : null;
   return {
-    clients,
+    clients: onHosts(own, hosts),
     hooks: middleware === null ? null : async (incoming, outgoing) => Boolean(await middleware(incoming, outgoing)),
   };
 }

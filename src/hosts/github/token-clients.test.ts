@@ -32,15 +32,12 @@ describe("which API a repository's host has", () => {
 });
 
 describe("the login of the comments' author", () => {
-  test("is requested once for a host, and again after forget()", async () => {
-    const scope = nock("https://api.github.com").post("/graphql").times(2).reply(200, viewer);
+  test("is requested once for a host", async () => {
+    const scope = nock("https://api.github.com").post("/graphql").reply(200, viewer);
     const asked = clients();
     await asked.botLogin(repository("github.com"), signal);
-    await asked.botLogin(repository("github.com"), signal);
-    expect(scope.isDone()).toBe(false);
-    asked.forget();
-    await asked.botLogin(repository("github.com"), signal);
     expect(scope.isDone()).toBe(true);
+    expect(await asked.botLogin(repository("github.com"), signal)).toBe("signalman-user");
   });
 
   test("is requested again after a failed request", async () => {

@@ -1,6 +1,7 @@
 import type { Octokit } from "@octokit/rest";
 import type { Repository } from "../../core/git/relation.ts";
-import type { Fetch, GitHubClients } from "./clients.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
+import type { GitHubClients } from "./clients.ts";
 import { countedFor } from "./paced-fetch.ts";
 import { newOctokit } from "./new-octokit.ts";
 
@@ -36,9 +37,5 @@ export class TokenClients implements GitHubClients {
     });
     this.#login = viewer.login;
     return this.#login;
-  }
-
-  forget(): void {
-    this.#login = "";
   }
 }

@@ -1,4 +1,4 @@
-import type { Fetch } from "./clients.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
 
 /** The REST API version that the code was written for. Without the header, GitHub chooses a version (github-facts §1.12). */
 const apiVersion = "2022-11-28";
