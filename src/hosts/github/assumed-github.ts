@@ -1,12 +1,11 @@
+import { nameOf, objectOf, parseJson } from "../../core/fleet/raw-value.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
 import { internalHeaders } from "./paced-fetch.ts";
 
 /** The login of the assumed App: comments are found by author and marker. */
 export const assumedBotLogin = "signalman[bot]";
 
-interface Entry {
-  readonly id: number;
-  readonly [field: string]: unknown;
-}
+type Fields = Record<string, unknown>;
 
 /**
  * Entries that are created with POST and can be listed. The path and the body identify an entry's list. The path patterns capture
@@ -61,87 +60,53 @@ const dispatchesPath = /\/repos\/[^/]+\/[^/]+\/dispatches$/;
 /** GitHub as `replay` and `render` assume it: every write succeeds, ids are invented, lists hold what was written before. */
 export class AssumedGitHub {
   /** "statuses owner/name sha", "comments owner/name number", … → entries, oldest first. Bounded by what one replay writes. */
-  readonly #lists = new Map<string, Entry[]>();
-  #lastId = 0;
+  readonly #lists = new Map<string, readonly Fields[]>();
+  /** An entry's id is its place here, from 1. */
+  readonly #entries: Fields[] = [];
 
   /** Octokit's `request.fetch`. */
-  readonly fetch = async (input: string | URL | Request, init: RequestInit = {}): Promise<Response> => {
-    const url = typeof input === "string" ? input : input instanceof URL ? input.href : input.url;
-    const method = init.method ?? "GET";
-    const body: unknown = typeof init.body === "string" && init.body !== "" ? JSON.parse(init.body) : null;
-    const { status, answer } = this.#answer(method, new URL(url), body as Record<string, unknown> | null);
-    return new Response(answer === null ? null : JSON.stringify(answer), {
-      status,
-      headers: { "content-type": "application/json; charset=utf-8" },
-    });
+  readonly fetch: Fetch = async (input, init = {}) => {
+    const url = new URL(input instanceof Request ? input.url : input);
+    const path = url.pathname;
+    const { method = "GET" } = init;
+    const body = objectOf(typeof init.body === "string" ? parseJson(init.body) : null);
+    if (dispatchesPath.test(path)) return new Response(null, { status: 204 });
+    for (const [kind, { postPath, listPath, entryPath, listedBy, newestFirst, field }] of Object.entries(collections)) {
+      const edited = method === "PATCH" ? entryPath?.exec(path) : null;
+      if (edited) return Response.json(Object.assign(this.#entries[Number(edited[1]) - 1] ?? {}, body));
+      const match = (method === "POST" ? postPath : listPath).exec(path);
+      if (match === null) continue;
+      const parent = match.groups?.["of"] ?? nameOf(listedBy && body[listedBy]);
+      const list = `${kind} ${match[1]} ${parent}`;
+      if (method === "POST") return Response.json(this.#add(list, body), { status: 201 });
+      const page = this.#page(list, url).filter((it) => isAsked(it, url));
+      const entries = newestFirst ? page.toReversed() : page;
+      return Response.json(field === undefined ? entries : { total_count: entries.length, [field]: entries });
+    }
+    return Response.json({});
   };
 
-  #answer(method: string, url: URL, body: Record<string, unknown> | null): { status: number; answer: unknown } {
-    const path = url.pathname;
-    if (dispatchesPath.test(path)) return { status: 204, answer: null };
-    for (const [kind, collection] of Object.entries(collections)) {
-      const { postPath, listPath, entryPath, newestFirst, field } = collection;
-      const post = method === "POST" ? postPath.exec(path) : null;
-      if (post !== null) return { status: 201, answer: this.#add(listOf({ kind, collection, match: post, body }), body ?? {}) };
-      const edited = method === "PATCH" ? entryPath?.exec(path) : null;
-      if (edited) return { status: 200, answer: this.#edit(Number(edited[1]), body ?? {}) };
-      const listed = method === "GET" ? listPath.exec(path) : null;
-      if (listed === null) continue;
-      const page = this.#page(listOf({ kind, collection, match: listed, body: null }), url).filter((it) => isAsked(it, url));
-      const entries = newestFirst ? page.toReversed() : page;
-      return { status: 200, answer: field === undefined ? entries : { total_count: entries.length, [field]: entries } };
-    }
-    return { status: 200, answer: {} };
-  }
-
-  #add(list: string, fields: Record<string, unknown>): Entry {
-    this.#lastId += 1;
+  #add(list: string, fields: Fields): Fields {
     const entry = {
       ...fields,
-      id: this.#lastId,
+      id: this.#entries.length + 1,
       user: { login: assumedBotLogin, type: "Bot" },
       app: { slug: "signalman" },
       creator: { login: assumedBotLogin },
     };
+    this.#entries.push(entry);
     this.#lists.set(list, [...(this.#lists.get(list) ?? []), entry]);
     return entry;
   }
 
-  #edit(id: number, fields: Record<string, unknown>): Entry | null {
-    for (const [list, entries] of this.#lists) {
-      const index = entries.findIndex((it) => it.id === id);
-      const entry = entries[index];
-      if (entry === undefined) continue;
-      const edited = { ...entry, ...fields };
-      this.#lists.set(list, entries.with(index, edited));
-      return edited;
-    }
-    return null;
-  }
-
   /** One page holds all that a replay writes; later pages are empty. */
-  #page(list: string, url: URL): readonly Entry[] {
+  #page(list: string, url: URL): readonly Fields[] {
     return Number(url.searchParams.get("page") ?? "1") > 1 ? [] : (this.#lists.get(list) ?? []);
   }
 }
 
-function listOf({
-  kind,
-  collection,
-  match,
-  body,
-}: {
-  kind: string;
-  collection: Collection;
-  match: RegExpExecArray;
-  body: Record<string, unknown> | null;
-}): string {
-  const named = collection.listedBy === undefined || body === null ? match.groups?.["of"] : body[collection.listedBy];
-  return `${kind} ${match[1]} ${typeof named === "string" ? named : ""}`;
-}
-
 /** True if the entry passes the filters in the list's query. */
-function isAsked(entry: Entry, { searchParams }: URL): boolean {
+function isAsked(entry: Fields, { searchParams }: URL): boolean {
   const asked = { sha: entry["ref"], environment: entry["environment"], task: entry["task"], check_name: entry["name"] };
   return Object.entries(asked).every(([name, value]) => !searchParams.has(name) || searchParams.get(name) === value);
 }
