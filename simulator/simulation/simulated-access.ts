@@ -37,7 +37,7 @@ export class SimulatedAccess {
     this.secret = this.#token;
   }
 
-  /** Throws like `readSecret` if the Secret is missing. */
+  /** Throws like `SecretReader` if the Secret is missing. */
   read(reference: SecretReference): string {
     if (this.secret !== "") return this.secret;
     this.isMissed = true;

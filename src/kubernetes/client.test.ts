@@ -2,13 +2,12 @@ import { Agent } from "undici";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startScriptedServer } from "../../test/kubernetes/scripted-server.ts";
-import { startMs, until, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
+import { startMs, until, useSimulatedCluster } from "../../test/kubernetes/simulated-cluster.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { KubernetesClient } from "./client.ts";
 import { clusterUid } from "./cluster-uid.ts";
 import { loadCredentials } from "./credentials.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
-import { readSecret } from "./read-secret.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 
@@ -157,33 +156,6 @@ test("a refused token is read again for the next request", async () => {
   await client.get(bundles, { signal });
   await failureOf(client.get(bundle("none"), { signal }));
   expect(reads).toBe(1);
-});
-
-describe("a Secret", () => {
-  const reference = { namespace: "default", name: "hook", key: "token" };
-
-  test("is read at each use, so a rotated value is used at once", async () => {
-    const { objects, client } = cluster();
-    const data = (text: string) => ({ data: { token: Buffer.from(text).toString("base64") } });
-    write(objects, kinds.secret, { metadata: { namespace: "default", name: "hook" }, ...data("größer") });
-    expect(await readSecret(client, reference, signal)).toBe("größer");
-    objects.patch(kinds.secret, { namespace: "default", name: "hook", patch: data("new") }, { nowMs: startMs });
-    expect(await readSecret(client, reference, signal)).toBe("new");
-  });
-
-  test("that is missing, or lacks the key, gives an error that says which", async () => {
-    const { objects, client } = cluster();
-    await expect(readSecret(client, reference, signal)).rejects.toThrow("Secret default/hook does not exist");
-    write(objects, kinds.secret, { metadata: { namespace: "default", name: "hook" } });
-    await expect(readSecret(client, reference, signal)).rejects.toThrow('Secret default/hook has no key "token"');
-    const inherited = { ...reference, key: "constructor" };
-    await expect(readSecret(client, inherited, signal)).rejects.toThrow('has no key "constructor"');
-  });
-
-  test("that may not be read gives an error that names the missing permission", async () => {
-    cluster().api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" } });
-    await expect(readSecret(cluster().client, reference, signal)).rejects.toThrow('Grant "get" on it');
-  });
 });
 
 describe("credentials", () => {

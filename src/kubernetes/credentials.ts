@@ -3,7 +3,7 @@ import type { KubeConfig } from "@kubernetes/client-node/dist/config.js";
 import { Agent, type Dispatcher } from "undici";
 import type { Clock } from "../clock/clock.ts";
 import { nearest } from "../core/template/suggest.ts";
-import { KubernetesError } from "./kubernetes-error.ts";
+import { KubernetesError, messageOf } from "./kubernetes-error.ts";
 import { type CredentialsSource, readKubeconfig } from "./read-kubeconfig.ts";
 
 /** Tokens and certificates are read again this often (client-go: a minute), and after a 401. */
@@ -47,7 +47,7 @@ export async function loadCredentials(source: CredentialsSource, clock: Clock, c
   try {
     config = await readKubeconfig(source);
   } catch (error) {
-    throw noCredentials(`the kubeconfig cannot be read: ${textOf(error)}`);
+    throw noCredentials(`the kubeconfig cannot be read: ${messageOf(error)}`);
   }
   if (contextName !== "") useContext(config, contextName);
   const cluster = config.getCurrentCluster();
@@ -129,7 +129,7 @@ class KubeConfigCredentials implements Credentials {
     try {
       await this.#config.applySecurityAuthentication(context as unknown as RequestContext);
     } catch (error) {
-      throw noCredentials(textOf(error));
+      throw noCredentials(messageOf(error));
     }
     if (made !== null) this.#replaceDispatcher(made);
     return { headers, dispatcher: this.#made ?? this.#plain };
@@ -166,8 +166,4 @@ function allowLoopback(cluster: { readonly server: string; skipTLSVerify?: boole
 function noCredentials(found: string): KubernetesError {
   const message = `Cannot authenticate to Kubernetes: ${found}. Set KUBECONFIG to a file that kubectl can use, or run in a pod with a ServiceAccount.`;
   return new KubernetesError({ status: 0, reason: "NoCredentials", message });
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

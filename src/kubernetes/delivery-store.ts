@@ -10,7 +10,7 @@ import {
   toDeliveryObject,
 } from "./delivery-object.ts";
 import type { Installation } from "./installation.ts";
-import { KubernetesError } from "./kubernetes-error.ts";
+import { KubernetesError, asKubernetesError } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { listEach } from "./list-each.ts";
 import { resourcePath } from "./resource-path.ts";
@@ -234,10 +234,4 @@ function keyOf({ namespace, name }: Identity): string {
 
 function failed({ code, message }: KubernetesError): SaveAnswer {
   return { kind: "failed", reason: `${code}: ${message}` };
-}
-
-function asKubernetesError(error: unknown): KubernetesError {
-  if (error instanceof KubernetesError) return error;
-  const message = error instanceof Error ? error.message : String(error);
-  return new KubernetesError({ status: 0, reason: "Defect", message });
 }

@@ -38,3 +38,24 @@ export class KubernetesError extends Error {
     return this.status === 0 ? this.reason !== "NoCredentials" : this.status >= 500;
   }
 }
+
+export function hasStatus(error: unknown, status: number): boolean {
+  return error instanceof KubernetesError && error.status === status;
+}
+
+/** For `catch`: turns a 404 into null. */
+export function nullIfNotFound(error: unknown): null {
+  if (hasStatus(error, 404)) return null;
+  throw error;
+}
+
+/** The client throws nothing else, so any other error is a defect of Signalman. */
+export function asKubernetesError(error: unknown): KubernetesError {
+  return error instanceof KubernetesError
+    ? error
+    : new KubernetesError({ status: 0, reason: "Defect", message: messageOf(error) });
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,7 +1,7 @@
 import type { Clock } from "../clock/clock.ts";
 import type { KubernetesClient } from "./client.ts";
 import { Deadline } from "../clock/deadline.ts";
-import { KubernetesError } from "./kubernetes-error.ts";
+import { KubernetesError, hasStatus, messageOf, nullIfNotFound } from "./kubernetes-error.ts";
 import { isFree, type LeaseObject, leaseObject, type ObservedLease, observe } from "./lease-object.ts";
 import { pause } from "../clock/pause.ts";
 import { resourcePath } from "./resource-path.ts";
@@ -168,12 +168,7 @@ export class Lease {
   }
 
   async #read(signal: AbortSignal): Promise<LeaseObject | null> {
-    try {
-      return (await this.#options.client.get(this.#path, { signal })) as LeaseObject;
-    } catch (error) {
-      if (error instanceof KubernetesError && error.status === 404) return null;
-      throw error;
-    }
+    return (await this.#options.client.get(this.#path, { signal }).catch(nullIfNotFound)) as LeaseObject | null;
   }
 
   #see(stored: LeaseObject | null, askedMs: number): void {
@@ -198,7 +193,7 @@ export class Lease {
       return true;
     } catch (error) {
       this.#stored = null;
-      if (error instanceof KubernetesError && error.status === 409) return false;
+      if (hasStatus(error, 409)) return false;
       throw error;
     }
   }
@@ -247,13 +242,9 @@ export class Lease {
   }
 
   #report(error: unknown): void {
-    const { code, message } = error instanceof KubernetesError ? error : { code: "LeaseNotReached", message: textOf(error) };
+    const { code, message } = error instanceof KubernetesError ? error : { code: "LeaseNotReached", message: messageOf(error) };
     if (code === this.#trouble || this.#stopping.signal.aborted) return;
     this.#trouble = code;
     this.#options.onProblem({ code, message: `Lease ${this.#options.namespace}/${this.#options.name}: ${message}` });
   }
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

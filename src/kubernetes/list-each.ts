@@ -1,6 +1,6 @@
 import { limits } from "../core/limits.ts";
 import type { KubernetesClient } from "./client.ts";
-import { KubernetesError } from "./kubernetes-error.ts";
+import { KubernetesError, hasStatus } from "./kubernetes-error.ts";
 import { type KubernetesResource, resourcePath } from "./resource-path.ts";
 
 interface Collection {
@@ -58,6 +58,6 @@ export async function tryList(
 
 /** A 404 means that the kind is missing, because listing a missing namespace returns an empty list. */
 function asKindMissing(error: unknown, { plural, group }: KubernetesResource): unknown {
-  if (!(error instanceof KubernetesError) || error.status !== 404) return error;
+  if (!hasStatus(error, 404)) return error;
   return new KubernetesError({ status: 404, reason: "KindMissing", message: `the cluster has no ${plural}.${group}` });
 }

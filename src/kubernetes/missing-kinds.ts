@@ -1,6 +1,6 @@
 import type { FleetObjectKind } from "../core/fleet/record.ts";
 import type { KubernetesClient } from "./client.ts";
-import { KubernetesError } from "./kubernetes-error.ts";
+import { hasStatus, messageOf } from "./kubernetes-error.ts";
 import { tryList } from "./list-each.ts";
 import { kindsWithout } from "./watch-fleet.ts";
 
@@ -13,16 +13,10 @@ export async function missingKinds(
   signal: AbortSignal,
 ): Promise<ReadonlyMap<FleetObjectKind, string>> {
   const missing = new Map<FleetObjectKind, string>();
-  const looks = kindsWithout().map(async ({ kind, resource, isOptional }) => {
-    if (!isOptional) return;
-    const refusal = await tryList(client, resource, signal).then(
-      () => null,
-      (error: unknown) => error,
-    );
-    if (refusal instanceof KubernetesError && (refusal.status === 403 || refusal.status === 404)) {
-      missing.set(kind, refusal.message);
-    }
-  });
-  await Promise.all(looks);
+  for (const { kind, resource } of kindsWithout().filter((it) => it.isOptional)) {
+    await tryList(client, resource, signal).catch((error: unknown) => {
+      if (hasStatus(error, 403) || hasStatus(error, 404)) missing.set(kind, messageOf(error));
+    });
+  }
   return missing;
 }

@@ -7,7 +7,7 @@ import type { NotificationIdentity } from "../core/notification/rule.ts";
 import type { Clock } from "../clock/clock.ts";
 import { withoutSecrets } from "../secrets/without-secrets.ts";
 import type { KubernetesClient } from "./client.ts";
-import { KubernetesError } from "./kubernetes-error.ts";
+import { hasStatus } from "./kubernetes-error.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import { joinShards, type ShardStatus, type ShardStatuses } from "./shard-status.ts";
@@ -84,7 +84,7 @@ export class NotificationStatusWriter {
       return answer;
     } catch (error) {
       this.#last.delete(path);
-      if (error instanceof KubernetesError && error.status === 404) return "gone";
+      if (hasStatus(error, 404)) return "gone";
       throw error;
     }
   }

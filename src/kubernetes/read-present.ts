@@ -2,7 +2,7 @@ import { helmOpRecordName } from "../core/fleet/helm-op.ts";
 import { nameOf, numberOf, objectOf, timeMsOf } from "../core/fleet/raw-value.ts";
 import type { FleetCounts, Present } from "../core/rollout-history/questions/present.ts";
 import type { KubernetesClient } from "./client.ts";
-import { KubernetesError } from "./kubernetes-error.ts";
+import { nullIfNotFound } from "./kubernetes-error.ts";
 import { listEach } from "./list-each.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
@@ -46,11 +46,7 @@ function countsOf(status: unknown): FleetCounts {
 export async function leaseRenewedMs(client: KubernetesClient, lease: string, signal: AbortSignal): Promise<number | null> {
   const [, namespace, name] = /^([a-z0-9-]+)\/(signalman[\w.-]*)$/.exec(lease) ?? [];
   if (namespace === undefined || name === undefined) return null;
-  try {
-    const { spec } = await client.get(resourcePath(resources.leases, { namespace, name }), { signal, timeoutMs: patienceMs });
-    return timeMsOf(objectOf(spec)["renewTime"]) || null;
-  } catch (error) {
-    if (error instanceof KubernetesError && error.status === 404) return null;
-    throw error;
-  }
+  const path = resourcePath(resources.leases, { namespace, name });
+  const stored = await client.get(path, { signal, timeoutMs: patienceMs }).catch(nullIfNotFound);
+  return timeMsOf(objectOf(stored?.spec)["renewTime"]) || null;
 }

@@ -1,7 +1,7 @@
 import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { KubernetesClient, Query } from "./client.ts";
-import { KubernetesError } from "./kubernetes-error.ts";
+import { type KubernetesError, asKubernetesError, messageOf } from "./kubernetes-error.ts";
 import { OpenWatch } from "./open-watch.ts";
 import { pause } from "../clock/pause.ts";
 import { Reconnection } from "./reconnection.ts";
@@ -80,7 +80,7 @@ export class Reflector<Record> {
       project: options.project,
       onChange: options.onChange,
       stats: this.stats,
-      onDefect: (code, error) => this.#reportDefect(code, error instanceof Error ? error.message : String(error)),
+      onDefect: (code, error) => this.#reportDefect(code, messageOf(error)),
     });
     const { promise, resolve } = Promise.withResolvers<boolean>();
     this.synced = promise;
@@ -272,12 +272,6 @@ export class Reflector<Record> {
       this.stats.changesRefused += 1;
     }
   }
-}
-
-function asKubernetesError(error: unknown): KubernetesError {
-  if (error instanceof KubernetesError) return error;
-  const message = error instanceof Error ? error.message : String(error);
-  return new KubernetesError({ status: 0, reason: "Defect", message });
 }
 
 /** True if the requested resourceVersion or continue token has expired. */

@@ -1,7 +1,7 @@
 import { type HistoryPlace, type KeptHistory, historyName } from "../core/rollout-history/kept-history.ts";
 import type { HistoryStore } from "../ports/ports.ts";
 import type { KubernetesClient } from "./client.ts";
-import { KubernetesError } from "./kubernetes-error.ts";
+import { hasStatus, nullIfNotFound } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
@@ -105,7 +105,7 @@ export class KubernetesHistoryStore implements HistoryStore {
 
   async #update(address: Address, change: Change, signal: AbortSignal): Promise<void> {
     for (let tries = 1; ; tries += 1) {
-      const stored = await this.#read(address, signal);
+      const stored = await this.#client.get(resourcePath(resources.rolloutHistories, address), { signal }).catch(nullIfNotFound);
       const before = stored && fromHistoryObject(stored);
       // A history that has come from another shard must name this one's Lease, even if nothing else is new.
       const kept = change(before) ?? (stored?.metadata.annotations?.[historyLeaseAnnotation] === this.#lease ? null : before);
@@ -116,15 +116,6 @@ export class KubernetesHistoryStore implements HistoryStore {
         const isOvertaken = hasStatus(error, 409) || (stored !== null && hasStatus(error, 404));
         if (!isOvertaken || tries >= triesMax) throw error;
       }
-    }
-  }
-
-  async #read(address: Address, signal: AbortSignal): Promise<KubernetesObject | null> {
-    try {
-      return await this.#client.get(resourcePath(resources.rolloutHistories, address), { signal });
-    } catch (error) {
-      if (hasStatus(error, 404)) return null;
-      throw error;
     }
   }
 
@@ -145,8 +136,4 @@ export class KubernetesHistoryStore implements HistoryStore {
     };
     await this.#client.replace(resourcePath(resources.rolloutHistories, { namespace, name }), { ...object, metadata }, options);
   }
-}
-
-function hasStatus(error: unknown, status: number): boolean {
-  return error instanceof KubernetesError && error.status === status;
 }

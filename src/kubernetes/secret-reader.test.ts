@@ -33,9 +33,9 @@ describe("reading Secrets for many messages", () => {
     writeSecret();
     const reader = newReader();
     expect(await reader.read(token)).toBe("t");
-    const patch = { data: { token: encoded("new") } };
+    const patch = { data: { token: encoded("größer") } };
     cluster().objects.patch(kinds.secret, { namespace: "default", name: "hook", patch }, { nowMs: startMs });
-    expect(await reader.read(token)).toBe("new");
+    expect(await reader.read(token)).toBe("größer");
   });
 
   test("a missing Secret fails each read with an error that names its key, and is requested again later", async () => {
@@ -47,6 +47,19 @@ describe("reading Secrets for many messages", () => {
     ]);
     writeSecret();
     expect(await reader.read(url)).toBe("u");
+  });
+
+  test("a Secret that is missing, or lacks the key, gives an error that says which", async () => {
+    const reader = newReader();
+    await expect(reader.read(token)).rejects.toThrow("Secret default/hook does not exist");
+    write(cluster().objects, kinds.secret, { metadata: { namespace: "default", name: "hook" } });
+    await expect(reader.read(token)).rejects.toThrow('Secret default/hook has no key "token"');
+    await expect(reader.read({ ...token, key: "constructor" })).rejects.toThrow('has no key "constructor"');
+  });
+
+  test("a Secret that may not be read gives an error that names the missing permission", async () => {
+    cluster().api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" } });
+    await expect(newReader().read(token)).rejects.toThrow('Grant "get" on it');
   });
 
   test("reads in flight are aborted when the Lease is lost", async () => {

@@ -1,7 +1,11 @@
+import { objectOf } from "../core/fleet/raw-value.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
+import { SecretMissingError } from "../secrets/secret-missing-error.ts";
 import type { KubernetesClient } from "./client.ts";
+import { KubernetesError, hasStatus } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
-import { getSecret, secretValue } from "./read-secret.ts";
+import { resourcePath } from "./resource-path.ts";
+import { resources } from "./resources.ts";
 
 /**
  * Reads Secrets for many messages at once. Concurrent reads of one Secret share a request, so a burst of a thousand messages
@@ -19,16 +23,31 @@ export class SecretReader {
     this.#signal = signal;
   }
 
-  /** As `readSecret`. */
-  read(reference: SecretReference): Promise<string> {
-    const name = `${reference.namespace}/${reference.name}`;
-    return secretValue(reference, this.#underWay.get(name) ?? this.#get(name, reference));
+  /**
+   * Reads one key of a Secret. Throws SecretMissingError if the Secret or the key does not exist, and KubernetesError for any other
+   * failure. A 403 names the missing permission. No error contains a value.
+   */
+  async read(reference: SecretReference): Promise<string> {
+    const { namespace, name, key } = reference;
+    try {
+      const { data } = await this.#get(resourcePath(resources.secrets, { namespace, name }));
+      const value = objectOf(data)[key];
+      if (typeof value !== "string") throw new SecretMissingError(reference, "key");
+      return Buffer.from(value, "base64").toString();
+    } catch (error) {
+      if (hasStatus(error, 404)) throw new SecretMissingError(reference);
+      if (!hasStatus(error, 403)) throw error;
+      const message = `Secret ${namespace}/${name} may not be read. Grant "get" on it to Signalman's ServiceAccount.`;
+      throw new KubernetesError({ status: 403, reason: "Forbidden", message });
+    }
   }
 
-  #get(name: string, reference: SecretReference): Promise<KubernetesObject> {
-    const answer = getSecret(this.#client, reference, this.#signal);
-    this.#underWay.set(name, answer);
-    const forget = () => this.#underWay.delete(name);
+  #get(path: string): Promise<KubernetesObject> {
+    const underWay = this.#underWay.get(path);
+    if (underWay !== undefined) return underWay;
+    const answer = this.#client.get(path, { signal: this.#signal });
+    this.#underWay.set(path, answer);
+    const forget = () => this.#underWay.delete(path);
     answer.then(forget, forget);
     return answer;
   }

@@ -4,15 +4,12 @@ import type { SecretReference } from "../core/notification/rule.ts";
 export class SecretMissingError extends Error {
   override readonly name = "SecretMissingError";
   readonly code = "SecretMissing";
-  readonly reference: SecretReference;
 
-  constructor(reference: SecretReference, what: "secret" | "key" = "secret") {
-    const { namespace, name, key } = reference;
+  constructor({ namespace, name, key }: SecretReference, what: "secret" | "key" = "secret") {
     super(
       what === "secret"
         ? `Secret ${namespace}/${name} does not exist. Create it with the key "${key}"; Signalman checks again every 5 minutes.`
         : `Secret ${namespace}/${name} has no key "${key}". Add the key; Signalman checks again every 5 minutes.`,
     );
-    this.reference = reference;
   }
 }
