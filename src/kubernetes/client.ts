@@ -33,7 +33,7 @@ export interface ListOptions extends RequestOptions {
   /** Called with each object as soon as it is decoded. The object is not kept. */
   readonly onItem: (object: unknown) => void;
   /** Called for each object that is skipped because it exceeds `limits.kubernetesObjectBytesMax`. */
-  readonly onOversized: () => void;
+  readonly onOversized?: () => void;
 }
 
 /** The fields of a list page, other than its items. */
@@ -118,7 +118,7 @@ export class KubernetesClient {
   }
 
   /** One page of a list (`limit`, `continue` and selectors go in `query`), object by object. */
-  list(path: string, { onItem, onOversized, ...options }: ListOptions): Promise<ListPage> {
+  list(path: string, { onItem, onOversized = () => {}, ...options }: ListOptions): Promise<ListPage> {
     const call: Call = { timeoutMs: kubernetesPageMs, ...options, method: "GET", path, isList: true };
     return this.#call(call, async ({ body }) => {
       const itemBytesMax = limits.kubernetesObjectBytesMax;

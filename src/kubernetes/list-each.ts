@@ -1,5 +1,5 @@
 import { limits } from "../core/limits.ts";
-import type { KubernetesClient } from "./client.ts";
+import type { KubernetesClient, ListOptions } from "./client.ts";
 import { KubernetesError, hasStatus } from "./kubernetes-error.ts";
 import { type KubernetesResource, resourcePath } from "./resource-path.ts";
 
@@ -21,20 +21,21 @@ export async function listEach(
   { resource, namespace = "", labelSelector, onItem }: Collection,
   signal: AbortSignal,
 ): Promise<void> {
-  let continueToken = "";
+  const query = { limit: limits.kubernetesPageItemsMax, ...(labelSelector !== undefined && { labelSelector }) };
   try {
-    do {
-      const query = {
-        limit: limits.kubernetesPageItemsMax,
-        ...(labelSelector !== undefined && { labelSelector }),
-        ...(continueToken !== "" && { continue: continueToken }),
-      };
-      const path = resourcePath(resource, { namespace });
-      ({ continueToken } = await client.list(path, { signal, query, onItem, onOversized: () => {} }));
-    } while (continueToken !== "");
+    await listPages(client, resourcePath(resource, { namespace }), { signal, query, onItem });
   } catch (error) {
     throw asKindMissing(error, resource);
   }
+}
+
+/** Reads all pages of a list, and returns the list's resourceVersion. */
+export async function listPages(client: KubernetesClient, path: string, options: ListOptions): Promise<string> {
+  const first = await client.list(path, options);
+  let page = first;
+  while (page.continueToken !== "")
+    page = await client.list(path, { ...options, query: { ...options.query, continue: page.continueToken } });
+  return first.resourceVersion;
 }
 
 /** Requests one object. Throws like `listEach` if the collection is forbidden or does not exist. */
@@ -43,14 +44,8 @@ export async function tryList(
   { namespace = "", ...resource }: KubernetesResource & Pick<Collection, "namespace">,
   signal: AbortSignal,
 ): Promise<void> {
-  const ignore = () => {};
   try {
-    await client.list(resourcePath(resource, { namespace }), {
-      signal,
-      query: { limit: 1 },
-      onItem: ignore,
-      onOversized: ignore,
-    });
+    await client.list(resourcePath(resource, { namespace }), { signal, query: { limit: 1 }, onItem: () => {} });
   } catch (error) {
     throw asKindMissing(error, resource);
   }

@@ -2,6 +2,7 @@ import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { KubernetesClient, Query } from "./client.ts";
 import { type KubernetesError, asKubernetesError, messageOf } from "./kubernetes-error.ts";
+import { listPages } from "./list-each.ts";
 import { OpenWatch } from "./open-watch.ts";
 import { pause } from "../clock/pause.ts";
 import { Reconnection } from "./reconnection.ts";
@@ -152,18 +153,12 @@ export class Reflector<Record> {
   }
 
   async #list(): Promise<void> {
-    const { client, clock, path, pageItemsMax } = this.#options;
+    const { client, clock, path, pageItemsMax = limits.kubernetesPageItemsMax } = this.#options;
     const session = this.#objects.beginList(this.#isCheckDue ? this.#reportedUpTo : "");
     const { signal } = this.#stopping;
-    let resourceVersion = "";
-    let continueToken = "";
-    do {
-      const limit = pageItemsMax ?? limits.kubernetesPageItemsMax;
-      const query = { ...this.#query, limit, ...(continueToken === "" ? {} : { continue: continueToken }) };
-      const page = await client.list(path, { signal, query, onItem: session.item, onOversized: () => this.#oversized() });
-      resourceVersion ||= page.resourceVersion;
-      ({ continueToken } = page);
-    } while (continueToken !== "");
+    const query = { ...this.#query, limit: pageItemsMax };
+    const onOversized = () => this.#oversized();
+    const resourceVersion = await listPages(client, path, { signal, query, onItem: session.item, onOversized });
     await session.finish();
     if (signal.aborted) return;
     this.stats.lists += 1;

@@ -1,7 +1,8 @@
 import type { KubernetesClient } from "./client.ts";
 import { clusterUid } from "./cluster-uid.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
-import { type KubernetesResource, resourcePath } from "./resource-path.ts";
+import { tryList } from "./list-each.ts";
+import type { KubernetesResource } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import { fleetKinds } from "./watch-fleet.ts";
 
@@ -35,7 +36,7 @@ export async function findLacks(
   let uid = "";
   const [ofUid, ...failures] = await Promise.all([
     failureOf(async () => void (uid = await clusterUid(client, signal))),
-    ...read.map((resource) => failureOf(() => readOne(client, resource, signal))),
+    ...read.map((resource) => failureOf(() => tryList(client, resource, signal))),
   ]);
   const withStatus = (status: number) => read.filter((_, index) => failures[index]?.status === status);
   const missing = withStatus(404);
@@ -81,10 +82,6 @@ const rightsShownMax = 4;
 
 function nameOf({ plural, group }: KubernetesResource): string {
   return `${plural}.${group}`;
-}
-
-async function readOne(client: Client, resource: KubernetesResource, signal: AbortSignal): Promise<void> {
-  await client.list(resourcePath(resource), { signal, query: { limit: 1 }, onItem: () => {}, onOversized: () => {} });
 }
 
 async function failureOf(ask: () => Promise<void>): Promise<KubernetesError | null> {

@@ -3,6 +3,7 @@ import type { HistoryStore } from "../ports/ports.ts";
 import type { KubernetesClient } from "./client.ts";
 import { hasStatus, nullIfNotFound } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
+import { listPages } from "./list-each.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import {
@@ -93,13 +94,8 @@ export class KubernetesHistoryStore implements HistoryStore {
   async #listMetadata(signal: AbortSignal): Promise<readonly KubernetesObject[]> {
     const objects: KubernetesObject[] = [];
     const onItem = (object: unknown) => objects.push({ metadata: (object as KubernetesObject).metadata });
-    const options = { signal, isMetadataEnough: true, onItem, onOversized: () => {} };
     const query = { limit: pageItemsMax, labelSelector: `${historyShardLabel}=${this.#shard}` };
-    let continueToken = "";
-    do {
-      const page = { ...options, query: continueToken === "" ? query : { ...query, continue: continueToken } };
-      ({ continueToken } = await this.#client.list(resourcePath(resources.rolloutHistories), page));
-    } while (continueToken !== "");
+    await listPages(this.#client, resourcePath(resources.rolloutHistories), { signal, query, isMetadataEnough: true, onItem });
     return objects;
   }
 
