@@ -6,7 +6,7 @@ import { startMs, until, useSimulatedCluster } from "../../test/kubernetes/simul
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { KubernetesClient } from "./client.ts";
 import { clusterUid } from "./cluster-uid.ts";
-import { loadCredentials } from "./credentials.ts";
+import { type Credentials, loadCredentials } from "./credentials.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
@@ -149,7 +149,7 @@ test("a refused token is read again for the next request", async () => {
         current = token(api.token);
       },
       close: () => current.dispatcher.destroy(),
-    },
+    } as unknown as Credentials,
   });
   onTestFinished(() => client.close());
   expect(await failureOf(client.get(bundles, { signal }))).toMatchObject({ status: 401 });

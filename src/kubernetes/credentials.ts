@@ -21,19 +21,6 @@ export interface Authorization {
   readonly dispatcher: Dispatcher;
 }
 
-export interface Credentials {
-  /** Base address of the API server, without a slash at its end. */
-  readonly server: string;
-  /** The context's namespace; "default" if it has none. */
-  readonly namespace: string;
-  /** Reads tokens and certificates again at most every `credentialsMs`. Throws KubernetesError "NoCredentials". */
-  authorize(): Promise<Authorization>;
-  /** Makes the next `authorize` read the credentials again. Called after a 401. */
-  invalidate(): void;
-  /** Closes all connections. */
-  close(): Promise<void>;
-}
-
 type RequestContext = Parameters<KubeConfig["applySecurityAuthentication"]>[0];
 
 /**
@@ -55,8 +42,7 @@ export async function loadCredentials(source: CredentialsSource, clock: Clock, c
   if (cluster.name === "cluster" && cluster.server === "http://localhost:8080")
     throw noCredentials("there is neither a kubeconfig nor a ServiceAccount");
   allowLoopback(cluster);
-  const context = config.getContextObject(config.getCurrentContext());
-  return new KubeConfigCredentials({ config, server: cluster.server, namespace: context?.namespace ?? "default", clock });
+  return new Credentials(config, cluster.server, clock);
 }
 
 function useContext(config: KubeConfig, name: string): void {
@@ -70,15 +56,10 @@ function useContext(config: KubeConfig, name: string): void {
   config.setCurrentContext(name);
 }
 
-interface KubeConfigCredentialsInput {
-  readonly config: KubeConfig;
+export class Credentials {
+  /** Base address of the API server, without a slash at its end. */
   readonly server: string;
-  readonly namespace: string;
-  readonly clock: Clock;
-}
-
-class KubeConfigCredentials implements Credentials {
-  readonly server: string;
+  /** The context's namespace; "default" if it has none. */
   readonly namespace: string;
   readonly #config: KubeConfig;
   readonly #clock: Clock;
@@ -88,14 +69,15 @@ class KubeConfigCredentials implements Credentials {
   #fingerprint = "";
   #current: { readonly authorization: Promise<Authorization>; readonly atMs: number } | null = null;
 
-  constructor({ config, server, namespace, clock }: KubeConfigCredentialsInput) {
+  constructor(config: KubeConfig, server: string, clock: Clock) {
     this.server = server.replace(/\/+$/, "");
-    this.namespace = namespace;
+    this.namespace = config.getContextObject(config.getCurrentContext())?.namespace ?? "default";
     this.#config = config;
     this.#clock = clock;
     this.#makeOneDispatcher();
   }
 
+  /** Reads tokens and certificates again at most every `credentialsMs`. Throws KubernetesError "NoCredentials". */
   authorize(): Promise<Authorization> {
     const now = this.#clock.now();
     if (this.#current !== null && now - this.#current.atMs < credentialsMs) return this.#current.authorization;
@@ -105,6 +87,7 @@ class KubeConfigCredentials implements Credentials {
     return authorization;
   }
 
+  /** Makes the next `authorize` read the credentials again. Called after a 401. */
   invalidate(): void {
     this.#current = null;
   }

@@ -1,4 +1,5 @@
 import type { DeliveryDocument, DeliverySpec } from "../core/delivery/stream/delivery-document.ts";
+import { objectOf } from "../core/fleet/raw-value.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 
 /** Holds the nonce of the write that produced the stored object. */
@@ -56,8 +57,8 @@ export function nonceOf({ metadata }: KubernetesObject): string {
  * bookkeeping: an unreadable Delivery resets the baseline of its streams, as deleting it would.
  */
 export function fromDeliveryObject({ metadata, spec }: KubernetesObject): DeliveryDocument {
-  const fields = asRecord(spec);
-  const notification = asRecord(fields["notification"]);
+  const fields = objectOf(spec);
+  const notification = objectOf(fields["notification"]);
   const { streams } = fields;
   const document: DeliverySpec = {
     notification: {
@@ -77,10 +78,6 @@ export function fromDeliveryObject({ metadata, spec }: KubernetesObject): Delive
     streams: Array.isArray(streams) ? streams.filter((it) => typeof it === "string") : [],
   };
   return { namespace: metadata.namespace ?? "", name: metadata.name, spec: document };
-}
-
-function asRecord(value: unknown): Readonly<Record<string, unknown>> {
-  return (typeof value === "object" && value !== null ? value : {}) as Readonly<Record<string, unknown>>;
 }
 
 function text(value: unknown): string {

@@ -25,7 +25,7 @@ function newEvents(): KubernetesEvents {
 
 describe("a Kubernetes event", () => {
   test("is about its Notification and in its namespace", async () => {
-    expect(await newEvents().write(warning, signal)).toBe(true);
+    expect(await newEvents().write(warning, signal)).toBe("written");
     expect(stored()).toMatchObject([
       {
         metadata: { namespace: "default", name: "deployments.n1" },
@@ -68,12 +68,12 @@ describe("a Kubernetes event", () => {
 
   test("is written once an hour, however often it is reported", async () => {
     const events = newEvents();
-    expect(await events.write(warning, signal)).toBe(true);
-    expect(await events.write(warning, signal)).toBe(false);
-    expect(await events.write({ ...warning, note: "another one" }, signal)).toBe(true);
+    expect(await events.write(warning, signal)).toBe("written");
+    expect(await events.write(warning, signal)).toBe("duplicate");
+    expect(await events.write({ ...warning, note: "another one" }, signal)).toBe("written");
     cluster().clock.moveTo(startMs + 3_600_000);
-    expect(await events.write(warning, signal)).toBe(true);
-    expect(events).toMatchObject({ written: 3, failed: 0 });
+    expect(await events.write(warning, signal)).toBe("written");
+    expect(stored()).toHaveLength(3);
   });
 
   test("has at most 1 KiB of text, whole characters, and nothing that looks like a secret", async () => {
@@ -89,11 +89,10 @@ describe("a Kubernetes event", () => {
     expect(stored()[0]).toMatchObject({ note: "x Warning Forged [2J" });
   });
 
-  test("that cannot be written is counted, does not throw, and is retried at the next report", async () => {
+  test("that cannot be written says so, does not throw, and is retried at the next report", async () => {
     const events = newEvents();
     cluster().api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" }, times: 1 });
-    expect(await events.write(warning, signal)).toBe(false);
-    expect(events).toMatchObject({ written: 0, failed: 1 });
-    expect(await events.write(warning, signal)).toBe(true);
+    expect(await events.write(warning, signal)).toBe("failed");
+    expect(await events.write(warning, signal)).toBe("written");
   });
 });

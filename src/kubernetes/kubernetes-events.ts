@@ -41,37 +41,32 @@ export interface KubernetesEventsOptions {
 const fieldLengthMax = 128;
 
 /**
- * Writes Kubernetes events, best effort. The same event is written at most once an hour. A failed write is counted and not
- * retried.
+ * Writes Kubernetes events, best effort. The same event is written at most once an hour. A failed write is not retried.
  */
 export class KubernetesEvents {
   readonly #options: KubernetesEventsOptions;
   /** When each event was last written, oldest first. */
   readonly #written = new Map<string, number>();
-  written = 0;
-  failed = 0;
 
   constructor(options: KubernetesEventsOptions) {
     this.#options = options;
   }
 
-  /** Never rejects. Returns false if the event is a recent duplicate or the write failed. */
-  async write(input: KubernetesEventInput, signal: AbortSignal): Promise<boolean> {
+  /** Never rejects. A recent duplicate is not written. */
+  async write(input: KubernetesEventInput, signal: AbortSignal): Promise<"written" | "duplicate" | "failed"> {
     const { client, clock } = this.#options;
     const note = cutToBytes(oneLine(withoutSecrets(input.note)), kubernetesEventNoteBytesMax);
     const key = JSON.stringify([input.uid, input.type, input.reason, note]);
-    if (!this.#isNew(key, clock.now())) return false;
+    if (!this.#isNew(key, clock.now())) return "duplicate";
     // By Kubernetes convention, events of cluster-scoped objects go to the namespace "default".
     const namespace = (input.gitRepo ?? input.notification).namespace || "default";
     try {
       const path = resourcePath(resources.kubernetesEvents, { namespace });
       await client.create(path, this.#event(input, { namespace, note }), { signal });
-      this.written += 1;
-      return true;
+      return "written";
     } catch {
-      this.failed += 1;
       this.#written.delete(key);
-      return false;
+      return "failed";
     }
   }
 

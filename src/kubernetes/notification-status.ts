@@ -1,4 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
+import { objectOf } from "../core/fleet/raw-value.ts";
+import { forgetOldest } from "../core/git/forget-oldest.ts";
 import type { NotificationReport } from "../core/state/core-effect.ts";
 import { limits } from "../core/limits.ts";
 import { formatProblem } from "../core/notification/schema/problem.ts";
@@ -8,6 +10,7 @@ import type { Clock } from "../clock/clock.ts";
 import { withoutSecrets } from "../secrets/without-secrets.ts";
 import type { KubernetesClient } from "./client.ts";
 import { hasStatus } from "./kubernetes-error.ts";
+import { isoSecond } from "./kubernetes-object.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import { joinShards, type ShardStatus, type ShardStatuses } from "./shard-status.ts";
@@ -80,21 +83,16 @@ export class NotificationStatusWriter {
         );
         answer = "written";
       }
-      this.#keep(path, { uid: report.uid, status: before });
+      // The least recently used entry is evicted. Deleted Notifications go first, because they get no more writes.
+      this.#last.delete(path);
+      this.#last.set(path, { uid: report.uid, status: before });
+      forgetOldest(this.#last, statusesKnownMax);
       return answer;
     } catch (error) {
       this.#last.delete(path);
       if (hasStatus(error, 404)) return "gone";
       throw error;
     }
-  }
-
-  /** Evicts the least recently used entry. Deleted Notifications go first, because they get no more writes. */
-  #keep(path: string, last: { readonly uid: string; readonly status: Partial<NotificationStatus> }): void {
-    this.#last.delete(path);
-    this.#last.set(path, last);
-    const [oldest] = this.#last.keys();
-    if (this.#last.size > statusesKnownMax && oldest !== undefined) this.#last.delete(oldest);
   }
 }
 
@@ -105,7 +103,7 @@ function addressOf({ kind, namespace, name }: NotificationIdentity) {
 }
 
 function statusOf({ status }: { readonly status?: unknown }): Partial<NotificationStatus> {
-  return typeof status === "object" && status !== null ? status : {};
+  return objectOf(status);
 }
 
 interface Writing {
@@ -122,7 +120,7 @@ function statusFrom(report: NotificationReport, { before, now, shard }: Writing 
   const own = [ready(report), delivering(report, failing)].map((state) => {
     const earlier = known.find(({ type }) => type === state.type);
     const since = earlier?.status === state.status ? earlier.lastTransitionTime : undefined;
-    return condition(state, { generation: report.generation, lastTransitionTime: since ?? seconds(now) });
+    return condition(state, { generation: report.generation, lastTransitionTime: since ?? isoSecond(now) });
   });
   return {
     observedGeneration: report.generation,
@@ -143,7 +141,7 @@ function partOf({ streams, lastSentMs, lastError, failing }: NotificationReport,
   const earlier = before.shards?.[shard]?.lastSentTime ?? (shard === "" ? before.lastSentTime : "") ?? "";
   return {
     streams,
-    lastSentTime: lastSentMs === 0 ? earlier : seconds(lastSentMs),
+    lastSentTime: lastSentMs === 0 ? earlier : isoSecond(lastSentMs),
     lastError: textOf(lastError),
     reason: failing === null ? "" : validReason(failing.code),
     message: textOf(failing?.message ?? ""),
@@ -212,11 +210,6 @@ function validReason(reason: string): string {
 
 function textOf(text: string): string {
   return oneLine(withoutSecrets(text)).slice(0, limits.conditionMessageMax);
-}
-
-/** Kubernetes' times have no fractions of a second. */
-function seconds(ms: number): string {
-  return `${new Date(ms).toISOString().slice(0, 19)}Z`;
 }
 
 /** Compares only the fields that we write. Ignores their order, which the API server does not preserve. */

@@ -1,53 +1,32 @@
 /** Counts of what a reflector has seen, for metrics and tests. Counters only grow. */
-export interface ReflectorStats {
+export class ReflectorStats {
   /** Lists that were read to their end. */
-  lists: number;
+  lists = 0;
   /** Lists that were made to check a healthy watch. */
-  checks: number;
+  checks = 0;
   /** Changes that those checks found and the watch had missed. Includes objects deleted between the watch and the list. */
-  missed: number;
+  missed = 0;
   /** Watches that were opened. */
-  watches: number;
+  watches = 0;
   /** Watch events, excluding bookmarks. */
-  events: number;
-  bookmarks: number;
+  events = 0;
+  bookmarks = 0;
   /** Events for a version that was already known. */
-  duplicates: number;
+  duplicates = 0;
   /** Changes that were reported. */
-  changes: number;
+  changes = 0;
   /** Lists and watches that failed. */
-  failures: number;
+  failures = 0;
   /** Watches that were closed because no data arrived. */
-  silences: number;
+  silences = 0;
   /** Times that our resourceVersion had expired (410). */
-  expirations: number;
+  expirations = 0;
   /** Objects without uid or resourceVersion, and unknown types of events. */
-  unreadable: number;
+  unreadable = 0;
   /** Objects above the size limit. */
-  oversized: number;
-  projectionFailures: number;
-  changesRefused: number;
+  oversized = 0;
+  projectionFailures = 0;
+  changesRefused = 0;
   /** When data last arrived from the server, in ms since the epoch; 0 if none has. */
-  lastHeardMs: number;
-}
-
-export function newReflectorStats(): ReflectorStats {
-  return {
-    lists: 0,
-    checks: 0,
-    missed: 0,
-    watches: 0,
-    events: 0,
-    bookmarks: 0,
-    duplicates: 0,
-    changes: 0,
-    failures: 0,
-    silences: 0,
-    expirations: 0,
-    unreadable: 0,
-    oversized: 0,
-    projectionFailures: 0,
-    changesRefused: 0,
-    lastHeardMs: 0,
-  };
+  lastHeardMs = 0;
 }

@@ -7,7 +7,7 @@ import { OpenWatch } from "./open-watch.ts";
 import { pause } from "../clock/pause.ts";
 import { Reconnection } from "./reconnection.ts";
 import { type ReflectedChange, ReflectedObjects } from "./reflected-objects.ts";
-import { newReflectorStats, type ReflectorStats } from "./reflector-stats.ts";
+import { ReflectorStats } from "./reflector-stats.ts";
 import { statusError } from "./status-error.ts";
 
 /** Everything is listed again this often, ±20 %, to find and count changes that a watch missed. */
@@ -50,7 +50,7 @@ const defectsMax = 100;
  * list checks that the watch has missed nothing.
  */
 export class Reflector<Record> {
-  readonly stats: ReflectorStats = newReflectorStats();
+  readonly stats = new ReflectorStats();
   /** True once the first list is reported; false if `stop` came first. Never rejects. */
   readonly synced: Promise<boolean>;
   readonly #options: ReflectorOptions<Record>;
@@ -59,7 +59,7 @@ export class Reflector<Record> {
   readonly #stopping = new AbortController();
   readonly #ended: Promise<void>;
   readonly #query: Query;
-  #resolveSynced: (isSynced: boolean) => void = () => {};
+  readonly #resolveSynced: (isSynced: boolean) => void;
   /** The resourceVersion up to which all changes are reported; "" if a list is needed, at the start or after an error. */
   #reportedUpTo = "";
   #listDueMs = 0;

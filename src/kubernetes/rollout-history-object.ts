@@ -1,7 +1,7 @@
 import { rereadSentence } from "../core/message/former-errors.ts";
 import { shortSha } from "../core/message/names.ts";
 import { type KeptHistory, historyName, shownHistory } from "../core/rollout-history/kept-history.ts";
-import type { KubernetesObject } from "./kubernetes-object.ts";
+import { type KubernetesObject, isoSecond } from "./kubernetes-object.ts";
 import { type Unpacked, packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 import { rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
 
@@ -46,10 +46,6 @@ export function toHistoryObject(kept: KeptHistory, shard = "") {
     },
     spec: { ...fields, summary, last, unkeptMs, rollouts: packRollouts(rollouts) },
   };
-}
-
-function isoSecond(ms: number): string {
-  return `${new Date(ms).toISOString().slice(0, 19)}Z`;
 }
 
 /**

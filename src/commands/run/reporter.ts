@@ -103,9 +103,7 @@ export class Reporter {
 
   async #writeEvent(event: KubernetesEventInput): Promise<void> {
     const { events, metrics, signal } = this.#options;
-    const failedBefore = events.failed;
-    const isWritten = await events.write(event, signal);
-    if (isWritten) metrics.count("signalman_kubernetes_events_total", { outcome: "written" });
-    else if (events.failed > failedBefore) metrics.count("signalman_kubernetes_events_total", { outcome: "failed" });
+    const outcome = await events.write(event, signal);
+    if (outcome !== "duplicate") metrics.count("signalman_kubernetes_events_total", { outcome });
   }
 }
