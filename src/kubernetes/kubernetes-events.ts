@@ -1,4 +1,5 @@
 import { helmOpNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
+import { forgetOldest } from "../core/git/forget-oldest.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import type { Clock } from "../clock/clock.ts";
@@ -75,8 +76,7 @@ export class KubernetesEvents {
     if (before !== undefined && now - before < kubernetesEventRepeatMs) return false;
     this.#written.delete(key);
     this.#written.set(key, now);
-    const [oldest] = this.#written.keys();
-    if (this.#written.size > kubernetesEventsRememberedMax && oldest !== undefined) this.#written.delete(oldest);
+    forgetOldest(this.#written, kubernetesEventsRememberedMax);
     return true;
   }
 

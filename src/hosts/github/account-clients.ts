@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import { accountKey, type HostAccount, type HostCredentials } from "../../core/destination/account.ts";
+import { forgetOldest } from "../../core/git/forget-oldest.ts";
 import { maskedSecret } from "../../secrets/masked-secret.ts";
 import { type SecretSource, UsableSecrets } from "../../secrets/usable-secrets.ts";
 import { certificates } from "../../secrets/tls-identity.ts";
@@ -58,8 +59,7 @@ export class AccountClients {
     const clients = known?.content === content ? known.clients : this.#connect(connectionOf(account, read));
     this.#known.delete(key);
     this.#known.set(key, { content, clients });
-    const [oldest] = this.#known.keys();
-    if (oldest !== undefined && this.#known.size > gitHubAccountsMax) this.#known.delete(oldest);
+    forgetOldest(this.#known, gitHubAccountsMax);
     return await clients;
   }
 }

@@ -1,4 +1,5 @@
 import type { Clock } from "../../clock/clock.ts";
+import { forgetOldest } from "../../core/git/forget-oldest.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 
 const renamesKnownMax = 1_000;
@@ -47,8 +48,7 @@ export function followedFetch({ fetch, clock }: { fetch: Fetch; clock: Clock }):
     await answer.body?.cancel();
     renames.delete(key);
     if (isPermanent(answer)) renames.set(key, { path, untilMs: clock.now() + renameKnownMs });
-    const [oldest] = renames.keys();
-    if (renames.size > renamesKnownMax && oldest !== undefined) renames.delete(oldest);
+    forgetOldest(renames, renamesKnownMax);
     return notFollowed(await fetch(`${address.origin}${path}${address.rest}`, manual));
   };
 }

@@ -1,3 +1,4 @@
+import { forgetOldest } from "../../core/git/forget-oldest.ts";
 import { limits } from "../../core/limits.ts";
 import { restUntil } from "./rest-until.ts";
 
@@ -58,8 +59,7 @@ export class RateLimits {
       usedUpUntilMs: isHourly ? { ...usedUpUntilMs, [resource]: Math.max(usedUpUntilMs[resource], untilMs) } : usedUpUntilMs,
       hourly: hourlyOf(headers, now) ?? before.hourly,
     });
-    const [oldest] = this.#owners.keys();
-    if (this.#owners.size > limits.installationsKnownMax && oldest !== undefined) this.#owners.delete(oldest);
+    forgetOldest(this.#owners, limits.installationsKnownMax);
   }
 
   /** A local 429 like GitHub's if the request must not be sent now; otherwise null. */

@@ -1,3 +1,4 @@
+import { forgetOldest } from "../../core/git/forget-oldest.ts";
 import { limits } from "../../core/limits.ts";
 import { KeyedQueue } from "../../clock/keyed-queue.ts";
 import type { Clock } from "../../clock/clock.ts";
@@ -41,7 +42,6 @@ export class SpacedQueue {
   #ended(owner: string): void {
     this.#endedMs.delete(owner);
     this.#endedMs.set(owner, this.#clock.now());
-    const [oldest] = this.#endedMs.keys();
-    if (this.#endedMs.size > limits.installationsKnownMax && oldest !== undefined) this.#endedMs.delete(oldest);
+    forgetOldest(this.#endedMs, limits.installationsKnownMax);
   }
 }

@@ -1,3 +1,4 @@
+import { forgetOldest } from "../../core/git/forget-oldest.ts";
 import { limits } from "../../core/limits.ts";
 import type { Worth } from "../../ports/git-host.ts";
 
@@ -32,8 +33,7 @@ export class WriteBudget {
     const writes = this.#ofLastHour(owner, now);
     this.#writes.delete(owner);
     this.#writes.set(owner, [...writes, now]);
-    const [oldest] = this.#writes.keys();
-    if (this.#writes.size > limits.installationsKnownMax && oldest !== undefined) this.#writes.delete(oldest);
+    forgetOldest(this.#writes, limits.installationsKnownMax);
   }
 
   #ofLastHour(owner: string, now: number): readonly number[] {
