@@ -1,7 +1,7 @@
 import type { Clock } from "../clock/clock.ts";
 import { type HostAccount, hostNameOf, siteOf } from "../core/destination/account.ts";
 import { forgetOldest } from "../core/git/forget-oldest.ts";
-import type { GuardedFetch } from "../http/guarded-fetch.ts";
+import type { FetchTrusting } from "../http/guarded-fetch.ts";
 import type { GitHost } from "../ports/git-host.ts";
 import { certificates } from "../secrets/tls-identity.ts";
 import { type SecretSource, UsableSecrets } from "../secrets/usable-secrets.ts";
@@ -18,7 +18,7 @@ export type HostOf = (account: HostAccount | null) => GitHost;
 
 export interface HostConnections extends SecretSource {
   readonly gitHubClients: (account: HostAccount | null, signal: AbortSignal) => Promise<GitHubClients>;
-  readonly fetchTrusting: GuardedFetch["fetchTrusting"];
+  readonly fetchTrusting: FetchTrusting;
   readonly now: () => number;
   /** Ends requests that take too long. Real time by default. */
   readonly clock?: Clock;

@@ -6,7 +6,7 @@ import type { Resolve } from "./resolve.ts";
 import { createEgressGuard, type EgressGuard, type EgressSettings } from "./egress.ts";
 import { Exchange } from "./exchange.ts";
 import { createGuardedConnector } from "./guarded-connector.ts";
-import { type Fetch, fetchThrough, guardedFetch } from "./guarded-fetch.ts";
+import { type Fetch, type FetchTrusting, fetchThrough, gitHubAnswerBytesMax } from "./guarded-fetch.ts";
 import { HttpError } from "./http-error.ts";
 import { noProxies, type ProxySettings } from "./proxy-choice.ts";
 
@@ -32,8 +32,8 @@ export interface HttpClient {
    * @throws EgressRefusedError if the guard refuses the address; HttpError if there is no response.
    */
   request(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
-  /** A `fetch` with the same guard, for Octokit, if a Notification names the host. See GuardedFetch. */
-  readonly fetchTrusting: (ca: string | null) => Fetch;
+  /** For a git host that a Notification names, with the same guard. An answer above `gitHubAnswerBytesMax` is an error. */
+  readonly fetchTrusting: FetchTrusting;
   /** A `fetch` for the GitHub in the settings. It uses the proxies but no guard, because the administrator chose the address. */
   readonly ownFetch: Fetch;
   /** Closes every connection at once. */
@@ -58,7 +58,10 @@ export function createHttpClient({
     headersTimeout: 0,
     bodyTimeout: 0,
   });
-  const guarded = guardedFetch(connector, onDeparture);
+  const hostPools = new ConnectionPools(connector, {
+    connections: limits.ownerInFlightMax + limits.ownerQuestionsMax,
+    maxResponseSize: gitHubAnswerBytesMax,
+  });
   const own = new Agent({ connect: createGuardedConnector(noGuard, { ...options, tls: {} }), allowH2: false });
   return {
     async request(request, signal) {
@@ -70,10 +73,13 @@ export function createHttpClient({
         pools.of(request.tls, request.owner).dispatch(sent, exchange);
       });
     },
-    fetchTrusting: guarded.fetchTrusting,
+    fetchTrusting: (ca) => async (input, init) => {
+      const dispatcher = hostPools.of(ca === null ? undefined : { ca, client: null });
+      return await fetchThrough(dispatcher, onDeparture)(input, { ...init, redirect: "manual" });
+    },
     ownFetch: fetchThrough(own, onDeparture),
     async close() {
-      await Promise.all([pools.close(), guarded.close(), own.destroy()]);
+      await Promise.all([pools.close(), hostPools.close(), own.destroy()]);
     },
   };
 }

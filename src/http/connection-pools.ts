@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { Agent, type buildConnector } from "undici";
 import type { TlsIdentity } from "../secrets/tls-identity.ts";
 import type { ConnectorOptions } from "./guarded-connector.ts";
@@ -75,7 +75,5 @@ function tlsOptions({ ca, client }: TlsIdentity): ConnectorOptions["tls"] {
 
 /** A hash, because the keys of a map are more visible in heap dumps than its values. */
 function keyOf(identity: TlsIdentity): string {
-  return createHash("sha256")
-    .update(JSON.stringify([identity.ca, identity.client?.certificate, identity.client?.key]))
-    .digest("hex");
+  return hash("sha256", JSON.stringify([identity.ca, identity.client?.certificate, identity.client?.key]));
 }

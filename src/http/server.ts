@@ -39,11 +39,15 @@ export interface RunningServer {
 /** Starts the only two servers: for GitHub's webhooks and for operations. If a port cannot be bound, frees both and rejects. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host, port, opsPort, hooks, log } = options;
-  const ops = await listen(
-    createServer((request, response) => void answered({ request, response, log }, () => answerOps(options, request, response))),
-    { host, port: opsPort },
-  );
-  const app = port === null || hooks === null ? null : await listenForHooks({ host, port, hooks, log }, ops);
+  const opsServer = serverOf(log, (request, response) => answerOps(options, request, response));
+  const ops = await listen(opsServer, { host, port: opsPort });
+  let app: Server | null = null;
+  try {
+    if (port !== null && hooks !== null) app = await listen(hookServer(hooks, log), { host, port });
+  } catch (error) {
+    await closed(ops);
+    throw error;
+  }
   const servers = [ops, app].filter((it) => it !== null);
   return {
     opsUrl: urlOf(ops),
@@ -54,37 +58,20 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   };
 }
 
-async function listenForHooks(
-  { host, port, hooks, log }: Pick<ServerOptions, "host" | "log"> & { port: number; hooks: HookHandler },
-  ops: Server,
-): Promise<Server> {
+function hookServer(hooks: HookHandler, log: Log): Server {
   const bodies = new BoundedBodies({ bytesMax: hookBytesMax, allBytesMax: hooksInFlightBytesMax });
-  const server = createServer(
-    (request, response) => void answered({ request, response, log }, () => answerHook({ hooks, bodies }, request, response)),
-  );
-  try {
-    return await listen(server, { host, port });
-  } catch (error) {
-    await closed(ops);
-    throw error;
-  }
+  return serverOf(log, (request, response) => answerHook({ hooks, bodies }, request, response));
 }
 
-interface Answering {
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
-  readonly log: Log;
-}
-
-/** Turns an error into a 500 and one log line, without the request body. Other requests are not affected. */
-async function answered({ request, response, log }: Answering, answer: () => Promise<void>): Promise<void> {
-  try {
-    await answer();
-  } catch (error) {
-    log.error({ error, method: request.method }, "a request could not be answered");
-    if (!response.headersSent) end(response, { status: 500, body: "error\n" });
-    else if (!response.writableEnded) response.destroy();
-  }
+/** The server turns an error into a 500 and one log line, without the request body. Other requests are not affected. */
+function serverOf(log: Log, answer: (request: IncomingMessage, response: ServerResponse) => Promise<void>): Server {
+  return createServer((request, response) => {
+    answer(request, response).catch((error: unknown) => {
+      log.error({ error, method: request.method }, "a request could not be answered");
+      if (!response.headersSent) end(response, { status: 500, body: "error\n" });
+      else if (!response.writableEnded) response.destroy();
+    });
+  });
 }
 
 async function answerOps({ health, metrics }: ServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -1,6 +1,6 @@
 import type { Clock } from "../../clock/clock.ts";
 import { ownSite, siteOfApi } from "../../core/destination/hosts/github-site.ts";
-import type { Fetch, GuardedFetch } from "../../http/guarded-fetch.ts";
+import type { Fetch, FetchTrusting } from "../../http/guarded-fetch.ts";
 import type { HookHandler } from "../../http/server.ts";
 import type { Settings } from "../../settings/settings.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
@@ -39,7 +39,7 @@ export interface StartGitHubOptions extends HookHandlers {
   /** For the GitHub instance in the settings; the global fetch by default. */
   readonly fetch?: Fetch;
   /** For a GitHub instance that a Notification names. It may refuse addresses (http/client). */
-  readonly guardedFetch: GuardedFetch["fetchTrusting"];
+  readonly guardedFetch: FetchTrusting;
 }
 
 export const hooksPath = "/api/github/webhooks";

@@ -18,7 +18,7 @@ export function isWithinLimits(files: readonly FileDiff[]): boolean {
   return files.length <= diffFilesMax && bytes <= diffBytesMax;
 }
 
-/** For `catch`. Our connections end an answer that is too large (http/guarded-fetch.ts), and it would be as large next time. */
+/** For `catch`. Our connections end an answer that is too large (http/client.ts), and it would be as large next time. */
 export function nullIfOversized(error: unknown): null {
   if (causes(error).some((it) => (it as { code?: unknown }).code === "UND_ERR_RES_EXCEEDED_MAX_SIZE")) return null;
   throw error;
