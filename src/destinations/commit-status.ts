@@ -19,7 +19,6 @@ import type { HostStatus } from "../ports/git-host.ts";
 
 /** Commit statuses. `statusWrites` chooses the status for each commit, and `markCommits` writes them. */
 export const commitStatus: Destination<CommitStatusConfig> = {
-  type: "commitStatus",
   async apply(attempt, io, signal): Promise<Outcome> {
     const { message, stream, config, instance } = attempt;
     const statusName = placeName(config, message);

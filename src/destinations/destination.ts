@@ -9,8 +9,6 @@ import type { GitHost, HostedRepository } from "../ports/git-host.ts";
 import type { HistoryStore } from "../ports/ports.ts";
 import type { OtherWriters } from "./other-writers.ts";
 
-export type { CommentRow } from "../core/message/comment-row.ts";
-
 /** All I/O of a destination. `replay` and `render` pass their own implementation, to run the same `apply` without a network. */
 export interface DestinationIo<Hosted extends HostedRepository = HostedRepository> {
   /** The git host of the destination's account. */
@@ -64,8 +62,7 @@ export interface Instance {
   readonly shard: string;
 }
 
-/** A destination is a type and one idempotent function, which delivers the message and returns the outcome. */
+/** A destination is one idempotent function, which delivers the message and returns the outcome. */
 export interface Destination<Config extends DestinationConfig, Hosted extends HostedRepository = HostedRepository> {
-  readonly type: Config["type"];
   apply(attempt: Attempt<Config>, io: DestinationIo<Hosted>, signal: AbortSignal): Promise<Outcome>;
 }

@@ -8,7 +8,6 @@ import type { Destination } from "./destination.ts";
 
 /** Adds each message to the RolloutHistory of its GitRepo and target. It always reads first, so it needs no `verify`. */
 export const history: Destination<HistoryConfig> = {
-  type: "history",
   async apply({ message, rule, stream, instance }, { histories }, signal) {
     const place = { namespace: message.gitRepo.namespace, gitRepo: message.gitRepo.name, target: rule.target };
     const writer = hash("sha256", `${instance.name} ${stream}`, "hex").slice(0, 12);

@@ -14,6 +14,7 @@ import { notOnHost } from "./commit-marks.ts";
 import type { Attempt, Destination, DestinationIo, SlotMemory } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";
 import { remarkOf } from "./remark.ts";
+import { templateFailed } from "./rendered.ts";
 import { type Told, isNews, nothingTold, toldAfter, toldIn, withTold } from "./told-failures.ts";
 import { writerKey } from "./writer-key.ts";
 import type { HostFailure, HostComments, CommentWrite } from "../ports/git-host.ts";
@@ -24,7 +25,6 @@ import type { HostFailure, HostComments, CommentWrite } from "../ports/git-host.
  * A failure that an edit brings can be announced in a further comment (told-failures.ts).
  */
 export const pullRequestComment: Destination<PullRequestCommentConfig> = {
-  type: "pullRequestComment",
   async apply(attempt, io, signal): Promise<Outcome> {
     const { repository, message } = attempt;
     // An outcome goes on even without pull requests. The list is also empty if we have no access to the host, and that must show as
@@ -96,10 +96,7 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
       await reconcileComment({ place, marker, announcementMarker, rows, body, memory, progress }, io);
       return { kind: "delivered" };
     } catch (error) {
-      if (error instanceof TemplateError) {
-        const reason = `The template of pullRequestComment.body failed at ${error.message}`;
-        return { kind: "park", code: "TemplateFailed", reason };
-      }
+      if (error instanceof TemplateError) return templateFailed("pullRequestComment.body", `failed at ${error.message}`);
       const failure = io.host.failureOf(error, io.now());
       const outcome = hostOutcome(failure, progress);
       if (outcome.kind !== "unknown") memory.set(progress.lastKnown);

@@ -1,4 +1,4 @@
-import type { Outcome, ParkCode } from "../core/delivery/stream/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { retryAfterUntil } from "../http/retry-after.ts";
 import { rateLimitUntil } from "./webhook-rate-limit.ts";
 import type { HttpResponse } from "../http/request.ts";
@@ -6,18 +6,18 @@ import type { HttpResponse } from "../http/request.ts";
 /** Temporary errors below 500 (RFC 9110, 8470): time-out and too early. */
 const passing = new Set([408, 425]);
 
-const parkCodes: Readonly<Record<number, ParkCode>> = { 401: "Unauthorized", 403: "Unauthorized", 404: "NotFound", 410: "Gone" };
+const parkCodes: Readonly<Record<number, keyof typeof remedies>> = {
+  401: "Unauthorized",
+  403: "Unauthorized",
+  404: "NotFound",
+  410: "Gone",
+};
 
-const remedies: Readonly<Record<ParkCode, string>> = {
+const remedies = {
   Unauthorized: "Check auth and its Secret.",
   NotFound: "Check the path of the URL.",
   Gone: "The receiver is permanently gone: remove the destination or change its URL.",
   Refused: "Check which body and headers the receiver expects.",
-  SecretMissing: "",
-  NotInstalled: "",
-  TemplateFailed: "",
-  EgressRefused: "",
-  NotOnGitHub: "",
 };
 
 /**

@@ -20,7 +20,6 @@ import { exchange, type Exchanged, made, receiverOf, type WebhookTry } from "./w
  * (Standard Webhooks 1.0). `attempt.verify` is ignored, because a receiver cannot be asked which messages it has.
  */
 export const webhook: Destination<WebhookConfig> = {
-  type: "webhook",
   async apply(attempt, io, signal): Promise<Outcome> {
     const { config, message } = attempt;
     const trying = { attempt, io, signal };

@@ -31,7 +31,6 @@ test("every type in src/core/destination/kinds/ is in the list, and has a schema
 test("every destination is in the list, and every type has one", () => {
   expect(performed.toSorted()).toEqual(Object.keys(destinations).toSorted());
   expect(Object.keys(destinations).toSorted()).toEqual([...hostKindNames, "webhook", "history"].toSorted());
-  for (const [name, { type }] of Object.entries(destinations)) expect(type).toBe(name);
 });
 
 test("every type has a row in docs/reference/github.md, its test, and a place in the reference", () => {

@@ -1,4 +1,4 @@
-import { type RawObject, nameOf, numberOf, objectOf, textsOf, timeMsOf } from "./raw-value.ts";
+import { type RawObject, nameOf, numberOf, objectOf, timeMsOf } from "./raw-value.ts";
 
 /** The part of `metadata` that every kind shares. */
 export interface Metadata {
@@ -35,8 +35,4 @@ export function readMetadata(object: RawObject): Metadata | null {
     ownerReferences: metadata["ownerReferences"],
     shard: nameOf(labels["fleet.cattle.io/shard-ref"]),
   };
-}
-
-export function labelsOf(metadata: Metadata): Readonly<Record<string, string>> {
-  return textsOf(metadata.labels);
 }

@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
 import { isComputedNamespace } from "./cluster-namespaces.ts";
-import { labelsOf, readMetadata } from "./metadata.ts";
-import { type RawObject, flagOf, nameOf, objectOf, timeMsOf } from "./raw-value.ts";
+import { readMetadata } from "./metadata.ts";
+import { type RawObject, flagOf, nameOf, objectOf, textsOf, timeMsOf } from "./raw-value.ts";
 import type { ClusterRecord } from "./record.ts";
 
 /**
@@ -26,7 +26,7 @@ export function projectCluster(
     namespace: metadata.namespace,
     name: metadata.name,
     displayName: nameOf(metadata.labels["management.cattle.io/cluster-display-name"]) || metadata.name,
-    labels: labelsOf(metadata),
+    labels: textsOf(metadata.labels),
     paused: flagOf(objectOf(object["spec"])["paused"]),
     lastSeenMs: timeMsOf(agent["lastSeen"]),
     checkinIntervalMs,

@@ -1,9 +1,9 @@
 import { annotationsOf } from "./annotations.ts";
 import { conditionMs, conditionOf } from "./condition.ts";
 import { sourceOf } from "./errors/error-source.ts";
-import { labelsOf, readMetadata } from "./metadata.ts";
+import { readMetadata } from "./metadata.ts";
 import { pathsOf } from "./project-paths.ts";
-import { type RawObject, durationMsOf, flagOf, nameOf, numberOf, objectOf, timeMsOf, urlOf } from "./raw-value.ts";
+import { type RawObject, durationMsOf, flagOf, nameOf, numberOf, objectOf, textsOf, timeMsOf, urlOf } from "./raw-value.ts";
 import type { GitRepoRecord } from "./record.ts";
 
 /** Fleet's default (fleet-facts §1.1). */
@@ -24,7 +24,7 @@ export function projectGitRepo(object: RawObject, resource = "gitrepo"): GitRepo
     uid: metadata.uid,
     namespace: metadata.namespace,
     name: metadata.name,
-    labels: labelsOf(metadata),
+    labels: textsOf(metadata.labels),
     annotations: annotationsOf(metadata),
     suspended: metadata.annotations["signalman.dev/suspend"] === "true",
     creationMs: metadata.creationMs,

@@ -33,7 +33,6 @@ import type { GitHubRepository } from "./github-host.ts";
  * (github-facts §1.2).
  */
 export const checkRun: Destination<CheckRunConfig, GitHubRepository> = {
-  type: "checkRun",
   async apply(attempt, io, signal): Promise<Outcome> {
     const { message, stream, config } = attempt;
     const context = templateContext(message, stream);

@@ -41,7 +41,6 @@ const formerDeploymentsMax = 10;
  * retire our own earlier deployment before the new one succeeds.
  */
 export const deployment: Destination<DeploymentConfig, GitHubRepository> = {
-  type: "deployment",
   async apply(attempt, io, signal): Promise<Outcome> {
     const environment = environmentOf(attempt);
     if (typeof environment !== "string") return environment;

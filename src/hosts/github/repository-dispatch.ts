@@ -14,7 +14,6 @@ import type { GitHubRepository } from "./github-host.ts";
  * GitHub allows ten.
  */
 export const repositoryDispatch: Destination<RepositoryDispatchConfig, GitHubRepository> = {
-  type: "repositoryDispatch",
   async apply({ repository, message, stream, config }, io, signal): Promise<Outcome> {
     if (repository === null) return notOnHost(message.gitRepo.repo);
     let isWrite = false;

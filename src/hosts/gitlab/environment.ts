@@ -15,7 +15,6 @@ import { type Project, refOf, stateOf, words } from "./project.ts";
  * finished deployment of a replaced commit stays as it is: GitLab has no "inactive".
  */
 export const environment: Destination<EnvironmentConfig, HostedRepository & Project> = {
-  type: "environment",
   async apply(attempt, io, signal) {
     const { message, config, instance } = attempt;
     const name = placeName(config, message);
