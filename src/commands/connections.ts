@@ -64,8 +64,8 @@ export class Connections {
   }
 
   async #loadCredentials(): Promise<Credentials> {
-    const { credentialsSource, loadCredentials } = await import("../kubernetes/credentials.ts");
-    return await loadCredentials(credentialsSource(this.#settings.kubeconfig), systemClock, this.#settings.kubeContext);
+    const { loadCredentials } = await import("../kubernetes/credentials.ts");
+    return await loadCredentials(this.#settings.kubeconfig, systemClock, this.#settings.kubeContext);
   }
 
   async #connectAccounts(secret: (reference: SecretReference) => Promise<string>): Promise<AccountClients> {

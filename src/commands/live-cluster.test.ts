@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { expect, test } from "vitest";
+import { credentialsOf } from "../../test/kubernetes/credentials-of.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { KubernetesClient } from "../kubernetes/client.ts";
-import { loadCredentials } from "../kubernetes/credentials.ts";
 import { LiveCluster } from "./live-cluster.ts";
 
 test("an abort ends the wait for an unresponsive cluster at once", async () => {
@@ -16,7 +16,7 @@ test("an abort ends the wait for an unresponsive cluster at once", async () => {
     contexts: [{ name: "silent", context: { cluster: "silent", user: "nobody" } }],
     "current-context": "silent",
   });
-  const credentials = await loadCredentials({ kind: "text", kubeconfig }, systemClock);
+  const credentials = await credentialsOf(kubeconfig, systemClock);
   const stop = new AbortController();
   server.once("connection", () => stop.abort());
 

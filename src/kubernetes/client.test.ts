@@ -1,6 +1,7 @@
 import { Agent } from "undici";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
+import { credentialsOf } from "../../test/kubernetes/credentials-of.ts";
 import { startScriptedServer } from "../../test/kubernetes/scripted-server.ts";
 import { startMs, until, useSimulatedCluster } from "../../test/kubernetes/simulated-cluster.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
@@ -96,7 +97,7 @@ describe("the client", () => {
   test("does not quote a malformed response in the error, because it may be a Secret", async () => {
     const clock = new VirtualClock(startMs);
     const { kubeconfig } = await startScriptedServer({ lists: [(response) => response.end('{"data":"c2VjcmV0"')], watches: [] });
-    const client = new KubernetesClient({ credentials: await loadCredentials({ kind: "text", kubeconfig }, clock), clock });
+    const client = new KubernetesClient({ credentials: await credentialsOf(kubeconfig, clock), clock });
     onTestFinished(() => client.close());
     const failure = await failureOf(client.get("/api/v1/namespaces/a/secrets/b", { signal }));
     expect(failure).toMatchObject({ reason: "InvalidAnswer", isUnknown: true });
@@ -114,7 +115,7 @@ describe("the client", () => {
       ],
       watches: [],
     });
-    const client = new KubernetesClient({ credentials: await loadCredentials({ kind: "text", kubeconfig }, clock), clock });
+    const client = new KubernetesClient({ credentials: await credentialsOf(kubeconfig, clock), clock });
     onTestFinished(() => client.close());
     expect(await failureOf(client.get("/api/v1/x", { signal }))).toMatchObject({ reason: "InvalidAnswer" });
   });
@@ -163,7 +164,7 @@ describe("credentials", () => {
 
   test("keep one dispatcher, and with it the connections, for as long as nothing changes", async () => {
     const { api, clock } = cluster();
-    const credentials = await loadCredentials({ kind: "text", kubeconfig: api.kubeconfig }, clock);
+    const credentials = await credentialsOf(api.kubeconfig, clock);
     const first = await credentials.authorize();
     clock.moveTo(startMs + 60_000);
     const second = await credentials.authorize();
@@ -177,29 +178,26 @@ describe("credentials", () => {
   test("that are missing give an error with the remedy", async () => {
     vi.stubEnv("KUBECONFIG", "");
     vi.stubEnv("HOME", "/nonexistent");
-    const failure = await failureOf(loadCredentials({ kind: "default" }, cluster().clock));
+    const failure = await failureOf(loadCredentials("", cluster().clock));
     expect(failure).toMatchObject({ code: "KubernetesNoCredentials", isUnknown: false });
     expect(failure.message).toContain("Set KUBECONFIG to a file that kubectl can use");
   });
 
   test("from an invalid or missing kubeconfig are rejected, and a missing file is named", async () => {
     for (const kubeconfig of ["{", "[]", '{"clusters":[]}', "42", ""]) {
-      const failure = await failureOf(loadCredentials({ kind: "text", kubeconfig }, cluster().clock));
+      const failure = await failureOf(credentialsOf(kubeconfig, cluster().clock));
       expect(failure.code).toBe("KubernetesNoCredentials");
     }
-    const missing = await failureOf(loadCredentials({ kind: "file", path: "/nonexistent/config" }, cluster().clock));
+    const missing = await failureOf(loadCredentials("/nonexistent/config", cluster().clock));
     expect(missing.message).toContain("/nonexistent/config");
   });
 
   test("are sent over plain HTTP only to the local machine", async () => {
     const kubeconfig = cluster().api.kubeconfig.replace(',"insecure-skip-tls-verify":true', "");
-    const local = await loadCredentials({ kind: "text", kubeconfig }, cluster().clock);
+    const local = await credentialsOf(kubeconfig, cluster().clock);
     expect((await local.authorize()).headers).toHaveProperty("authorization");
     await local.close();
-    const remote = await loadCredentials(
-      { kind: "text", kubeconfig: kubeconfig.replace("127.0.0.1", "api.example.com") },
-      cluster().clock,
-    );
+    const remote = await credentialsOf(kubeconfig.replace("127.0.0.1", "api.example.com"), cluster().clock);
     expect(await failureOf(remote.authorize())).toMatchObject({ code: "KubernetesNoCredentials" });
     await remote.close();
   });

@@ -4,15 +4,10 @@ import { Agent, type Dispatcher } from "undici";
 import type { Clock } from "../clock/clock.ts";
 import { nearest } from "../core/template/suggest.ts";
 import { KubernetesError, messageOf } from "./kubernetes-error.ts";
-import { type CredentialsSource, readKubeconfig } from "./read-kubeconfig.ts";
+import { readKubeconfig } from "./read-kubeconfig.ts";
 
 /** Tokens and certificates are read again this often (client-go: a minute), and after a 401. */
 const credentialsMs = 30_000;
-
-/** The value of the setting: a kubeconfig's file, or "" for the default. */
-export function credentialsSource(kubeconfig: string): CredentialsSource {
-  return kubeconfig === "" ? { kind: "default" } : { kind: "file", path: kubeconfig };
-}
 
 /** The credentials of one request. */
 export interface Authorization {
@@ -25,14 +20,14 @@ type RequestContext = Parameters<KubeConfig["applySecurityAuthentication"]>[0];
 
 /**
  * Reads a kubeconfig with client-node, which supports every form of authentication (certificates, tokens, token files, exec
- * plugins, OIDC, proxies). Without `contextName`, it uses the current context.
+ * plugins, OIDC, proxies). For `paths`, see `readKubeconfig`. Without `contextName`, it uses the current context.
  *
  * Throws KubernetesError "NoCredentials" if no cluster is configured, or the kubeconfig cannot be read.
  */
-export async function loadCredentials(source: CredentialsSource, clock: Clock, contextName = ""): Promise<Credentials> {
+export async function loadCredentials(paths: string, clock: Clock, contextName = ""): Promise<Credentials> {
   let config: KubeConfig;
   try {
-    config = await readKubeconfig(source);
+    config = await readKubeconfig(paths);
   } catch (error) {
     throw noCredentials(`the kubeconfig cannot be read: ${messageOf(error)}`);
   }

@@ -2,10 +2,10 @@ import { createSecureServer } from "node:http2";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { createAuthority } from "../../simulator/world/certificates.ts";
+import { credentialsOf } from "../../test/kubernetes/credentials-of.ts";
 import { until } from "../../test/kubernetes/simulated-cluster.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { KubernetesClient } from "./client.ts";
-import { loadCredentials } from "./credentials.ts";
 import type { KubernetesError } from "./kubernetes-error.ts";
 
 const { signal } = new AbortController();
@@ -28,7 +28,7 @@ async function clientOf(port: number) {
     clusters: [{ name: "it", cluster }],
     users: [{ name: "it", user: { token: "any" } }],
   });
-  const client = new KubernetesClient({ credentials: await loadCredentials({ kind: "text", kubeconfig }, clock), clock });
+  const client = new KubernetesClient({ credentials: await credentialsOf(kubeconfig, clock), clock });
   onTestFinished(() => client.close());
   return { client, clock };
 }

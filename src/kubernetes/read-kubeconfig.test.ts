@@ -34,7 +34,7 @@ async function write(
 }
 
 async function load(...paths: readonly string[]) {
-  return await loadCredentials({ kind: "file", path: paths.join(delimiter) }, new VirtualClock(0));
+  return await loadCredentials(paths.join(delimiter), new VirtualClock(0));
 }
 
 test("tokenFile is relative to the kubeconfig, and is read again after each invalidation", async () => {

@@ -3,35 +3,27 @@ import { delimiter, dirname, resolve } from "node:path";
 import type { KubeConfig } from "@kubernetes/client-node/dist/config.js";
 import { loadKubeConfig } from "./load-kube-config.ts";
 
-/** Where a kubeconfig comes from. */
-export type CredentialsSource =
-  /** `KUBECONFIG`, else `~/.kube/config`, else the ServiceAccount of the pod: as kubectl looks for it. */
-  | { readonly kind: "default" }
-  /** One path, or several as in `KUBECONFIG`. If two files define the same name, the first file wins. */
-  | { readonly kind: "file"; readonly path: string }
-  | { readonly kind: "text"; readonly kubeconfig: string };
-
-/** Reads a kubeconfig as kubectl does; client-node alone differs in some details. Throws if it cannot be read. */
-export async function readKubeconfig(source: CredentialsSource): Promise<KubeConfig> {
+/**
+ * Reads a kubeconfig as kubectl does; client-node alone differs in some details. Throws if it cannot be read.
+ *
+ * `paths` is one path, or several as in `KUBECONFIG`. If two files define the same name, the first file wins. "" means `KUBECONFIG`,
+ * else `~/.kube/config`, else the ServiceAccount of the pod.
+ */
+export async function readKubeconfig(paths: string): Promise<KubeConfig> {
   const Config = await loadKubeConfig();
   const config = new Config();
-  if (source.kind === "text") {
-    config.loadFromString(source.kubeconfig);
-    await readTokenFiles(config, { text: source.kubeconfig, folder: "." });
-    return config;
-  }
-  if (source.kind === "default") {
+  if (paths === "") {
     let file = "";
     const load = config.loadFromFile.bind(config);
     config.loadFromFile = (path, options) => load((file = path), options);
     config.loadFromDefault();
-    if (file !== "") await readTokenFiles(config, { text: readFileSync(file, "utf8"), folder: dirname(file) });
+    if (file !== "") await readTokenFiles(config, file);
     return config;
   }
-  for (const path of filesOf(source.path)) {
+  for (const path of filesOf(paths)) {
     const part = new Config();
     part.loadFromFile(path);
-    await readTokenFiles(part, { text: readFileSync(path, "utf8"), folder: dirname(path) });
+    await readTokenFiles(part, path);
     merge(config, part);
   }
   return config;
@@ -59,10 +51,8 @@ interface WrittenUsers {
 }
 
 /** client-node ignores `tokenFile`. The file is read on each use of the token, because it is rotated before it expires. */
-async function readTokenFiles(
-  config: KubeConfig,
-  { text, folder }: { readonly text: string; readonly folder: string },
-): Promise<void> {
+async function readTokenFiles(config: KubeConfig, kubeconfigPath: string): Promise<void> {
+  const text = readFileSync(kubeconfigPath, "utf8");
   if (!text.includes("tokenFile")) return;
   const { parse } = await import("yaml");
   const { users } = parse(text) as WrittenUsers;
@@ -70,7 +60,7 @@ async function readTokenFiles(
     const tokenFile = user?.tokenFile;
     const read = config.users.find((it) => it.name === name);
     if (typeof tokenFile !== "string" || tokenFile === "" || read === undefined) continue;
-    const path = resolve(folder, tokenFile);
+    const path = resolve(dirname(kubeconfigPath), tokenFile);
     Object.defineProperty(read, "token", { enumerable: true, get: () => readFileSync(path, "utf8").trim() });
   }
 }

@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test } from "vitest";
+import { credentialsOf } from "../../test/kubernetes/credentials-of.ts";
 import { bundlesPath, reflecting } from "../../test/kubernetes/reflecting.ts";
 import { listOf, type ScriptedAnswer, startScriptedServer, watchOf } from "../../test/kubernetes/scripted-server.ts";
 import { startMs, until } from "../../test/kubernetes/simulated-cluster.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { KubernetesClient } from "./client.ts";
-import { loadCredentials } from "./credentials.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { Reflector } from "./reflector.ts";
 
@@ -16,7 +16,7 @@ interface Script {
 async function serving(script: Script) {
   const clock = new VirtualClock(startMs);
   const { kubeconfig, requests } = await startScriptedServer(script);
-  const credentials = await loadCredentials({ kind: "text", kubeconfig }, clock);
+  const credentials = await credentialsOf(kubeconfig, clock);
   const client = new KubernetesClient({ credentials, clock });
   onTestFinished(() => client.close());
   return { clock, client, requests, watches: () => requests.filter((url) => url.includes("watch=true")) };

@@ -3,9 +3,9 @@ import { describe, expect, test } from "vitest";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { KubernetesClient } from "../../src/kubernetes/client.ts";
-import { loadCredentials } from "../../src/kubernetes/credentials.ts";
 import { KubernetesDeliveryStore } from "../../src/kubernetes/delivery-store.ts";
 import { Installation } from "../../src/kubernetes/installation.ts";
+import { credentialsOf } from "../kubernetes/credentials-of.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 import { useContractWorld } from "./contract-world.ts";
 
@@ -37,7 +37,7 @@ export function kubernetesDeliveryStoreContract(source: ContractTargetSource): v
   const path = (home: string, name = "status-1") => `/apis/signalman.dev/v1alpha1/namespaces/${home}/deliveries/${name}`;
 
   async function storing(shard: string, work: (store: KubernetesDeliveryStore) => Promise<void>): Promise<void> {
-    const credentials = await loadCredentials({ kind: "text", kubeconfig: world().target.kubeconfig }, systemClock);
+    const credentials = await credentialsOf(world().target.kubeconfig, systemClock);
     const client = new KubernetesClient({ credentials, clock: systemClock });
     try {
       await work(new KubernetesDeliveryStore({ client, shard, installation: new Installation("cluster"), nonce: randomUUID }));

@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { steadyClock } from "../../src/clock/steady-clock.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { KubernetesClient } from "../../src/kubernetes/client.ts";
-import { loadCredentials } from "../../src/kubernetes/credentials.ts";
 import { Lease } from "../../src/kubernetes/lease.ts";
+import { credentialsOf } from "../kubernetes/credentials-of.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 import { groups, useContractWorld } from "./contract-world.ts";
 
@@ -24,7 +24,7 @@ export function kubernetesLeaseContract(source: ContractTargetSource): void {
   }
 
   async function candidate(namespace: string, identity: string): Promise<Candidate> {
-    const credentials = await loadCredentials({ kind: "text", kubeconfig: world().target.kubeconfig }, systemClock);
+    const credentials = await credentialsOf(world().target.kubeconfig, systemClock);
     const client = new KubernetesClient({ credentials, clock: systemClock });
     const held: AbortSignal[] = [];
     const lease = new Lease({

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { KubernetesClient, type ListOptions, type ListPage, type Query, type WatchOptions } from "../../src/kubernetes/client.ts";
-import { loadCredentials } from "../../src/kubernetes/credentials.ts";
 import type { KubernetesObject } from "../../src/kubernetes/kubernetes-object.ts";
 import { Reflector, type ReflectorOptions } from "../../src/kubernetes/reflector.ts";
+import { credentialsOf } from "../kubernetes/credentials-of.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 import { bundle, bundlesIn, useContractWorld } from "./contract-world.ts";
 
@@ -53,7 +53,7 @@ export function kubernetesReflectorContract(source: ContractTargetSource): void 
     { home, ...options }: { home: string } & Interruptions & Partial<ReflectorOptions<KubernetesObject>>,
     work: (reflector: Reflector<KubernetesObject>, told: readonly Reported[]) => Promise<void>,
   ): Promise<void> {
-    const credentials = await loadCredentials({ kind: "text", kubeconfig: world().target.kubeconfig }, systemClock);
+    const credentials = await credentialsOf(world().target.kubeconfig, systemClock);
     const client = new InterruptedClient({ credentials, clock: systemClock });
     client.interruptions = options;
     const told: Reported[] = [];

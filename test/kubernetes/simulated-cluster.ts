@@ -4,7 +4,7 @@ import { kinds, type KubernetesKind } from "../../simulator/world/kubernetes-kin
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
 import { KubernetesClient } from "../../src/kubernetes/client.ts";
-import { loadCredentials } from "../../src/kubernetes/credentials.ts";
+import { credentialsOf } from "./credentials-of.ts";
 
 /** An API server of one test, and a client on a clock that stands still until the test moves it. */
 export interface SimulatedCluster {
@@ -27,7 +27,7 @@ export function useSimulatedCluster(): () => SimulatedCluster {
     const api = await startKubernetesApi(objects, { now: () => startMs });
     const clock = new VirtualClock(startMs);
     const anotherClient = async (itsClock = clock) => {
-      const credentials = await loadCredentials({ kind: "text", kubeconfig: api.kubeconfig }, itsClock);
+      const credentials = await credentialsOf(api.kubeconfig, itsClock);
       const client = new KubernetesClient({ credentials, clock: itsClock });
       clients.push(client);
       return client;

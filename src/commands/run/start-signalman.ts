@@ -6,7 +6,7 @@ import { systemClock } from "../../clock/system-clock.ts";
 import { startGitHub, type StartGitHubOptions } from "../../hosts/github/start-github.ts";
 import { startServer } from "../../http/server.ts";
 import { KubernetesClient } from "../../kubernetes/client.ts";
-import { credentialsSource, loadCredentials } from "../../kubernetes/credentials.ts";
+import { loadCredentials } from "../../kubernetes/credentials.ts";
 import { Lease } from "../../kubernetes/lease.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { Health } from "../../telemetry/health.ts";
@@ -108,7 +108,7 @@ function hookHandlers(term: () => Term | null): Pick<StartGitHubOptions, HookedU
 type HookedUp = "isWorking" | "onPushed" | "onInstalled" | "onRerequested";
 
 async function kubernetesOf({ kubeconfig }: Settings, clock: Clock): Promise<KubernetesClient> {
-  return new KubernetesClient({ credentials: await loadCredentials(credentialsSource(kubeconfig), clock), clock });
+  return new KubernetesClient({ credentials: await loadCredentials(kubeconfig, clock), clock });
 }
 
 /** A restarted container can reuse the Pod's identity, because the previous one has exited. Outside a Pod that is unknown. */
