@@ -1,3 +1,5 @@
+import { BoundedText } from "./bounded-text.ts";
+
 const newline = 0x0a;
 
 export interface LineDecoderOptions {
@@ -8,55 +10,25 @@ export interface LineDecoderOptions {
 }
 
 /**
- * Splits a byte stream into lines. Buffers at most one unfinished line of at most `lineBytesMax` bytes. Each line is decoded as a
- * whole, so no character is split. Skips empty lines, and the bytes after the last newline: those are an incomplete event of an
- * interrupted watch.
+ * Splits a byte stream into lines. Buffers at most one unfinished line of at most `lineBytesMax` bytes. Skips empty lines, and the
+ * bytes after the last newline: those are an incomplete event of an interrupted watch.
  */
 export class LineDecoder {
-  readonly #options: LineDecoderOptions;
-  #unfinished: Buffer[] = [];
-  #unfinishedBytes = 0;
-  #isSkipping = false;
+  readonly #onLine: (line: string) => void;
+  readonly #line: BoundedText;
 
-  constructor(options: LineDecoderOptions) {
-    this.#options = options;
+  constructor({ lineBytesMax, onLine, onOversized }: LineDecoderOptions) {
+    this.#onLine = onLine;
+    this.#line = new BoundedText(lineBytesMax, onOversized);
   }
 
   push(chunk: Buffer): void {
     let from = 0;
     for (let end = chunk.indexOf(newline); end !== -1; end = chunk.indexOf(newline, from)) {
-      this.#finishLine(chunk.subarray(from, end));
+      const line = this.#line.end(chunk.subarray(from, end));
+      if (line !== null && line !== "" && line !== "\r") this.#onLine(line);
       from = end + 1;
     }
-    if (from < chunk.length) this.#keep(chunk.subarray(from));
-  }
-
-  #keep(part: Buffer): void {
-    if (this.#isSkipping) return;
-    this.#unfinished.push(part);
-    this.#unfinishedBytes += part.length;
-    if (this.#unfinishedBytes > this.#options.lineBytesMax) this.#skip();
-  }
-
-  #skip(): void {
-    this.#drop();
-    this.#isSkipping = true;
-    this.#options.onOversized();
-  }
-
-  #drop(): void {
-    this.#unfinished = [];
-    this.#unfinishedBytes = 0;
-  }
-
-  #finishLine(last: Buffer): void {
-    this.#keep(last);
-    if (this.#isSkipping) {
-      this.#isSkipping = false;
-      return;
-    }
-    const line = this.#unfinished.length === 1 ? last.toString() : Buffer.concat(this.#unfinished).toString();
-    this.#drop();
-    if (line !== "" && line !== "\r") this.#options.onLine(line);
+    if (from < chunk.length) this.#line.add(chunk.subarray(from));
   }
 }

@@ -1,3 +1,5 @@
+import { BoundedText } from "./bounded-text.ts";
+
 const quote = 0x22;
 const backslash = 0x5c;
 const openBrace = 0x7b;
@@ -22,19 +24,18 @@ const itemDepth = 3;
  * item or the envelope is parsed. Multi-byte characters are safe, because all their bytes are ≥ 0x80.
  */
 export class ListDecoder {
-  readonly #options: ListDecoderOptions;
+  readonly #onItem: (json: string) => void;
   readonly #envelope: Buffer[] = [];
-  #item: Buffer[] = [];
-  #itemBytes = 0;
-  #isOversized = false;
+  readonly #item: BoundedText;
   #depth = 0;
   #isInString = false;
   #isEscaped = false;
   /** True while the container at depth 2 is an array: `items` is the only one that a list has. */
   #isInItems = false;
 
-  constructor(options: ListDecoderOptions) {
-    this.#options = options;
+  constructor({ itemBytesMax, onItem, onOversized }: ListDecoderOptions) {
+    this.#onItem = onItem;
+    this.#item = new BoundedText(itemBytesMax, onOversized);
   }
 
   push(chunk: Buffer): void {
@@ -107,33 +108,14 @@ export class ListDecoder {
       this.#isInItems = false;
       return index - 1;
     }
-    this.#keepItem(chunk.subarray(from, index));
-    this.#finishItem();
+    const json = this.#item.end(chunk.subarray(from, index));
+    if (json !== null) this.#onItem(json);
     return index;
   }
 
   #keep(part: Buffer): void {
     if (part.length === 0) return;
     if (!this.#isInItems) this.#envelope.push(part);
-    else if (this.#depth >= itemDepth) this.#keepItem(part);
-  }
-
-  #keepItem(part: Buffer): void {
-    if (this.#isOversized) return;
-    this.#item.push(part);
-    this.#itemBytes += part.length;
-    if (this.#itemBytes <= this.#options.itemBytesMax) return;
-    this.#isOversized = true;
-    this.#item = [];
-    this.#options.onOversized();
-  }
-
-  #finishItem(): void {
-    const parts = this.#item;
-    const isOversized = this.#isOversized;
-    this.#item = [];
-    this.#itemBytes = 0;
-    this.#isOversized = false;
-    if (!isOversized) this.#options.onItem(parts.length === 1 ? String(parts[0]) : Buffer.concat(parts).toString());
+    else if (this.#depth >= itemDepth) this.#item.add(part);
   }
 }

@@ -1,0 +1,32 @@
+/** Gathers one text after another from their parts. Each is decoded as a whole, so no character is split. */
+export class BoundedText {
+  readonly #bytesMax: number;
+  readonly #onOversized: () => void;
+  #parts: Buffer[] = [];
+  #bytes = 0;
+
+  /** `onOversized` is called once for each text above `bytesMax`. The rest of that text is dropped. */
+  constructor(bytesMax: number, onOversized: () => void) {
+    this.#bytesMax = bytesMax;
+    this.#onOversized = onOversized;
+  }
+
+  add(part: Buffer): void {
+    if (this.#bytes > this.#bytesMax) return;
+    this.#parts.push(part);
+    this.#bytes += part.length;
+    if (this.#bytes <= this.#bytesMax) return;
+    this.#parts = [];
+    this.#onOversized();
+  }
+
+  /** Ends the text with its last part, and begins the next. null if it was oversized. */
+  end(last: Buffer): string | null {
+    this.add(last);
+    const parts = this.#parts;
+    this.#parts = [];
+    this.#bytes = 0;
+    if (parts.length === 0) return null;
+    return (parts.length === 1 ? last : Buffer.concat(parts)).toString();
+  }
+}
