@@ -1,4 +1,5 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
+import { jsonOrText, objectOf } from "../core/fleet/raw-value.ts";
 import { compileCondition, type Expression } from "../core/notification/conditions/condition.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
 import { cut } from "../core/template/cut.ts";
@@ -35,7 +36,7 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
   if (deliveredWhen === "" || response.isAssumed === true) return { kind: "delivered" };
   const answered = `${receiver} answered ${response.status}`;
   if (response.isBrokenOff === true) return { kind: "unknown", reason: `${answered}, but the response body is incomplete` };
-  const answer = answerIn(response.body);
+  const answer = jsonOrText(response.body);
   const result = expressionOf(config, deliveredWhen).ask({ answer });
   if (result.kind === "yes") return { kind: "delivered" };
   const reason = cut(withoutSecrets(oneLine(reasonIn(answer)), secrets), receiverReasonMax);
@@ -49,15 +50,6 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
   };
 }
 
-/** Parses the answer as JSON. Returns the plain text if it is not JSON. */
-export function answerIn(body: string): unknown {
-  try {
-    return JSON.parse(body) as unknown;
-  } catch {
-    return body;
-  }
-}
-
 /**
  * The fields that hold a receiver's reason: `error` (Slack, Google), `description` (Telegram), `errmsg` (DingTalk, WeCom) and
  * `msg` (Lark, Zulip).
@@ -69,8 +61,7 @@ const reasonFields = ["error", "errmsg", "msg", "message", "description"];
  * could read from servers that only Signalman can reach.
  */
 function reasonIn(answer: unknown): string {
-  if (typeof answer !== "object" || answer === null) return "";
-  const fields = answer as Readonly<Record<string, unknown>>;
+  const fields = objectOf(answer);
   for (const value of reasonFields.map((it) => fields[it])) {
     if (typeof value === "string" && value !== "") return value;
     if (typeof value === "object" && value !== null) return reasonIn(value);

@@ -1,7 +1,8 @@
 import type { FollowUp } from "../core/destination/kinds/webhook-config.ts";
+import { jsonOrText } from "../core/fleet/raw-value.ts";
 import type { Remembered } from "../core/message/webhook-thread.ts";
 import type { HttpResponse } from "../http/request.ts";
-import { answerIn, expressionOf } from "./webhook-answer.ts";
+import { expressionOf } from "./webhook-answer.ts";
 import { withoutSecrets } from "./without-secrets.ts";
 
 /** Ids and names of channels are short, and every value is stored with its stream. */
@@ -14,7 +15,7 @@ export type Remembering =
 
 /** Takes the values of `webhook.remember` from the answer to a first request. `secrets`: all that the request used. */
 export function rememberFrom(followUp: FollowUp, response: HttpResponse, secrets: Iterable<string>): Remembering {
-  const answer = answerIn(response.body);
+  const answer = jsonOrText(response.body);
   const remembered: Record<string, string> = {};
   for (const [name, source] of Object.entries(followUp.remember)) {
     const value = response.isAssumed === true ? `remembered-${name}` : expressionOf(followUp, source).read({ answer });

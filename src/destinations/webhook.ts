@@ -1,5 +1,6 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { FollowUp } from "../core/destination/kinds/webhook-config.ts";
+import { jsonOrText } from "../core/fleet/raw-value.ts";
 import { limits } from "../core/limits.ts";
 import { eventDocument } from "../core/message/event-document.ts";
 import { shortSha } from "../core/message/names.ts";
@@ -9,7 +10,7 @@ import { webhookStatuses } from "../core/message/webhook-statuses.ts";
 import { hasFollowUp, mayBegin, type Remembered, rememberedFor, threadAfter } from "../core/message/webhook-thread.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
 import type { Destination } from "./destination.ts";
-import { answerIn, expressionOf } from "./webhook-answer.ts";
+import { expressionOf } from "./webhook-answer.ts";
 import { rememberFrom } from "./webhook-remember.ts";
 import { exchange, type Exchanged, made, receiverOf, type WebhookTry } from "./webhook-request.ts";
 
@@ -110,7 +111,7 @@ async function sendFollowUps(
 function isLost(followUp: FollowUp, { response }: Exchanged): boolean {
   if (response === null) return false;
   return (
-    expressionOf(followUp, followUp.lostWhen).ask({ status: response.status, answer: answerIn(response.body) }).kind === "yes"
+    expressionOf(followUp, followUp.lostWhen).ask({ status: response.status, answer: jsonOrText(response.body) }).kind === "yes"
   );
 }
 

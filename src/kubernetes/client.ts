@@ -1,5 +1,6 @@
 import type { Readable } from "node:stream";
 import { type Dispatcher, request } from "undici";
+import { jsonOrText } from "../core/fleet/raw-value.ts";
 import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { Authorization, Credentials } from "./credentials.ts";
@@ -155,7 +156,6 @@ export class KubernetesClient {
     });
   }
 
-  /** Closes all connections. */
   close(): Promise<void> {
     return this.#credentials.close();
   }
@@ -257,14 +257,6 @@ function parsed(json: string): unknown {
   const value = jsonOrText(json);
   if (typeof value !== "object" || value === null) throw invalidAnswer("the response is not a JSON object");
   return value;
-}
-
-function jsonOrText(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return text;
-  }
 }
 
 function invalidAnswer(message: string): KubernetesError {

@@ -11,19 +11,17 @@ const bare: Readonly<Record<string, ConditionRecord>> = {
 
 /** The entry of `status.conditions` with that type; null if there is none. */
 export function conditionOf(status: RawObject, type: string, source: ErrorSource): ConditionRecord | null {
-  for (const entry of listOf(status["conditions"])) {
-    const condition = objectOf(entry);
-    if (condition["type"] === type) return projectCondition(condition, source);
-  }
-  return null;
+  const condition = findCondition(status, type);
+  return condition === undefined ? null : projectCondition(condition, source);
 }
 
 /** The condition's `lastUpdateTime`, milliseconds; 0 if there is none. */
 export function conditionMs(status: RawObject, type: string): number {
-  const found = listOf(status["conditions"])
-    .map(objectOf)
-    .find((it) => it["type"] === type);
-  return timeMsOf(found?.["lastUpdateTime"]);
+  return timeMsOf(findCondition(status, type)?.["lastUpdateTime"]);
+}
+
+function findCondition(status: RawObject, type: string): RawObject | undefined {
+  return listOf(status["conditions"]).find((it): it is RawObject => objectOf(it)["type"] === type);
 }
 
 function projectCondition(condition: RawObject, source: ErrorSource): ConditionRecord {

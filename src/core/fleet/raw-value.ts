@@ -20,6 +20,15 @@ export function parseJson(text: string): unknown {
   }
 }
 
+/** The text itself if it is not JSON. */
+export function jsonOrText(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}
+
 export function objectOf(value: unknown): RawObject {
   return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as RawObject) : nothing;
 }

@@ -1,8 +1,8 @@
 import type { Octokit } from "@octokit/rest";
 import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
+import { listOf, objectOf } from "../../core/fleet/raw-value.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
-import type { GraphqlError } from "./complaint.ts";
 import { gitHubFailure } from "./failure.ts";
 import { newOctokit } from "./new-octokit.ts";
 
@@ -94,6 +94,5 @@ function refusalOf(error: unknown, now: number): number {
 
 /** GraphQL refuses with the status 200. */
 function isForbiddenQuery(data: unknown): boolean {
-  const { errors } = (data ?? {}) as { errors?: unknown };
-  return Array.isArray(errors) && errors.some((it: GraphqlError | null) => it?.type === "FORBIDDEN");
+  return listOf(objectOf(data)["errors"]).some((it) => objectOf(it)["type"] === "FORBIDDEN");
 }
