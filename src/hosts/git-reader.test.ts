@@ -272,12 +272,10 @@ describe("the pull requests that came in with a range of commits", () => {
   test("are found on a GHES too, whose GraphQL is at /api/graphql", async () => {
     const { mergeCommitSha } = await merged("squash");
     const octokit = new Octokit({ auth: "ada-token", baseUrl: `${github.url}/api/v3`, log: silent });
-    const clock = new VirtualClock(0);
-    const asked = hostWith(octokit, clock);
-    const question = { repository, base: "", head: mergeCommitSha ?? "", branch: "main" };
-    await asked.pullRequests(question, signal);
-    clock.moveTo(5_000);
-    const answer = await asked.pullRequests(question, signal);
+    const answer = await hostWith(octokit).pullRequests(
+      { repository, base: "", head: mergeCommitSha ?? "", branch: "main" },
+      signal,
+    );
     expect(answer).toMatchObject({ landings: [{ pullRequest: { mergeCommit: mergeCommitSha } }] });
   });
 
