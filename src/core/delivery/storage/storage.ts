@@ -50,7 +50,7 @@ function roomForSaves({ unwritten }: DeliveryState): (namespace: string) => numb
 }
 
 export function learnSave(state: DeliveryState, input: SaveInput, now: number): DeliveryEffect[] {
-  const part = findPart(state, input);
+  const part = [...state.unwritten].find((it) => it.namespace === input.namespace && it.name === input.name);
   if (part === undefined) return [];
   const delivery = `${input.namespace}/${input.name}`;
   if (input.kind !== "saved") markDirty(state, part, { isUrgent: true, now });
@@ -115,9 +115,4 @@ export function load(state: DeliveryState, { namespace, name, spec }: DeliveryDo
   if (part.streams.size === 0 || spec.streams.some(hasUnreadError)) markDirty(state, part, { isUrgent: false, now });
   part.bytes = bytesOf(spec.streams);
   part.ours = [digest(spec.streams)];
-}
-
-function findPart(state: DeliveryState, identity: { namespace: string; name: string }): Part | undefined {
-  for (const part of state.unwritten) if (part.namespace === identity.namespace && part.name === identity.name) return part;
-  return undefined;
 }

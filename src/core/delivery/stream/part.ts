@@ -19,12 +19,8 @@ export const unhurriedFlushMs = 3_600_000;
  * wait. Only one write is in flight (`saving`), and a change during it makes the part dirty again. A failed write is retried with
  * backoff, and the messages that depend on it wait.
  */
-export interface Part {
-  readonly namespace: string;
+export interface Part extends PartGroup {
   readonly name: string;
-  readonly notification: NotificationIdentity;
-  readonly destination: string;
-  readonly shard: string;
   readonly part: number;
   /** Grows with each part in this process. Of two parts that are due at the same time, the older is written first. */
   readonly place: number;
@@ -105,11 +101,9 @@ export function newPart(group: PartGroup, part: number): Omit<Part, "place"> {
 
 /** Moves the newer half of the streams to a new part, which is stored first: a crash in between leaves two copies, never none. */
 export function split(part: Part, to: Part): void {
-  const keys = [...part.streams.keys()];
-  for (const key of keys.slice(Math.ceil(keys.length / 2))) {
-    const stream = part.streams.get(key);
+  for (const [key, stream] of [...part.streams].slice(Math.ceil(part.streams.size / 2))) {
     part.streams.delete(key);
-    if (stream !== undefined) to.streams.set(key, stream);
+    to.streams.set(key, stream);
   }
   part.after = to;
 }

@@ -154,14 +154,16 @@ export function closeStream(state: DeliveryState, stream: StreamState, now: numb
   if (part !== undefined) markDirty(state, part, { isUrgent: false, now });
 }
 
-/** Notes that a stream changed. `isUrgent`: write its part without delay. */
-export function markUnsaved(
-  state: DeliveryState,
-  stream: StreamState,
-  { isUrgent, now }: { isUrgent: boolean; now: number },
-): void {
+/** When a change must be written. One that is not urgent goes with the next write, which comes after `flushMs` at the latest. */
+interface Urgency {
+  readonly isUrgent: boolean;
+  readonly flushMs?: number;
+  readonly now: number;
+}
+
+export function markUnsaved(state: DeliveryState, stream: StreamState, urgency: Urgency): void {
   const part = state.partOf.get(stream.key);
-  if (part !== undefined) markDirty(state, part, { isUrgent, now });
+  if (part !== undefined) markDirty(state, part, urgency);
 }
 
 /**
@@ -169,7 +171,7 @@ export function markUnsaved(
  * A process that dies before that is followed by one that sends the message again.
  */
 export function markUnsavedInTime(state: DeliveryState, stream: StreamState, now: number): void {
-  markUnsavedWithin(state, stream, { flushMs: flushMsOf(stream), now });
+  markUnsaved(state, stream, { isUrgent: false, flushMs: flushMsOf(stream), now });
 }
 
 /** How long a step of a rollout may usually stay unsaved. */
@@ -177,21 +179,7 @@ export function flushMsOf(stream: StreamState): number {
   return isUnhurried(stream) ? unhurriedFlushMs : acknowledgementFlushMs;
 }
 
-/** Notes a change that the next write takes along. That comes after `flushMs` at the latest. */
-export function markUnsavedWithin(
-  state: DeliveryState,
-  stream: StreamState,
-  { flushMs, now }: { flushMs: number; now: number },
-): void {
-  const part = state.partOf.get(stream.key);
-  if (part !== undefined) markDirty(state, part, { isUrgent: false, flushMs, now });
-}
-
-export function markDirty(
-  state: DeliveryState,
-  part: Part,
-  { isUrgent, flushMs = acknowledgementFlushMs, now }: { isUrgent: boolean; flushMs?: number; now: number },
-): void {
+export function markDirty(state: DeliveryState, part: Part, { isUrgent, flushMs = acknowledgementFlushMs, now }: Urgency): void {
   if (now + flushMs < part.dirtySinceMs + part.flushMs) {
     part.dirtySinceMs = now;
     part.flushMs = flushMs;
