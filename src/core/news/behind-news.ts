@@ -3,7 +3,7 @@ import { type ReceiverPosition, isAttemptAt, positionAfter, possiblePositions } 
 import { type StreamIdentity, streamKey } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
-import { asksFor, mayAskFor } from "../message/asks-for.ts";
+import { mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import type { Message } from "../message/message.ts";
 import { shortSha } from "../message/names.ts";
@@ -15,7 +15,7 @@ import { noteBehind } from "../rollout/track.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { explainedByPollingMs, shouldFollowBranch, watchHead } from "./branch-watch.ts";
 import { behindIdentity } from "./news-identity.ts";
-import { rememberNews, reportNews } from "./news.ts";
+import { reportOrRemember } from "./news.ts";
 
 interface Subject {
   readonly gitRepo: GitRepoRecord;
@@ -53,7 +53,10 @@ export function reportBehind(
     isExpected || isOpen ? watchHead(state, { ...subject, neededMs }, now) : { head: null, wakeAtMs: Infinity };
   const isUnknown = isExpected && head === null;
   const hasChanged = !isUnknown && noteBehind(memory, isExpected && head?.sha !== memory.key?.commit, now);
-  const effects = listeners.flatMap((it) => report(state, it, { message: newsOf(it, { ...subject, head }, now), now }));
+  const effects = listeners.flatMap((listener) => {
+    const message = newsOf(listener, { ...subject, head }, now);
+    return reportOrRemember(state.delivery, { ...listener, message, isQuiet: message?.event !== "GitRepoBehind" }, now);
+  });
   // The memory is stored when the GitRepo is judged next.
   return { wakeAtMs: hasChanged ? now : wakeAtMs, effects };
 }
@@ -90,18 +93,4 @@ function newsOf({ rule, told }: Listener, subject: Subject & { head: BranchHead 
   if (!follows && gitRepo.revision === "") return null;
   const message = composeNews({ ...content, event: "GitRepoCaughtUp", startedMs: now, failure: "" }, now);
   return told?.event === "GitRepoCaughtUp" ? { ...message, commit: told.commit } : message;
-}
-
-function report(
-  { delivery }: CoreState,
-  { rule, identity, isKnown }: Listener,
-  { message, now }: { message: Message | null; now: number },
-): DeliveryEffect[] {
-  const isQuiet = message?.event !== "GitRepoBehind";
-  if (!isKnown && (message === null || isQuiet)) return [];
-  if (isKnown || message === null || asksFor(rule, message).kind !== "no")
-    return reportNews(delivery, { identity, rule, message, isQuiet }, now).effects;
-  // The rule asks only for `GitRepoCaughtUp`. Remember the failure, so that its end is news.
-  rememberNews(delivery, { identity, rule, message }, now);
-  return [];
 }

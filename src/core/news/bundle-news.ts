@@ -4,7 +4,7 @@ import { bundleIdentity, bundlePrefix } from "./news-identity.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { orphan } from "../delivery/deciding/orphan.ts";
 import { closeStream } from "../delivery/stream/state.ts";
-import { streamKey } from "../delivery/stream/stream.ts";
+import { type ReportingRule, identityOf, streamKey } from "../delivery/stream/stream.ts";
 import { attemptOf, possiblePositions } from "../delivery/stream/receiver-position.ts";
 import { withdraw } from "../delivery/deciding/withdraw.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
@@ -17,14 +17,12 @@ import type { EventType, Rule } from "../notification/rule.ts";
 import { type BundleState, bundleStates } from "../rollout/bundle-states.ts";
 import type { Division } from "../rollout/scope.ts";
 import type { ReportedBundles } from "../state/reported-bundles.ts";
+import { keyOf } from "../state/notification-set.ts";
 
 /** Subjects that wait for a free stream are checked this often. */
 export const newsPauseMs = 1_000;
 
-const eventOf = { deployed: "BundleDeployed", failed: "BundleFailed", drifted: "BundleDrifted" } as const satisfies Record<
-  string,
-  EventType
->;
+const eventOf = { deployed: "BundleDeployed", failed: "BundleFailed", drifted: "BundleDrifted" } as const;
 
 export function asksForBundles(rule: Rule): boolean {
   return bundleEvents.some((it) => mayAskFor(rule, { type: it }));
@@ -181,20 +179,13 @@ export function takeOpenBundles({ delivery, reportedBundles, toJudge }: CoreStat
 }
 
 /** The rule's key in `CoreState.reportedBundles`. */
-function nameOf({
-  notification: { kind, namespace, name },
-  destination,
-  target,
-}: Pick<Rule, "notification" | "destination" | "target">): string {
-  return [kind, namespace, name, destination, target].join("/");
+function nameOf({ notification, destination, target }: ReportingRule): string {
+  return `${keyOf(notification)}/${destination}/${target}`;
 }
 
 /** Keys of the bundle streams that an earlier process left open. */
 function openStreams(state: CoreState, { rule, division }: { rule: Rule; division: Division }): string[] {
-  const { namespace, name } = division.view.gitRepo;
-  const named = { gitRepoNamespace: namespace, gitRepoName: name, target: rule.target };
-  const { notification, destination } = rule;
-  const prefix = streamKey({ notification, destination, ...named, subject: bundlePrefix });
+  const prefix = streamKey(identityOf(rule, division.view.gitRepo, bundlePrefix));
   return [...state.delivery.streams.keys()].filter((it) => it.startsWith(prefix));
 }
 

@@ -1,6 +1,6 @@
 import type { CoreState } from "../state/core-state.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
-import { takeRule, rememberNews, reportNews } from "./news.ts";
+import { takeRule, rememberNews, reportOrRemember } from "./news.ts";
 import { clusterIdentity, clusterSubject } from "./news-identity.ts";
 import { orphan } from "../delivery/deciding/orphan.ts";
 import { closeStream, openStream, markUnsaved } from "../delivery/stream/state.ts";
@@ -8,7 +8,7 @@ import { type StreamIdentity, type StreamState, streamKey } from "../delivery/st
 import { silenceMaxMs } from "../fleet/checkins.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
-import { asksFor, mayAskFor } from "../message/asks-for.ts";
+import { mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import type { Message } from "../message/message.ts";
 import { clusterEvents } from "../notification/schema/destination-events.ts";
@@ -73,16 +73,13 @@ function reportToRules(state: CoreState, { rules, namespace, clusters, open }: C
     const isKnown = state.delivery.streams.has(key);
     open.add(key);
     const isOffline = isOfflineAt(state, { cluster, skipsGrace: isKnown || isFirstSight }, now);
-    if (isKnown) count += 1;
     if (!isKnown && (!isOffline || count >= limits.newsStreamsMax)) continue;
+    count += 1;
     const event = isOffline ? "ClusterOffline" : "ClusterOnline";
     // A cluster that was registered again under its name is online only after its agent has checked in.
     const message = cluster.lastSeenMs === 0 ? null : messageOf({ rule, cluster, event }, now);
-    if (!isKnown) count += 1;
-    // A rule that asks only for `ClusterOnline` must still remember which clusters went offline.
-    const isSilent = isFirstSight || (message !== null && asksFor(rule, message).kind === "no");
-    if (isSilent && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
-    else effects.push(...reportNews(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now).effects);
+    if (isFirstSight && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
+    else effects.push(...reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now));
   }
   return effects;
 }

@@ -1,22 +1,15 @@
-import type { Rule } from "../notification/rule.ts";
-import type { StreamIdentity } from "../delivery/stream/stream.ts";
+import { type ReportingRule, type StreamIdentity, identityOf } from "../delivery/stream/stream.ts";
 
 interface Named {
   readonly namespace: string;
   readonly name: string;
 }
 
-type ReportingRule = Pick<Rule, "notification" | "destination" | "target">;
-
 /** The subject of streams that report `GitRepoAdded` and `GitRepoRemoved`. */
 export const gitRepoSubject = "gitRepo";
 
-/** The stream that reports that one GitRepo was added or removed. */
-export function gitRepoIdentity(
-  { notification, destination, target }: ReportingRule,
-  { namespace, name }: Named,
-): StreamIdentity {
-  return { notification, destination, gitRepoNamespace: namespace, gitRepoName: name, target, subject: gitRepoSubject };
+export function gitRepoIdentity(rule: ReportingRule, gitRepo: Named): StreamIdentity {
+  return identityOf(rule, gitRepo, gitRepoSubject);
 }
 
 /** The subject of streams that report whether Fleet can read the GitRepo's repository. */
@@ -26,18 +19,17 @@ export const pollingSubject = "polling";
 export const behindSubject = "behind";
 
 export function behindIdentity(rule: ReportingRule, gitRepo: Named): StreamIdentity {
-  return { ...gitRepoIdentity(rule, gitRepo), subject: behindSubject };
+  return identityOf(rule, gitRepo, behindSubject);
 }
 
 export const bundlePrefix = "bundle/";
 
 /** The stream of one bundle on one cluster. */
 export function bundleIdentity(
-  { notification, destination, target }: ReportingRule,
+  rule: ReportingRule,
   { gitRepo, bundleName, cluster }: { gitRepo: Named; bundleName: string; cluster: Named },
 ): StreamIdentity {
-  const subject = `${bundlePrefix}${bundleName}/${cluster.namespace}/${cluster.name}`;
-  return { notification, destination, gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, target, subject };
+  return identityOf(rule, gitRepo, `${bundlePrefix}${bundleName}/${cluster.namespace}/${cluster.name}`);
 }
 
 export function clusterSubject({ name }: { readonly name: string }): string {

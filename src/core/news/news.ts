@@ -2,7 +2,7 @@ import type { Message } from "../message/message.ts";
 import { asksFor } from "../message/asks-for.ts";
 import { receivedBy, assumeReceived, forgetPositions } from "../delivery/stream/received.ts";
 import type { Rule } from "../notification/rule.ts";
-import type { DeliveryEffect } from "../delivery/stream/effect.ts";
+import { type DeliveryEffect, noteUnsent } from "../delivery/stream/effect.ts";
 import { resume } from "../delivery/deciding/orphan.ts";
 import { partGroup } from "../delivery/stream/part.ts";
 import { enqueue } from "../delivery/stream/queue.ts";
@@ -20,13 +20,18 @@ import { withPagesOf } from "../message/commit-urls.ts";
  * last reported state is not quiet (`isQuiet`: deployed, online). It is **closed** once the quiet state is reported, or is
  * reached and the rule does not ask for it.
  */
-export interface News {
+interface News {
   readonly identity: StreamIdentity;
   readonly rule: Rule;
   /** The current state; null if it is uncertain, and then nothing changes. */
   readonly message: Message | null;
   /** True for the normal state, which a receiver assumes without any message. */
   readonly isQuiet: boolean;
+}
+
+/** News whose state is certain. */
+interface CertainNews extends Pick<News, "identity" | "rule"> {
+  readonly message: Message;
 }
 
 /** Passes a subject's current state to its stream. `isOpen`: the stream still has a message to send or a state to remember. */
@@ -51,19 +56,23 @@ export function reportNews(state: DeliveryState, news: News, now: number): { isO
   const { kind, superseded, overflowed } = enqueue(stream, rule, message);
   if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
   state.active.add(stream);
-  const count = superseded + overflowed;
-  return count === 0
-    ? { isOpen: true, effects: [] }
-    : {
-        isOpen: true,
-        effects: [{ kind: "note", note: { kind: overflowed > 0 ? "fellOff" : "superseded", stream: stream.key, count } }],
-      };
+  return { isOpen: true, effects: noteUnsent(overflowed > 0 ? "fellOff" : "superseded", stream.key, superseded + overflowed) };
+}
+
+/** Like `reportNews`. But if the rule asks only for the end of a state, the state is remembered, so that its end is news. */
+export function reportOrRemember(state: DeliveryState, news: News, now: number): DeliveryEffect[] {
+  const { identity, rule, message, isQuiet } = news;
+  if (state.streams.has(streamKey(identity))) return reportNews(state, news, now).effects;
+  if (message === null || isQuiet) return [];
+  if (asksFor(rule, message).kind !== "no") return reportNews(state, news, now).effects;
+  rememberNews(state, { identity, rule, message }, now);
+  return [];
 }
 
 /** Records an error of `when`. One for each destination and namespace is enough to show the user the problem. */
 function noteUndecided(
   state: DeliveryState,
-  { identity, rule, message, error }: { identity: StreamIdentity; rule: Rule; message: Message; error: string },
+  { identity, rule, message, error }: CertainNews & { error: string },
 ): DeliveryEffect[] {
   const key = partGroup({ ...identity, namespace: identity.gitRepoNamespace, shard: state.shard });
   if (state.undecided.has(key)) return [];
@@ -72,21 +81,13 @@ function noteUndecided(
 }
 
 /** Records a state that is not quiet without sending it, so that its end is news. */
-export function rememberNews(
-  state: DeliveryState,
-  { identity, rule, message }: { identity: StreamIdentity; rule: Rule; message: Message },
-  now: number,
-): void {
+export function rememberNews(state: DeliveryState, { identity, rule, message }: CertainNews, now: number): void {
   const stream = begin(state, { identity, rule, message }, now);
   assumeReceived(stream, message);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 
-function begin(
-  state: DeliveryState,
-  { identity, rule, message }: { identity: StreamIdentity; rule: Rule; message: Message },
-  now: number,
-): StreamState {
+function begin(state: DeliveryState, { identity, rule, message }: CertainNews, now: number): StreamState {
   const stream = openStream(state, identity);
   followGitRepo(stream, message.gitRepo);
   takeRule(state, { stream, rule }, now);

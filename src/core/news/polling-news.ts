@@ -1,11 +1,11 @@
 import type { CoreState } from "../state/core-state.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
-import { rememberNews, reportNews } from "./news.ts";
+import { reportOrRemember } from "./news.ts";
 import { pollingSubject } from "./news-identity.ts";
-import { streamKey } from "../delivery/stream/stream.ts";
+import { identityOf, streamKey } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
-import { asksFor, mayAskFor } from "../message/asks-for.ts";
+import { mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import { pollingEvents } from "../notification/schema/destination-events.ts";
 import type { Rule } from "../notification/rule.ts";
@@ -27,26 +27,17 @@ export function reportPolling(
 ): { wakeAtMs: number; effects: DeliveryEffect[] } {
   const silent = { wakeAtMs: Infinity, effects: [] };
   if (rule.target !== "" || !asksForPolling(rule)) return silent;
-  const { notification, destination, target } = rule;
-  const named = { gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name };
-  const identity = { notification, destination, target, ...named, subject: pollingSubject };
+  const identity = identityOf(rule, gitRepo, pollingSubject);
   const isKnown = state.delivery.streams.has(streamKey(identity));
   const isUnreadable = gitRepo.gitPolling?.status === "False";
   if (!isUnreadable && !isKnown) return silent;
   const atMs = isUnreadable ? unreadableAtMs(rule, { gitRepo, memory }) : now;
   if (atMs > now) return { wakeAtMs: atMs, effects: [] };
   const event = isUnreadable ? "GitRepoUnreadable" : "GitRepoReadable";
-  const content = { event, target, gitRepo, key: memory.key, startedMs: gitRepo.gitPollingMs || now } as const;
+  const content = { event, target: "", gitRepo, key: memory.key, startedMs: gitRepo.gitPollingMs || now } as const;
   const message = composeNews({ ...content, failure: isUnreadable ? (gitRepo.gitPolling?.message ?? "") : "" }, now);
-  if (isKnown || asksFor(rule, message).kind !== "no") {
-    return {
-      wakeAtMs: Infinity,
-      effects: reportNews(state.delivery, { identity, rule, message, isQuiet: !isUnreadable }, now).effects,
-    };
-  }
-  // The rule asks only for `GitRepoReadable`. Remember the failure, so that its end is news.
-  rememberNews(state.delivery, { identity, rule, message }, now);
-  return silent;
+  const effects = reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isUnreadable }, now);
+  return { wakeAtMs: Infinity, effects };
 }
 
 /**

@@ -13,13 +13,13 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import { withReturns } from "../../git/visits.ts";
 import { compose } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
-import type { DeliveryEffect } from "../stream/effect.ts";
+import { type DeliveryEffect, noteUnsent } from "../stream/effect.ts";
 import { enqueue } from "../stream/queue.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { type SeenCommit, isOpen, emptyJournal } from "../stream/journal.ts";
 import { shownText } from "../stream/shown-text.ts";
 import { type DeliveryState, markUnsaved, openStream } from "../stream/state.ts";
-import type { StreamState } from "../stream/stream.ts";
+import { type StreamState, identityOf } from "../stream/stream.ts";
 import { attachStream } from "./attach-stream.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { withDrift, withVisits } from "./with-visits.ts";
@@ -59,9 +59,7 @@ const pendingPause = { freeMessages: 10, stepMs: 10_000 };
  */
 export function considerGate(state: DeliveryState, considered: Considered, now: number): Result {
   const { rule, rollout, memory } = considered;
-  const { notification, destination, target } = rule;
-  const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
-  const stream = openStream(state, { notification, destination, gitRepoNamespace, gitRepoName, target, subject: "" });
+  const stream = openStream(state, identityOf(rule, rollout.gitRepo, ""));
   const attachment = attachStream(state, { stream, rule, rollout, isDeserted: false }, now);
   if (attachment.kind === "postponed") return { ...hold(state, { stream, rule }, now), wakeAtMs: attachment.untilMs };
   const before = stream.gate;
@@ -127,9 +125,8 @@ function report(state: DeliveryState, pass: GatePass, now: number): Result {
   const watchedMs = message.event === "GitRepoReady" ? sight.watched.untilMs : Infinity;
   if (now >= watchedMs + (isQueued ? heardMs.toWait : heardMs.toQueue)) return { ...hold(state, pass, now), lookAtMs: now };
   if (!isQueued) recordGate(stream, { ...gate, messages: gate.messages + 1 });
-  const { superseded: count } = enqueue(stream, rule, isQueued ? last : message);
-  const note = { kind: "superseded", stream: stream.key, count } as const;
-  return { ...idle, wakeAtMs: watchedMs + heardMs.toWait, effects: count === 0 ? [] : [{ kind: "note", note }] };
+  const { superseded } = enqueue(stream, rule, isQueued ? last : message);
+  return { ...idle, wakeAtMs: watchedMs + heardMs.toWait, effects: noteUnsent("superseded", stream.key, superseded) };
 }
 
 /** The text that the message's commit shows; "" if that is not certain, or if another commit needs a write. */

@@ -1,4 +1,4 @@
-import type { DeliveryEffect } from "../stream/effect.ts";
+import { type DeliveryEffect, noteUnsent } from "../stream/effect.ts";
 import { withdrawWaiting } from "../stream/queue.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { Pass } from "./pass.ts";
@@ -6,8 +6,7 @@ import type { Pass } from "./pass.ts";
 /** Withdraws waiting messages that may no longer be true. A message in flight stays, and under `every` all stay. */
 export function withdraw(state: DeliveryState, { stream, rule }: Omit<Pass, "rollout">, now: number): DeliveryEffect[] {
   const count = rule.order === "every" ? 0 : withdrawWaiting(stream);
-  if (count === 0) return [];
   // The Delivery stores the counts of pending and failing streams.
-  markUnsaved(state, stream, { isUrgent: false, now });
-  return [{ kind: "note", note: { kind: "superseded", stream: stream.key, count } }];
+  if (count > 0) markUnsaved(state, stream, { isUrgent: false, now });
+  return noteUnsent("superseded", stream.key, count);
 }

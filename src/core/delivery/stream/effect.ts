@@ -64,3 +64,8 @@ export type Note =
       readonly reason: string;
       readonly failures: number;
     };
+
+/** The note on messages that will never be sent, if there are any. */
+export function noteUnsent(kind: "superseded" | "fellOff", stream: string, count: number): DeliveryEffect[] {
+  return count === 0 ? [] : [{ kind: "note", note: { kind, stream, count } }];
+}

@@ -51,6 +51,16 @@ export function isMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphane
   return isLeft && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
 }
 
+export type ReportingRule = Pick<StreamIdentity, "notification" | "destination" | "target">;
+
+export function identityOf(
+  { notification, destination, target }: ReportingRule,
+  gitRepo: { readonly namespace: string; readonly name: string },
+  subject: string,
+): StreamIdentity {
+  return { notification, destination, gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, target, subject };
+}
+
 export function streamKey(identity: StreamIdentity): string {
   const { notification } = identity;
   const named = `${notification.kind}/${notification.namespace}/${notification.name}/${identity.destination}`;
