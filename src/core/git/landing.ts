@@ -24,6 +24,17 @@ export interface Landings {
   readonly root: string;
 }
 
+/** How Fleet's commit differs from the ledger's. */
+export interface LandingsBetween {
+  /** The landings that only the new commit has, and those that only the ledger's has. Oldest first. */
+  readonly gained: readonly Landing[];
+  readonly lost: readonly Landing[];
+  /** From the commit at which `lost` begins to that at which `gained` does. Both commits have its landings, so only its lines count. */
+  readonly between?: LandingsBetween | undefined;
+  /** False if the lists leave a gap, or could not be had. Their lines then prove nothing. */
+  readonly isExact: boolean;
+}
+
 export interface ChangedFile {
   readonly path: string;
   /** Differs from `path` if the file was moved. */

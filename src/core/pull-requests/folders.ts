@@ -43,6 +43,11 @@ export function nearest(found: readonly Place[]): Place {
   return places.find((it) => found.includes(it)) ?? "unclear";
 }
 
+/** False if a file in this place plainly belongs to something else. */
+export function mayConcern(place: Place): boolean {
+  return place === "inside" || place === "unclear";
+}
+
 /** `a/b` gives `a` and `a/b`. */
 function withParents(path: string): readonly string[] {
   return path.split("/").map((_, index, names) => names.slice(0, index + 1).join("/"));

@@ -1,5 +1,5 @@
 import type { PullRequest } from "../git/relation.ts";
-import type { Place } from "./folders.ts";
+import { type Place, mayConcern } from "./folders.ts";
 import type { Trace } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
 
@@ -81,11 +81,10 @@ export const words = [
   "reverted",
   "rolledBack",
 ] as const;
-export type Word = (typeof words)[number];
 
 /** An entry's word, with all that a text about it needs. */
 export interface EntryState extends Moment {
-  readonly word: Word;
+  readonly word: (typeof words)[number];
   /** The landings that reverted it, changed it, hold it up, or mended its failure: "#14", or a short SHA. */
   readonly by?: readonly string[] | undefined;
   /** The other landings that the change, or the failure, may belong to. */
@@ -127,6 +126,11 @@ export function isGreen({ word, hasFailed }: Pick<EntryState, "word" | "hasFaile
 
 export function hasLeft({ leftWith }: Entry): boolean {
   return leftWith !== undefined;
+}
+
+/** Until Fleet has shown whether the entry changed the target, its files say so. */
+export function mayHaveChanged({ impact, place }: Entry): boolean {
+  return impact === undefined ? mayConcern(place) : impact === "own";
 }
 
 /** For people: "#2", or a short SHA. `sign` is the host's character before a number. */

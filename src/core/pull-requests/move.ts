@@ -1,18 +1,7 @@
-import { type Landing, withCarried } from "../git/landing.ts";
-import { type Place, type Placing, nearest } from "./folders.ts";
+import { type Landing, type LandingsBetween, withCarried } from "../git/landing.ts";
+import { type Place, type Placing, mayConcern, nearest } from "./folders.ts";
 import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts";
 import { type Diff, type LaterChange, diffOf, diffWithout, inDoubt, linesOf, traceAfter, traceOf } from "./trace.ts";
-
-/** How Fleet's commit differs from the ledger's. */
-export interface LandingsBetween {
-  /** The landings that only the new commit has, and those that only the ledger's has. Oldest first. */
-  readonly gained: readonly Landing[];
-  readonly lost: readonly Landing[];
-  /** From the commit at which `lost` begins to that at which `gained` does. Both commits have its landings, so only its lines count. */
-  readonly between?: LandingsBetween;
-  /** False if the lists leave a gap, or could not be had. Their lines then prove nothing. */
-  readonly isExact: boolean;
-}
 
 export interface Move extends LandingsBetween {
   readonly to: Moment;
@@ -73,10 +62,7 @@ class Moving {
     for (const it of this.entries.values()) if (it.leftWith === this.#from.commit) this.#put({ ...it, content: "undone" });
   }
 
-  #applyLines(
-    { lost, between, gained }: Pick<LandingsBetween, "lost" | "gained"> & { between?: LandingsBetween | undefined },
-    name: string,
-  ): void {
+  #applyLines({ lost, between, gained }: Omit<LandingsBetween, "isExact">, name: string): void {
     for (const landing of lost.toReversed()) this.#apply(landing, { diff: wholeDiff(landing), sign: -1, name });
     if (between !== undefined) this.#applyLines(between, name);
     for (const landing of gained) this.#apply(landing, { diff: wholeDiff(landing), sign: 1, name });
@@ -133,8 +119,7 @@ class Moving {
   }
 
   #apply(landing: Landing, change: Omit<LaterChange, "mayConcern">): void {
-    const place = this.#placeOf(landing);
-    const later = { ...change, mayConcern: place === "inside" || place === "unclear" };
+    const later = { ...change, mayConcern: mayConcern(this.#placeOf(landing)) };
     for (const entry of this.entries.values()) {
       const trace = traceAfter(entry, later);
       // A change that the other history has too, line for line, has not left.

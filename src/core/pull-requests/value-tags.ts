@@ -1,9 +1,9 @@
 import { isSameValue } from "../fleet/same-record.ts";
 import { type Version, isSameVersion, listedVersions, versionsMax } from "../fleet/version.ts";
-import { type ChangedFile, type Landing, mayHoldValues } from "../git/landing.ts";
+import { type ChangedFile, type Landing, type LandingsBetween, mayHoldValues } from "../git/landing.ts";
 import type { TagEdits } from "../git/tag-edits.ts";
 import type { TargetBundle, TargetBundles } from "../rollout/rollout.ts";
-import type { Placing } from "./folders.ts";
+import { type Placing, mayConcern } from "./folders.ts";
 
 /*
  * Fleet keeps the Helm values of fleet.yaml in a Secret, so an image's tag in them is seen only in the diff that sets it. A diff does
@@ -44,26 +44,18 @@ const bundlesMax = 30;
 const noEdits: Edits = { removed: [], added: [], others: "none" };
 const unclear: Edits = { ...noEdits, others: "unclear" };
 
-/** The fields of `LandingsBetween` in move.ts that tags need. */
-interface Way {
-  readonly gained: readonly Landing[];
-  readonly lost: readonly Landing[];
-  readonly between?: object;
-  readonly isExact: boolean;
-}
-
 /** Adds the diffs on the way to another commit. */
-export function tagsAfterMove(tags: ValueTags | undefined, way: Way, place: Placing): ValueTags | undefined {
+export function tagsAfterMove(tags: ValueTags | undefined, way: LandingsBetween, place: Placing): ValueTags | undefined {
   if (tags === undefined) return undefined;
   const { before, edits } = tags.ran === undefined ? tags : { before: tags.ran, edits: noEdits };
   const { gained, lost, between, isExact } = way;
   if (!isExact || between !== undefined || [...gained, ...lost].some((it) => it.files === null))
     return { before, edits: unclear };
-  const mayConcern = (it: ChangedFile) => mayHoldValues(it) && ["inside", "unclear"].includes(place(it));
-  const of = (landings: Way["gained"]) =>
+  const maySetTags = (it: ChangedFile) => mayHoldValues(it) && mayConcern(place(it));
+  const of = (landings: readonly Landing[]) =>
     landings
       .flatMap((it) => it.files ?? [])
-      .filter(mayConcern)
+      .filter(maySetTags)
       .map(editsOf);
   const undone = of(lost).map((it) => ({ ...it, removed: it.added, added: it.removed }));
   return { before, edits: [...undone.reverse(), ...of(gained)].reduce(sum, edits) };

@@ -7,6 +7,7 @@ import {
   hasLeft,
   isGreen,
   isOpen,
+  mayHaveChanged,
   nameOf,
   withEntries,
 } from "./ledger.ts";
@@ -123,8 +124,9 @@ function suspicion({ entries, lastChange }: Ledger, trouble: Trouble): (entry: E
   // Changes that first ran together cannot be told apart by what happens afterwards.
   const ranMs = entries.findLast((it) => it.cameWith === cause && it.impact === "own")?.ran?.ms ?? -Infinity;
   const isSoon = (standingSinceMs ?? trouble.ms) - ranMs <= unhealthyAfterSuccessMs;
-  return ({ impact, place, state, cameWith, ran }) => {
-    if (impact === undefined ? place === "elsewhere" || place === "nowhere" : impact === "none") return false;
+  return (entry) => {
+    if (!mayHaveChanged(entry)) return false;
+    const { state, cameWith, ran } = entry;
     const hasRun = isGreen(state) || (state.word === "failed" && ran !== undefined);
     if (hasRun) return (isSoon && ran?.ms === ranMs) || failedNames.some((it) => state.offline?.names.includes(it));
     if (!isOpen(state)) return false;

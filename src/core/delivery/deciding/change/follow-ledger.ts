@@ -1,11 +1,12 @@
 import { isOnHost } from "../../../destination/kinds.ts";
 import { traitsOf } from "../../../destination/traits.ts";
+import type { LandingsBetween } from "../../../git/landing.ts";
 import { isOfSameRef, withReturns } from "../../../git/visits.ts";
 import type { Rule } from "../../../notification/rule.ts";
 import { bounded } from "../../../pull-requests/bounded.ts";
-import { placing } from "../../../pull-requests/folders.ts";
+import { mayConcern, placing } from "../../../pull-requests/folders.ts";
 import { type Departure, type Entry, type Ledger, type Moment } from "../../../pull-requests/ledger.ts";
-import { type LandingsBetween, moved } from "../../../pull-requests/move.ts";
+import { moved } from "../../../pull-requests/move.ts";
 import { withImpacts } from "../../../pull-requests/impacts.ts";
 import { tagsAfterMove, tagsAfterSuccess } from "../../../pull-requests/value-tags.ts";
 import { afterFailure, afterSuccess, afterUnseenFailure, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
@@ -157,7 +158,7 @@ function withShownChange(ledger: Ledger, { turn, rule, isFinal }: { turn: SeenCo
   if (change === undefined || (change === "none" && !isFinal)) return ledger;
   const placed = withImpacts(ledger, { commit, change, mayHaveComeEarlier });
   // Under `skip` these get no word, and their files show that they lose nothing in a rollback.
-  const isSkipped = ({ impact, place }: Entry) => impact === "none" && (place === "elsewhere" || place === "nowhere");
+  const isSkipped = ({ impact, place }: Entry) => impact === "none" && !mayConcern(place);
   if (rule.unchanged !== "skip" || !placed.entries.some(isSkipped)) return placed;
   return { ...placed, entries: placed.entries.filter((it) => !isSkipped(it)) };
 }

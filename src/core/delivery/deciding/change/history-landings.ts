@@ -1,12 +1,12 @@
-import type { PullRequest } from "../../../git/relation.ts";
 import { commitUrls } from "../../../message/commit-urls.ts";
 import { reportedText } from "../../../message/compose.ts";
 import type { HistoryLandings } from "../../../message/for-history.ts";
-import type { Message, NamedPullRequest } from "../../../message/message.ts";
-import { type Entry, hasLeft } from "../../../pull-requests/ledger.ts";
+import type { Message } from "../../../message/message.ts";
+import { mayConcern } from "../../../pull-requests/folders.ts";
+import { type Entry, hasLeft, mayHaveChanged } from "../../../pull-requests/ledger.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Draft } from "../pass.ts";
-import { mayHaveChanged, namedPullRequests, newsIn } from "./pull-request-news.ts";
+import { namedPullRequests, newsIn, withoutState } from "./pull-request-news.ts";
 
 /** A push whose text is not in memory, as after a restart, costs a question. Older ones go without their title. */
 const askedPushesMax = 10;
@@ -16,7 +16,8 @@ export function historyLandings(draft: Draft, message: Message, knowledge: Knowl
   const { ledger, rollout, journal } = draft;
   const { listed, others } = newsIn(draft);
   const news = [...listed, ...others];
-  const touches = touchTest(draft);
+  // After a gap, Fleet's ids show what all the unlisted commits did together. Only a landing's files say what it did itself.
+  const touches = (entry: Entry) => (hasGap(draft) ? mayConcern(entry.place) : mayHaveChanged(entry));
   // The history keeps the last change of the rollout that a commit without a change continues.
   const isQuiet = journal.turns.at(-1)?.change === "none" && !message.rollout.changed && !hasGap(draft);
   const last = isQuiet ? undefined : lastChangeIn(draft);
@@ -43,18 +44,9 @@ export function historyLandings(draft: Draft, message: Message, knowledge: Knowl
   };
 }
 
-function withoutState({ impact: _impact, state: _state, ...pullRequest }: NamedPullRequest): PullRequest {
-  return pullRequest;
-}
-
 /** True if the ledger has passed commits that it could not list, or has just begun. */
 export function hasGap({ ledger, received }: Pick<Draft, "ledger" | "received">): boolean {
   return (ledger.gapVersion ?? 0) > received.toldVersion;
-}
-
-/** After a gap, Fleet's ids show what all the unlisted commits did together. Only a landing's files say what it did itself. */
-function touchTest(draft: Draft): (entry: Entry) => boolean {
-  return hasGap(draft) ? ({ place }) => place === "inside" || place === "unclear" : mayHaveChanged;
 }
 
 /** Among landings that came together, one in the GitRepo's own folders explains the change best. */

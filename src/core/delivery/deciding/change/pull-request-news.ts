@@ -5,7 +5,7 @@ import { reportedPullRequest } from "../../../message/compose.ts";
 import type { Fate, Message, NamedPullRequest } from "../../../message/message.ts";
 import { fateOfState } from "../../../message/pull-request-view.ts";
 import type { EventType, Rule } from "../../../notification/rule.ts";
-import { type Entry, type Ledger, hasLeft, isGreen, isOpen } from "../../../pull-requests/ledger.ts";
+import { type Entry, type Ledger, hasLeft, isGreen, isOpen, mayHaveChanged } from "../../../pull-requests/ledger.ts";
 import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
 import { isWithoutSuccess } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
@@ -66,11 +66,15 @@ export function withNews(draft: Draft, message: Message, knowledge: Knowledge): 
   return {
     ...message,
     // A webhook stores its whole message, and shows no more than the list.
-    pullRequests: repeatsMessage ? pullRequests.map(({ impact: _impact, state: _state, ...it }) => it) : pullRequests,
+    pullRequests: repeatsMessage ? pullRequests.map(withoutState) : pullRequests,
     ...(alsoConcerned.length > 0 && { alsoConcerned }),
     ...((meansDeployed(event) || (showsWords(rule) && !(marksCommits && draft.isRestated))) && { ledgerVersion: ledger.version }),
     fates: [...message.fates, ...fates],
   };
+}
+
+export function withoutState({ impact: _impact, state: _state, ...pullRequest }: NamedPullRequest): NamedPullRequest {
+  return pullRequest;
 }
 
 /** The entries that the event is about, and the others that have a new word. */
@@ -90,7 +94,6 @@ function isOfThisOutcome({ state, isLeftOut }: Entry, { rollout, rolledBackFrom 
   return rolledBackFrom === "" || state.ms >= rollout.startedMs;
 }
 
-/** The entries that the event is about. */
 function listedIn(
   entries: readonly Entry[],
   { rule, received, rollout, event }: Draft,
@@ -113,10 +116,6 @@ function listedIn(
 /** Under `unchanged: skip`, a pull request that changed nothing here hears nothing. */
 export function isAskedFor({ impact }: Entry, rule: Rule | null): boolean {
   return impact !== "none" || rule?.unchanged !== "skip";
-}
-
-export function mayHaveChanged({ impact, place }: Entry): boolean {
-  return impact === undefined ? place === "inside" || place === "unclear" : impact === "own";
 }
 
 /** The pull requests among the entries. null: an answer is missing. */

@@ -6,7 +6,7 @@ import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
 import { type Journal, ranBefore } from "../../stream/journal.ts";
 import type { LastRun } from "../../stream/last-run.ts";
 import type { Draft } from "../pass.ts";
-import { withValueTags } from "./versions.ts";
+import { bundlesOnTarget, isShown, withValueTags } from "./versions.ts";
 
 /** The room for a target's bundles in each stream: some 100 with their versions, and 300 without. */
 const bundlesBytesMax = 16_384;
@@ -17,7 +17,7 @@ export function withLastRun(journal: Journal, { before, rollout }: { before: Jou
   const hasAnotherRun = journal.runs !== before.runs;
   const previous = hasAnotherRun ? before.runs : known.previous;
   let lastRun = known;
-  if (rollout.phase === "ready") lastRun = ranWell({ ...known, previous }, rollout);
+  if (rollout.phase === "ready") lastRun = { previous, bundles: bundlesOf(rollout, known), changes: changesOf(known, rollout) };
   // The clusters have proved the former commit, while Fleet shows a failed one.
   else if (hasAnotherRun) lastRun = { previous, bundles: bundlesOf(rollout, known), touched: [] };
   return isSameRun(lastRun, journal.lastRun) ? journal : { ...journal, lastRun };
@@ -78,22 +78,16 @@ function followed(known: LastRun, { runs, rollout }: { runs: string; rollout: Ro
   };
 }
 
-function ranWell(known: LastRun, rollout: Rollout): LastRun {
-  return { previous: known.previous, bundles: bundlesOf(rollout, known), changes: changesOf(known, rollout) };
-}
-
-function changesOf({ bundles, touched, changes }: LastRun, { targetBundles, phase }: Rollout): LastRun["changes"] {
+function changesOf({ bundles, touched, changes }: LastRun, rollout: Rollout): LastRun["changes"] {
+  const { targetBundles } = rollout;
   if (touched === undefined) return changes;
   if (bundles === undefined || targetBundles === undefined) return undefined;
-  // A target can be ready while another one still lacks a BundleDeployment.
-  return targetBundles.isComplete || phase === "ready" ? changesSince({ bundles, touched }, targetBundles.byName) : undefined;
+  return isShown(rollout) ? changesSince({ bundles, touched }, targetBundles.byName) : undefined;
 }
 
-function bundlesOf({ targetBundles }: Rollout, known: LastRun): readonly BundleFacts[] | undefined {
-  if (targetBundles === undefined) return undefined;
-  const bundles = [...targetBundles.byName.values()].filter((it) => it.isOnTarget).map((it) => it.facts);
-  // The order of Fleet's objects differs after a restart, and must not cost a write.
-  bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
+function bundlesOf(rollout: Rollout, known: LastRun): readonly BundleFacts[] | undefined {
+  if (rollout.targetBundles === undefined) return undefined;
+  const bundles = bundlesOnTarget(rollout);
   if (isSameValue(bundles, known.bundles)) return known.bundles;
   const fits = (list: readonly BundleFacts[]) => JSON.stringify(list).length <= bundlesBytesMax;
   if (fits(bundles)) return bundles;

@@ -2,7 +2,7 @@ import { helmOpNameOf, isExact } from "../../../fleet/helm-op.ts";
 import { type Version, isSameVersion, isTag, listedVersions } from "../../../fleet/version.ts";
 import { type BundleChange, type Changes, imageChanges, imagesMax } from "../../../message/changes.ts";
 import { type BundleTags, tagsOn } from "../../../pull-requests/value-tags.ts";
-import type { Rollout } from "../../../rollout/rollout.ts";
+import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
 import { cut } from "../../../template/cut.ts";
 import { oneLine } from "../../../template/one-line.ts";
 import { attemptOf } from "../../stream/receiver-position.ts";
@@ -20,11 +20,14 @@ export function versionsOf({ rollout, ledger, journal }: Sources & Pick<Draft, "
   // After a new revision or branch, Fleet may write the new content under the name of the commit that runs (fleet-facts §1.5).
   const isRepeat = journal.runs === rollout.key.commit && journal.attempt !== attemptOf(rollout.key);
   if (!isShown(rollout) || (isRepeat && rollout.phase === "deploying")) return undefined;
-  const bundles = [...(rollout.targetBundles?.byName.values() ?? [])].filter((it) => it.isOnTarget).map((it) => it.facts);
-  // The order of Fleet's objects differs after a restart, and must not cost a write.
-  bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
   const ofValues = valueTags({ rollout, ledger }).flatMap((it) => it.tags);
-  return listedVersions([...pinOf(rollout), ...ofValues, ...bundles.flatMap((it) => it.versions ?? [])]);
+  return listedVersions([...pinOf(rollout), ...ofValues, ...bundlesOnTarget(rollout).flatMap((it) => it.versions ?? [])]);
+}
+
+/** Sorted by name, because the order of Fleet's objects differs after a restart, and must not cost a write. */
+export function bundlesOnTarget({ targetBundles }: Rollout): readonly BundleFacts[] {
+  const bundles = [...(targetBundles?.byName.values() ?? [])].filter((it) => it.isOnTarget).map((it) => it.facts);
+  return bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
 /** Adds the images that a rollout changes in Helm values. */
@@ -53,7 +56,7 @@ function valueTags({ rollout, ledger }: Sources): readonly BundleTags[] {
 }
 
 /** A target can be ready while another one still lacks a BundleDeployment. */
-function isShown({ targetBundles, phase }: Rollout): boolean {
+export function isShown({ targetBundles, phase }: Rollout): boolean {
   return targetBundles?.isComplete === true || phase === "ready";
 }
 
