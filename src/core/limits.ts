@@ -21,7 +21,7 @@ export const limits = {
   /** A check-in may be this late. If it is later, the agent was away. */
   checkinLateMs: 60_000,
 
-  // -- core/history
+  // -- core/git
   /** Fleet may poll before the host's API shows a commit; until then it is "unknown for now". */
   commitUnknownForNowMs: 300_000,
   /** A commit or repository that is not on its host is asked for again hourly. */

@@ -7,7 +7,7 @@ import { sweepOrphans } from "./delivery/deciding/orphan.ts";
 import { unpark } from "./delivery/sending/unpark.ts";
 import type { CommentRow } from "./message/comment-row.ts";
 import type { Message } from "./message/message.ts";
-import type { InquiryAnswer } from "./git/known-git.ts";
+import type { InquiryAnswer } from "./git/inquiry-answer.ts";
 import type { Inquiry } from "./git/inquiry.ts";
 import { repositoryKeyOf } from "./git/parse-repository.ts";
 import { isSelectedAlike } from "./notification/resolving/match.ts";
@@ -99,10 +99,7 @@ export function dueMs(state: CoreState): number {
   );
 }
 
-/**
- * The rows of a pull request's comment, for the destination that writes it; null while git history is missing. This runs between
- * steps and changes nothing.
- */
+/** The rows of a pull request's comment, for the destination that writes it. This runs between steps and changes nothing. */
 export function rowsFor(
   state: CoreState,
   { stream, message, pullRequest }: { stream: string; message: Message; pullRequest: PullRequest },

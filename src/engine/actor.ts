@@ -1,5 +1,5 @@
 import type { OthersDocuments } from "../core/shards/take-over.ts";
-import type { InquiryAnswer } from "../core/git/known-git.ts";
+import type { InquiryAnswer } from "../core/git/inquiry-answer.ts";
 import type { Inquiry } from "../core/git/inquiry.ts";
 import type { CoreEffect } from "../core/state/core-effect.ts";
 import type { CoreState } from "../core/state/core-state.ts";

@@ -1,3 +1,4 @@
+import { forgetOldest } from "../core/git/forget-oldest.ts";
 import type { SlotMemory } from "../destinations/destination.ts";
 import { KeyedQueue } from "../clock/keyed-queue.ts";
 
@@ -30,6 +31,5 @@ export class SlotMemories {
 function put<Value>(values: Map<string, Value>, slot: string, value: Value | null): void {
   values.delete(slot);
   if (value !== null) values.set(slot, value);
-  const [oldest] = values.keys();
-  if (values.size > slotsKnownMax && oldest !== undefined) values.delete(oldest);
+  forgetOldest(values, slotsKnownMax);
 }

@@ -1,6 +1,6 @@
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { HostAccount } from "../core/destination/account.ts";
-import type { InquiryAnswer } from "../core/git/known-git.ts";
+import type { InquiryAnswer } from "../core/git/inquiry-answer.ts";
 import type { Repository } from "../core/git/relation.ts";
 import type { HistoryPlace, KeptHistory } from "../core/rollout-history/kept-history.ts";
 

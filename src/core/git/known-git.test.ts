@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { limits } from "../limits.ts";
-import { KnownGit, type InquiryAnswer, branchHeadMs } from "./known-git.ts";
+import type { InquiryAnswer } from "./inquiry-answer.ts";
+import { KnownGit, branchHeadMs } from "./known-git.ts";
 
 const repository = { host: "github.com", owner: "acme", name: "shop" };
 const pair = { repository, base: "a", head: "b" };

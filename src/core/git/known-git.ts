@@ -13,8 +13,6 @@ import type { CommitNode, LandedText, PullRequest, RelationOrUnknown, Repository
 /** A branch's head is asked for at most this often for each branch. */
 export const branchHeadMs = 15_000;
 
-export type { InquiryAnswer };
-
 interface Pair {
   readonly repository: Repository | null;
   readonly base: string;

@@ -6,6 +6,8 @@
 export type Relation = "same" | "ahead" | "behind" | "diverged" | "unknownEver";
 export type Unknown = "unknownYet" | "unknownEver";
 export type RelationOrUnknown = Relation | Unknown;
+/** Finds the relation of `head` to `base`. */
+export type RelationOf = (base: string, head: string) => RelationOrUnknown;
 
 /** The repository of a GitRepo, from any form of `spec.repo`. `host` is lower case; `owner` and `name` keep their case. */
 export interface Repository {

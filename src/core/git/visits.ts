@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import type { RelationOrUnknown } from "./relation.ts";
+import type { RelationOf } from "./relation.ts";
 
 // Git gives no order to two releases on different branches. The order in which they came to a GitRepo does. It is kept like a
 // browser's history: a return moves nothing, and a new commit replaces the releases that were taken back.
@@ -22,8 +22,6 @@ export interface Visitor {
   readonly isNew: boolean;
   readonly isReady: boolean;
 }
-
-type RelationOf = (base: string, head: string) => RelationOrUnknown;
 
 export const visitsMax = 20;
 const commitLength = 12;

@@ -1,10 +1,7 @@
-import type { RelationOrUnknown } from "../git/relation.ts";
+import type { RelationOf } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { ClusterCounts, GitRepoCounts, Rollout } from "../rollout/rollout.ts";
 import type { RepositoryGroup } from "./repository-group.ts";
-
-/** The relation of `head` to `base` in git's history. */
-export type RelationOf = (base: string, head: string) => RelationOrUnknown;
 
 /**
  * The rollout of a group, for the newest commit that any member shows. It is ready when all members have deployed exactly that

@@ -132,7 +132,7 @@ export function reassign(
 }
 
 /** The commit that answers for what the cluster was given. For an object that was there at first sight, only `changedBy` names one. */
-export function causeOf({ givenBy, changedBy, wantedId, givenId }: Assignment): string {
+function causeOf({ givenBy, changedBy, wantedId, givenId }: Assignment): string {
   return givenBy || (wantedId === givenId ? changedBy : "");
 }
 

@@ -102,7 +102,7 @@ function followCommit({ stream, gate, rollout, knowledge }: GatePass): Gate {
     (it): SeenCommit => ({ commit: it.commit, shows: it.shows, outcome: "open" }),
   );
   recordJournal(stream, withVisits({ ...emptyJournal, turns }, { stream, rollout }));
-  const relation = withReturns((base, head) => knowledge.relation(base, head), stream.journal.visits);
+  const relation = withReturns(knowledge.relation, stream.journal.visits);
   const passed = Object.entries(gate.passed)
     .filter(([sha]) => turns.some((it) => it.commit === sha))
     .map(([sha, it]) => [sha, rollout.wanted && relation(sha, commit) === "behind" ? "rolledBack" : it] as const);

@@ -47,7 +47,7 @@ export type Decision =
   | { readonly kind: "nothing"; readonly reason: SilenceReason; readonly wakeAtMs: number }
   | { readonly kind: "undecided"; readonly message: Message; readonly error: string }
   | { readonly kind: "settled" }
-  | { readonly kind: "awaitGit"; readonly reason: "relation" | "pullRequests"; readonly wakeAtMs: number }
+  | { readonly kind: "awaitGit"; readonly wakeAtMs: number }
   | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" }
   | { readonly kind: "say"; readonly message: Message };
 
@@ -93,11 +93,10 @@ export function decide(
   const relation = orderOf({ rule, rollout, journal }, knowledge);
   const admission = admit({ seen: positions, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
   // Unplaced messages were decided earlier, so they must be queued first.
-  if (admission.kind === "awaitGit" || stream.unplaced.length > 0)
-    return { kind: "awaitGit", reason: "relation", wakeAtMs: gitDeadlineMs };
+  if (admission.kind === "awaitGit" || stream.unplaced.length > 0) return { kind: "awaitGit", wakeAtMs: gitDeadlineMs };
   if (admission.kind === "unconfirmed") return admission;
   const back = stepBack(received, { ...admission, commit }, { relation });
-  if (back === null) return { kind: "awaitGit", reason: "relation", wakeAtMs: gitDeadlineMs };
+  if (back === null) return { kind: "awaitGit", wakeAtMs: gitDeadlineMs };
   const news = nextEvent({ stream, received, rule, rollout, journal, ledger }, back, now);
   const isReady = rollout.phase === "ready";
   const all = marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
@@ -153,14 +152,14 @@ function decideDraft(
   const { stream, received, rule, rollout } = draft;
   const bare = bareMessage(draft, now);
   if (!mayAskWithGit(rule, bare)) return nothing("notAsked");
-  if (awaitsLedger) return { kind: "awaitGit", reason: "pullRequests", wakeAtMs: gitDeadlineMs };
+  if (awaitsLedger) return { kind: "awaitGit", wakeAtMs: gitDeadlineMs };
   if (isSkipped(draft, bare)) return nothing("notAsked");
   const { preview } = knowledge;
   const complete = traitsOf(rule.config.type).keepsRollouts ? withHistoryDetails : withPullRequests;
   const message: Message | null = preview
     ? { ...bare, pullRequests: [{ ...preview, isPreview: true }] }
     : complete(draft, bare, knowledge);
-  if (message === null) return { kind: "awaitGit", reason: "pullRequests", wakeAtMs: gitDeadlineMs };
+  if (message === null) return { kind: "awaitGit", wakeAtMs: gitDeadlineMs };
   const answer = asksFor(rule, message);
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
   if (answer.kind === "no") return nothing("notAsked");

@@ -1,4 +1,4 @@
-import type { RelationOrUnknown } from "../../git/relation.ts";
+import type { RelationOf } from "../../git/relation.ts";
 import { isOfSameRef, withReturns } from "../../git/visits.ts";
 import { limits } from "../../limits.ts";
 import type { Fate } from "../../message/message.ts";
@@ -76,7 +76,7 @@ export function fatesToReport(
 export function fateOf(
   turn: SeenCommit,
   { turns, runs, visits }: Journal,
-  inGit: (base: string, head: string) => RelationOrUnknown,
+  inGit: RelationOf,
 ): Fate["fate"] | null | "unknownYet" {
   const now = turns.at(-1);
   if (now === undefined || isWithoutSuccess(turn)) return null;

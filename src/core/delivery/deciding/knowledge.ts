@@ -1,4 +1,4 @@
-import type { LandedText, PullRequest, RelationOrUnknown, Unknown } from "../../git/relation.ts";
+import type { LandedText, PullRequest, RelationOf, Unknown } from "../../git/relation.ts";
 import type { Landings } from "../../git/landing.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Layout } from "../../pull-requests/folders.ts";
@@ -7,8 +7,7 @@ import { isOnHost } from "../../destination/kinds.ts";
 
 /** The known git history of the repository. Reading an unknown fact records a question (core/git/known-git.ts). */
 export interface Knowledge {
-  /** The relation of `head` to `base`. */
-  relation(base: string, head: string): RelationOrUnknown;
+  readonly relation: RelationOf;
   /** The landings of base..head; with the base "", of head alone. */
   landings(base: string, head: string): Landings | Unknown;
   pullRequest(number: number): PullRequest | Unknown;

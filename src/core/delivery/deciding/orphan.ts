@@ -89,7 +89,7 @@ function closingFates({ stream, reason, knowledge }: Required<Left>): readonly F
   const active = isLeft ? journal.turns.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
   const fates = open.map(({ commit, ...turn }): { commit: string; fate: Fate["fate"] | "unknownYet" } => {
     if (reason !== "removed") return { commit, fate: "unreported" };
-    const fate = fateOf({ commit, ...turn }, journal, (base, head) => knowledge.relation(base, head));
+    const fate = fateOf({ commit, ...turn }, journal, knowledge.relation);
     if (fate === "unknownYet") return { commit, fate };
     const hasRun = fate === "deployed" || fate === "ran";
     return { commit, fate: !hasRun ? "removed" : isLeft ? "gone" : "ran" };

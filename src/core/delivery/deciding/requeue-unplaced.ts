@@ -14,7 +14,7 @@ import { possiblePositions, positionOf } from "../stream/receiver-position.ts";
  */
 export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
   const { visits } = stream.journal;
-  const order = withReturns((base, head) => knowledge.relation(base, head), visits);
+  const order = withReturns(knowledge.relation, visits);
   let overflowed = 0;
   for (let [message] = stream.unplaced; message !== undefined; [message] = stream.unplaced) {
     const { commit, rolledBackFrom } = positionOf(message);

@@ -24,7 +24,7 @@ export function orderOf(
   { rule, rollout: { gitRepo, wanted }, journal: { visits } }: Pick<Draft, "rule" | "rollout" | "journal">,
   knowledge: KnowledgeWithDeadline,
 ): Knowledge["relation"] {
-  const known = withReturns((base, head) => knowledge.relation(base, head), visits);
+  const known = withReturns(knowledge.relation, visits);
   const isPin = wanted && gitRepo.revision !== "" && helmOpNameOf(gitRepo.name) === null;
   if (!isPin || knowledge.isElsewhere !== true || isOnHost(rule.config)) return known;
   return (base, head) => {

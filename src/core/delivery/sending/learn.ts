@@ -108,7 +108,6 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
   if (stream.queue.some((it) => it.fates.length > 0)) state.toJudge.add(stream.gitRepoUid);
 }
 
-/** The state that each commit shows after the message. */
 function shownAfter(message: Message): ReadonlyMap<string, SeenCommit["shows"]> {
   const shows = new Map<string, SeenCommit["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
   if (message.event === "GitRepoRolledBack") shows.set(message.commit, "rolledBack");

@@ -16,7 +16,6 @@ const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
   GitRepoRemoved: "removed",
 };
 
-/** The message's rollout as a row of a comment. */
 export function rowOf(message: Message): CommentRow {
   const { clusters, failure, changed } = message.rollout;
   const headline = headlineOf(message);

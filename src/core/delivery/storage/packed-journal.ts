@@ -1,3 +1,4 @@
+import { isFullSha } from "../../git/copies.ts";
 import type { Visit } from "../../git/visits.ts";
 import { type Journal, type SeenCommit, showsSuccess } from "../stream/journal.ts";
 
@@ -36,7 +37,7 @@ export function unpackTurns(packed: string | undefined, turns: readonly SeenComm
 /** The tip and a HelmOp's version have no word. Nor has a mark that is pending or red, because any release must be able to correct it. */
 function wordOf(turn: SeenCommit): string {
   const mark = marks.findIndex((it) => it === turn.shows);
-  if (mark < 0 || turn.isTip === true || !/^(?:[\da-f]{40}|[\da-f]{64})$/.test(turn.commit)) return plain;
+  if (mark < 0 || turn.isTip === true || !isFullSha(turn.commit)) return plain;
   const bits = flags.reduce((sum, flag, index) => sum + (turn[flag] === true ? 2 ** index : 0), 0);
   const state = (mark * changes.length + changes.indexOf(turn.change)) * outcomes.length + outcomes.indexOf(turn.outcome);
   const code = (state * 2 ** flags.length + bits).toString(radix).padStart(codeLength, "0");

@@ -8,7 +8,7 @@ import { type Pace, paceAfter, requestsAtOnce } from "./patience.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isOnHost, isWebhook } from "../../destination/kinds.ts";
 
-/** The same for a URL in a Secret, whose host is not known: several of them may share the connections to one. */
+/** Requests in flight to a URL in a Secret, whose host is not known: several of them may share the connections to one. */
 export const unknownHostInFlightMax = 16;
 /**
  * An endpoint may have this many requests in flight for each free place at its host. A hanging endpoint takes 48 of 64, and

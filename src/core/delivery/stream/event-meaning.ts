@@ -34,15 +34,10 @@ export function meansUnsettled(event: ReceiverPosition["event"]): boolean {
  * So a new attempt (forceSync, a changed spec) at a deployed commit is news only if it fails; at a failed one, if it succeeds.
  */
 export function isNews({ phase, key }: Rollout, position: ReceiverPosition): boolean {
-  if (position.commit !== key.commit || meansClosed(position.event)) return true;
+  if (position.commit !== key.commit || position.event === "GitRepoRemoved") return true;
   if (phase === "deploying") return false;
   if (phase === "ready") return !meansDeployed(position.event);
   return meansUnsettled(position.event) || meansDeployed(position.event);
-}
-
-/** True if the commit's mark was closed ("No longer reported"). When reporting resumes, every phase is news. */
-function meansClosed(event: ReceiverPosition["event"]): boolean {
-  return event === "GitRepoRemoved";
 }
 
 /** True if the rollout seems deployed before Signalman saw it. Its progress is not reported (docs/reference/guarantees-in-detail.md#first-sight). */

@@ -139,7 +139,7 @@ function unparkFor(stream: Queuing, message: Message): void {
 }
 
 /** Gives a message its sequence number and id. A repeat of `unanswered` keeps the number, and the id if the body is the same. */
-export function numbered(stream: Queuing, message: Message): Message {
+function numbered(stream: Queuing, message: Message): Message {
   if (message.id !== "") return message;
   const { unanswered } = stream;
   // Under `every` each message is numbered before the previous message is sent.
@@ -194,7 +194,6 @@ export function forgetUnanswered(stream: Queue): void {
   change(stream, { unanswered: null });
 }
 
-/** Removes the delivered front. */
 export function shiftFront(stream: Queuing, message: Message, now: number): void {
   change(stream, { queue: stream.queue.slice(1) });
   succeed(stream, message, now);

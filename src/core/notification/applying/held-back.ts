@@ -4,7 +4,7 @@ import { markUnsaved } from "../../delivery/stream/state.ts";
 import { type StreamState, isMuted, isPending } from "../../delivery/stream/stream.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { forgetOldest } from "../../git/forget-oldest.ts";
-import type { InquiryAnswer } from "../../git/known-git.ts";
+import type { InquiryAnswer } from "../../git/inquiry-answer.ts";
 import { type Inquiry, isRoutine } from "../../git/inquiry.ts";
 import { repositoryKey, repositoryKeyOf } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";

@@ -165,7 +165,7 @@ function withShownChange(ledger: Ledger, { turn, rule, isFinal }: { turn: SeenCo
 
 /** How Fleet came from each commit whose landings it has left. null: an answer is missing. */
 function departuresTo(commit: string, { entries }: Ledger, { journal, knowledge }: Following): Map<string, Departure> | null {
-  const order = withReturns((base, head) => knowledge.relation(base, head), journal.visits);
+  const order = withReturns(knowledge.relation, journal.visits);
   const departures = new Map<string, Departure>();
   for (const { leftWith: from, state } of entries) {
     if (from === undefined || state.word === "rolledBack") continue;
