@@ -4,6 +4,7 @@ import { sampleMessage } from "../core/message/sample-message.ts";
 import type { NotificationReport } from "../core/state/core-effect.ts";
 import { newCoreState } from "../core/state/core-state.ts";
 import { anyRepository } from "../core/notification/resolving/repository-policy.ts";
+import { dueMs } from "../core/step.ts";
 import { project } from "../core/fleet/project.ts";
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { DestinationIo } from "../destinations/destination.ts";
@@ -262,10 +263,11 @@ describe("Engine", () => {
 
   test("nothing is decided before everything was read once", async () => {
     const clock = new VirtualClock(1_000_000);
-    const engine = new Engine({ state: state(), clock, actor: new Actor(ports({ clock })) });
+    const core = state();
+    const engine = new Engine({ state: core, clock, actor: new Actor(ports({ clock })) });
     engine.feed({ kind: "notification", change: { kind: "put", object: notification } });
     await engine.idle();
-    expect(engine.dueMs()).toBe(Infinity);
+    expect(dueMs(core)).toBe(Infinity);
     engine.stop();
   });
 });

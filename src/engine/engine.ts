@@ -58,11 +58,6 @@ export class Engine {
     await new Promise<void>((resolve) => this.#idle.push(resolve));
   }
 
-  /** The next time at which the core has work without a new input; Infinity if never. */
-  dueMs(): number {
-    return dueMs(this.#state);
-  }
-
   /** Counts all streams, those with a message to send, and those that fail to send. */
   streams(): { readonly total: number; readonly pending: number; readonly failing: number } {
     const streams = [...this.#state.delivery.streams.values()];

@@ -183,57 +183,24 @@ export class KnownGit {
 
   /** Takes the result of a question that was sent at `askedMs`. Returns true if the waiting readers must read again. */
   answer({ inquiry, answer, askedMs }: { inquiry: Inquiry; answer: InquiryAnswer; askedMs: number }, now: number): boolean {
-    const key = inquiryKey(inquiry);
     const open = this.#open.settle(inquiry);
     this.#forgetOld(now);
     if (inquiry.kind === "relation") this.#revise();
     if (answer.kind === "relation" || answer.kind === "pullRequests") this.learn(inquiry.repository, answer.commits);
     if (open === undefined) return true;
-    const keyOf = (commit: string) => `${repositoryKey(inquiry.repository)} ${commit}`;
-    switch (answer.kind) {
-      case "relation":
-        if (inquiry.kind === "relation") this.#commitsOf(inquiry.repository).addRelation(inquiry, answer.relation);
-        this.#open.close(open);
-        return true;
-      case "pullRequests":
-        if (inquiry.kind === "pullRequests" && answer.headText) this.#texts.set(keyOf(inquiry.head), answer.headText);
-        for (const [commit, text] of answer.texts ?? []) this.#texts.set(keyOf(commit), text);
-        if (inquiry.kind === "pullRequests" && answer.unknownOriginals?.length)
-          this.#unknownOriginals.set(keyOf(inquiry.head), answer.unknownOriginals);
-        if (inquiry.kind === "pullRequests") this.#keepRange(inquiry, { landings: answer.landings, root: answer.root, askedMs });
-        this.#open.close(open);
-        return true;
-      case "pullRequest":
-        this.#pullRequests.set(key, answer.pullRequest);
-        this.#open.close(open);
-        return true;
-      case "head":
-        this.#heads.set(key, { sha: answer.sha, askedMs });
-        this.#open.close(open);
-        return true;
-      case "openPullRequests":
-        this.#openPullRequests.set(key, { pullRequests: answer.pullRequests.slice(0, openPullRequestsMax), askedMs });
-        this.#open.close(open);
-        return true;
-      case "commit":
-        this.#searches.set(key, { isFound: true, problem: "" });
-        this.#open.close(open);
-        return true;
-      case "commitNotKnown":
-        noteUnknownCommit(open, now);
-        break;
-      case "noRepository":
-        noRepository(open, now, answer);
-        break;
-      case "unavailable":
-        failed(open, now, answer.retryAtMs);
-        break;
+    if (answer.kind === "commitNotKnown") noteUnknownCommit(open, now);
+    else if (answer.kind === "noRepository") noRepository(open, now, answer);
+    else if (answer.kind === "unavailable") failed(open, now, answer.retryAtMs);
+    else {
+      this.#keep(inquiry, answer, askedMs);
+      this.#open.close(open);
+      return true;
     }
     if (isRoutine(inquiry)) open.notBeforeMs = Math.max(open.notBeforeMs, now + limits.askRoutineMs);
     this.#open.pause(open);
     if (inquiry.kind !== "commit" || (answer.kind === "unavailable" && open.failures <= passingFailuresMax))
       return shouldWakeReaders(open, now);
-    this.#searches.set(key, {
+    this.#searches.set(inquiryKey(inquiry), {
       isFound: false,
       problem: answer.kind === "commitNotKnown" ? "there is no such commit" : answer.reason,
     });
@@ -241,11 +208,25 @@ export class KnownGit {
     return true;
   }
 
-  /** A promotion belongs to one branch, so each branch has its own answer. A pinned GitRepo has no branch, and takes any. */
-  #keepRange(inquiry: Extract<Inquiry, { kind: "pullRequests" }>, range: Landings & { askedMs: number }): void {
+  #keep(inquiry: Inquiry, answer: InquiryAnswer, askedMs: number): void {
+    const key = inquiryKey(inquiry);
+    if (answer.kind === "pullRequest") this.#pullRequests.set(key, answer.pullRequest);
+    if (answer.kind === "head") this.#heads.set(key, { sha: answer.sha, askedMs });
+    if (answer.kind === "commit") this.#searches.set(key, { isFound: true, problem: "" });
+    if (answer.kind === "openPullRequests")
+      this.#openPullRequests.set(key, { pullRequests: answer.pullRequests.slice(0, openPullRequestsMax), askedMs });
+    if (answer.kind === "relation" && inquiry.kind === "relation")
+      this.#commitsOf(inquiry.repository).addRelation(inquiry, answer.relation);
+    if (answer.kind !== "pullRequests" || inquiry.kind !== "pullRequests") return;
+    const keyOf = (commit: string) => `${repositoryKey(inquiry.repository)} ${commit}`;
+    if (answer.headText) this.#texts.set(keyOf(inquiry.head), answer.headText);
+    for (const [commit, text] of answer.texts ?? []) this.#texts.set(keyOf(commit), text);
+    if (answer.unknownOriginals?.length) this.#unknownOriginals.set(keyOf(inquiry.head), answer.unknownOriginals);
+    const range = { landings: answer.landings, root: answer.root, askedMs };
+    // A promotion belongs to one branch, so each branch has its own answer. A pinned GitRepo has no branch, and takes any.
     const anyBranch = inquiryKey({ ...inquiry, branch: "" });
     if (!this.#ranges.has(anyBranch)) this.#ranges.set(anyBranch, range);
-    this.#ranges.set(inquiryKey(inquiry), range);
+    this.#ranges.set(key, range);
   }
 
   #ask(inquiry: Inquiry, now: number, awaitsPermission = false): Unknown {

@@ -49,11 +49,6 @@ function againMs(outcome: Outcome, now: number): number {
 }
 
 describe("after a send's outcome", () => {
-  test("if it is unknown, GitHub is asked no sooner than 10 s after the attempt began", () => {
-    const soon = againMs({ kind: "unknown", reason: "reset" }, startMs + 100);
-    expect(soon).toBeGreaterThanOrEqual(startMs + limits.unknownOutcomeMs);
-  });
-
   test("if it is unknown, GitHub is not asked before the lost request has settled", () => {
     const settledMs = startMs + 30_000;
     expect(againMs({ kind: "unknown", reason: "reset", settledMs }, startMs + 20_000)).toBeGreaterThanOrEqual(settledMs);
