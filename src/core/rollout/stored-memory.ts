@@ -7,6 +7,7 @@ import { type RolloutMemory, newMemory } from "./memory.ts";
 import type { Trouble } from "./health.ts";
 import type { ReasonCode } from "./reason-codes.ts";
 import { recallAssignments, splitKeys, storeAssignments, storedAssignments } from "./stored-assignments.ts";
+import { parseJson } from "../fleet/raw-value.ts";
 
 /** The stored length of a failed Job's message. */
 const storedMessageMax = 300;
@@ -161,12 +162,4 @@ function formerTroubles({ troubles, relapses, unanswered }: z.infer<typeof store
       return [key, { ...times, unhealthyMs: relapses[key] ?? 0, givenMs: unanswered[key] ?? Infinity }];
     }),
   );
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

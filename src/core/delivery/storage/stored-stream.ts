@@ -16,6 +16,7 @@ import { untoldPullRequests } from "./intent.ts";
 import { ledgerOf, restoreLedger, storeLedger, storedLedger } from "./stored-ledger.ts";
 import { openCommits } from "../stream/journal.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
+import { parseJson } from "../../fleet/raw-value.ts";
 
 const storedPosition = z.object({
   epoch: z.number(),
@@ -204,12 +205,4 @@ function keptQueue(stream: StreamState): readonly Message[] {
   if (stream.rule === null || stream.rule.order === "every") return stream.queue;
   if (!traitsOf(stream.destinationType).repeatsMessage) return [];
   return stream.queue.filter((it, index) => (index === 0 && it.id !== "") || it.event === "GitRepoRemoved");
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }
