@@ -39,8 +39,6 @@ describe("the App", () => {
       account: { login: "acme" },
       repository_selection: "selected",
     });
-    expect((await appOctokit().rest.apps.listInstallations()).data.map((each) => each.id)).toEqual([id]);
-    expect((await appOctokit().rest.apps.getInstallation({ installation_id: id })).data.suspended_at).toBeNull();
   });
 
   test("writes as its bot, and the comment says which App it is", async () => {
@@ -81,8 +79,6 @@ describe("installations", () => {
     expect(await statusOf(appOctokit(id).rest.repos.createCommitStatus(status))).toBe(404);
     expect(world.install("acme/shop").id).toBe(id);
     await appOctokit(id).rest.repos.createCommitStatus(status);
-    const { data } = await appOctokit(id).rest.apps.listReposAccessibleToInstallation();
-    expect(data.repositories.map(({ name }) => name).toSorted()).toEqual(["other", "shop"]);
   });
 
   test("a token lasts an hour and fails during a suspension; a removed installation gets no new token", async () => {

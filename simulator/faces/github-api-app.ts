@@ -11,7 +11,6 @@ import {
   type OperationAnswer,
   type OperationRequest,
 } from "./github-api-operation.ts";
-import { pageOf } from "./github-api-page.ts";
 import { isoDate, repositoryShape } from "./github-api-shapes.ts";
 
 /** The App, its installations and their tokens. */
@@ -45,23 +44,6 @@ export function listHookDeliveries(request: OperationRequest): OperationAnswer {
   return ok([]);
 }
 
-export function listInstallations(request: OperationRequest): OperationAnswer {
-  requireApp(request);
-  const { app } = request.world.installations;
-  const { entries, headers } = pageOf(request.world.installations.list(), request);
-  return ok(
-    entries.map((installation) => installationShape(installation, app, request.urls)),
-    headers,
-  );
-}
-
-export function getInstallation(request: OperationRequest): OperationAnswer {
-  requireApp(request);
-  const installation = request.world.installations.get(numberParameter(request, "installation_id"));
-  if (installation === null) throw notFound();
-  return ok(installationShape(installation, request.world.installations.app, request.urls));
-}
-
 export function getRepositoryInstallation(request: OperationRequest): OperationAnswer {
   requireApp(request);
   const installation = request.world.installations.ofRepository(repositoryOf(request));
@@ -88,19 +70,6 @@ export function createInstallationToken(request: OperationRequest): OperationAns
     repository_selection: token.repositoryIds === null ? "all" : "selected",
     ...(repositories === undefined ? {} : { repositories: repositories.map((each) => repositoryShape(each, request.urls)) }),
   });
-}
-
-/** The repositories that the request's token can access. */
-export function listInstallationRepositories(request: OperationRequest): OperationAnswer {
-  if (request.principal.kind !== "installation") throw new GitHubError(403, "Resource not accessible by integration");
-  const { token } = request.principal;
-  const installation = request.world.installations.get(token.installationId);
-  const reached = request.world
-    .repositories()
-    .filter((each) => each.owner.id === installation?.account.id)
-    .filter((each) => token.repositoryIds === null || token.repositoryIds.has(each.id));
-  const { entries, headers } = pageOf(reached, request);
-  return ok({ total_count: reached.length, repositories: entries.map((each) => repositoryShape(each, request.urls)) }, headers);
 }
 
 /** The caller's remaining rate limits. This request does not count against them. */

@@ -13,11 +13,10 @@ import {
   type OperationRequest,
 } from "./github-api-operation.ts";
 import { pageOf } from "./github-api-page.ts";
-import { pullRequestShape } from "./github-api-pull-request-shape.ts";
-import { commitShape, minimalRepositoryShape, nodeId, statusShape } from "./github-api-shapes.ts";
+import { commitShape, minimalRepositoryShape, statusShape } from "./github-api-shapes.ts";
 import { repositoryUrls } from "./github-api-urls.ts";
 
-/** Commits, branches, comparisons and commit statuses. */
+/** Commits, comparisons and commit statuses. */
 
 export function createStatus(request: OperationRequest): OperationAnswer {
   const repository = repositoryOf(request);
@@ -145,50 +144,6 @@ export async function compareCommits(request: OperationRequest): Promise<Operati
       commits: entries.map((sha) => shapeOf(sha, repository, request)),
       ...(request.query.get("page") === null || request.query.get("page") === "1" ? { files: [] } : {}),
     },
-    headers,
-  );
-}
-
-/** `heads/<branch>`: tags are not modelled. */
-export function getReference(request: OperationRequest): OperationAnswer {
-  const repository = repositoryOf(request);
-  const reference = parameter(request, "ref");
-  const sha = /^heads\/./.test(reference) ? repository.shownHead(reference.slice("heads/".length)) : null;
-  if (sha === null) throw notFound();
-  const { url } = repositoryUrls(request.urls, repository.fullName);
-  return ok({
-    ref: `refs/${reference}`,
-    node_id: nodeId("REF", reference),
-    url: `${url}/git/refs/${reference}`,
-    object: { type: "commit", sha, url: `${url}/git/commits/${sha}` },
-  });
-}
-
-export function getBranch(request: OperationRequest): OperationAnswer {
-  const repository = repositoryOf(request);
-  const name = parameter(request, "branch");
-  const sha = repository.shownHead(name);
-  if (sha === null) throw new GitHubError(404, "Branch not found");
-  const { url, html_url: web } = repositoryUrls(request.urls, repository.fullName);
-  return ok({
-    name,
-    commit: shapeOf(sha, repository, request),
-    _links: { self: `${url}/branches/${name}`, html: `${web}/tree/${name}` },
-    protected: false,
-    protection: {
-      enabled: false,
-      required_status_checks: { enforcement_level: "off", contexts: [], checks: [] },
-    },
-    protection_url: `${url}/branches/${name}/protection`,
-  });
-}
-
-export async function listPullRequestsOfCommit(request: OperationRequest): Promise<OperationAnswer> {
-  const repository = repositoryOf(request);
-  const sha = commitOf(request, parameter(request, "commit_sha"));
-  const { entries, headers } = pageOf(await repository.associatedPullRequests(sha), request);
-  return ok(
-    entries.map((pullRequest) => pullRequestShape(pullRequest, repository, request.urls)),
     headers,
   );
 }

@@ -9,10 +9,9 @@ import {
   type OperationRequest,
 } from "./github-api-operation.ts";
 import { pageOf } from "./github-api-page.ts";
-import { pullRequestShape } from "./github-api-pull-request-shape.ts";
-import { accountShape, repositoryShape } from "./github-api-shapes.ts";
+import { repositoryShape } from "./github-api-shapes.ts";
 
-/** Pull requests and the comments in their conversations; the repository itself. */
+/** The comments in pull requests; the repository itself. */
 
 export function listComments(request: OperationRequest): OperationAnswer {
   const repository = repositoryOf(request);
@@ -38,39 +37,10 @@ export function createComment(request: OperationRequest): OperationAnswer {
   return created(shape, { location: shape.url });
 }
 
-export function getComment(request: OperationRequest): OperationAnswer {
-  const repository = repositoryOf(request);
-  const comment = repository.issueComments.get(numberParameter(request, "comment_id"));
-  return ok(issueCommentShape(comment, repository, { app: request.world.installations.app, urls: request.urls }));
-}
-
 export function updateComment(request: OperationRequest): OperationAnswer {
   const repository = repositoryOf(request);
   const comment = repository.editComment(numberParameter(request, "comment_id"), bodyText(request));
   return ok(issueCommentShape(comment, repository, { app: request.world.installations.app, urls: request.urls }));
-}
-
-export async function getPullRequest(request: OperationRequest): Promise<OperationAnswer> {
-  const repository = repositoryOf(request);
-  const pullRequest = repository.pullRequest(numberParameter(request, "pull_number"));
-  const commits = await repository.history.range(pullRequest.baseSha, pullRequest.headSha);
-  const merged = pullRequest.mergeCommitSha !== null;
-  return ok({
-    ...pullRequestShape(pullRequest, repository, request.urls),
-    merged,
-    mergeable: merged ? null : true,
-    rebaseable: null,
-    mergeable_state: merged ? "unknown" : "clean",
-    merged_by: merged ? accountShape(pullRequest.author, request.urls) : null,
-    comments: repository.issueComments.list(pullRequest.number).length,
-    review_comments: 0,
-    maintainer_can_modify: false,
-    commits: commits.length,
-    // Changed lines are not modelled.
-    additions: 0,
-    deletions: 0,
-    changed_files: 0,
-  });
 }
 
 export function getRepository(request: OperationRequest): OperationAnswer {

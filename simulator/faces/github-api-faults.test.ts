@@ -80,7 +80,7 @@ describe("faults", () => {
       match: { method: "POST", path: /\/statuses\// },
       untilMs: world.now() + 1_000,
     });
-    await octokit().rest.repos.getBranch({ ...shopParameters, branch: "main" });
+    await octokit().rest.repos.getCommit({ ...shopParameters, ref: "main" });
     expect((await refusal(postStatus())).status).toBe(502);
     github.advance(1_000);
     await postStatus();

@@ -32,18 +32,6 @@ export const githubOperations = [
   { method: "GET", path: "/app", needs: null, documentation: "apps/apps#get-the-authenticated-app" },
   { method: "GET", path: "/app/hook/deliveries", needs: null, documentation: "apps/webhooks#list-deliveries-for-an-app-webhook" },
   {
-    method: "GET",
-    path: "/app/installations",
-    needs: null,
-    documentation: "apps/apps#list-installations-for-the-authenticated-app",
-  },
-  {
-    method: "GET",
-    path: "/app/installations/{installation_id}",
-    needs: null,
-    documentation: "apps/apps#get-an-installation-for-the-authenticated-app",
-  },
-  {
     method: "POST",
     path: "/app/installations/{installation_id}/access_tokens",
     needs: null,
@@ -54,12 +42,6 @@ export const githubOperations = [
     path: "/app-manifests/{code}/conversions",
     needs: null,
     documentation: "apps/apps#create-a-github-app-from-a-manifest",
-  },
-  {
-    method: "GET",
-    path: "/installation/repositories",
-    needs: null,
-    documentation: "apps/installations#list-repositories-accessible-to-the-app-installation",
   },
   {
     method: "GET",
@@ -90,12 +72,6 @@ export const githubOperations = [
     path: `${repository}/commits/{ref}/status`,
     needs: readStatuses,
     documentation: "commits/statuses#get-the-combined-status-for-a-specific-reference",
-  },
-  {
-    method: "GET",
-    path: `${repository}/commits/{commit_sha}/pulls`,
-    needs: readPullRequests,
-    documentation: "commits/commits#list-pull-requests-associated-with-a-commit",
   },
   {
     method: "GET",
@@ -147,14 +123,6 @@ export const githubOperations = [
     needs: contents,
     documentation: "commits/commits#compare-two-commits",
   },
-  { method: "GET", path: `${repository}/git/ref/{ref}`, needs: contents, documentation: "git/refs#get-a-reference" },
-  { method: "GET", path: `${repository}/branches/{branch}`, needs: contents, documentation: "branches/branches#get-a-branch" },
-  {
-    method: "GET",
-    path: `${repository}/issues/comments/{comment_id}`,
-    needs: readPullRequests,
-    documentation: "issues/comments#get-an-issue-comment",
-  },
   {
     method: "PATCH",
     path: `${repository}/issues/comments/{comment_id}`,
@@ -172,12 +140,6 @@ export const githubOperations = [
     path: `${repository}/issues/{issue_number}/comments`,
     needs: writePullRequests,
     documentation: "issues/comments#create-an-issue-comment",
-  },
-  {
-    method: "GET",
-    path: `${repository}/pulls/{pull_number}`,
-    needs: readPullRequests,
-    documentation: "pulls/pulls#get-a-pull-request",
   },
   { method: "GET", path: repository, needs: metadata, documentation: "repos/repos#get-a-repository" },
 ] as const satisfies readonly GitHubOperation[];

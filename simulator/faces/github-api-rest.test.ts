@@ -110,23 +110,17 @@ describe("compare", () => {
 });
 
 describe("commits and branches", () => {
-  test("a branch's head by commit, by its SHA alone, by reference and by branch", async () => {
+  test("a branch's head as a commit, and as its SHA alone", async () => {
     await github.shop.git.createBranch("feature/x", github.first);
     const commit = await octokit.rest.repos.getCommit({ ...shopParameters, ref: "feature/x" });
     expect(commit.data).toMatchObject({ sha: github.first, commit: { message: "Begin" }, parents: [] });
     const alone = await octokit.rest.repos.getCommit({ ...shopParameters, ref: "feature/x", mediaType: { format: "sha" } });
     expect(alone.data).toBe(github.first);
-    const reference = await octokit.rest.git.getRef({ ...shopParameters, ref: "heads/feature/x" });
-    expect(reference.data).toMatchObject({ ref: "refs/heads/feature/x", object: { type: "commit", sha: github.first } });
-    expect((await octokit.rest.repos.getBranch({ ...shopParameters, branch: "feature/x" })).data.commit.sha).toBe(github.first);
   });
 
-  test("an unknown name is 422 as a commit, and 404 as a reference or a branch", async () => {
+  test("an unknown name is 422", async () => {
     const commit = await refusal(octokit.rest.repos.getCommit({ ...shopParameters, ref: "nowhere" }));
     expect([commit.status, commit.response.data.message]).toEqual([422, "No commit found for SHA: nowhere"]);
-    expect((await refusal(octokit.rest.git.getRef({ ...shopParameters, ref: "heads/nowhere" }))).status).toBe(404);
-    const branch = await refusal(octokit.rest.repos.getBranch({ ...shopParameters, branch: "nowhere" }));
-    expect([branch.status, branch.response.data.message]).toEqual([404, "Branch not found"]);
   });
 
   test("an empty repository is 409", async () => {
@@ -142,18 +136,18 @@ describe("commits and branches", () => {
     expect((await refusal(octokit.rest.repos.getCommit({ ...shopParameters, ref: late }))).status).toBe(422);
     const compared = octokit.rest.repos.compareCommitsWithBasehead({ ...shopParameters, basehead: `${first}...${late}` });
     expect((await refusal(compared)).status).toBe(404);
-    expect((await octokit.rest.repos.getBranch({ ...shopParameters, branch: "late" })).data.commit.sha).toBe(first);
+    expect((await octokit.rest.repos.getCommit({ ...shopParameters, ref: "late" })).data.sha).toBe(first);
     shop.revealCommit(late);
-    expect((await octokit.rest.repos.getBranch({ ...shopParameters, branch: "late" })).data.commit.sha).toBe(late);
+    expect((await octokit.rest.repos.getCommit({ ...shopParameters, ref: "late" })).data.sha).toBe(late);
   });
 
   test("an unchanged response is 304 and uses no rate limit; a changed response is 200", async () => {
     const { shop, first, world } = github;
     await shop.git.createBranch("etag", first);
     const ask = (etag?: string) =>
-      octokit.rest.repos.getBranch({
+      octokit.rest.repos.getCommit({
         ...shopParameters,
-        branch: "etag",
+        ref: "etag",
         headers: etag === undefined ? {} : { "if-none-match": etag },
       });
     const { headers } = await ask();
@@ -166,20 +160,6 @@ describe("commits and branches", () => {
 });
 
 describe("pull requests and their comments", () => {
-  test("a merged pull request is found by its commits", async () => {
-    const { shop } = github;
-    const { number, headSha } = await shop.openPullRequest({ title: "Add <b>", body: "why" }, { added: "1" });
-    const { mergeCommitSha } = await shop.mergePullRequest(number);
-    for (const sha of [headSha, mergeCommitSha!]) {
-      const { data } = await octokit.rest.repos.listPullRequestsAssociatedWithCommit({ ...shopParameters, commit_sha: sha });
-      expect(data).toMatchObject([
-        { number, title: "Add <b>", state: "closed", merge_commit_sha: mergeCommitSha, head: { sha: headSha } },
-      ]);
-    }
-    const { data } = await octokit.rest.pulls.get({ ...shopParameters, pull_number: number });
-    expect(data).toMatchObject({ merged: true, commits: 1, base: { ref: "main" } });
-  });
-
   test("comments past the first page are found by following Link headers", async () => {
     const { shop, world } = github;
     const { number } = await shop.openPullRequest({ title: "Talk" }, { talk: "1" });
@@ -199,7 +179,6 @@ describe("pull requests and their comments", () => {
     const since = new Date(world.now()).toISOString();
     const changed = await octokit.rest.issues.listComments({ ...shopParameters, issue_number: number, since });
     expect(changed.data.map(({ id }) => id)).toEqual([last.id]);
-    expect((await octokit.rest.issues.getComment({ ...shopParameters, comment_id: last.id })).data.user?.login).toBe("ada");
   });
 
   test("a locked conversation is 403, a deleted one 410, an unknown one 404", async () => {
@@ -243,7 +222,7 @@ describe("renamed repositories", () => {
 
 describe("behaviour common to all requests", () => {
   test("a response has the rate limits, a request id and the needed permission", async () => {
-    const { headers } = await octokit.rest.repos.getBranch({ ...shopParameters, branch: "main" });
+    const { headers } = await octokit.rest.repos.getCommit({ ...shopParameters, ref: "main" });
     expect(headers).toMatchObject({ "x-ratelimit-limit": "5000", "x-ratelimit-resource": "core" });
     expect(headers["x-accepted-github-permissions"]).toBe("contents=read");
     expect(headers["x-github-request-id"]).toMatch(/^51A1:/);

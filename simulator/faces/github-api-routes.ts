@@ -2,23 +2,11 @@ import {
   convertManifest,
   createInstallationToken,
   getApp,
-  getInstallation,
   getRateLimit,
   getRepositoryInstallation,
   listHookDeliveries,
-  listInstallationRepositories,
-  listInstallations,
 } from "./github-api-app.ts";
-import {
-  compareCommits,
-  createStatus,
-  getBranch,
-  getCombinedStatus,
-  getCommit,
-  getReference,
-  listPullRequestsOfCommit,
-  listStatuses,
-} from "./github-api-commits.ts";
+import { compareCommits, createStatus, getCombinedStatus, getCommit, listStatuses } from "./github-api-commits.ts";
 import { createCheckRun, listCheckRuns, updateCheckRun } from "./github-api-checks.ts";
 import {
   createDeployment,
@@ -27,25 +15,15 @@ import {
   listDeployments,
   listDeploymentStatuses,
 } from "./github-api-deployments.ts";
-import {
-  createComment,
-  getComment,
-  getPullRequest,
-  getRepository,
-  listComments,
-  updateComment,
-} from "./github-api-conversations.ts";
+import { createComment, getRepository, listComments, updateComment } from "./github-api-conversations.ts";
 import type { Operation } from "./github-api-operation.ts";
 import { githubOperations, operationKey, type GitHubOperation, type GitHubOperationKey } from "./github-api-operations.ts";
 
 const operations: Readonly<Record<GitHubOperationKey, Operation>> = {
   "GET /app": getApp,
   "GET /app/hook/deliveries": listHookDeliveries,
-  "GET /app/installations": listInstallations,
-  "GET /app/installations/{installation_id}": getInstallation,
   "POST /app/installations/{installation_id}/access_tokens": createInstallationToken,
   "POST /app-manifests/{code}/conversions": convertManifest,
-  "GET /installation/repositories": listInstallationRepositories,
   "GET /rate_limit": getRateLimit,
   "GET /repos/{owner}/{repo}": getRepository,
   "GET /repos/{owner}/{repo}/installation": getRepositoryInstallation,
@@ -53,10 +31,7 @@ const operations: Readonly<Record<GitHubOperationKey, Operation>> = {
   "GET /repos/{owner}/{repo}/commits/{ref}": getCommit,
   "GET /repos/{owner}/{repo}/commits/{ref}/status": getCombinedStatus,
   "GET /repos/{owner}/{repo}/commits/{ref}/statuses": listStatuses,
-  "GET /repos/{owner}/{repo}/commits/{commit_sha}/pulls": listPullRequestsOfCommit,
   "GET /repos/{owner}/{repo}/compare/{basehead}": compareCommits,
-  "GET /repos/{owner}/{repo}/git/ref/{ref}": getReference,
-  "GET /repos/{owner}/{repo}/branches/{branch}": getBranch,
   "GET /repos/{owner}/{repo}/commits/{ref}/check-runs": listCheckRuns,
   "POST /repos/{owner}/{repo}/check-runs": createCheckRun,
   "PATCH /repos/{owner}/{repo}/check-runs/{check_run_id}": updateCheckRun,
@@ -65,8 +40,6 @@ const operations: Readonly<Record<GitHubOperationKey, Operation>> = {
   "GET /repos/{owner}/{repo}/deployments/{deployment_id}/statuses": listDeploymentStatuses,
   "POST /repos/{owner}/{repo}/deployments/{deployment_id}/statuses": createDeploymentStatus,
   "POST /repos/{owner}/{repo}/dispatches": createDispatch,
-  "GET /repos/{owner}/{repo}/pulls/{pull_number}": getPullRequest,
-  "GET /repos/{owner}/{repo}/issues/comments/{comment_id}": getComment,
   "PATCH /repos/{owner}/{repo}/issues/comments/{comment_id}": updateComment,
   "GET /repos/{owner}/{repo}/issues/{issue_number}/comments": listComments,
   "POST /repos/{owner}/{repo}/issues/{issue_number}/comments": createComment,
@@ -80,7 +53,7 @@ export interface MatchedRoute {
 }
 
 /** Parameters that may hold slashes, encoded or not (a branch `feature/x`). */
-const slashedParameters = new Set(["ref", "branch", "basehead"]);
+const slashedParameters = new Set(["ref", "basehead"]);
 
 const routes = githubOperations.map((operation) => ({
   operation,

@@ -14,8 +14,6 @@ export type KubernetesApiFault =
   | { readonly kind: "cut" }
   /** Takes effect, and the connection is cut before the answer. */
   | { readonly kind: "loseAnswer" }
-  /** Takes effect, and is never answered; the connection stays. */
-  | { readonly kind: "swallowAnswer" }
   /** Accepted and never answered. A watch opens and sends nothing, like a half-open connection. */
   | { readonly kind: "silence" }
   /** A watch sends each event with this delay. */

@@ -54,14 +54,6 @@ describe("KubernetesApi", () => {
     expect((await client.get(path)).code).toBe(200);
   });
 
-  test("a write whose response is never sent still takes effect", async () => {
-    api.faults.add({ fault: { kind: "swallowAnswer" }, times: 1 });
-    const signal = AbortSignal.timeout(100);
-    const body = { apiVersion: "fleet.cattle.io/v1alpha1", kind: "Bundle", metadata: { name: "a" } };
-    await expect(client.request("POST", path, { body, signal })).rejects.toThrow();
-    expect((await client.get(`${path}/a`)).code).toBe(200);
-  });
-
   test("a fault applies to the matching requests until it is removed", async () => {
     const fault = { kind: "status", code: 503, reason: "ServiceUnavailable", message: "no" } as const;
     const remove = api.faults.add({ fault, when: ({ verb }) => verb === "create" });

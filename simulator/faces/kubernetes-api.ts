@@ -148,7 +148,7 @@ async function respond(served: Served, exchange: Exchange): Promise<void> {
   const contentType = incoming.headers["content-type"] ?? "application/json";
   const said = answer({ world, request, contentType, body, nowMs: settings.now() });
   if (fault?.kind === "loseAnswer") response.destroy();
-  else if (fault?.kind !== "swallowAnswer") send(exchange, said);
+  else send(exchange, said);
 }
 
 async function serve(served: Served, incoming: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -207,10 +207,6 @@ export class GitHubRepository {
     return this.#change(number, { state: "closed", mergeCommitSha, broughtIn, mergedMs: this.#surroundings.now() });
   }
 
-  closePullRequest(number: number): PullRequest {
-    return this.#change(number, { state: "closed" });
-  }
-
   /** Locks a conversation (writes get 403), removes it (410) or opens it again. */
   setConversation(number: number, conversation: ConversationState): PullRequest {
     return this.#change(number, { conversation });
