@@ -1,104 +1,87 @@
 import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { join, resolve } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
 
+/** A file's folder and text, and words to look for in what lint says of it. */
+type Sample = readonly [room: string, source: string, words: string];
+
+const importing = (path: string) => `import { x } from "${path}";\nexport const y = x;`;
+
+const refused: readonly Sample[] = [
+  // The core is pure.
+  ["src/core/delivery", "export const f = async (p: PromiseLike<void>) => { await p; };", "return an effect"],
+  ["src/core/delivery", "export const now = () => Date.now();", "take `now`"],
+  ["src/core/delivery", "export const now = () => new Date();", "take `now`"],
+  ["src/core/delivery", "export const r = () => Math.random();", "hash of the input"],
+  ["src/core/delivery", "export const t = () => setTimeout(() => {}, 1);", "wakeAt"],
+  ["src/core/delivery", 'export const t = () => fetch("http://x");', "http/client"],
+  ["src/core/delivery", 'import fs from "node:fs";\nexport const x = fs;', "an edge"],
+  ["src/core/delivery", 'export const t = () => console.log("x");', "decision with its reason"],
+  ["src/core/delivery", "export const t = () => process.env;", "settings.ts"],
+  // A room knows only those before it.
+  ["src/core/fleet", importing("../delivery/step.ts"), "core/fleet may not know core/delivery"],
+  ["src/core/message", importing("../../engine/engine.ts"), "core/ imports nothing from engine/"],
+  ["src/core/delivery/deciding", 'import "../sending/learn.ts";', "deciding may not know core/delivery/sending"],
+  ["src/hosts/gitea", 'import "../github/failure.ts";', "hosts/gitea may not know hosts/github"],
+  ["src/destinations", 'import "../hosts/index.ts";', "destinations/ may not know hosts/"],
+  ["src/destinations", 'import "@octokit/rest";', "use ports/git-host.ts"],
+  ["src/engine", 'export const f = (it?: { type: string }) => it?.type !== "webhook";', "ask `traitsOf`"],
+  ["src/core/notification/schema", 'import "../resolving/resolve.ts";', "schema may not know"],
+  ["src/core/news", 'import "../step.ts";', "core/news may not know core/step.ts"],
+  ["src/core/attic", 'import "../step.ts";', "is in no room of the core"],
+  ["src/engine", importing("../commands/run.ts"), "nothing imports commands/"],
+  ["src/engine", importing("../../simulator/world/git.ts"), "import simulator/"],
+  ["simulator/world", 'import "../../src/commands/run/term.ts";', "simulator/ comes before commands/"],
+  ["src/http", importing("../destinations/destination.ts"), "http/ may not know destinations/"],
+  ["src/hosts", importing("../engine/engine.ts"), "hosts/ may not know engine/"],
+  ["src/telemetry", importing("../kubernetes/client.ts"), "telemetry/ may not know kubernetes/"],
+  ["src/http", importing("../main.ts"), "main.ts is in no room"],
+  ["src/cellar", importing("../clock/clock.ts"), "cellar/ has no place in the order"],
+  // Only its group's file changes a stream.
+  ["src/core/delivery/sending", "export const f = (it: Queue) => changeStream(it, { queue: [] });", "call a transition"],
+  ["src/core/delivery/sending", "export const f = (it: Queue) => Object.assign(it, { queue: [] });", "call a transition"],
+  ["src/core/delivery/stream", "const change: Change<Queue> = changeStream;", "call a transition"],
+  // A function has at most 70 lines and 3 parameters, and a file at most 300 lines.
+  ["src/engine", `export function f() {\n${"  g();\n".repeat(71)}}\nfunction g() {}\n`, "max-lines-per-function"],
+  ["src/engine", "export const f = (a: 1, b: 2, c: 3, d: 4) => [a, b, c, d];", "max-params"],
+  ["src/engine", "// x\n".repeat(301), "max-lines"],
+];
+
+const allowed: readonly Sample[] = [
+  ["src/engine", "export const now = () => Date.now();", "core is values"],
+  ["src/destinations", importing("../http/client.ts"), "may not import"],
+  ["src/core/delivery/stream", "interface Queue { queue: [] }\nconst change: Change<Queue> = changeStream;", "call a transition"],
+];
+
+const samples = [...refused, ...allowed];
+const pathOf = (sample: Sample) => `${sample[0]}/sample-${samples.indexOf(sample)}.ts`;
 const root = resolve(import.meta.dirname, "../..");
 let folder = "";
+let printed: readonly string[] = [];
 
+// All samples are linted in one run, as if they stood in the repository, because the linter is slow to start.
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "signalman-lint-"));
   for (const entry of ["node_modules", "lint", ".oxlintrc.json"]) await symlink(join(root, entry), join(folder, entry));
+  for (const sample of samples) {
+    await mkdir(join(folder, sample[0]), { recursive: true });
+    await writeFile(join(folder, pathOf(sample)), sample[1]);
+  }
+  const args = ["--format=unix", ...samples.map(pathOf)];
+  printed = await new Promise((done) => {
+    execFile(join(root, "node_modules/.bin/oxlint"), args, { cwd: folder }, (_, stdout) => done(stdout.split("\n")));
+  });
 });
 afterAll(async () => rm(folder, { recursive: true, force: true }));
 
-/** Lints one file as if it stood in the repository; returns what is printed. */
-async function lint(path: string, source: string): Promise<string> {
-  const file = join(folder, path);
-  await mkdir(dirname(file), { recursive: true });
-  await writeFile(file, source);
-  return await new Promise((done) => {
-    execFile(join(root, "node_modules/.bin/oxlint"), ["--format=unix", path], { cwd: folder }, (_, stdout) => done(stdout));
-  });
-}
+const saidOf = (sample: Sample) => printed.filter((line) => line.startsWith(`${pathOf(sample)}:`)).join("\n");
 
-describe("lint keeps the core pure, and gives the remedy", () => {
-  test.each([
-    ["await", "export const f = async (p: PromiseLike<void>) => { await p; };", "return an effect"],
-    ["a clock", "export const now = () => Date.now();", "take `now`"],
-    ["a new Date()", "export const now = () => new Date();", "take `now`"],
-    ["randomness", "export const r = () => Math.random();", "hash of the input"],
-    ["a timer", "export const t = () => setTimeout(() => {}, 1);", "wakeAt"],
-    ["the network", 'export const t = () => fetch("http://x");', "http/client"],
-    ["a file", 'import fs from "node:fs";\nexport const x = fs;', "an edge"],
-    ["a log", 'export const t = () => console.log("x");', "decision with its reason"],
-    ["the environment", "export const t = () => process.env;", "settings.ts"],
-  ])("no %s under src/core", async (_, source, remedy) => {
-    expect(await lint("src/core/delivery/sample.ts", source)).toContain(remedy);
-  });
+test.for(refused)("lint refuses sample %# in %s", (sample) => {
+  expect(saidOf(sample)).toContain(sample[2]);
+});
 
-  test("the same is allowed at an edge", async () => {
-    expect(await lint("src/engine/sample.ts", "export const now = () => Date.now();")).not.toContain("core is values");
-  });
-
-  test.each([
-    [
-      "src/core/fleet/sample.ts",
-      'import { step } from "../delivery/step.ts";\nexport const x = step;',
-      "core/fleet may not know core/delivery",
-    ],
-    [
-      "src/core/message/sample.ts",
-      'import { x } from "../../engine/engine.ts";\nexport const y = x;',
-      "core/ imports nothing from engine/",
-    ],
-    ["src/core/delivery/deciding/sample.ts", 'import "../sending/learn.ts";', "deciding may not know core/delivery/sending"],
-    ["src/hosts/gitea/sample.ts", 'import "../github/failure.ts";', "hosts/gitea may not know hosts/github"],
-    ["src/destinations/sample.ts", 'import "../hosts/index.ts";', "destinations/ may not know hosts/"],
-    ["src/destinations/sample.ts", 'import "@octokit/rest";', "use ports/git-host.ts"],
-    ["src/engine/sample.ts", 'export const f = (it?: { type: string }) => it?.type !== "webhook";', "ask `traitsOf`"],
-    ["src/core/notification/schema/sample.ts", 'import "../resolving/resolve.ts";', "schema may not know"],
-    ["src/core/news/sample.ts", 'import "../step.ts";', "core/news may not know core/step.ts"],
-    ["src/core/attic/sample.ts", 'import "../step.ts";', "is in no room of the core"],
-    ["src/engine/sample.ts", 'import { x } from "../commands/run.ts";\nexport const y = x;', "nothing imports commands/"],
-    ["src/engine/sample.ts", 'import { x } from "../../simulator/world/git.ts";\nexport const y = x;', "import simulator/"],
-    ["simulator/world/sample.ts", 'import "../../src/commands/run/term.ts";', "simulator/ comes before commands/"],
-  ])("rooms: %s", async (path, source, reason) => {
-    expect(await lint(path, source)).toContain(reason);
-  });
-
-  test.each([
-    ["http", "destinations/destination.ts", "http/ may not know destinations/"],
-    ["hosts", "engine/engine.ts", "hosts/ may not know engine/"],
-    ["telemetry", "kubernetes/client.ts", "telemetry/ may not know kubernetes/"],
-    ["http", "main.ts", "main.ts is in no room"],
-    ["cellar", "clock/clock.ts", "cellar/ has no place in the order"],
-  ])("no edge imports back up: %s from %s", async (room, target, reason) => {
-    const source = `import { x } from "../${target}";\nexport const y = x;`;
-    expect(await lint(`src/${room}/sample.ts`, source)).toContain(reason);
-  });
-
-  test("an edge may import from those before it", async () => {
-    const source = 'import { x } from "../http/client.ts";\nexport const y = x;';
-    expect(await lint("src/destinations/sample.ts", source)).not.toContain("may not import");
-  });
-
-  test.each([
-    ["sending", "export const f = (it: Queue) => changeStream(it, { queue: [] });", true],
-    ["sending", "export const f = (it: Queue) => Object.assign(it, { queue: [] });", true],
-    ["stream", "const change: Change<Queue> = changeStream;", true],
-    ["stream", "interface Queue { queue: [] }\nconst change: Change<Queue> = changeStream;", false],
-  ])("only its group's file changes a stream: in %s, %j", async (room, source, isRefused) => {
-    expect((await lint(`src/core/delivery/${room}/sample.ts`, source)).includes("call a transition")).toBe(isRefused);
-  });
-
-  test("functions have at most 70 lines and 3 parameters, files at most 300", async () => {
-    const long = `export function f() {\n${"  g();\n".repeat(71)}}\nfunction g() {}\n`;
-    expect(await lint("src/engine/sample.ts", long)).toContain("max-lines-per-function");
-    expect(await lint("src/engine/sample.ts", "export const f = (a: 1, b: 2, c: 3, d: 4) => [a, b, c, d];")).toContain(
-      "max-params",
-    );
-    expect(await lint("src/engine/sample.ts", "// x\n".repeat(301))).toContain("max-lines");
-  });
+test.for(allowed)("lint allows sample %# in %s", (sample) => {
+  expect(saidOf(sample)).not.toContain(sample[2]);
 });
