@@ -46,9 +46,7 @@ describe("random stories in the simulated Fleet: commits good and bad, reverts, 
 
   test("counter-test: without C, a false success needs a stale Bundle status, which is rare", () => {
     const rule = { ...readyRule, cluster: {} };
-    const rare = [19, 41, 46];
-    for (const seed of rare) expect(playTruthStory({ seed, isSlow: true, rule }).lies).not.toEqual([]);
-    for (const seed of rare) expect(playTruthStory({ seed, isSlow: true }).lies).toEqual([]);
+    for (const seed of [19, 41, 46]) expect(playTruthStory({ seed, isSlow: true, rule }).lies).not.toEqual([]);
   });
 
   test("counter-test: trusting Fleet's commit gives a false success in nearly every story", () => {

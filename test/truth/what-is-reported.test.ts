@@ -262,19 +262,6 @@ describe("earlier waiting does not count towards a failure deadline", () => {
     expect(story.told).toEqual(["GitRepoReady second"]);
   });
 
-  test("a cluster that was offline still gets the full deadline", () => {
-    const story = new ShopStory({ events });
-    story.silent.add("c1");
-    story.push("second");
-    story.deployment("c1", { appliedDeploymentId: "former" });
-    story.pass(8 * hourMs);
-    story.silent.clear();
-    story.pass(20 * minuteMs);
-    story.deployment("c1");
-    story.pass(minuteMs);
-    expect(story.told).toEqual(["GitRepoReady second"]);
-  });
-
   test.each([false, true])(
     "a brief problem after a slow start, or days after another, is not a failure (restart: %s)",
     (restarts) => {

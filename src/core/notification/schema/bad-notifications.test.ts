@@ -213,12 +213,8 @@ test("the error for every bad Notification says where, what was found, what is a
   `);
 });
 
-test("no error repeats what may be a secret", () => {
-  const reported = Object.values(badNotifications).map(toldOf).join("\n");
-  expect(reported).not.toContain("hunter2");
-});
-
-test("every error is one printable line", () => {
+test("no error repeats what may be a secret, and each is one printable line", () => {
   const reported = Object.values(badNotifications).flatMap((yaml) => toldOf(yaml).split("\n"));
   for (const line of reported) expect(line).toMatch(/^[A-Z][A-Za-z]+ [\P{C}]+$/u);
+  expect(reported.join("\n")).not.toContain("hunter2");
 });
