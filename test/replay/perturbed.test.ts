@@ -25,8 +25,7 @@ describe.each(perturbations)("$name", (as) => {
 
 test("counter-test: without the settle time, there are false successes", async () => {
   const timing = { settle: "0s" };
-  const found: string[] = [];
   for (const as of perturbations)
-    for (const file of files) if (lies(await perturbed(file, { as, seed: 1, timing }), as.lagMsMax).length > 0) found.push(file);
-  expect(found).not.toEqual([]);
+    for (const file of files) if (lies(await perturbed(file, { as, seed: 1, timing }), as.lagMsMax).length > 0) return;
+  expect.unreachable("no recording has a false success");
 });

@@ -49,7 +49,9 @@ export class RecordedTruth {
     const parsed = meta.parse((JSON.parse(lines[0] ?? "{}") as { meta: unknown }).meta);
     this.#git = parsed.git;
     this.#isDriftedByHand = file.includes("-12-drift");
-    this.#facts = lines.flatMap((line) => {
+    // Most lines are Kubernetes objects, and the schema is slow to refuse those.
+    const candidates = lines.filter((line) => /"(?:act|truth)":/.test(line));
+    this.#facts = candidates.flatMap((line) => {
       const read = fact.safeParse(JSON.parse(line));
       if (!read.success) return [];
       return "truth" in read.data && read.data.truth.gitrepo !== parsed.gitrepo ? [] : [read.data];

@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
-import { describe, expect, test } from "vitest";
-import { recordingsFolder, replayed, type ReplayedStatus, successes } from "./replayed.ts";
+import { beforeAll, describe, expect, test } from "vitest";
+import { recordingsFolder, replayed, type Replayed, type ReplayedStatus, successes } from "./replayed.ts";
 
 const files = readdirSync(recordingsFolder).filter((it) => it.endsWith(".jsonl.gz"));
 
@@ -35,8 +35,10 @@ describe("where GitHub confirms the branch's head", () => {
 });
 
 describe.each(files)("%s", (file) => {
-  test("no false success, no repeated status, and the final state is reported", async () => {
-    const told = await replayed(file);
+  let told: Replayed;
+  beforeAll(async () => void (told = await replayed(file)));
+
+  test("no false success, no repeated status, and the final state is reported", () => {
     const { statuses, truth } = told;
     expect(successes(told).filter((it) => !truth.isDeployed(it.commit, it.ms))).toEqual([]);
 
@@ -55,12 +57,12 @@ describe.each(files)("%s", (file) => {
     if (expected === undefined) expect(pending).toEqual([]);
   });
 
-  test("each failure is reported once, on the commit itself and by one webhook", async () => {
-    const { requests, statuses } = await replayed(file);
+  test("each failure is reported once, on the commit itself and by one webhook", () => {
+    const { requests, statuses } = told;
     const failures = requests.filter((it) => it.destination === "hook" && it.event === "GitRepoFailed").map((it) => it.commit);
     expect(new Set(failures).size).toBe(failures.length);
-    const told = new Set(statuses.filter((it) => it.event === "GitRepoFailed" && it.state === "failure").map((it) => it.sha));
-    for (const commit of failures) expect(told).toContain(commit);
+    const red = new Set(statuses.filter((it) => it.event === "GitRepoFailed" && it.state === "failure").map((it) => it.sha));
+    for (const commit of failures) expect(red).toContain(commit);
   });
 });
 

@@ -69,30 +69,27 @@ describe("the simulated Fleet, compared with recordings of a real one", () => {
     expect(disorders(changes.map(late("Bundle")), story)).not.toEqual([]);
   });
 
-  test("every simulated transition of a GitRepo, Job or BundleDeployment occurs in a recording", () => {
-    const seen = new Set<string>();
-    for (const id of [...stories, "11", "15", "20", "22", "27", "30", "33", "37", "41", "60", "64"]) {
+  const seen = new Set(
+    [...stories, "11", "15", "27", "30", "33", "37", "41", "60", "64"].flatMap((id) => {
       const story = recordedStory(`0.16.1-${id}`);
-      for (const step of stepsOf(historiesOf(story.changes, commitsOf(story)))) seen.add(step);
-    }
-    const unseen = new Set<string>();
-    for (const id of stories) {
-      const story = recordedStory(`0.16.1-${id}`);
-      for (let seed = 1; seed <= 10; seed += 1) {
-        for (const step of stepsOf(historiesOf(playInSimulator(story, seed).changes, commitsOf(story))))
-          if (!seen.has(step)) unseen.add(step);
-      }
-    }
-    // A Job can be deleted at any moment, and a commit can come with the pause; not every moment was recorded.
-    const expected = /^Job .* → gone$|^BundleDeployment .*, paused, /;
-    expect([...unseen].filter((step) => !expected.test(step))).toEqual([]);
-  });
+      return stepsOf(historiesOf(story.changes, commitsOf(story)));
+    }),
+  );
+  // A Job can be deleted at any moment, and a commit can come with the pause; not every moment was recorded.
+  const unrecorded = /^Job .* → gone$|^BundleDeployment .*, paused, /;
 
-  test.each(stories)("recording 0.16.1-%s: both keep the order across kinds: Job, then commit, bundles, clusters", (id) => {
-    const story = recordedStory(`0.16.1-${id}`);
-    expect(disorders(story.changes, story)).toEqual([]);
-    for (let seed = 1; seed <= 5; seed += 1) expect(disorders(playInSimulator(story, seed).changes, story)).toEqual([]);
-  });
+  test.each(stories)(
+    "recording 0.16.1-%s: both keep the order across kinds, and each simulated transition was recorded",
+    (id) => {
+      const story = recordedStory(`0.16.1-${id}`);
+      expect(disorders(story.changes, story)).toEqual([]);
+      for (let seed = 1; seed <= 10; seed += 1) {
+        const { changes } = playInSimulator(story, seed);
+        expect(disorders(changes, story)).toEqual([]);
+        expect(stepsOf(historiesOf(changes, commitsOf(story))).filter((it) => !seen.has(it) && !unrecorded.test(it))).toEqual([]);
+      }
+    },
+  );
 });
 
 /** The same change, as if it had been written later. */

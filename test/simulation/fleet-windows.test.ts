@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { playInSimulator, recordedStory, type Played, type RecordedStory } from "./fleet-recorded-story.ts";
+import { playInSimulator, recordedStory } from "./fleet-recorded-story.ts";
 import { windowsOf, type Window } from "./fleet-windows.ts";
 
 /** Those in which neither Jobs nor agents were held up by hand. */
@@ -26,18 +26,20 @@ const tolerances: Readonly<Record<Window, Tolerance>> = {
   "all BundleDeployments are ready → GitRepo says so": { seenMin: 15, median: 2, longest: 1.5 },
 };
 
-const recorded = new Map(stories.map((id): [string, RecordedStory] => [id, recordedStory(`0.16.1-${id}`)]));
+/** Each story's windows: those of its recording, and those of the simulator with each seed. */
+const windows = stories.map((id) => {
+  const story = recordedStory(`0.16.1-${id}`);
+  const ours = seeds.map((seed) => windowsOf(playInSimulator(story, seed), story.gitRepo));
+  return { id, real: [windowsOf(story, story.gitRepo)], ours };
+});
 
 /** All lengths of a window over the stories, shortest first; milliseconds. */
-function lengthsOf(window: Window, play: (story: RecordedStory) => readonly Played[]): number[] {
-  const all = [...recorded.values()].flatMap((story) =>
-    play(story).flatMap((played) => windowsOf(played, story.gitRepo).get(window) ?? []),
-  );
+function lengthsOf(window: Window, side: "real" | "ours"): number[] {
+  const all = windows.flatMap((story) => story[side].flatMap((it) => it.get(window) ?? []));
   return all.sort((one, other) => one - other);
 }
 
 const median = (sorted: readonly number[]) => sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;
-const simulated = (story: RecordedStory) => seeds.map((seed) => playInSimulator(story, seed));
 
 /** Lists the differences that exceed the tolerance, one per line. */
 function differences(window: Window, { real, ours }: { real: readonly number[]; ours: readonly number[] }): string[] {
@@ -55,8 +57,8 @@ function differences(window: Window, { real, ours }: { real: readonly number[]; 
 
 describe("how long Fleet's objects disagree, in recordings of a real one and in the simulator", () => {
   test.each(Object.keys(tolerances) as Window[])("%s", (window) => {
-    const real = lengthsOf(window, (story) => [story]);
-    const ours = lengthsOf(window, simulated);
+    const real = lengthsOf(window, "real");
+    const ours = lengthsOf(window, "ours");
     expect(differences(window, { real, ours })).toEqual([]);
     // Nothing comes before its cause.
     expect(ours[0]).toBeGreaterThanOrEqual(0);
@@ -64,17 +66,16 @@ describe("how long Fleet's objects disagree, in recordings of a real one and in 
 
   test("if a recording shows Ready too early, so does the simulator", () => {
     const window = "Fleet says Ready of a commit → it is true";
-    for (const [id, story] of recorded) {
-      const isRecorded = windowsOf(story, story.gitRepo).has(window);
-      const isSimulated = simulated(story).some((played) => windowsOf(played, story.gitRepo).has(window));
+    for (const { id, real, ours } of windows) {
+      const [isRecorded, isSimulated] = [real, ours].map((side) => side.some((it) => it.has(window)));
       expect({ id, isSimulated }).toEqual({ id, isSimulated: isRecorded });
     }
   });
 
   test("counter-test: agents that were twice as fast, or a GitRepo's status without its delay, would be found out", () => {
     const slowed = (factor: number, window: Window) => {
-      const real = lengthsOf(window, (story) => [story]);
-      const ours = lengthsOf(window, simulated).map((ms) => ms * factor);
+      const real = lengthsOf(window, "real");
+      const ours = lengthsOf(window, "ours").map((ms) => ms * factor);
       return differences(window, { real, ours });
     };
     expect(slowed(0.5, "deploymentID moves → agent reports it applied")).not.toEqual([]);

@@ -110,9 +110,10 @@ function sequenceViolations(world: StreamWorld): string[] {
   return violations;
 }
 
-const runs = 3_000;
-const allOf = (rule: Rule, forget?: (state: DeliveryState) => void) =>
-  Array.from({ length: runs }, (_, seed) => play(seed + 1, rule, forget)).flat();
+const seeds = Array.from({ length: 3_000 }, (_, index) => index + 1);
+const allOf = (rule: Rule) => seeds.flatMap((seed) => play(seed, rule));
+const breaksWith = (forget: (state: DeliveryState) => void) =>
+  seeds.some((seed) => play(seed, sampleRule("webhook"), forget).length > 0);
 
 describe("one stream through crashes, lost answers and failed writes", () => {
   test.each(["webhook", "commitStatus"] as const)("%s, latest: in git order, and the final state is reported", (type) => {
@@ -127,7 +128,7 @@ describe("one stream through crashes, lost answers and failed writes", () => {
     const forget = (state: DeliveryState) => {
       for (const stream of state.streams.values()) if (stream.front.phase !== "storing") changeStream(stream, { possible: [] });
     };
-    expect(allOf(sampleRule("webhook"), forget).length).toBeGreaterThan(0);
+    expect(breaksWith(forget)).toBe(true);
   });
 
   test("counter-test: with intents that are not stored before the send, the order breaks", () => {
@@ -137,6 +138,6 @@ describe("one stream through crashes, lost answers and failed writes", () => {
         state.active.add(stream);
       }
     };
-    expect(allOf(sampleRule("webhook"), forget).length).toBeGreaterThan(0);
+    expect(breaksWith(forget)).toBe(true);
   });
 });
