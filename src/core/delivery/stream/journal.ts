@@ -50,12 +50,15 @@ export const emptyJournal: Journal = { turns: [], runs: "", attempt: "", readyMs
 
 const outcomes = { deploying: "open", ready: "ran", failed: "failed" } as const;
 
+interface Observing {
+  readonly seenCommitsMax: number;
+  /** `Ledger.commit`. It lags behind while the git host gives no answer. */
+  readonly ledgerCommit?: string;
+  readonly now: number;
+}
+
 /** Adds the rollout's current state to the journal. Needs no git relations, so it works while the host is unavailable. */
-export function observe(
-  journal: Journal,
-  rollout: Rollout,
-  { seenCommitsMax: commitsMax, now }: { readonly seenCommitsMax: number; readonly now: number },
-): Journal {
+export function observe(journal: Journal, rollout: Rollout, { seenCommitsMax, ledgerCommit = "", now }: Observing): Journal {
   const { phase, key, former } = rollout;
   const { turns, ...running } = former?.hasSettled === true ? stillRunning(journal, former.commit, now) : journal;
   const { commit } = key;
@@ -70,7 +73,7 @@ export function observe(
   return {
     ...runs,
     openSinceMs,
-    turns: newest([...others, turn], { runs: runs.runs, commitsMax }),
+    turns: newest([...others, turn], { kept: [runs.runs, ledgerCommit], commitsMax: seenCommitsMax }),
   };
 }
 
@@ -166,11 +169,14 @@ function outcomeAfter(before: SeenCommit["outcome"], seen: "open" | "ran" | "fai
 
 /**
  * Trims to `commitsMax`, oldest first: unchanged commits that the next one stands for, then closed commits, then open ones.
- * The running and the current commit stay.
+ * The current commit stays, and so do the `kept` ones: the running commit, and the ledger's.
  */
-function newest(turns: readonly SeenCommit[], { runs, commitsMax }: { runs: string; commitsMax: number }): readonly SeenCommit[] {
+function newest(
+  turns: readonly SeenCommit[],
+  { kept, commitsMax }: { kept: string[]; commitsMax: number },
+): readonly SeenCommit[] {
   if (turns.length <= commitsMax) return turns;
-  const others = turns.slice(0, -1).filter((it) => it.commit !== runs);
+  const others = turns.slice(0, -1).filter((it) => !kept.includes(it.commit));
   const isAlike = (it: SeenCommit, next?: SeenCommit) => it.change === next?.change && it.outcome === next?.outcome;
   const alike = new Set(turns.filter((it, index) => it.shows === "" && it.change !== "some" && isAlike(it, turns[index + 1])));
   const {
@@ -179,12 +185,13 @@ function newest(turns: readonly SeenCommit[], { runs, commitsMax }: { runs: stri
     open = [],
   } = Object.groupBy(others, (it) => (alike.has(it) ? "spare" : isOpen(it) ? "open" : "ended"));
   const forgotten = new Set([...spare, ...ended, ...open].slice(0, turns.length - commitsMax));
-  // A change that has not run yet counts with the next commit. Otherwise, its pull requests would not hear of the success.
-  const running = turns.findIndex((it) => it.commit === runs);
+  // A change that has not run yet, or that the ledger has not seen, counts with the next commit. Otherwise, its pull requests
+  // would not hear of the success.
+  const settled = turns.findIndex((it) => kept.includes(it.commit));
   const inherits = (index: number): boolean => {
     const before = turns[index - 1];
     return (
-      before !== undefined && index - 1 > running && forgotten.has(before) && (before.change === "some" || inherits(index - 1))
+      before !== undefined && index - 1 > settled && forgotten.has(before) && (before.change === "some" || inherits(index - 1))
     );
   };
   return turns.flatMap((it, index) => {

@@ -57,7 +57,7 @@ function unseenTurns({ commit, runs }: Ledger, { turns, runs: running }: Journal
   if (commit === "") return turns;
   const hasProved = (it: SeenCommit) => it.commit === running && running !== runs && it.outcome === "ran";
   const first = turns.findIndex((it) => it.commit === commit || hasProved(it));
-  // If the journal has forgotten the ledger's commit, its other commits may be older than that.
+  // A journal that an earlier release has stored may lack the ledger's commit. Its other commits may be older than that.
   return first === -1 ? turns.slice(-1) : turns.slice(first);
 }
 
