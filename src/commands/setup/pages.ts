@@ -1,4 +1,4 @@
-import { escapeHtml } from "../../core/template/escape-html.ts";
+import { escapeHtml } from "./escape-html.ts";
 
 /** A page of `setup`. It has no scripts and no external resources. */
 export interface Page {

@@ -32,8 +32,8 @@ export const messageTextMax = 400;
 const titleMax = 100;
 
 /**
- * Builds the complete message for a rollout. Texts are cut so that it almost always fits into `limits.messageBytesMax` (the queue
- * counts the real bytes anyway). `id` and `sequence` are set when the message is first in its queue.
+ * Builds the complete message for a rollout. Texts are cut, because the queue that stores it is bounded in
+ * bytes. `id` and `sequence` are set when the message is first in its queue.
  */
 export function compose(rollout: Rollout, content: MessageContent, now: number): Message {
   const isBack = content.event === "GitRepoRolledBack";
