@@ -101,6 +101,15 @@ async function requestsOf(message: Message): Promise<ReadonlyMap<string, readonl
   return sent;
 }
 
+const rendered = new Map<string, Awaited<ReturnType<typeof requestsOf>>>();
+
+/** All tests look at the same requests, so each text is rendered once. */
+async function requestsWith(text: string): ReturnType<typeof requestsOf> {
+  const requests = rendered.get(text) ?? (await requestsOf(messageWith(text)));
+  rendered.set(text, requests);
+  return requests;
+}
+
 /** The names of the fields of a JSON value, all the way down. */
 function shapeOf(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(shapeOf);
@@ -109,7 +118,7 @@ function shapeOf(value: unknown): unknown {
 }
 
 test.each(hostile)("no text smuggles %s", async (_, text) => {
-  const [plain, sent] = [await requestsOf(messageWith("plain")), await requestsOf(messageWith(text))];
+  const [plain, sent] = [await requestsWith("plain"), await requestsWith(text)];
   for (const [destination, requests] of sent) {
     const expected = plain.get(destination) ?? [];
     expect([destination, requests.length]).toEqual([destination, expected.length]);
@@ -147,7 +156,7 @@ function structureOf(page: string): object {
 }
 
 async function commentOf(text: string, destination = "pr"): Promise<string> {
-  const [request] = (await requestsOf(messageWith(text))).get(destination) ?? [];
+  const [request] = (await requestsWith(text)).get(destination) ?? [];
   return (JSON.parse(request?.body ?? "") as { body: string }).body;
 }
 
@@ -160,7 +169,7 @@ test.each(hostile)("no text smuggles %s into a comment", async (_, text) => {
 
 /** The texts of a destination's writes that have this field, one below the other. */
 async function fieldsOf(destination: string, { text, field }: { text: string; field: string }): Promise<readonly string[]> {
-  const requests = (await requestsOf(messageWith(text))).get(destination) ?? [];
+  const requests = (await requestsWith(text)).get(destination) ?? [];
   return requests.flatMap(({ body }) =>
     [...body.matchAll(new RegExp(`"${field}":("(?:[^"\\\\]|\\\\.)*")`, "g"))].map((it) => JSON.parse(it[1] ?? "") as string),
   );
