@@ -66,8 +66,8 @@ test("a signed, templated request with a Secret header and a custom CA passes a 
       tls: { caSecretRef: { name: "hook", key: "ca.crt" } },
     });
     await notify("trusting-nobody", { url: `${face.url}/trusting-nobody` });
-    // 169.254.169.254
-    await notify("metadata", { url: "https://2852039166/latest/meta-data" });
+    // "0" is a spelling of 0.0.0.0, which is this machine. If the guard failed, the request would only reach this test's receiver.
+    await notify("refused", { url: `https://0:${new URL(face.url).port}/refused` });
 
     const played = stage.play(recording, { file, history, speed });
     await until("the first commit is reported", () => receiver.accepted().length === 1);
@@ -115,8 +115,8 @@ test("a signed, templated request with a Secret header and a custom CA passes a 
       },
       15_000,
     );
-    await until("the metadata address is refused", async () => {
-      return lastErrorOf(await stage.client.get(`${notifications}/metadata`)).includes("169.254.169.254 is a link-local address");
+    await until("the address of this machine is refused", async () => {
+      return lastErrorOf(await stage.client.get(`${notifications}/refused`)).includes("0.0.0.0 is an unspecified address");
     });
     // The proxy gets addresses that were checked, and sees nothing of what is sent.
     expect(new Set(proxy.asked)).toEqual(new Set([new URL(face.url).host]));

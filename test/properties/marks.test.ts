@@ -186,7 +186,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
   test("one check run on each commit, which says what became of it", async () => {
     const property = fc.asyncProperty(walks, async (walk) => {
       const gitHub = await deliver(walk, {
-        destination: checkRun as Destination<never>,
+        destination: checkRun,
         config: hostKinds.checkRun.config({}),
       });
       const shown = gitHub.latestStatuses().map(({ sha, state }) => `${sha} ${state}`);
@@ -198,7 +198,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
   test("one deployment for each rollout, and the last one is what runs", async () => {
     const config = hostKinds.deployment.config({});
     const property = fc.asyncProperty(walks, async (walk) => {
-      const gitHub = await deliver(walk, { destination: deployment as Destination<never>, config });
+      const gitHub = await deliver(walk, { destination: deployment, config });
       const shown = gitHub.latestStatuses().map(({ sha, state }) => `${sha} ${state}`);
       expect(shown.toReversed()).toEqual(expectedDeployments(walk));
     });
