@@ -9,9 +9,8 @@ export interface Wanted {
 
 /** The commit that each GitRepo was meant to run over time: its branch's head, its tag, or its pinned commit. */
 export class WantedTimeline {
-  readonly #wanted = new Map<string, { readonly sha: string; readonly fromMs: number }[]>();
-  /** The branches and pins under which a GitRepo was meant to run a commit, by "GITREPO SHA". */
-  readonly #refs = new Map<string, Set<string>>();
+  /** `refs` are the branches and pins under which the GitRepo was meant to run the commit. */
+  readonly #wanted = new Map<string, { readonly sha: string; readonly fromMs: number; readonly refs: Set<string> }[]>();
 
   /** Records the wanted commits; true if any has changed. */
   look(gitRepos: readonly GitRepoOfWorld[], nowMs: number): boolean {
@@ -21,20 +20,20 @@ export class WantedTimeline {
       if (gitRepo.repository.head === "") continue;
       const wanted = this.#wanted.get(gitRepo.name) ?? [];
       const sha = gitRepo.repository.wanted(gitRepo);
-      const key = `${gitRepo.name} ${sha}`;
-      this.#refs.set(key, (this.#refs.get(key) ?? new Set<string>()).add(gitRepo.revision || gitRepo.branch));
-      if (wanted.at(-1)?.sha === sha) continue;
-      wanted.push({ sha, fromMs: nowMs });
-      this.#wanted.set(gitRepo.name, wanted);
-      hasChanged = true;
+      if (wanted.at(-1)?.sha !== sha) {
+        wanted.push({ sha, fromMs: nowMs, refs: new Set() });
+        this.#wanted.set(gitRepo.name, wanted);
+        hasChanged = true;
+      }
+      wanted.at(-1)?.refs.add(gitRepo.revision || gitRepo.branch);
     }
     return hasChanged;
   }
 
   /** True if the GitRepo was meant to run both commits because of the same branch or tag. */
   haveSameRef(gitRepo: string, one: string, other: string): boolean {
-    const refs = this.#refs.get(`${gitRepo} ${one}`) ?? [];
-    return [...refs].some((it) => this.#refs.get(`${gitRepo} ${other}`)?.has(it) === true);
+    const refsOf = (sha: string) => (this.#wanted.get(gitRepo) ?? []).flatMap((it) => (it.sha === sha ? [...it.refs] : []));
+    return refsOf(one).some((it) => refsOf(other).includes(it));
   }
 
   /** All commits that the GitRepo was ever meant to run. */
@@ -45,7 +44,7 @@ export class WantedTimeline {
   /** The commits that the GitRepo was meant to run, in order. */
   of(gitRepo: string): readonly Wanted[] {
     const wanted = this.#wanted.get(gitRepo) ?? [];
-    return wanted.map((it, index) => ({ ...it, toMs: wanted[index + 1]?.fromMs ?? Infinity }));
+    return wanted.map(({ sha, fromMs }, index) => ({ sha, fromMs, toMs: wanted[index + 1]?.fromMs ?? Infinity }));
   }
 
   /** True if the GitRepo was meant to run the commit at some moment of the span (inclusive). */
