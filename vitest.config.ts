@@ -10,17 +10,22 @@ const withNock = [
   "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
 ];
 
-/** Random inputs, worlds, replays and other slow tests: minutes of computing, which `.ci/run` has and `npm test` has not. */
+/** Random inputs, worlds and replays: minutes of computing, which `.ci/run` has and `npm test` has not. */
 const histories = [
-  "simulator/{main,story/demo-story,world/git-history}.test.ts",
-  "src/core/template/{fuzz,handlebars-oracle}.test.ts",
+  "simulator/world/git-history.test.ts",
+  "src/core/template/handlebars-oracle.test.ts",
   "src/core/delivery/storage/packing.test.ts",
-  "src/{main,commands/render/render-trial,hosts/github/authorities}.test.ts",
   "test/{notifications/smuggling,tidy/lint}.test.ts",
-  "src/hosts/gitlab/git.test.ts",
   "test/scenarios/{many-commits,written-bytes}.test.ts",
-  "test/contract/{git-host,recordings}.simulated.test.ts",
   "test/{properties,pull-requests,replay,simulation,truth}/**/*.test.ts",
+];
+
+/** Slow tests with limits in real time. `.ci/run` does not run them with a low priority, as it does `histories`. */
+const timed = [
+  "simulator/{main,story/demo-story}.test.ts",
+  "src/{main,commands/render/render-trial,core/template/fuzz}.test.ts",
+  "src/hosts/{github/authorities,gitlab/git}.test.ts",
+  "test/contract/{git-host,recordings}.simulated.test.ts",
 ];
 
 /** As slow as `histories`. These wait for the product's dynamic imports, which only Vite can see. */
@@ -28,6 +33,9 @@ const faults = ["test/faults/**/*.test.ts"];
 
 /** Suites that need more than Node. */
 const withPrograms = ["test/{alerts,e2e,node,package,page}/**", "test/deploy/chart/**", "test/contract/**/*.real.test.ts"];
+
+/** With a low priority, a test can take ten times as long. These limits only end one that hangs. */
+const patient = { testTimeout: 1_500_000, hookTimeout: 600_000 };
 
 const setupFiles = ["test/seed-properties.ts"];
 
@@ -47,7 +55,7 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["{src,simulator,test,bench,lint}/**/*.test.ts"],
-          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...histories, ...faults],
+          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...histories, ...timed, ...faults],
           // The files of a process share their modules: to load them anew for each file takes half of the time.
           isolate: false,
           experimental,
@@ -64,8 +72,9 @@ export default defineConfig({
           testTimeout: 20_000,
         },
       },
-      { test: { name: "histories", include: histories, isolate: false, experimental, setupFiles, testTimeout: 240_000 } },
-      { test: { name: "faults", include: faults, isolate: false, testTimeout: 240_000 } },
+      { test: { name: "histories", include: histories, isolate: false, experimental, setupFiles, ...patient } },
+      { test: { name: "faults", include: faults, isolate: false, ...patient } },
+      { test: { name: "timed", include: timed, isolate: false, experimental, setupFiles, testTimeout: 240_000 } },
       {
         test: {
           name: "e2e",

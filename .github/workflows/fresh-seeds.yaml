@@ -26,7 +26,7 @@ jobs:
       - run: npm ci
       - name: Draw a seed
         run: echo "PROPERTY_SEED=$((GITHUB_RUN_NUMBER * 100000))" | tee -a "$GITHUB_ENV"
-      - run: npx vitest run --project unit --project histories
+      - run: npx vitest run --project unit --project histories --project timed
   judge:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

@@ -16,7 +16,7 @@ interface Play {
  * Each play has its own process and GitRepo.
  */
 export function failEachRequest(start: () => Promise<MergedRepository>, expected: readonly RegExp[]): void {
-  test.each(faults)("%s to any one request delays the report, or the condition names it", { timeout: 300_000 }, async (fault) => {
+  test.each(faults)("%s to any one request delays the report, or the condition names it", async (fault) => {
     const repository = await start();
     onTestFinished(async () => void (await repository.close()));
     const known: KnownAnswers = new Map();

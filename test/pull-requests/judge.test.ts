@@ -91,7 +91,7 @@ type Whose = keyof typeof right;
 const plays: Played[] = [];
 beforeAll(async () => {
   for (const story of [released, promoted]) plays.push(await playVirtually(story, 1, simulatedHosts.github, false));
-}, 240_000);
+});
 
 /** A record up to a round, in which one pull request reads the right words, with a change in that round. */
 function recordOf(whose: Whose, round: number, wrong: Partial<Told> = {}): GitRepoRecord {

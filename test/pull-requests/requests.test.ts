@@ -42,7 +42,7 @@ test("the last of 160 pull requests cost what the first did, a restart asks no p
   expect(restart.visited).toBeLessThanOrEqual(100);
 
   expect(await history.rollBack(120)).toEqual(Array(30).fill(expect.stringMatching(/^Rolled back to/)));
-}, 600_000);
+});
 
 test("with `unchanged: report` the other GitRepos add no comparison, and a restart asks nothing", async () => {
   const history = await start("github", "report");

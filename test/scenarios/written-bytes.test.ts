@@ -11,7 +11,7 @@ function costOf(merges: readonly Writes[]) {
   return { writes: documents.length / merges.length, kB: bytes / 1_000 / merges.length };
 }
 
-test("late merges write no more bytes than early ones", { timeout: 600_000 }, async () => {
+test("late merges write no more bytes than early ones", async () => {
   const merges = await writesOf({ count: 300, unchanged: "skip", folderOf: (index) => apps[index % apps.length]! });
   const fifths = [0, 60, 120, 180, 240].map((start) => costOf(merges.slice(start, start + 60)));
   const [first, , , fourth, last] = fifths;

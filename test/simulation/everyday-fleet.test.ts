@@ -52,4 +52,4 @@ test("a day of 50 GitRepos on 100 clusters, 3 of them off: each author hears of 
     expect(lines.filter((it) => it.includes(" webhook "))).toEqual([expect.stringContaining(event)]);
     expect(lines.length - 1, text).toBeLessThanOrEqual(6);
   }
-}, 1_500_000);
+});
