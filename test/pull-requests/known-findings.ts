@@ -8,6 +8,8 @@ type Known = Readonly<Record<string, readonly Finding["rule"][]>>;
  */
 const knownFindings: Known = {
   "github 100019": ["bystander"],
+  // The judge is wrong in 100024. A cherry-pick ran whole, then the pin moved to a branch that has a part of its lines from the
+  // original. "Deployed" stays in that case, but standing.ts counts a part only where the pick's own commit has arrived.
   "github 100024": ["false green"],
   "github 100028": ["silence"],
   "github 100043": ["bystander"],
