@@ -90,8 +90,14 @@ describe("events about the GitRepo itself", () => {
     ]);
   });
 
+  test("a GitRepo that is created in the same second as the Notification is reported as added", async () => {
+    expect(await reported("21-gitrepo-deleted", ["GitRepoAdded"], { created: "2026-11-23T13:14:13Z" })).toEqual([
+      "GitRepoAdded · fleet-default/s21: GitRepo added",
+    ]);
+  });
+
   test("a GitRepo that is older than the Notification is not reported as added", async () => {
-    expect(await reported("21-gitrepo-deleted", lifecycle, { created: "2030-01-01T00:00:00Z" })).toEqual([
+    expect(await reported("21-gitrepo-deleted", lifecycle, { created: "2026-11-23T13:14:14Z" })).toEqual([
       "GitRepoRemoved · fleet-default/s21: GitRepo deleted",
     ]);
   });

@@ -10,7 +10,7 @@ import { possiblePositions } from "../delivery/stream/receiver-position.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
-import type { Rule } from "../notification/rule.ts";
+import { isCreatedSince, type Rule } from "../notification/rule.ts";
 import { keyOf } from "../state/notification-set.ts";
 import { restoredMemory } from "../state/restored-memory.ts";
 import { ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
@@ -21,7 +21,7 @@ import { isHistory } from "../notification/resolving/context-conflicts.ts";
 const addedMsMax = 86_400_000;
 
 /**
- * Reports `GitRepoAdded` for a GitRepo that was created after the Notification. This concerns the whole GitRepo, so only the
+ * Reports `GitRepoAdded` for a GitRepo that was created with or after the Notification. This concerns the whole GitRepo, so only the
  * unnamed target's rule reports it. The stream stays open, or each restart would report it again.
  */
 export function reportAdded(
@@ -36,7 +36,7 @@ export function reportAdded(
   if (known !== undefined) takeRule(state.delivery, { stream: known, rule }, now);
   if (!mayAskFor(rule, { type: "GitRepoAdded" }))
     return known?.queue.at(-1)?.event === "GitRepoAdded" ? withdraw(state.delivery, { stream: known, rule }, now) : [];
-  const isNews = gitRepo.creationMs > rule.creationMs && (now - gitRepo.creationMs <= addedMsMax || known !== undefined);
+  const isNews = isCreatedSince(rule, gitRepo) && (now - gitRepo.creationMs <= addedMsMax || known !== undefined);
   if (!isNews) return [];
   const message = composeNews(
     { event: "GitRepoAdded", target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" },

@@ -103,6 +103,14 @@ export function isMutedFor(rule: Rule, gitRepo: { readonly suspended: boolean })
   return rule.suspended || (gitRepo.suspended && rule.isFinal !== true);
 }
 
+/**
+ * True if the GitRepo was not there before the rule's Notification. Kubernetes stores whole seconds, so the two objects of one
+ * `kubectl apply` usually have the same time.
+ */
+export function isCreatedSince(rule: Rule, gitRepo: { readonly creationMs: number }): boolean {
+  return gitRepo.creationMs >= rule.creationMs;
+}
+
 /** An error in a Notification, with a stable code. `message` names the mistake, the allowed values and the remedy. */
 export interface Problem {
   readonly code: string;

@@ -32,7 +32,7 @@ test("a webhook that waits for history goes on after maxHold", () => {
   expect(wakes("webhook", 1)).toBe(1_000_000 + maxHoldMs);
 });
 
-test("first sight: a settled rollout is reported if its GitRepo was just created, after the Notification", () => {
+test("first sight: a settled rollout is reported if its GitRepo was just created, with or after the Notification", () => {
   const isReported = ({ ageMs, notificationAgeMs }: { ageMs: number; notificationAgeMs: number }) => {
     const [state, now] = [newDeliveryState(""), 10_000_000];
     const rule = { ...sampleRule("webhook"), creationMs: now - notificationAgeMs };
@@ -42,7 +42,8 @@ test("first sight: a settled rollout is reported if its GitRepo was just created
   };
   expect(isReported({ ageMs: 20_000, notificationAgeMs: 3_600_000 })).toBe(true);
   expect(isReported({ ageMs: 120_000, notificationAgeMs: 3_600_000 })).toBe(false);
-  expect(isReported({ ageMs: 20_000, notificationAgeMs: 10_000 })).toBe(false);
+  expect(isReported({ ageMs: 20_000, notificationAgeMs: 20_000 })).toBe(true);
+  expect(isReported({ ageMs: 20_000, notificationAgeMs: 19_000 })).toBe(false);
 });
 
 test("a webhook that was in flight at a crash keeps its id and body when it is confirmed and sent again", () => {

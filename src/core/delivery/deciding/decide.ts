@@ -4,7 +4,7 @@ import { limits } from "../../limits.ts";
 import { asksFor, mayAskFor, mayAskWithGit } from "../../message/asks-for.ts";
 import type { Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/pending-from.ts";
-import { isMutedFor, type Rule } from "../../notification/rule.ts";
+import { isCreatedSince, isMutedFor, type Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { isSkipped } from "./change/commit-change.ts";
 import type { Followed } from "./change/follow-ledger.ts";
@@ -139,8 +139,8 @@ function askForRange({ stream, rule, rollout, ledger }: Pass & Pick<Followed, "l
 }
 
 /** Every state of a newly created GitRepo is news: its rollout may have started between two passes. */
-function isNew({ gitRepo: { creationMs } }: Rollout, rule: Rule, now: number): boolean {
-  return creationMs > rule.creationMs && now - creationMs <= limits.newGitRepoMs;
+function isNew({ gitRepo }: Rollout, rule: Rule, now: number): boolean {
+  return isCreatedSince(rule, gitRepo) && now - gitRepo.creationMs <= limits.newGitRepoMs;
 }
 
 /** Composes the message, and runs the checks that need its content. */
