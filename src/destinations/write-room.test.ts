@@ -6,21 +6,29 @@ import { sampleCommitStatus as config } from "../../test/samples/commit-status.t
 import type { Message } from "../core/message/message.ts";
 import { sampleMessage } from "../core/message/sample-message.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
+import { hostKinds } from "../core/destination/kinds.ts";
+import { deployment } from "../hosts/github/deployment.ts";
 import { pacedFetch } from "../hosts/github/paced-fetch.ts";
 import { commitStatus } from "./commit-status.ts";
 
-test("a pending status over the write budget waits without a request; outcomes continue, newest commit first", async () => {
+/** A GitHub that takes five writes an hour, so three of them may be pending. */
+async function withFiveWrites() {
   const under = await destinationUnderTest();
   const { github } = under;
   const clock = new VirtualClock(github.world.now());
   const fetch = pacedFetch({ clock, fetch: globalThis.fetch, pace: { writeGapMs: 0, questionGapMs: 0, writesHourly: 5 } });
   const octokit = new Octokit({ auth: "ada-token", baseUrl: github.url, request: { fetch }, log: silentLog });
+  return { under, github, clock, io: under.io({ github: async () => octokit }) };
+}
+
+test("a pending status over the write budget waits without a request; outcomes continue, newest commit first", async () => {
+  const { under, github, clock, io } = await withFiveWrites();
   const commits = [github.first];
   for (const name of ["two", "three", "four", "five"]) commits.push(await github.shop.git.commit({ name }, { message: name }));
   const [first = "", second = "", third = "", fourth = "", fifth = ""] = commits;
   const report = async (event: Message["event"], commit: string, changes: Partial<Message> = {}) => {
     const message = sampleMessage(event, { epoch: 0, pullRequests: [], createdMs: clock.now(), ...changes, commit });
-    return await commitStatus.apply(attemptOf(config, message), under.io({ github: async () => octokit }), neverAborted);
+    return await commitStatus.apply(attemptOf(config, message), io, neverAborted);
   };
   for (const it of [first, second, third]) expect(await report("GitRepoDeploying", it)).toEqual({ kind: "delivered" });
   const requests = github.world.requests.length;
@@ -33,5 +41,19 @@ test("a pending status over the write budget waits without a request; outcomes c
   expect(await report("GitRepoReady", fifth, { fates })).toMatchObject(waiting);
   expect(github.world.statuses("acme/shop", fifth).map((it) => it.state)).toEqual(["success"]);
   expect(github.world.statuses("acme/shop", fourth)).toEqual([]);
+  await under.close();
+});
+
+test("the progress of a deployment does not use up the writes that are kept for its outcome", async () => {
+  const { under, github, clock, io } = await withFiveWrites();
+  const report = async (event: Message["event"], ready: number) => {
+    const rollout = { startedMs: 0, clusters: { total: 9, ready } };
+    const message = sampleMessage(event, { epoch: 0, pullRequests: [], createdMs: clock.now(), commit: github.first, rollout });
+    return (await deployment.apply(attemptOf(hostKinds.deployment.config({}), message), io, neverAborted)).kind;
+  };
+  const outcomes = [];
+  for (const ready of [1, 2, 3, 4]) outcomes.push(await report("GitRepoDeploying", ready));
+  expect(outcomes).toEqual(["delivered", "delivered", "retry", "retry"]);
+  expect(await report("GitRepoReady", 9)).toBe("delivered");
   await under.close();
 });

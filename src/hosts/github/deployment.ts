@@ -124,8 +124,8 @@ function deploymentMark(marked: Marked): CommitMark<GitHubRepository> {
       if (known === 0 && !isRunning(write) && write.hasRun !== true) return 0;
       const state = stateOf(write);
       const id = known === 0 ? await begin(place, write, { ...marked, rollout: rolloutOf(write) }) : known;
-      if (state === "success") await retireFormer(place, { id, environment, key });
-      await addStatus(place, { id, state, description: write.description, links: linksOf(write) });
+      if (state === "success") await retireFormer(place, { id, environment, key }, write.worth);
+      await addStatus(place, { id, state, description: write.description, links: linksOf(write) }, write.worth);
       return id;
     },
   };
@@ -224,7 +224,7 @@ async function begin(place: Access, write: { sha: string; worth: Worth }, marked
   const isEarlier = (payload: Payload) => payload.stream === key && payload.rollout !== rollout;
   const earlier = epoch > 0 ? await findDeployment(place, { sha: write.sha }, isEarlier) : null;
   if (earlier !== null && ((await newestStatus(place, earlier))?.state ?? "in_progress") === "in_progress")
-    await addStatus(place, { id: earlier, state: "inactive", description: "" });
+    await addStatus(place, { id: earlier, state: "inactive", description: "" }, write.worth);
   const { production, transient } = marked.config;
   const { data } = await place.octokit.rest.repos.createDeployment({
     ...parametersOf(place),
@@ -249,9 +249,10 @@ async function begin(place: Access, write: { sha: string; worth: Worth }, marked
 async function retireFormer(
   place: Access,
   { id, environment, key }: { id: number; environment: string; key: string },
+  priority: Worth,
 ): Promise<void> {
   const former = (await findFormer(place, { environment }, { id, key })) ?? (await findFormer(place, {}, { id, key }));
-  if (former !== null) await addStatus(place, { id: former, state: "inactive", description: "" });
+  if (former !== null) await addStatus(place, { id: former, state: "inactive", description: "" }, priority);
 }
 
 /** Finds the last successful deployment before `id`. Unsuccessful deployments may lie between them. */
@@ -269,6 +270,7 @@ async function findFormer(place: Access, query: Query, { id, key }: { id: number
 async function addStatus(
   place: Access,
   { id, state, description, links = noLinks }: { id: number; state: State; description: string; links?: Links },
+  priority: Worth,
 ): Promise<void> {
   await place.octokit.rest.repos.createDeploymentStatus({
     ...parametersOf(place),
@@ -277,5 +279,6 @@ async function addStatus(
     description,
     ...Object.fromEntries(Object.entries(links).filter(([, url]) => url !== "")),
     auto_inactive: false,
+    headers: worth(priority),
   });
 }
