@@ -51,6 +51,10 @@ test("a file without a Notification, or none at all, is misuse", async () => {
     stderr: "signalman replay: /nowhere.yaml cannot be read: it does not exist (ENOENT). [WrongArguments]\n",
   });
   expect(await runCommand(replay, [recording, "--notification", "-"], "kind: ConfigMap\n")).toMatchObject({ exitCode: 2 });
+  expect(await runCommand(replay, [recording])).toMatchObject({
+    exitCode: 2,
+    stderr: "signalman replay: name at least one recording and one --notification FILE. [WrongArguments]\n",
+  });
 });
 
 test("each message that a problem blocks is reported once on standard error", async () => {
