@@ -70,6 +70,9 @@ async function condition(name: string, type: "Ready" | "Delivering"): Promise<st
   return found === undefined ? "" : `${found["status"]} ${found["reason"]}: ${found["message"]}`;
 }
 
+/** A commit that is already deployed when Signalman reads the Notification is not reported. So a push waits for this. */
+const isInForce = (name: string) => until(`${name} is in force`, async () => (await condition(name, "Ready")).startsWith("True"));
+
 type Outcome = Parameters<PlayedFleet["commit"]>[1];
 
 /** Adds a GitRepo for acme/<name> on the second GitHub. Returns a function that pushes to it. */
@@ -134,6 +137,7 @@ test("another App, on the other GitHub: check runs and statuses are by its bot",
     { name: "status", github: { commitStatus: {}, ...byApp } },
     { name: "checks", github: { checkRun: {}, ...byApp } },
   ]);
+  await isInForce("web");
   const sha = await push();
   await until("the status is there", () => shown("web", sha) === `${success} by ${app.slug}[bot]`);
   const runs = () => ghes.repository("acme/web").checkRuns.list(sha);
@@ -142,7 +146,6 @@ test("another App, on the other GitHub: check runs and statuses are by its bot",
 });
 
 test("an override with another apiUrl inherits no token, and Signalman's own token goes only to the default GitHub", async () => {
-  const push = await gitRepoOnGhes("levels");
   await secret("platform", { token: "ada-token" });
   const tokenSecretRef = { namespace, name: "platform", key: "token" };
   await create(`${api}/clusternotifications`, "ClusterNotification", {
@@ -153,6 +156,7 @@ test("an override with another apiUrl inherits no token, and Signalman's own tok
       destinations: [{ name: "status", github: { commitStatus: {}, apiUrl, auth: { tokenSecretRef } } }],
     },
   });
+  const push = await gitRepoOnGhes("levels");
   const first = await push();
   await until("the platform's token is used", () => shown("levels", first) === `${success} by ada`);
 
@@ -163,6 +167,7 @@ test("an override with another apiUrl inherits no token, and Signalman's own tok
   await secret("tenant", { token: "eve-token" });
   const own = { name: "status", github: { commitStatus: {}, ...byToken("tenant") } };
   await stage.client.patch(`${notifications}/levels`, { spec: { destinations: [own] } });
+  await isInForce("levels");
   const second = await push();
   await until("its own token is used", () => shown("levels", second) === `${success} by eve`);
   expect(stage.github.requests.filter((it) => it.path.includes("evil"))).toEqual([]);
@@ -177,9 +182,9 @@ test("--repository-policy counts on every GitHub, and a repository elsewhere get
   await notify("elsewhere", [{ name: "status", github: { commitStatus: {}, ...byToken("elsewhere") } }]);
   await until("it is refused", async () => (await condition("elsewhere", "Ready")).startsWith("False RepositoryNotAllowed"));
 
+  await notify("own", [{ name: "status", github: { commitStatus: {}, ...byToken("elsewhere") } }]);
   await fleet.commit("own");
   fleet.addGitRepo("own");
-  await notify("own", [{ name: "status", github: { commitStatus: {}, ...byToken("elsewhere") } }]);
   await until("it says where it is", async () => (await condition("own", "Delivering")).startsWith("False NotInstalled"));
   expect(await condition("own", "Delivering")).toContain("connects to GitHub on localhost, not to github.com");
   expect(ghes.requests.filter((it) => /other\/secret|acme\/own/.test(it.path))).toEqual([]);

@@ -39,8 +39,9 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       stage.notify("after-garbage", { destinations: [stage.webhook("after-garbage")] });
       stage.addGitRepo("after-garbage");
       await until("another GitRepo is reported", () => stage.hooks("after-garbage").length > 0);
-      expect(stage.hooks("garbage")).toEqual([]);
       // One bad object names a commit in a repository that does not exist.
+      await until("GitHub was asked for it", () => stage.warnings("garbage-").length > 0);
+      expect(stage.hooks("garbage")).toEqual([]);
       expect(stage.warnings("garbage-")).toEqual([expect.stringContaining("GitHub 404")]);
       await until("its condition is there", () => stage.condition("garbage", "Ready").startsWith("True Valid"));
     });
@@ -89,7 +90,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       stage.notify("turned", { destinations: [stage.webhook("turned")] });
       stage.notify("turned-witness", { gitRepos: { names: ["turned"] }, destinations: [stage.webhook("turned-witness")] });
       stage.addGitRepo("turned");
-      await until("it reports", () => stage.hooks("turned").length === 1);
+      await until("it reports", () => stage.hooks("turned").length === 1 && stage.hooks("turned-witness").length === 1);
       stage.patch(kinds.notification, "turned", { spec: { destinations: [{ name: "hook", webhook: { url: "nowhere" } }] } });
       await until("it says so", () => stage.condition("turned", "Ready").startsWith("False InvalidUrl"));
       await stage.commit("turned");
@@ -110,7 +111,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       stage.patch(kinds.notification, "secret", { spec: { destinations: touched } });
       await until("it is sent", () => stage.hooks("secret").length > 0);
       expect(stage.hooks("secret").map((it) => it.headers["authorization"])).toEqual(["Bearer hunter2"]);
-      await until("all is well", () => stage.condition("secret", "Delivering").startsWith("True"), 20_000);
+      await until("all is well", () => stage.condition("secret", "Delivering").startsWith("True"));
       expect([stage.events("secret").length, stage.warnings("Notification/fleet-default/secret/").length]).toEqual([1, 1]);
       expect(stage.product.log.filter((line) => line.includes("hunter2"))).toEqual([]);
     });
@@ -125,7 +126,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
         stage.addGitRepo("address");
         await until("it is refused", () => stage.warnings("Notification/fleet-default/address/").length > 0);
         stage.patch(kinds.notification, "address", { spec: { destinations: [stage.webhook("address")] } });
-        await until("it is sent", () => stage.hooks("address").length > 0, 10_000);
+        await until("it is sent", () => stage.hooks("address").length > 0);
         expect(old.requests).toHaveLength(1);
       } finally {
         await face.close();
@@ -142,7 +143,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       stage.notify(name, { destinations: [status, stage.webhook(name)] });
       stage.addGitRepo(name, repo);
       await until("the webhook is notified", () => stage.hooks(name).length > 0);
-      await until("the status's trouble is said", () => stage.condition(name, "Delivering").startsWith(`False ${code}`), 20_000);
+      await until("the status's trouble is said", () => stage.condition(name, "Delivering").startsWith(`False ${code}`));
       expect(stage.condition(name, "Delivering")).toContain(words);
       expect(stage.warnings(`Notification/fleet-default/${name}/status`)).toHaveLength(1);
     });
@@ -156,7 +157,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       stage.notify("payroll", { destinations: [status, comment, stage.webhook("payroll")] });
       stage.addGitRepo("payroll", repo);
       await until("the webhook is notified", () => stage.hooks("payroll").length > 0);
-      await until("it is said", () => stage.condition("payroll", "Ready").startsWith("False RepositoryNotAllowed"), 20_000);
+      await until("it is said", () => stage.condition("payroll", "Ready").startsWith("False RepositoryNotAllowed"));
       expect(stage.condition("payroll", "Ready")).toContain("--repository-policy fleet-default=others/payroll");
       expect(stage.github.statuses("others/payroll", sha)).toEqual([]);
     });
@@ -169,7 +170,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       const isTried = () => stage.github.requests.some((it) => it.path.includes(sha) && it.status === 422);
       await until("it was tried", isTried);
       stage.github.repository("acme/early").revealCommit(sha);
-      await until("it is reported", () => stage.status("early", sha) === success, 30_000);
+      await until("it is reported", () => stage.status("early", sha) === success);
       expect(stage.warnings("Notification/fleet-default/early/")).toEqual([]);
     });
 
@@ -188,7 +189,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
         return stored.filter((it) => it.identity.gitRepoName === "deleted");
       };
       const isAtRest = () => streams().length === 1 && streams().every((it) => it.queue.length === 0);
-      await until("nothing of it waits", isAtRest, 20_000);
+      await until("nothing of it waits", isAtRest);
     });
 
     test("a GitRepo that is recreated during a rollout ends as deployed", async () => {
@@ -201,7 +202,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       const next = await stage.commit("anew");
       stage.addGitRepo("anew");
       await until("it is reported", () => stage.status("anew", next) === success && stage.hooks("anew").length === 1);
-      expect(stage.status("anew", sha)).not.toMatch(/^pending/);
+      await until("the first commit is no longer pending", () => !stage.status("anew", sha).startsWith("pending"));
     });
 
     test.for([
@@ -223,7 +224,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
           () => stage.warnings(`Notification/fleet-default/${conversation}/pr`, "#3").length > 0,
         );
         expect(stage.warnings(`Notification/fleet-default/${conversation}/`)).toEqual([expect.stringContaining(code)]);
-        await until("all is well", () => stage.condition(conversation, "Delivering").startsWith("True"), 20_000);
+        await until("all is well", () => stage.condition(conversation, "Delivering").startsWith("True"));
       },
     );
   });

@@ -3,6 +3,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { GiteaStage } from "./gitea-stage.ts";
 
 const commitStatus = { healthyFor: "20s", unreadyGrace: "1m" };
+/** A bundle's deadline starts anew only after 15 healthy seconds. Signalman may see their beginning late. */
+const healedMs = 20_000;
 
 test("with unreadyGrace, Gitea merges a commit that has dips, and refuses one in a crash loop", async () => {
   const world = await GiteaStage.start({ berlin: {} });
@@ -27,10 +29,9 @@ test("with unreadyGrace, Gitea merges a commit that has dips, and refuses one in
     crashing.setHealthy(false);
   };
   const scale = async () => {
-    // A bundle's deadline starts anew only after 15 healthy seconds.
-    await delay(15_000);
+    await delay(healedMs);
     await scaled.dip(2_000);
-    await Promise.all([scaled.shows(/^success/), delay(16_000)]);
+    await Promise.all([scaled.shows(/^success/), delay(healedMs)]);
     await scaled.dip(2_000);
   };
   await Promise.all([loop(), scale()]);

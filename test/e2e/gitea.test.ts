@@ -163,6 +163,7 @@ test("the issue recipe opens an issue for a failure", async () => {
   const auth = { bearer: { secretRef: world.account().auth.tokenSecretRef } };
   const url = `${world.gitea.url}/api/v1/repos/acme/blog/issues`;
   await world.notify("issue", { ...specOf("blog"), destinations: [{ ...destination, webhook: { ...webhook, url, auth } }] });
+  await expect.poll(() => world.condition("issue", "Ready"), soon).toMatch(/^True/);
   await blog.git.commit({ "app/page.yaml": "kind: Nothing" });
   await blog.push();
   // A kill before the number is stored may open a second issue.

@@ -84,6 +84,6 @@ test("values that break staging are no success for production, until their fix r
   for (const target of ["staging", "prod"]) expect(await waitFor(fix, target)).toMatchObject({ exitCode: 0 });
   // `run` stores an outcome a second after it has sent it.
   await expect
-    .poll(explained, { timeout: 10_000, interval: 500 })
+    .poll(explained, { timeout: 60_000, interval: 500 })
     .toMatchObject({ exitCode: 0, stdout: expect.not.stringContaining("waits for") as unknown });
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
+import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { SimulatedStage } from "./simulated-stage.ts";
 import { until } from "./until.ts";
 
@@ -22,12 +22,10 @@ function pagerDuty({ receiverUrl }: SimulatedStage): object {
 
 const status = { name: "status", github: { commitStatus: {} } };
 const comment = { name: "pr", github: { pullRequestComment: {} } };
-const timing = { settle: "100ms", errorGrace: "1s", notReadyDeadline: "2s" };
 
-/** Creates the Notification, and then the GitRepo. Its first commit is reported for certain only if it is younger by a second. */
+/** Creates the Notification first, so that the GitRepo's first commit is reported. */
 async function follow(stages: readonly SimulatedStage[], destinations: (stage: SimulatedStage) => readonly object[]) {
-  for (const it of stages) it.notify("shop", { timing, destinations: destinations(it) });
-  await delay(1_100);
+  for (const it of stages) it.notify("shop", { destinations: destinations(it) });
   for (const it of stages) {
     await until("it has read the Notification", () => it.condition("shop", "Ready").startsWith("True"));
     await it.commit("shop");
@@ -51,6 +49,8 @@ test("two named installations keep their pages, streams and comments apart", asy
   prod.pullRequest("shop", { number: 1, sha });
   await testing.commit("shop");
   await heard(4);
+  // The deadline is shortened only now, because a rollout on a busy machine could miss it.
+  for (const it of stages) it.patch(kinds.notification, "shop", { spec: { timing: { notReadyDeadline: "2s" } } });
   await setHealthy(prod, false);
   await setHealthy(testing, false);
   await setHealthy(testing, true);

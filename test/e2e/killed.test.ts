@@ -45,6 +45,8 @@ describe(`killed with SIGKILL ${kills} times on the way`, () => {
     isOver = true;
     const product = await haunted;
     for (const { recording } of played) await endsWell(recording);
+    // A process that is still loading cannot handle SIGTERM yet.
+    await product.ready();
     expect(await product.stop()).toBe(0);
     expect(stage.github.violations).toEqual([]);
   });

@@ -1,8 +1,10 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
 import type { ProductProcess } from "../../simulator/product-process.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { createReceiverWorld, type ReceiverBehaviour, type ReceiverWorld } from "../../simulator/world/receiver.ts";
+import { limits } from "../../src/core/limits.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { PlayedFleet, repoOf } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";
@@ -190,6 +192,7 @@ test("deleting a Notification holds messages and closes pending statuses; recrea
     world.behave({ kind: "ok" });
     await fleet.commit("deleted");
     await notify("witness-of-deleted", { gitRepos: { names: ["deleted"] }, destinations: [{ ...status, name: "other" }] });
+    await until("that one is in force", async () => (await condition("witness-of-deleted", "Ready")).startsWith("True"));
     const fourth = await fleet.commit("deleted");
     await until("somebody else reports", () => shown("deleted", fourth) === success);
     expect(received("/deleted")).toHaveLength(1);
@@ -267,11 +270,9 @@ test("of two GitRepos with one repository and context, the first by name writes;
 test("a deleted namespace's queued messages are not sent, and other namespaces are still reported", () =>
   withReceiver(async ({ world, url, received }) => {
     world.behave(down);
-    await fleet.commit("doomed");
-    fleet.now.addGitRepo({ namespace: team, name: "doomed", repo: repoOf("doomed"), pollingIntervalMs: 1_000 });
-    await mirrored.written();
     await notify("doomed", { destinations: [status, { name: "hook", order: "every", webhook: { url: `${url}/doomed` } }] }, team);
     const sha = await fleet.commit("doomed");
+    fleet.now.addGitRepo({ namespace: team, name: "doomed", repo: repoOf("doomed"), pollingIntervalMs: 1_000 });
     await until("it waits", () => world.requests.length > 0 && shown("doomed", sha, team).startsWith("success"));
     expect(await stage.client.request("DELETE", `/api/v1/namespaces/${team}`)).toMatchObject({ code: 200 });
     // Kubernetes' controllers do not run here, so empty the namespace as they would. They promise no order.
@@ -279,11 +280,13 @@ test("a deleted namespace's queued messages are not sent, and other namespaces a
       expect(await stage.client.request("DELETE", pathOf(kind, { in: team }))).toMatchObject({ code: 200 });
     }
     fleet.now.removeGitRepo("doomed");
-    world.behave({ kind: "ok" });
     const witness = await fleet.commit("survivor");
     await notify("survivor", { destinations: [status] });
     fleet.addGitRepo("survivor");
     await until("another namespace is reported", () => shown("survivor", witness) === success);
+    // Only now is it certain that Signalman knows of the deletion. The next retry would come within this pause.
+    world.behave({ kind: "ok" });
+    await delay(limits.retryMinMs * 2 ** world.requests.length);
     expect(received("/doomed")).toEqual([]);
     const deliveries = async () =>
       (await stage.client.get(pathOf("deliveries", { in: team }))).body as { items: readonly unknown[] };

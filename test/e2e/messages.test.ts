@@ -82,6 +82,7 @@ test("a chat refuses with status 200: a condition has the reason without the tok
     },
   };
   expect(await stage.client.patch(`${notifications}/slack`, change)).toMatchObject({ code: 200 });
+  await until("it is sent again", () => bodiesAt("slack").length > 1);
   await until("it is delivered", async () => (await delivering("slack")).startsWith("True"));
   const summary = `${namespace}/slack: ${sha.slice(0, 7)} deployed to 2/2 clusters`;
   expect(bodiesAt("slack").map((it) => JSON.parse(it) as unknown)).toEqual(

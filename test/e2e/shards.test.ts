@@ -57,7 +57,7 @@ test("a GitRepo that moves to another shard and back is reported in order and wi
     if (commits.length > 0) fleet.now.changeGitRepo("shop", { labels });
     commits.push(await fleet.commit("shop"));
     if (commits.length === 1) fleet.addGitRepo("shop");
-    await until("the commit is deployed", () => shown(commits.at(-1) ?? "") === "success Deployed to 2/2 clusters", 30_000);
+    await until("the commit is deployed", () => shown(commits.at(-1) ?? "") === "success Deployed to 2/2 clusters");
     await until("the receiver was notified", () => received().length === commits.length);
   }
   expect(received()).toEqual(commits.map((sha, index) => `${index + 1} GitRepoReady ${sha}`));

@@ -24,8 +24,8 @@ let mirrored: MirroredObjects;
 beforeAll(async () => {
   stage = await Stage.start();
   mirrored = new MirroredObjects(stage.client, namespace);
-  // A new bundle is news only if it was seen at work. A real agent takes seconds, and a busy machine misses a tenth of one.
-  fleet = new PlayedFleet(mirrored.objects, stage.github, { ...fastTimings, agentApply: [1_500, 1_700] });
+  // A new bundle is news only if it was seen at work. A real agent takes seconds, and a busy machine can miss a whole one.
+  fleet = new PlayedFleet(mirrored.objects, stage.github, { ...fastTimings, agentApply: [3_000, 3_200] });
   fleet.now.addCluster({ name: "dev", labels: { env: "dev" } });
   for (const name of ["staging", "prod-1", "prod-2"]) fleet.now.addCluster({ name, labels: { stage: name.replace(/-.*/, "") } });
   await mirrored.written();

@@ -79,7 +79,8 @@ test("GitHub shows a custom status context, description and link, comment body a
   const second = await fleet.commit(name);
   fleet.pullRequest(name, { number: 7, sha: second, title: "*Ship* it @everyone <!-- -->" });
   const comments = () => stage.github.comments(`acme/${name}`, 7).map(({ body }) => body);
-  await until("its pull request is notified of both", () => comments().some((it) => /prod: .*1\/1\n- dev: .*1\/1/.test(it)));
+  await until("its pull request is notified of both", () => comments().some((it) => /prod: ✅.*\n- dev: ✅/.test(it)));
+  await until("both are green", () => Object.values(statuses(second)).filter((it) => it.startsWith("success")).length === 2);
   expect(statuses(second)).toMatchInlineSnapshot(`
     {
       "deploy/dev": "success Deployed to 1/1 clusters (1 bundle, GitRepoReady) → https://wiki.example.com/shop?on=dev&of=0416e4549ea261bb31e51a7d43348f60ba75c51f",

@@ -6,10 +6,13 @@ import { createAuthority } from "../../simulator/world/certificates.ts";
 import { createReceiverWorld, type ReceivedRequest } from "../../simulator/world/receiver.ts";
 import type { ApiAnswer } from "../contract/api-client.ts";
 import type { ProductProcess } from "../../simulator/product-process.ts";
-import { readTestRecording, Stage } from "./stage.ts";
+import { MirroredObjects } from "./mirrored-objects.ts";
+import { PlayedFleet } from "./played-fleet.ts";
+import { Stage } from "./stage.ts";
 import { until } from "./until.ts";
 
-const speed = 5;
+const namespace = "fleet-default";
+const gitrepo = "shop";
 const signingSecret = (letter: string) => `whsec_${Buffer.from(letter.repeat(32)).toString("base64")}`;
 const [oldest, old, fresh] = ["a", "b", "c"].map(signingSecret) as [string, string, string];
 const apiKey = "hunter2-api-key";
@@ -17,13 +20,21 @@ const apiKey = "hunter2-api-key";
 let stage: Stage;
 let product: ProductProcess;
 let proxy: ForwardProxy;
+let mirrored: MirroredObjects;
+let fleet: PlayedFleet;
 beforeAll(async () => {
   stage = await Stage.start();
+  mirrored = new MirroredObjects(stage.client, namespace);
+  fleet = new PlayedFleet(mirrored.objects, stage.github);
+  fleet.now.addCluster({ name: "berlin" });
+  await mirrored.written();
   proxy = await startForwardProxy();
   product = stage.startProduct("", { HTTPS_PROXY: proxy.url });
   await product.ready();
 });
 afterAll(async () => {
+  fleet?.stop();
+  await mirrored?.written();
   const code = await product?.stop();
   await proxy?.close();
   await stage?.stop();
@@ -35,9 +46,6 @@ function lastErrorOf({ body }: ApiAnswer): string {
 }
 
 test("a signed, templated request with a Secret header and a custom CA passes a proxy; secrets rotate and never leak", async () => {
-  const { recording, file } = await readTestRecording("0.16.1-02-second-commit");
-  const { namespace, gitrepo, git } = recording.meta;
-  const history = await stage.prepare(recording, speed);
   const authority = createAuthority("receivers");
   const receiver = createReceiverWorld({ now: () => Date.now() });
   const face = await startWebhookReceiver(receiver, { tls: authority.issue("hooks", { hosts: ["127.0.0.1"] }) });
@@ -69,16 +77,17 @@ test("a signed, templated request with a Secret header and a custom CA passes a 
     // "0" is a spelling of 0.0.0.0, which is this machine. If the guard failed, the request would only reach this test's receiver.
     await notify("refused", { url: `https://0:${new URL(face.url).port}/refused` });
 
-    const played = stage.play(recording, { file, history, speed });
+    const commits = [await fleet.commit(gitrepo)];
+    fleet.addGitRepo(gitrepo);
     await until("the first commit is reported", () => receiver.accepted().length === 1);
     const changed = { stringData: { signing: fresh, previous: old } };
     expect(await stage.client.patch(`${core}/secrets/hook`, changed)).toMatchObject({ code: 200 });
-    await played;
+    commits.push(await fleet.commit(gitrepo));
     await until("the second commit is reported", () => receiver.accepted().length === 2);
 
     const [first, second] = receiver.accepted() as [ReceivedRequest, ReceivedRequest];
     for (const [index, { method, path, headers, body }] of [first, second].entries()) {
-      const sha = git[index]?.sha ?? "";
+      const sha = commits[index] ?? "";
       expect([method, path]).toEqual(["PUT", `/${gitrepo}?commit=${sha.slice(0, 7)}`]);
       expect(headers).toMatchObject({
         "x-api-key": apiKey,
@@ -106,18 +115,10 @@ test("a signed, templated request with a Secret header and a custom CA passes a 
       [false, true],
     ]);
 
-    await until(
-      "the untrusted certificate is reported",
-      async () => {
-        return lastErrorOf(await stage.client.get(`${notifications}/trusting-nobody`)).includes(
-          "is not trusted; set its CA in tls.caSecretRef",
-        );
-      },
-      15_000,
-    );
-    await until("the address of this machine is refused", async () => {
-      return lastErrorOf(await stage.client.get(`${notifications}/refused`)).includes("0.0.0.0 is an unspecified address");
-    });
+    const says = (name: string, error: string) =>
+      until(error, async () => lastErrorOf(await stage.client.get(`${notifications}/${name}`)).includes(error));
+    await says("trusting-nobody", "is not trusted; set its CA in tls.caSecretRef");
+    await says("refused", "0.0.0.0 is an unspecified address");
     // The proxy gets addresses that were checked, and sees nothing of what is sent.
     expect(new Set(proxy.asked)).toEqual(new Set([new URL(face.url).host]));
     expect(JSON.stringify(proxy.headers)).not.toContain("x-api-key");

@@ -112,6 +112,7 @@ test("restored into a cluster with new uids, it edits its comments and repeats n
   stage.fleet.now.changeGitRepo("shop", { revision: firstCommit });
   await until("the rollback is reported", () => comments(2).join().includes("Rolled back") && chat().length > 1);
   // The install announces failures. The rollback gets one new comment, beside the one that was edited.
+  await until("the rollback is announced", () => comments(2).length > 1);
   expect(comments(1)).toHaveLength(1);
   expect(comments(2)).toEqual([expect.stringContaining("| ↩️ Rolled back"), expect.stringContaining("was rolled back in")]);
   expect(chat().slice(1)).toEqual([expect.stringContaining("GitRepoRolledBack")]);
