@@ -19,8 +19,8 @@ const rolloutsOfEach = 10;
 const seed = Number(process.env["CHAOS_SEED"] ?? 1);
 /** Allows for the retry pauses of receivers that were down, and for a Lease to expire. */
 const quietMs = 90_000;
-/** Two minutes where the machine has nothing else to do. */
-const chaosMs = 600_000;
+/** Three minutes where the machine has nothing else to do. */
+const chaosMs = 1_200_000;
 
 let stage: Stage;
 let world: ChaosWorld;
@@ -63,7 +63,10 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
       const dice = new Dice(seed);
       await world.begin();
       let isOver = false;
-      const haunted = [replicas.haunt(dice.fork("kills"), () => isOver), troubleGitHub(dice.fork("github"), () => isOver)];
+      const haunted = [
+        replicas.haunt(dice.fork("kills"), { isOver: () => isOver, reported: () => world.reported() }),
+        troubleGitHub(dice.fork("github"), () => isOver),
+      ];
       await Promise.all(
         world.gitRepos.map((it) => world.rollOut(it, { count: rolloutsOfEach, dice: dice.fork(it.name) })),
       ).finally(() => (isOver = true));

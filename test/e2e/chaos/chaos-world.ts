@@ -25,7 +25,7 @@ import { until } from "../until.ts";
 import { type Followed, follow } from "../follow.ts";
 
 const passMs = 10;
-const waitingMax = 100;
+const waitingMax = 10;
 const clusters = ["berlin", "lisbon", "oslo"];
 /** Two GitRepos of each of these repositories, one of each of the others. */
 const sharedRepositories = 2;
@@ -55,8 +55,10 @@ export class ChaosWorld {
   readonly fleet: Fleet;
   readonly #faces: { readonly url: string; close(): Promise<void> }[] = [];
   readonly #timer: NodeJS.Timeout;
+  readonly #reports: Promise<void>[] = [];
   #deliveries: Followed | null = null;
   #isTouched = true;
+  #fleetMs = Date.now();
 
   constructor(stage: Stage, { gitRepoCount, seed }: { gitRepoCount: number; seed: number }) {
     this.stage = stage;
@@ -78,7 +80,7 @@ export class ChaosWorld {
     this.mirrored.objects.subscribe(() => (this.#isTouched = true));
     const objects = fleetObjectsIn(this.mirrored.objects, now);
     const { random } = new Dice(seed).fork("fleet");
-    this.fleet = new Fleet({ startMs: now(), git: gitOf(this.repositories), timings: fastTimings, objects, random });
+    this.fleet = new Fleet({ startMs: this.#fleetMs, git: gitOf(this.repositories), timings: fastTimings, objects, random });
     for (const name of clusters) this.fleet.addCluster({ name });
     this.#timer = setInterval(() => this.#advance(), passMs);
   }
@@ -130,12 +132,20 @@ export class ChaosWorld {
   async rollOut(gitRepo: GitRepoOfWorld, { count, dice }: { count: number; dice: Dice }): Promise<void> {
     for (let rollout = 1; rollout < count; rollout += 1) {
       await this.#deployed(gitRepo);
-      if (rollout % 2 === 0) await this.#told(gitRepo);
+      if (rollout % 2 === 0) {
+        this.#reports.push(this.#told(gitRepo));
+        await this.#reports.at(-1);
+      }
       await delay(dice.between(500, 6_000));
       // The last rollout must be able to succeed.
       const act = rollout === count - 1 ? "push" : dice.weighted(actWeights);
       await this.#act(gitRepo, act, dice);
     }
+  }
+
+  /** Resolves when GitHub shows every outcome that users are waiting for now. */
+  async reported(): Promise<void> {
+    await Promise.allSettled(this.#reports);
   }
 
   /** Makes GitHub and the receivers reachable again. */
@@ -157,13 +167,16 @@ export class ChaosWorld {
     return this.fleet;
   }
 
-  /** Fleet waits on an overloaded machine, so that the API server does not lag behind the clusters. */
+  /** On a busy machine Fleet's clock falls behind, and catches up in steps. So the API server lags by only a few writes. */
   #advance(): void {
-    if (this.mirrored.waiting > waitingMax) return;
-    this.fleet.advance(Date.now());
-    if (!this.#isTouched) return;
-    this.#isTouched = false;
-    this.truth.look(this.fleet, { offline: new Set(), gitRepos: new Set(this.gitRepos.map(({ name }) => name)) }, Date.now());
+    const nowMs = Date.now();
+    while (this.#fleetMs < nowMs && this.mirrored.waiting <= waitingMax) {
+      this.#fleetMs = Math.min(this.#fleetMs + passMs, nowMs);
+      this.fleet.advance(this.#fleetMs);
+      if (!this.#isTouched) continue;
+      this.#isTouched = false;
+      this.truth.look(this.fleet, { offline: new Set(), gitRepos: new Set(this.gitRepos.map(({ name }) => name)) }, nowMs);
+    }
   }
 
   async #act(gitRepo: GitRepoOfWorld, act: keyof typeof actWeights, dice: Dice): Promise<void> {
@@ -237,13 +250,12 @@ export class ChaosWorld {
     return this.stage.github.latestStatuses(`acme/${repository.name}`, sha).get(contexts.status(name))?.state ?? "";
   }
 
-  /** Waits until GitHub shows an outcome, or until a timeout. */
+  /** Waits until GitHub shows an outcome. So the share of commits that are reported does not depend on the machine's speed. */
   async #told(gitRepo: GitRepoOfWorld): Promise<void> {
     const { repository, revision } = gitRepo;
     const sha = revision === "" ? repository.head : revision;
-    const endMs = Date.now() + patienceMs;
-    const isOver = () => Date.now() > endMs || !["", "pending"].includes(this.#shown(gitRepo, sha));
-    await until(`${gitRepo.name}'s ${sha} is reported`, () => isOver() || (revision === "" && repository.head !== sha));
+    const isOver = () => (revision === "" && repository.head !== sha) || !["", "pending"].includes(this.#shown(gitRepo, sha));
+    await until(`${gitRepo.name}'s ${sha} is reported`, isOver, patienceMs);
   }
 
   /** Waits until the clusters run the desired commit or, if they cannot, until Fleet has had time to notice. */
@@ -253,7 +265,7 @@ export class ChaosWorld {
     // Another GitRepo of the repository may push meanwhile: then there is nothing left to wait for.
     const isOver = () =>
       (revision === "" && repository.head !== sha) || this.truth.wasTrue({ gitRepo: name, tree }, [Date.now(), Date.now()]);
-    if (isGood) await until(`${name} runs ${sha}`, isOver, deployedMs);
+    if (isGood) await until(`${name} runs ${sha}`, isOver, patienceMs);
     else await delay(badMs);
   }
 }
@@ -273,9 +285,8 @@ interface Pushed {
 
 /** Fleet's polling, the Job and what follows it. */
 const badMs = 5_000;
-const patienceMs = 20_000;
-/** Usually a few seconds. Longer on a busy machine, where Fleet waits for the API server. */
-const deployedMs = 180_000;
+/** A wait usually takes seconds. It is longer on a busy machine, where Fleet waits for the API server. */
+const patienceMs = 300_000;
 const badOutcomes: readonly BundleOutcome[] = [
   { kind: "jobFails", message: "invalid fleet.yaml" },
   { kind: "applyFails", message: "spec.selector: field is immutable" },

@@ -65,14 +65,15 @@ export class Replicas {
 
   /**
    * Kills and restarts a replica every few seconds until the run ends. Sometimes the holder is stopped, kept down or frozen until
-   * the other replica takes over. Every second round waits for a working holder; otherwise, on a slow machine, replicas may
-   * always die before they begin.
+   * the other replica takes over. Every second round waits for a working holder, and every fourth until it has `reported`.
+   * Otherwise, on a slow machine, replicas may always die before they send anything.
    */
-  async haunt(dice: Dice, isOver: () => boolean): Promise<void> {
+  async haunt(dice: Dice, { isOver, reported }: { isOver: () => boolean; reported: () => Promise<void> }): Promise<void> {
     for (let turn = 1; !isOver(); turn += 1) {
       await delay(dice.between(2_000, 6_000));
       const replica = dice.pick(this.#replicas);
       if (turn % 2 === 0) await until("a replica is at work", () => this.#isHolderAtWork);
+      if (turn % 4 === 2) await reported();
       if (turn % 8 === 2) await this.#stopHolder();
       else if (turn % 8 === 4) await this.#freezeHolder();
       else await this.#kill(turn % 8 === 0 ? this.#holder() : replica, { isAway: turn % 8 === 0 });
@@ -84,8 +85,9 @@ export class Replicas {
     for (const replica of this.#replicas) await this.#kill(replica, { isAway: false });
   }
 
-  /** Returns the exit codes. */
+  /** Returns the exit codes. A process that is still loading cannot handle SIGTERM yet, so it is waited for. */
   async end(): Promise<readonly (number | null)[]> {
+    await Promise.all(this.#replicas.map(({ product }) => product.ready()));
     return await Promise.all(this.#replicas.map(({ product }) => product.stop()));
   }
 
