@@ -50,6 +50,8 @@ export default defineConfig({
     // Vitest would leave one core to itself, which it hardly uses.
     maxWorkers: "100%",
     sequence: { sequencer: SlowestFirst },
+    // The default is one second, and a busy machine can stand still for that long.
+    expect: { poll: { timeout: 15_000 } },
     projects: [
       {
         test: {

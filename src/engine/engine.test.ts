@@ -228,7 +228,7 @@ describe("Engine", () => {
     const { promise: answering, resolve: answer } = Promise.withResolvers<void>();
     const { engine, clock, requests, saves } = await failing({ answering });
     clock.moveTo(1_010_000);
-    await vi.waitFor(() => expect(requests).toHaveLength(1));
+    await expect.poll(() => requests).toHaveLength(1);
     engine.drain();
     const before = saves.length;
     answer();

@@ -52,6 +52,6 @@ test("a tenant whose requests hang on every connection to a host takes none from
     world.behaveNext({ kind: "hang" });
     post(0, "team-a").catch(() => {});
   }
-  await expect.poll(() => world.requests.length, { timeout: 8_000 }).toBe(limits.hostInFlightMax);
+  await expect.poll(() => world.requests.length).toBe(limits.hostInFlightMax);
   expect(await post(0)).toBe(204);
 });

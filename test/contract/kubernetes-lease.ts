@@ -7,8 +7,8 @@ import { credentialsOf } from "../kubernetes/credentials-of.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 import { groups, useContractWorld } from "./contract-world.ts";
 
-/** Short, so that a suite on a real clock does not take long; their order is that of `limits`. */
-const durations = { durationMs: 1_000, renewDeadlineMs: 600, retryMs: 100 };
+/** A Lease lasts longer than any test, so a busy machine cannot make it expire. It is renewed often, so that no test waits long. */
+const durations = { durationMs: 60_000, renewDeadlineMs: 40_000, retryMs: 100 };
 
 /** Tests the API server behaviour that the election needs. */
 export function kubernetesLeaseContract(source: ContractTargetSource): void {
@@ -59,7 +59,7 @@ export function kubernetesLeaseContract(source: ContractTargetSource): void {
         await expect.poll(() => second.lease.isKnown).toBe(true);
         expect(second.lease.holder).toBe("first");
         const { spec } = await read(home);
-        expect(spec).toMatchObject({ holderIdentity: "first", leaseDurationSeconds: 1, leaseTransitions: 0 });
+        expect(spec).toMatchObject({ holderIdentity: "first", leaseDurationSeconds: 60, leaseTransitions: 0 });
         expect(Math.abs(Date.parse(spec.renewTime) - Date.now()), "renewTime is a date").toBeLessThan(60_000);
         await expect.poll(async () => (await read(home)).spec.renewTime > spec.renewTime).toBe(true);
         expect((await read(home)).spec.acquireTime).toBe(spec.acquireTime);
@@ -102,7 +102,7 @@ export function kubernetesLeaseContract(source: ContractTargetSource): void {
       const beganMs = Date.now();
       const first = await candidate(home, "first");
       try {
-        await expect.poll(() => first.lease.isHeld, { timeout: 5_000 }).toBe(true);
+        await expect.poll(() => first.lease.isHeld).toBe(true);
         expect(Date.now() - beganMs).toBeGreaterThanOrEqual(1_000);
         expect((await read(home)).spec.leaseTransitions).toBe(1);
       } finally {

@@ -73,10 +73,10 @@ describe("the essence of Fleet's errors", () => {
   });
 
   test("hostile text is read in linear time", () => {
-    const before = performance.now();
+    const began = process.cpuUsage();
     for (const unit of ["[", "]; ", ": ", "Invalid value: ", 'level=fatal msg="', "error ", " modified {", "\\"])
       errorLine(unit.repeat(100_000));
-    expect(performance.now() - before).toBeLessThan(500);
+    expect(process.cpuUsage(began).user).toBeLessThan(500_000);
   });
 });
 

@@ -208,8 +208,8 @@ describe("whatever Fleet, names and errors hold", () => {
 
   test("1 MB of text costs no more than a page", () => {
     const message = `${"a: ".repeat(350_000)}end`;
-    const before = performance.now();
+    const began = process.cpuUsage();
     expect(failed({ failure: { kind: "job", message, clusters: [] } })).toHaveLength("failure: ".length + 140);
-    expect(performance.now() - before).toBeLessThan(200);
+    expect(process.cpuUsage(began).user).toBeLessThan(200_000);
   });
 });

@@ -1,5 +1,5 @@
 import { pino } from "pino";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { acmeShop, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
@@ -37,7 +37,7 @@ test("a new installation is found without a webhook by polling one repository a 
   const passMinute = async () => {
     const before = asked().length;
     clock.moveTo(clock.now() + 60_000);
-    await vi.waitFor(() => expect([asked().length, found === 1 || clock.nextMs() < Infinity]).toEqual([before + 1, true]));
+    await expect.poll(() => [asked().length, found === 1 || clock.nextMs() < Infinity]).toEqual([before + 1, true]);
   };
   await passMinute();
   github.world.install("acme/shop");
