@@ -6,8 +6,8 @@ import { byName } from "../../message/comment.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message, NamedPullRequest } from "../../message/message.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
-import { type Entry, mayHaveChanged } from "../../pull-requests/ledger.ts";
-import { isAskedFor } from "../deciding/change/pull-request-news.ts";
+import type { Entry } from "../../pull-requests/ledger.ts";
+import { isAskedFor, showsProgress } from "../deciding/change/pull-request-news.ts";
 import { isPreview, sourceNameIn } from "../stream/followed.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -49,7 +49,7 @@ export function commentRows(
 
 /** False for a word that the sibling would not write itself. Nothing would correct that row later. */
 function isShown(entry: Entry, { rule, journal, toldVersion, queue }: StreamState): boolean {
-  if (entry.state.word === "open") return mayHaveChanged(entry);
+  if (entry.state.word === "open") return showsProgress(entry, rule);
   const isPassedOver = entry.version > toldVersion && queue.length === 0 && journal.turns.at(-1)?.isLeftOut === true;
   return isAskedFor(entry, rule) && entry.isLeftOut !== true && !isPassedOver;
 }

@@ -5,6 +5,7 @@ import { reportedPullRequest } from "../../../message/compose.ts";
 import type { Fate, Message, NamedPullRequest } from "../../../message/message.ts";
 import { fateOfState } from "../../../message/pull-request-view.ts";
 import type { EventType, Rule } from "../../../notification/rule.ts";
+import { mayConcern } from "../../../pull-requests/folders.ts";
 import { type Entry, type Ledger, hasLeft, isGreen, isOpen, mayHaveChanged } from "../../../pull-requests/ledger.ts";
 import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
 import { isWithoutSuccess } from "../../stream/journal.ts";
@@ -105,7 +106,7 @@ function listedIn(
   // A list has each pull request once, also if it fails and recovers later.
   if (event === "GitRepoReady")
     return present.filter((it) => isGreen(it.state) && (isShown || (it.ran?.version ?? 0) > received.toldVersion));
-  if (event === "GitRepoDeploying") return present.filter((it) => isOpen(it.state) && mayHaveChanged(it));
+  if (event === "GitRepoDeploying") return present.filter((it) => isOpen(it.state) && showsProgress(it, rule));
   if (!meansFailed(event)) return present.filter((it) => it.state.word === "open" && mayHaveChanged(it));
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
   const troubled = present.filter(({ state }) => !isStanding || state.commit === rollout.key.commit);
@@ -116,6 +117,14 @@ function listedIn(
 /** Under `unchanged: skip`, a pull request that changed nothing here hears nothing. */
 export function isAskedFor({ impact }: Entry, rule: Rule | null): boolean {
   return impact !== "none" || rule?.unchanged !== "skip";
+}
+
+/**
+ * A change outside the GitRepo's folders counts as its own only until a later commit explains Fleet's ids better (`withImpacts`).
+ * Under `unchanged: skip` it then hears nothing more, so it must not have heard of progress.
+ */
+export function showsProgress(entry: Entry, rule: Rule | null): boolean {
+  return mayHaveChanged(entry) && (rule?.unchanged !== "skip" || mayConcern(entry.place));
 }
 
 /** The pull requests among the entries. null: an answer is missing. */
