@@ -178,3 +178,22 @@ test("what a Job with the old commit's name wrote is the new revision's change, 
   const { phase, changed, isChangeInherited } = fleet.pass(minuteMs);
   expect({ phase, changed, isChangeInherited }).toEqual({ phase: "ready", changed: true, isChangeInherited: undefined });
 });
+
+describe("a change counts for the next commit if the watch of GitRepos never shows the commit that brought it", () => {
+  const id = "content:skipped";
+  const ofSkipped = { commit: shaOf("skipped"), deploymentId: id, stagedDeploymentId: id, appliedDeploymentId: id };
+
+  test.each(["before", "together with"])("seen %s the next commit", (when) => {
+    const fleet = new JudgedFleet(2);
+    if (when === "before") {
+      fleet.set("c0", ofSkipped);
+      fleet.pass(minuteMs);
+    }
+    fleet.push("third");
+    fleet.set("c0", ofSkipped);
+    fleet.tick(100);
+    fleet.set("c0", { commit: shaOf("third") });
+    const { phase, changed, isChangeInherited } = fleet.pass(minuteMs);
+    expect({ phase, changed, isChangeInherited }).toEqual({ phase: "ready", changed: true, isChangeInherited: undefined });
+  });
+});

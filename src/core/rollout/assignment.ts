@@ -182,7 +182,7 @@ export interface Succession {
   readonly isConfirmed: boolean;
   /** True if the ending rollout was a further attempt at `from`. A new `revision` begins with such an attempt. */
   readonly isRepeat: boolean;
-  /** True if the object got its ids while no process watched. */
+  /** True if no rollout has counted the object's ids: they came while no process watched, or with a commit that was not shown yet. */
   readonly isUnseen: boolean;
 }
 
@@ -191,14 +191,14 @@ export interface Succession {
  * made it.
  *
  * A Job clones the branch's head, so an unconfirmed Job of `from` may have brought the changes of `to`. They pass to `to`, and so
- * do ids that came while no process watched. A change that was confirmed before a further attempt is not that attempt's work.
+ * do ids that no rollout has counted. A change that was confirmed before a further attempt is not that attempt's work.
  */
 export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat, isUnseen }: Succession): void {
   const { changedBy, hasRun, health } = assignment;
   // The watch of BundleDeployments can be ahead of the watch of GitRepos.
   const isAhead = changedBy === to && to !== from;
   const cameBefore = isRepeat && assignment.staged === "no";
-  const mayBeNext = changedBy === from ? !isConfirmed && !cameBefore : changedBy === "" && isUnseen;
+  const mayBeNext = changedBy === from ? !isConfirmed && !cameBefore : isUnseen;
   if (mayBeNext && changedBy !== "" && assignment.givenBy === changedBy) assignment.givenBy = to;
   if (mayBeNext) assignment.changedBy = to;
   else if (changedBy !== to && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";

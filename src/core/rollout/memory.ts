@@ -48,6 +48,8 @@ interface Fields {
   hasLostObjects: boolean;
   /** The commit before this one, if its Job may have cloned this one; else "". See `Rollout.mayHaveComeEarlier`. */
   unconfirmedCommit: string;
+  /** The commit before this one, if it met the whole rule; else "". Every object had its label then, so any other label is newer. */
+  completedCommit: string;
   /** The first of the Jobs that failed alike before this rollout; null if the last Job succeeded. */
   failedJob: { readonly commit: string; readonly cause: string; readonly sinceMs: number } | null;
   /** True once the whole rule held. Later changes do not belong to the rollout. */
@@ -134,6 +136,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     isChangedEverywhere: false,
     hasLostObjects: false,
     unconfirmedCommit: "",
+    completedCommit: "",
     failedJob: null,
     progressMs: 0,
     job: { ...noJob },
@@ -165,13 +168,16 @@ export function beginAttempt(
   } = memory;
   const from = memory.key?.commit ?? "";
   const succession = { from, to: next.key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
-  for (const it of [...memory.bundles.values(), ...memory.deployments.values()])
-    carryOver(it, { ...succession, isUnseen: assignments.size > 0 && !assignments.has(it.key) });
+  for (const it of [...memory.bundles.values(), ...memory.deployments.values()]) {
+    const isOfLaterCommit = memory.hasMetRule && it.labelledMs === Infinity && it.changedBy !== "";
+    carryOver(it, { ...succession, isUnseen: assignments.size > 0 ? !assignments.has(it.key) : isOfLaterCommit });
+  }
   if (from !== next.key.commit) {
     if (isConfirmed) memory.removed.clusters.clear();
     memory.removed.bundles.clear();
     memory.isChangedEverywhere &&= !isConfirmed;
     memory.unconfirmedCommit = isConfirmed ? "" : from;
+    memory.completedCommit = memory.hasMetRule ? from : "";
     memory.commitMs = now;
   }
   Object.assign(memory, unproven, next, { startedMs: now, progressMs: now });

@@ -147,8 +147,9 @@ function assign(
   const ids = { wantedId, givenId, key: assignmentKey(name, wantedId, givenId) };
   const commit = memory.key?.commit ?? "";
   const isCurrent = label === commit;
-  // The work of an unconfirmed Job passes to the next commit (`carryOver`), also if it is seen only after that commit.
-  const author = label === memory.unconfirmedCommit && !memory.hasMetRule ? commit : label;
+  // Work that no rollout has counted passes to the next commit (`carryOver`), also if it is seen only after that commit.
+  const isOfSkippedCommit = ![label, ""].includes(memory.completedCommit) && assignment.labelledMs === Infinity;
+  const author = (label === memory.unconfirmedCommit || isOfSkippedCommit) && !memory.hasMetRule ? commit : label;
   // A change after the whole rule held (a cluster that joins) does not belong to the rollout.
   const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : author;
   if (isFirst) {
