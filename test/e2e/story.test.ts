@@ -82,7 +82,7 @@ class Page {
     return { text: this.#text.slice(start, this.#position), start };
   }
 
-  /** Waits for as many requests as the next block has lines, in any order between addresses. */
+  /** Waits for as many requests as the next block has lines, in any order between streams. */
   async hears(): Promise<void> {
     const block = this.next("text story");
     const count = block.text.split("\n").length - 1;
@@ -90,13 +90,9 @@ class Page {
     await until(`the receivers got ${count} more`, () => heard().length >= count, 90_000).catch((error: unknown) => {
       throw new Error(`${String(error)}. They got:\n${heard().join("\n")}`);
     });
-    const lines = heard();
-    this.#told += lines.length;
-    // Order is guaranteed only within one address.
-    this.#write(
-      block,
-      [...Map.groupBy(lines, (it) => it.split(" · ")[0] ?? "")].toSorted(byAddress).flatMap(([, own]) => own),
-    );
+    const requests = stage.receiver.accepted().slice(this.#told);
+    this.#told += requests.length;
+    this.#write(block, requests.toSorted(byStream).map(shown));
   }
 
   /** Waits until the commit's statuses are those of the next block. */
@@ -134,8 +130,10 @@ class Page {
   }
 }
 
-function byAddress([one]: readonly [string, unknown], [other]: readonly [string, unknown]): number {
-  return one < other ? -1 : 1;
+/** Order is guaranteed only within one stream. */
+function byStream(...requests: readonly [ReceivedRequest, ReceivedRequest]): number {
+  const [one = "", other = ""] = requests.map(({ path, headers }) => `${path} ${headers["signalman-stream"]}`);
+  return Number(one > other) - Number(one < other);
 }
 
 test("docs/reference/story.md shows the real messages about a GitRepo, its bundles and its clusters, in three stages", async () => {

@@ -53,10 +53,10 @@ async function waitFor(sha: string): Promise<Ran> {
 }
 
 test("wait exits with 1 if the commit fails, and with 0 once it is deployed", async () => {
-  const broken = await fleet.commit("shop", { kind: "neverReady", message: "no pods" });
+  const broken = await fleet.commit("shop", { kind: "applyFails", message: "admission refused it" });
   const waitsForBroken = waitFor(broken);
   const spec = {
-    timing: { settle: "100ms", notReadyDeadline: "2s" },
+    timing: { settle: "100ms", errorGrace: "0s" },
     destinations: [{ name: "status", github: { commitStatus: {} } }],
   };
   const body = { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata: { name: "shop" }, spec };
@@ -65,9 +65,6 @@ test("wait exits with 1 if the commit fails, and with 0 once it is deployed", as
   fleet.addGitRepo("shop");
   expect(await waitsForBroken).toMatchObject({ code: 1, last: expect.stringMatching(/^failure {2}.*2 clusters/) as unknown });
 
-  // On a busy machine, a healthy rollout could miss the short deadline too.
-  const patient = { spec: { timing: { notReadyDeadline: "10m" } } };
-  expect(await stage.client.patch(`${path}/shop`, patient)).toMatchObject({ code: 200 });
   const sha = await fleet.commit("shop");
   const { code, last, stderr } = await waitFor(sha);
   expect({ code, last }).toEqual({ code: 0, last: "success  Deployed to 2/2 clusters" });
