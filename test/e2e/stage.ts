@@ -22,8 +22,6 @@ const root = resolve(import.meta.dirname, "../..");
 const token = "e2e-token";
 const pollMs = 2_000;
 const pollsMax = 45;
-/** The played recordings end alike with any settle time from 8 to 17 s. The middle leaves most room for a process that lags. */
-const settleSeconds = 12;
 
 /** The final result at the receivers: the last status of every commit, and the webhooks in order. */
 export interface Reported {
@@ -122,7 +120,7 @@ export class Stage {
     const seconds = (whole: number) => `${Math.round((whole * 1_000) / speed)}ms`;
     const spec = {
       gitRepos: { names: [gitrepo] },
-      timing: { settle: seconds(settleSeconds), errorGrace: seconds(180), notReadyDeadline: seconds(600) },
+      timing: { settle: seconds(15), errorGrace: seconds(180), notReadyDeadline: seconds(600) },
       destinations: destinations(`${this.receiverUrl}/${gitrepo}`),
     };
     const body = { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata: { name: gitrepo }, spec };
@@ -197,7 +195,7 @@ export async function expected(recording: Recording): Promise<Reported> {
   const hooks: string[] = [];
   const spec = {
     // The grace is set, as in `prepare`: by default, some errors fail sooner.
-    timing: { settle: `${settleSeconds}s`, errorGrace: "3m" },
+    timing: { errorGrace: "3m" },
     destinations: destinations("https://hooks.example.com/x"),
   };
   const notification = { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata: { name: "n", namespace }, spec };
