@@ -86,11 +86,11 @@ class Page {
   async hears(): Promise<void> {
     const block = this.next("text story");
     const count = block.text.split("\n").length - 1;
-    const heard = () => stage.receiver.accepted().slice(this.#told).map(shown);
+    const heard = () => stage.receiver.accepted().slice(this.#told);
     await until(`the receivers got ${count} more`, () => heard().length >= count, 90_000).catch((error: unknown) => {
-      throw new Error(`${String(error)}. They got:\n${heard().join("\n")}`);
+      throw new Error(`${String(error)}. They got:\n${heard().map(shown).join("\n")}`);
     });
-    const requests = stage.receiver.accepted().slice(this.#told);
+    const requests = heard();
     this.#told += requests.length;
     this.#write(block, requests.toSorted(byStream).map(shown));
   }

@@ -148,8 +148,9 @@ function assign(
   const commit = memory.key?.commit ?? "";
   const isCurrent = label === commit;
   // Work that no rollout has counted passes to the next commit (`carryOver`), also if it is seen only after that commit.
-  const isOfSkippedCommit = ![label, ""].includes(memory.completedCommit) && assignment.labelledMs === Infinity;
-  const author = (label === memory.unconfirmedCommit || isOfSkippedCommit) && !memory.hasMetRule ? commit : label;
+  const { completedCommit } = memory;
+  const isOfLaterCommit = completedCommit !== "" && label !== completedCommit && assignment.labelledMs === Infinity;
+  const author = (label === memory.unconfirmedCommit || isOfLaterCommit) && !memory.hasMetRule ? commit : label;
   // A change after the whole rule held (a cluster that joins) does not belong to the rollout.
   const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : author;
   if (isFirst) {

@@ -58,7 +58,6 @@ export class ChaosWorld {
   readonly #reports: Promise<void>[] = [];
   #deliveries: Followed | null = null;
   #isTouched = true;
-  #fleetMs = Date.now();
 
   constructor(stage: Stage, { gitRepoCount, seed }: { gitRepoCount: number; seed: number }) {
     this.stage = stage;
@@ -80,7 +79,7 @@ export class ChaosWorld {
     this.mirrored.objects.subscribe(() => (this.#isTouched = true));
     const objects = fleetObjectsIn(this.mirrored.objects, now);
     const { random } = new Dice(seed).fork("fleet");
-    this.fleet = new Fleet({ startMs: this.#fleetMs, git: gitOf(this.repositories), timings: fastTimings, objects, random });
+    this.fleet = new Fleet({ startMs: now(), git: gitOf(this.repositories), timings: fastTimings, objects, random });
     for (const name of clusters) this.fleet.addCluster({ name });
     this.#timer = setInterval(() => this.#advance(), passMs);
   }
@@ -170,9 +169,8 @@ export class ChaosWorld {
   /** On a busy machine Fleet's clock falls behind, and catches up in steps. So the API server lags by only a few writes. */
   #advance(): void {
     const nowMs = Date.now();
-    while (this.#fleetMs < nowMs && this.mirrored.waiting <= waitingMax) {
-      this.#fleetMs = Math.min(this.#fleetMs + passMs, nowMs);
-      this.fleet.advance(this.#fleetMs);
+    while (this.fleet.nowMs < nowMs && this.mirrored.waiting <= waitingMax) {
+      this.fleet.advance(Math.min(this.fleet.nowMs + passMs, nowMs));
       if (!this.#isTouched) continue;
       this.#isTouched = false;
       this.truth.look(this.fleet, { offline: new Set(), gitRepos: new Set(this.gitRepos.map(({ name }) => name)) }, nowMs);
