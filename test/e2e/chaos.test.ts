@@ -19,7 +19,9 @@ const rolloutsOfEach = 10;
 const seed = Number(process.env["CHAOS_SEED"] ?? 1);
 /** Allows for the retry pauses of receivers that were down, and for a Lease to expire. */
 const quietMs = 90_000;
-/** Three minutes where the machine has nothing else to do. */
+/** The longest time for which GitHub's faults may hold back an outcome that a user waits for. */
+const troubledMs = 60_000;
+/** This limit only ends a run that hangs. */
 const chaosMs = 1_200_000;
 
 let stage: Stage;
@@ -37,11 +39,18 @@ afterAll(async () => {
   await stage?.stop();
 });
 
-/** Cycles GitHub through rate limits, outages, hangs and lost responses until the run ends. */
+/**
+ * Cycles GitHub through rate limits, outages, hangs and lost responses until the run ends. When few GitRepos are left, the faults
+ * that count requests would meet every retry, for ever. So GitHub recovers for a while if an outcome is late.
+ */
 async function troubleGitHub(dice: Dice, isOver: () => boolean): Promise<void> {
   const { github } = stage;
   const write = { method: "POST" } as const;
   while (!isOver()) {
+    if (world.longestWaitMs > troubledMs) {
+      github.faults.clear();
+      await world.reported();
+    }
     github.fault({ kind: "resetAfter", match: write, times: 3 });
     await delay(dice.between(5_000, 10_000));
     const endMs = Date.now() + 4_000;
@@ -53,6 +62,13 @@ async function troubleGitHub(dice: Dice, isOver: () => boolean): Promise<void> {
     await delay(4_000);
     github.setOutage("up");
   }
+}
+
+/** A problem, with what happened to the GitRepo that it names, and the end of the replicas' logs. */
+function explained(problem: string): string {
+  const concerned = world.gitRepos.find(({ name }) => problem.includes(name));
+  const story = concerned === undefined ? "" : storyOf(observe(world, replicas.startsMs), concerned.name);
+  return `${problem}\n${story}\n${replicas.lastWords}`;
 }
 
 describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos while replicas are killed and everybody else fails (CHAOS_SEED=${seed})`, () => {
@@ -67,9 +83,9 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
         replicas.haunt(dice.fork("kills"), { isOver: () => isOver, reported: () => world.reported() }),
         troubleGitHub(dice.fork("github"), () => isOver),
       ];
-      await Promise.all(
-        world.gitRepos.map((it) => world.rollOut(it, { count: rolloutsOfEach, dice: dice.fork(it.name) })),
-      ).finally(() => (isOver = true));
+      await Promise.all(world.gitRepos.map((it) => world.rollOut(it, { count: rolloutsOfEach, dice: dice.fork(it.name) })))
+        .catch((error: unknown) => expect.fail(explained(String(error))))
+        .finally(() => (isOver = true));
       await Promise.all(haunted);
       world.endFaults();
       await replicas.killAll();
@@ -77,10 +93,7 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
       await until("everything is reported", () => violations().length === 0, quietMs).catch(() => {});
       // Wait until no process is left that could send more.
       expect(await replicas.end()).toEqual([0, 0]);
-      const [first = ""] = violations();
-      const concerned = world.gitRepos.find(({ name }) => first.includes(name));
-      const story = concerned === undefined ? "" : storyOf(observe(world, replicas.startsMs), concerned.name);
-      expect(violations(), `${first}\n${story}\n${replicas.lastWords}`).toEqual([]);
+      expect(violations(), explained(violations()[0] ?? "")).toEqual([]);
       expect(oneSender(replicas)).toEqual([]);
       expect(stage.github.violations).toEqual([]);
       expect(new Set(replicas.exitCodes)).toEqual(new Set([0]));

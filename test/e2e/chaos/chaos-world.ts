@@ -55,7 +55,8 @@ export class ChaosWorld {
   readonly fleet: Fleet;
   readonly #faces: { readonly url: string; close(): Promise<void> }[] = [];
   readonly #timer: NodeJS.Timeout;
-  readonly #reports: Promise<void>[] = [];
+  /** The outcomes that users wait for, and since when. */
+  readonly #awaited = new Map<Promise<void>, number>();
   #deliveries: Followed | null = null;
   #isTouched = true;
 
@@ -132,8 +133,9 @@ export class ChaosWorld {
     for (let rollout = 1; rollout < count; rollout += 1) {
       await this.#deployed(gitRepo);
       if (rollout % 2 === 0) {
-        this.#reports.push(this.#told(gitRepo));
-        await this.#reports.at(-1);
+        const told = this.#told(gitRepo);
+        this.#awaited.set(told, Date.now());
+        await told.finally(() => this.#awaited.delete(told));
       }
       await delay(dice.between(500, 6_000));
       // The last rollout must be able to succeed.
@@ -144,7 +146,12 @@ export class ChaosWorld {
 
   /** Resolves when GitHub shows every outcome that users are waiting for now. */
   async reported(): Promise<void> {
-    await Promise.allSettled(this.#reports);
+    await Promise.allSettled(this.#awaited.keys());
+  }
+
+  /** How long the user who has waited longest for an outcome has done so; 0 if nobody waits. */
+  get longestWaitMs(): number {
+    return Math.max(0, ...[...this.#awaited.values()].map((sinceMs) => Date.now() - sinceMs));
   }
 
   /** Makes GitHub and the receivers reachable again. */
