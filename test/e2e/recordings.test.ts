@@ -14,6 +14,12 @@ function withoutPace({ statuses, hooks }: Reported): Reported {
 /** Three times as fast as recorded: Fleet's Jobs that fail do so for longer than Signalman's 5 s then, too. */
 const speed = 3;
 
+/**
+ * The speed of a play, where it differs from that of the product's timers. In this recording a pin lasts only 2 s longer than it
+ * needs to settle. Played more slowly, it settles even if the product's process stands still for a moment.
+ */
+const slower: Readonly<Record<string, number>> = { "0.16.1-07-revision-older-then-back": 2 };
+
 const names = [
   "0.16.1-02-second-commit",
   "0.16.1-04-job-fails-then-fix",
@@ -51,7 +57,9 @@ describe("run sends what replay predicts", () => {
     const { recording, file } = await readTestRecording(name);
     const history = await stage.prepare(recording, speed);
     // A busy machine plays more slowly, and a commit may then settle that did not when it was recorded.
-    const told = withoutPace(await expected(await stage.play(recording, { file, history, speed, keepsPauses: true })));
+    const { writtenMs } = await stage.play(recording, { file, history, speed: slower[name] ?? speed, keepsPauses: true });
+    const changes = recording.changes.map((it, index) => ({ ...it, ms: Math.round((writtenMs[index] ?? 0) * speed) }));
+    const told = withoutPace(await expected({ ...recording, changes }));
     const isTold = () => JSON.stringify(withoutPace(stage.reported(recording)).statuses) === JSON.stringify(told.statuses);
     await until(
       "everything is reported",

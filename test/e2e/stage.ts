@@ -15,7 +15,7 @@ import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { ApiClient } from "../contract/api-client.ts";
 import { apply, installCrds, readManifests } from "../control-plane/apply.ts";
 import { type ControlPlane, startControlPlane } from "../control-plane/start.ts";
-import { playRecording } from "./play-recording.ts";
+import { type Played, playRecording } from "./play-recording.ts";
 import { type ProductOptions, startProduct } from "./product.ts";
 
 const root = resolve(import.meta.dirname, "../..");
@@ -129,15 +129,13 @@ export class Stage {
     return history;
   }
 
-  /** Plays a recording at a pace, its pushes to the branch included. Returns it with the times that it really had. */
+  /** Plays a recording at a pace, its pushes to the branch included. */
   async play(
     recording: Recording,
     { file, history, ...pace }: { file: string; history: RecordedHistory; speed: number; keepsPauses?: boolean },
-  ): Promise<Recording> {
+  ): Promise<Played> {
     const acts = pushes(file).map(({ ms, sha }) => ({ ms, run: () => history.setBranch("main", sha) }));
-    const { writtenMs } = await playRecording(this.controlPlane, recording, { ...pace, acts });
-    const changes = recording.changes.map((it, index) => ({ ...it, ms: Math.round((writtenMs[index] ?? 0) * pace.speed) }));
-    return { ...recording, changes };
+    return await playRecording(this.controlPlane, recording, { ...pace, acts });
   }
 
   /**
