@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { inflateRawSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import { fromHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
@@ -38,22 +39,45 @@ function withoutMigrated(json: string): string {
   return JSON.stringify(Object.fromEntries(fields), (name, value: unknown) => (migrated.has(name) ? undefined : value));
 }
 
+/** Unpacks a ledger's entries as they are stored, without the product's reader. */
+function withPlainEntries(json: string): string {
+  return json.replace(/(?<="entries":)"([^"]+)"/, (_, packed: string) =>
+    inflateRawSync(Buffer.from(packed, "base64")).toString(),
+  );
+}
+
+type Sought = readonly [name: string, pattern: RegExp];
+
+const beforeLedger: readonly Sought[] = [
+  ["reverts", /"reverts":\[\{/],
+  ["a revert of a part", /"revertedInPartBy":"/],
+  ["cherry-picks", /"copies":\[\{/],
+  ["touched pull requests", /"touched":\[\d/],
+  ["untouched pull requests", /"untouched":\[\d/],
+];
+
+const words = ["open", "unchanged", "failed", "heldUp", "deployed", "changed", "unconfirmed", "reverted", "rolledBack"];
+const withLedger: readonly Sought[] = [
+  ...words.map((word): Sought => [`an entry that is ${word}`, new RegExp(`\\[\\d+,"\\w*","${word}",`)]),
+  ["a cherry-pick", /"copiedAs":"/],
+  ["versions", /"versions":\[\{/],
+  ["a tag from Helm values", /"tags":\[\{/],
+  ["a packed journal", /"packedTurns":"/],
+];
+
 describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) => {
   const streams = linesOf(file);
   const histories = linesOf("histories", file);
+  const hasLedger = file !== "0.1.0-18933d9.jsonl";
 
-  test.each([
+  test.each<Sought>([
     ["remembered values", /"remembered":\{"/],
     ["a row", /"row":\{/],
-    ["reverts", /"reverts":\[\{/],
-    ["a revert of a part", /"revertedInPartBy":"/],
-    ["cherry-picks", /"copies":\[\{/],
-    ["touched pull requests", /"touched":\[\d/],
-    ["untouched pull requests", /"untouched":\[\d/],
+    ...(hasLedger ? withLedger : beforeLedger),
     ["a row with an error", /"failureMessage":"[^"]/],
     ["a waiting message with an error", /"failure":\{"kind":"\w+","message":"[^"]/],
   ])("has a stream with %s", (_, pattern) => {
-    expect(streams.some((it) => pattern.test(it))).toBe(true);
+    expect(streams.some((it) => pattern.test(withPlainEntries(it)))).toBe(true);
   });
 
   test.each([
@@ -69,8 +93,11 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
   test("every stream is written again with all that it had", () => {
     for (const text of streams) {
       const written = storeStream(restoreStream(text)!);
-      const unpacked = JSON.stringify({ ...JSON.parse(written), history: restoreStream(written)?.journal });
-      expect(withErrorsAsFlags(unpacked), text).toMatchObject(withErrorsAsFlags(withoutMigrated(text)));
+      // An older journal is packed when it is written, so it is compared as it is read again.
+      const history = hasLedger ? {} : { history: restoreStream(written)?.journal };
+      const again = withPlainEntries(JSON.stringify({ ...JSON.parse(written), ...history }));
+      const before = withPlainEntries(hasLedger ? text : withoutMigrated(text));
+      expect(withErrorsAsFlags(again), text).toMatchObject(withErrorsAsFlags(before));
     }
   });
 

@@ -6,16 +6,19 @@ import { play } from "../../simulator/simulation/play.ts";
 import { noSeams, type Seams } from "../../simulator/simulation/seams.ts";
 import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
 import { MemoryDeliveryStore } from "../../src/commands/replay/memory-delivery-store.ts";
+import { restoreStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 import { type KeptHistory, historyName } from "../../src/core/rollout-history/kept-history.ts";
+import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../src/ports/ports.ts";
-import { knownStories } from "../pull-requests/known-stories.ts";
+import { furtherStories, knownStories } from "../pull-requests/known-stories.ts";
 import { playVirtually, simulatedHosts } from "../pull-requests/play-virtually.ts";
+import { besideGitea } from "../replay/beside-gitea.ts";
 
 /**
  * `node test/upgrade/write-stored.ts VERSION`, before a release: keeps what that version stores, one stream of each kind in each of
- * its states and one RolloutHistory in each of its states. They are taken from random worlds and from the stories of pull requests.
+ * its states and one RolloutHistory in each of its states. They are taken from random worlds, stories of pull requests and recordings.
  * Files of earlier versions are never changed: the tests beside this file ask that each later version reads them.
  */
 const [version = ""] = process.argv.slice(2);
@@ -30,19 +33,34 @@ for (let seed = 1; seed <= worlds; seed += 1) {
   if (hasGateWorld(seed)) keepStreams(savedIn(await playWithGate({ seed, seams: withHistoryAndThreads() })));
 }
 const save = mock.method(MemoryDeliveryStore.prototype, "save");
-for (const story of Object.values(knownStories)) await playVirtually(story, 1, simulatedHosts.github);
+for (const story of Object.values({ ...knownStories, ...furtherStories })) await playVirtually(story, 1, simulatedHosts.github);
+// Only recordings of a real Fleet have charts, images and values.
+for (const name of ["shops", "keep"]) await besideGitea(name, "audit");
+const inSlot = mock.method(SlotMemories.prototype, "inSlot");
+for (const name of ["ren", "vers"]) await besideGitea(name, "audit", "history");
+await besideGitea("tags", "targets");
+await keepReplayedHistories();
 keepStreams(save.mock.calls.flatMap(({ arguments: [document] }) => document.spec.streams));
 
 write(join("stored", `${version}.jsonl`), streams);
 write(join("stored", "histories", `${version}.jsonl`), histories);
+
+/** A replay prints only the newest rollout of a history. The whole of it is in the memory of its slot. */
+async function keepReplayedHistories(): Promise<void> {
+  const slots = new Map(inSlot.mock.calls.map((it) => [it.arguments[0], it.this as SlotMemories]));
+  for (const [slot, memories] of slots) {
+    if (!slot.includes("/rollouthistories/")) continue;
+    const kept = JSON.parse((await memories.inSlot(slot, async (known) => known.get()))!) as KeptHistory;
+    histories.set(slot, JSON.stringify({ object: toHistoryObject(kept), kept }));
+  }
+}
 
 function savedIn({ ledger }: SimulatedWorld): readonly string[] {
   return ledger.of("save").flatMap((it) => it.streams);
 }
 
 function keepStreams(texts: readonly string[]): void {
-  for (const text of new Set(texts))
-    for (const state of statesOfStream(JSON.parse(text) as StreamState)) keep(streams, { state, text, shortLength: 3_000 });
+  for (const text of new Set(texts)) for (const state of statesOfStream(text)) keep(streams, { state, text, shortLength: 3_000 });
 }
 
 /** Prefers the most detailed text that is still short. */
@@ -55,18 +73,28 @@ function keep(
   if (known === undefined || isBetter(known)) kept.set(state, text);
 }
 
-function statesOfStream(stream: Partial<StreamState> & Pick<StreamState, "identity" | "queue">): readonly string[] {
+function statesOfStream(text: string): readonly string[] {
+  const stream = JSON.parse(text) as Partial<StreamState> & Pick<StreamState, "identity" | "queue"> & { history: object };
   const { destinationType, queue, orphanedFor, identity, gate, thread, row } = stream;
   const states = [[identity.subject === "" ? "" : "news", queue[0]?.event, orphanedFor, gate !== undefined].join(" ")];
   if (thread) states.push(`thread ${thread.per} ${thread.commit === ""} ${queue.length > 0}`);
   if (row) {
     states.push(`row ${row.state}`, ...Object.keys(row).map((name) => `row with ${name}`));
   }
-  // A stored entry is a list. Its word comes third, and its unusual fields last.
-  for (const entry of (stream.ledger?.entries ?? []) as unknown as readonly [number, string, string, ...object[]][])
-    states.push(`entry ${entry[2]}`, ...Object.keys(entry.at(-1) ?? {}).map((name) => `entry with ${name}`));
-  states.push(...Object.keys(stream).map((name) => `with ${name}`));
-  return states.map((it) => `${destinationType} ${it}`);
+  const { ledger, journal } = restoreStream(text)!;
+  states.push(...ledger.entries.map((it) => `entry ${it.state.word}`), ...Object.keys(stream).map((name) => `with ${name}`));
+  // Every type of destination stores these parts alike, so one stream for each of their fields is enough.
+  const parts = { ledger, lastRun: journal.lastRun, journal: stream.history };
+  return [...states.map((it) => `${destinationType} ${it}`), ...fieldsIn(parts)];
+}
+
+/** The paths of all fields that have a value, such as "ledger.entries.state.by". */
+function fieldsIn(value: unknown): readonly string[] {
+  if (Array.isArray(value)) return [...new Set(value.flatMap(fieldsIn))];
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([name, field]) =>
+    field === undefined ? [] : [name, ...fieldsIn(field).map((it) => `${name}.${it}`)],
+  );
 }
 
 /** Each line has the object, and the history that it was made from. */
