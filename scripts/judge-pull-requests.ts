@@ -4,7 +4,7 @@ import { RealGitea } from "../test/gitea/real-gitea.ts";
 import { drawStory } from "../test/pull-requests/draw-story.ts";
 import { firstFiles } from "../test/pull-requests/files.ts";
 import { giteaTeamHost } from "../test/pull-requests/gitea-team-host.ts";
-import { comparedWithKnown } from "../test/pull-requests/known-findings.ts";
+import { knownFaultOf, knownFaults } from "../test/pull-requests/known-faults.ts";
 import { furtherStories, knownStories } from "../test/pull-requests/known-stories.ts";
 import { complaintLines } from "../test/pull-requests/play.ts";
 import { playVirtually, simulatedHosts, type StartHost } from "../test/pull-requests/play-virtually.ts";
@@ -13,7 +13,8 @@ import type { Story } from "../test/pull-requests/story.ts";
 import { timedStories } from "../test/pull-requests/timed-stories.ts";
 import { type Counts, countsOf, countsText, traceLines } from "../test/pull-requests/trace.ts";
 
-const stories = { ...knownStories, ...furtherStories, ...timedStories };
+const faultStories = Object.fromEntries(Object.entries(knownFaults).map(([name, { story }]) => [name, story]));
+const stories = { ...knownStories, ...furtherStories, ...timedStories, ...faultStories };
 
 const usage = `Usage: npm run judge -- [OPTIONS]
 
@@ -23,7 +24,7 @@ Plays random git histories, and holds what pull requests are told against the fi
   --seed S      of the first one; the next have S+1, S+2, … (default: another one each time)
   --story NAME  plays a fixed story in their place; "all" plays each
   --host NAME   github or gitlab, which are simulated, or gitea, which is real (default github)
-  --known       fails only for findings that test/pull-requests/known-findings.ts does not list
+  --known       fails only for findings that show none of the faults in test/pull-requests/known-faults.ts
   --shrink      leaves out the acts that a finding does not need
   --trace       shows after each round what was said
   --help        says this`;
@@ -78,13 +79,13 @@ async function judgeAll(options: Options, startHost: StartHost): Promise<number>
     counts.push(countsOf(played));
     if (played.findings.length > 0) failed += 1;
     rules.push(...new Set(played.findings.map((it) => it.rule)));
-    const { added, mended } = comparedWithKnown(`${options.host} ${seed}`, played.findings);
-    if (added.length > 0) news.push(`new: ${heading}: ${added.join(", ")}`);
-    if (options.known && mended.length > 0) console.log(`mended, so remove it from the list: ${heading}: ${mended.join(", ")}`);
+    const faults = new Set(played.findings.map((it) => knownFaultOf(it, played)));
+    if (faults.has(null)) news.push(`new: ${heading}`);
+    const named = [...faults].flatMap((it) => (it === null ? [] : `known fault: ${it}`));
     const isShrunk = options.shrink && played.findings.length > 0;
     const shown = isShrunk ? await shrink(played, (shorter) => playVirtually(shorter, seed, startHost)) : played;
     const trace = options.trace ? traceLines(shown) : [];
-    console.log([`${heading} # ${countsText(countsOf(played))}`, ...trace, ...complaintLines(shown)].join("\n  "));
+    console.log([`${heading} # ${countsText(countsOf(played))}`, ...trace, ...complaintLines(shown), ...named].join("\n  "));
   }
   const byRule = [...Map.groupBy(rules, (it) => it)].map(([rule, found]) => `; ${rule}: ${found.length}`);
   const total = (field: keyof Counts) => counts.reduce((sum, it) => sum + it[field], 0);

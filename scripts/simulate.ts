@@ -2,7 +2,8 @@ import { once } from "node:events";
 import { setImmediate } from "node:timers/promises";
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads";
 import type { Violation } from "../simulator/checkers/violation.ts";
-import { judgeWorld } from "../simulator/simulation/judge-world.ts";
+import { type JudgedWorld, judgeWorld } from "../simulator/simulation/judge-world.ts";
+import { knownFaultOf } from "../simulator/simulation/known-faults.ts";
 import { storyOf } from "../simulator/simulation/play.ts";
 import { sabotageSeeds } from "../simulator/simulation/sabotage-seeds.ts";
 import { sabotages } from "../simulator/simulation/sabotages.ts";
@@ -21,7 +22,7 @@ if (call.kind !== "options") {
   (call.kind === "help" ? process.stdout : process.stderr).write(call.text);
   process.exit(call.kind === "help" ? 0 : 2);
 }
-const { seed, runs, failuresMax, jobs, sabotage, isTraced } = call.options;
+const { seed, runs, failuresMax, jobs, sabotage, isTraced, allowsKnownFaults } = call.options;
 
 /** Seeds `from`, `from + step`, … below `end`: the share of one thread. */
 interface Share {
@@ -68,13 +69,15 @@ async function playShare({ from, end, step }: Share): Promise<Sum> {
   const seams = noSeams;
   const sum: Sum = { worlds: 0, messages: 0, faults: 0, violations: 0, broken: 0 };
   for (let each = from; each < end && sum.broken < failuresMax; each += step) {
-    const { world, violations } = await judgeWorld({
+    const judged = await judgeWorld({
       seed: each,
       seams,
       onWorld: ({ ledger }) => {
         if (isTraced) ledger.onEntry = (entry) => tell(storyLine(entry));
       },
     });
+    const { world } = judged;
+    const violations = allowsKnownFaults ? withoutKnownFaults(judged, each) : judged.violations;
     sum.worlds += 1;
     sum.messages += world === null ? 0 : messagesOf(world);
     sum.faults += world === null ? 0 : faultsOf(world);
@@ -87,6 +90,13 @@ async function playShare({ from, end, step }: Share): Promise<Sum> {
     await setImmediate();
   }
   return sum;
+}
+
+/** Prints the names of the known faults that a world shows, and returns its other violations. */
+function withoutKnownFaults({ world, violations }: JudgedWorld, worldSeed: number): readonly Violation[] {
+  const byFault = Map.groupBy(violations, (it) => world && knownFaultOf(it, world));
+  for (const name of byFault.keys()) if (name !== null) console.log(`seed ${worldSeed}: known fault: ${name}`);
+  return byFault.get(null) ?? [];
 }
 
 function messagesOf({ ledger }: SimulatedWorld): number {
@@ -117,7 +127,9 @@ async function findSabotage(name: string): Promise<boolean> {
     process.exit(2);
   }
   for (const each of new Set([sabotageSeeds[name] ?? seed, ...Array.from({ length: runs }, (_, index) => seed + index)])) {
-    const [first] = (await judgeWorld({ seed: each, seams: known.seams })).violations;
+    const { world, violations } = await judgeWorld({ seed: each, seams: known.seams });
+    // A known fault must not be able to hide a broken rule.
+    const first = violations.find((it) => world === null || knownFaultOf(it, world) === null);
     // A world that also fails without the sabotage proves nothing.
     if (first === undefined || (await judgeWorld({ seed: each })).violations.length > 0) continue;
     console.log(`${name.padEnd(26)} seed ${String(each).padStart(5)}  ${first.promise}`);

@@ -12,6 +12,7 @@ export interface SimulateOptions {
   /** Its name, "list" or "all"; "" for none. */
   readonly sabotage: string;
   readonly isTraced: boolean;
+  readonly allowsKnownFaults: boolean;
 }
 
 export type SimulateCall =
@@ -26,6 +27,7 @@ Plays random worlds and says whether a promise was broken in one.
   --seed S          of the first one; the next have S+1, S+2, … (default: another one each time)
   --jobs J          divided among J threads (default 1)
   --failures F      a thread stops after F broken worlds (default 3)
+  --known           names the faults of simulator/simulation/known-faults.ts, and fails only for others
   --trace           plays the world of --seed alone and tells everything that happens in it
   --sabotage NAME   breaks a rule of the product and looks for a world that shows it; "list" names them, "all" tries each
   --help            says this
@@ -40,6 +42,7 @@ export function simulateOptions(args: readonly string[], freshSeed: number): Sim
         runs: { type: "string", default: "100" },
         seed: { type: "string", default: String(freshSeed) },
         sabotage: { type: "string", default: "" },
+        known: { type: "boolean", default: false },
         trace: { type: "boolean", default: false },
         failures: { type: "string", default: "3" },
         jobs: { type: "string", default: "1" },
@@ -55,6 +58,7 @@ export function simulateOptions(args: readonly string[], freshSeed: number): Sim
       jobs: Math.min(numberOf("jobs", values.jobs), runs),
       sabotage: values.sabotage,
       isTraced: values.trace,
+      allowsKnownFaults: values.known,
     };
     return { kind: "options", options };
   } catch (error) {

@@ -39,9 +39,14 @@ export function judge(record: GitRepoRecord): readonly Finding[] {
     const it = caseOf(record, request, said);
     const checks = it.touches ? [untrue, denied, untold, repeated, blamed, misworded, misnamed] : [uninvolved];
     const complaints = [premature, ...checks].flatMap((check) => [...check(it)]);
-    return complaints.map(([rule, text]) => ({ rule, text: `#${request.number} ${request.name} in ${record.name}: ${text}` }));
+    return complaints.map(([rule, text]) => ({ rule, text: headingOf(record, request) + text }));
   });
   return [...ofRequests, ...[...rolledBack(record)].map(([rule, text]) => ({ rule, text: `${record.name}: ${text}` }))];
+}
+
+/** Begins the text of each finding about that pull request. */
+export function headingOf(record: GitRepoRecord, request: Merged): string {
+  return `#${request.number} ${request.name} in ${record.name}: `;
 }
 
 /** How many pull requests were told "Not confirmed" at some rest. That is seldom a finding, but it should be rare. */

@@ -17,6 +17,12 @@ test("the result does not depend on the number of threads", async () => {
   expect(divided).toBe(alone);
 });
 
+test("a known fault fails the run, except with --known", async () => {
+  const world = ["--seed", "3555", "--runs", "1"];
+  await expect(summary(...world)).rejects.toMatchObject({ code: 1 });
+  expect(await summary(...world, "--known")).toMatch(/, 0 violations$/);
+});
+
 test("an invalid number is refused", async () => {
   await expect(summary("--jobs", "0")).rejects.toThrow('--jobs "0": not a number; allowed are whole numbers from 1 on.');
 });

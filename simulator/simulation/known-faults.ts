@@ -1,0 +1,56 @@
+import { gitRepoOf } from "../checkers/contexts.ts";
+import { repositoryWith } from "../checkers/repository-with.ts";
+import type { Violation } from "../checkers/violation.ts";
+import type { Status } from "./ledger.ts";
+import type { SimulatedWorld } from "./simulated-world.ts";
+
+/** An open fault. Its story is the file of its name in test/scenarios/known-faults. docs/guarantees.md says what a user can meet. */
+interface KnownFault {
+  readonly promise: string;
+  /** Whether the violation comes from the story's situation. In another situation it is a new fault. */
+  readonly appliesTo: (violation: Violation, world: SimulatedWorld) => boolean;
+}
+
+export const knownFaults: Readonly<Record<string, KnownFault>> = {
+  "blamed-behind-a-pause": { promise: "blame", appliesTo: aboutStatus(wasPushedInPause) },
+  "fix-blamed-while-offline": { promise: "blame", appliesTo: aboutStatus(namesClusterOfflineAtTakeover) },
+  "contained-in-an-older-commit": { promise: "containment", appliesTo: aboutStatus(namesFailedAncestor) },
+  "replaced-after-a-shared-failure": { promise: "containment", appliesTo: isReplacedAfterSharedFailure },
+};
+
+/** The name of the known fault that a violation shows; null if it is a new one. */
+export function knownFaultOf(violation: Violation, world: SimulatedWorld): string | null {
+  const isShown = ({ promise, appliesTo }: KnownFault) => promise === violation.promise && appliesTo(violation, world);
+  return Object.entries(knownFaults).find(([, it]) => isShown(it))?.[0] ?? null;
+}
+
+/** Asks `holds` about the status that a violation quotes. */
+function aboutStatus(holds: (status: Status, world: SimulatedWorld) => boolean): KnownFault["appliesTo"] {
+  return ({ ms, text }, world) => {
+    const isQuoted = (it: Status) => it.ms === ms && [it.context, it.sha, it.description].every((part) => text.includes(part));
+    return world.ledger.of("status").some((it) => isQuoted(it) && holds(it, world));
+  };
+}
+
+function wasPushedInPause({ context, sha }: Status, world: SimulatedWorld): boolean {
+  const gitRepo = world.find(gitRepoOf(context));
+  const { pushedMs } = repositoryWith(gitRepo, sha).commit(sha);
+  return (gitRepo.pauses ?? []).some(({ fromMs, toMs }) => fromMs <= pushedMs && pushedMs < toMs);
+}
+
+function namesClusterOfflineAtTakeover({ ms, description }: Status, { ledger }: SimulatedWorld): boolean {
+  const [, cluster] = / failed: (\w+)/.exec(description) ?? [];
+  const last = ledger.of("told").findLast((it) => it.ms <= ms && new RegExp(`^${cluster} is o(ff|n)line$`).test(it.text));
+  if (last?.text.endsWith("offline") !== true) return false;
+  return ledger.of("look").some((it) => it.why === "take over" && last.ms < it.ms && it.ms <= ms);
+}
+
+function namesFailedAncestor({ sha, description }: Status, { repositories }: SimulatedWorld): boolean {
+  const ancestors = repositories.flatMap((it) => [...(it.commits.get(sha)?.contains ?? [])]);
+  return ancestors.some((it) => description === `${it.slice(0, 7)}, which contains this commit, failed`);
+}
+
+function isReplacedAfterSharedFailure({ text }: Violation, { ledger }: SimulatedWorld): boolean {
+  const failed = ledger.of("comment").filter((it) => it.body.includes("Failed (in one rollout with "));
+  return failed.some((it) => text.startsWith(`#${it.number} says "↪️ Replaced by `));
+}

@@ -1,0 +1,28 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { judgeWorld } from "../../simulator/simulation/judge-world.ts";
+import { knownFaultOf, knownFaults } from "../../simulator/simulation/known-faults.ts";
+import { playScenario } from "../scenarios/player.ts";
+import { parseScenario, receivedMark } from "../scenarios/scenario.ts";
+
+test.each(Object.keys(knownFaults))("the scenario %s is expected to fail", async (name) => {
+  const file = join(import.meta.dirname, `../scenarios/known-faults/${name}.txt`);
+  const played = await playScenario(parseScenario(readFileSync(file, "utf8")));
+  const wrong = /^# Wrong: (.+)$/m.exec(played)![1]!;
+  const received = played.split("\n").filter((it) => it.startsWith(receivedMark));
+  const remedy = "It is fixed. Move its file up a folder, and take it out of known-faults.ts and docs/guarantees.md";
+  expect(received.join("\n"), remedy).toContain(wrong);
+  await expect(played).toMatchFileSnapshot(file);
+});
+
+test.each([
+  ["blamed-behind-a-pause", 2_527],
+  ["replaced-after-a-shared-failure", 3_555],
+  ["contained-in-an-older-commit", 1_798_515_958],
+  ["fix-blamed-while-offline", 1_798_516_430],
+])("%s is recognised in a random world, and covers no other promise", async (name, seed) => {
+  const { world, violations } = await judgeWorld({ seed });
+  expect(new Set(violations.map((it) => knownFaultOf(it, world!)))).toEqual(new Set([name]));
+  expect(knownFaultOf({ ...violations[0]!, promise: "truth" }, world!)).toBeNull();
+});
