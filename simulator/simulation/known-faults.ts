@@ -4,7 +4,7 @@ import type { Violation } from "../checkers/violation.ts";
 import type { Status } from "./ledger.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 
-/** An open fault. Its story is the file of its name in test/scenarios/known-faults. docs/guarantees.md says what a user can meet. */
+/** An open fault. Its story is the file of its name in test/scenarios/known-faults. The guarantees say what a user can meet. */
 interface KnownFault {
   readonly promise: string;
   /** Whether the violation comes from the story's situation. In another situation it is a new fault. */

@@ -1,23 +1,22 @@
 import { expect, test } from "vitest";
+import { change, trunk } from "./acts.ts";
 import { headingOf } from "./judge.ts";
 import { knownFaultOf, knownFaults } from "./known-faults.ts";
 import { complaintLines } from "./play.ts";
 import { playVirtually, simulatedHosts } from "./play-virtually.ts";
 
+const plain = await playVirtually({ ...trunk, rounds: [[change("plain", "cart", "squash")]] }, 1, simulatedHosts.github);
+
 test.each(Object.entries(knownFaults))("the story %s is expected to fail, for its own fault alone", async (name, { story }) => {
   const played = await playVirtually(story, 1, simulatedHosts.github);
-  const { findings, records } = played;
-  expect(findings, "It is fixed. Move its story to known-stories.ts, and take it out of docs/guarantees.md").not.toEqual([]);
+  const { findings } = played;
+  expect(findings, "It is fixed. Move its story to known-stories.ts, and take it out of guarantees-in-detail.md").not.toEqual([]);
   expect(new Set(findings.map((it) => knownFaultOf(it, played))), complaintLines(played).join("\n")).toEqual(new Set([name]));
 
   // The fault covers neither another finding about that pull request, nor the same one about a plain change.
-  const [record] = records;
-  const plain = headingOf(
-    record!,
-    record!.merged.find((it) => it.kind === "change")!,
-  );
+  const heading = headingOf(plain.records[0]!, plain.records[0]!.merged[0]!);
   for (const { rule, text } of findings) {
     expect(knownFaultOf({ rule: "twice", text }, played)).toBeNull();
-    expect(knownFaultOf({ rule, text: text.replace(/^.*?: /, plain) }, played)).toBeNull();
+    expect(knownFaultOf({ rule, text: text.replace(/^.*?: /, heading) }, plain)).toBeNull();
   }
 });

@@ -1,13 +1,14 @@
-import { backportedFix, bump, change, nextRelease, promote, revert, stack, trunk } from "./acts.ts";
+import { backportedFix, bump, change, nextRelease, promote, revert, trunk } from "./acts.ts";
 import { type Case, caseOf } from "./case.ts";
+import { below } from "./files.ts";
 import { type Finding, headingOf } from "./judge.ts";
 import type { Played } from "./play.ts";
 import type { Merged } from "./record.ts";
 import { laterThan } from "./standing.ts";
-import type { Story } from "./story.ts";
+import { type Act, sharedFolder, type Story } from "./story.ts";
 import { says } from "./words.ts";
 
-/** An open fault of Signalman, or of the judge. docs/guarantees.md says what a user can meet. */
+/** An open fault of Signalman, or of the judge. The guarantees say what a user can meet. */
 interface KnownFault {
   /** The shortest story that shows it. known-faults.test.ts fails once it has no finding. */
   readonly story: Story;
@@ -17,7 +18,60 @@ interface KnownFault {
   readonly appliesTo: (it: Case) => boolean;
 }
 
+const droppingForPay: Act = {
+  kind: "change",
+  name: "lower",
+  folder: "cart",
+  commits: 1,
+  method: "rebase",
+  stacked: { name: "upper", folder: "pay", isDropped: true },
+};
+
 export const knownFaults: Readonly<Record<string, KnownFault>> = {
+  // After a squashed promotion, git no longer knows that production has a change. So the next promotion does not bring its revert.
+  "revert-lost-in-a-squashed-promotion": {
+    story: {
+      ...trunk,
+      flow: "promotion",
+      rounds: [
+        [change("one", "cart", "squash"), promote("first", "squash")],
+        [revert("one", "hand", "squash"), change("two", "cart", "squash"), promote("second", "squash")],
+      ],
+    },
+    finding: /^false green: /,
+    appliesTo: (it) => it.request.kind === "revert" && isPromotedBySquash(it) && it.wanted === "gone",
+  },
+  // A revert brings back an image that has failed, and a bump overwrites it at once. It is "Deployed, with later changes".
+  "broken-again-and-overwritten": {
+    story: {
+      ...trunk,
+      rounds: [
+        [bump("broken-pay", "pay", "squash")],
+        [bump("fix", "pay", "squash")],
+        [revert("fix", "hand", "squash"), bump("next", "pay", "squash")],
+      ],
+    },
+    finding: /^false green: /,
+    appliesTo: (it) => it.request.kind === "revert" && it.breaks && hasNeverBeenRed(it) && says(it.rows, "withLaterChanges"),
+  },
+  // A broken change is reverted and restored before the revert has run. The one that restored it is not called "Failed".
+  "broken-again-without-blame": {
+    story: {
+      ...trunk,
+      webhookMs: 3_000,
+      unchanged: "report",
+      rounds: [
+        [
+          change("broken-pay", "pay", "squash"),
+          { kind: "pause", ms: 25_000 },
+          revert("broken-pay", "hand", "squash"),
+          revert("undo-broken-pay", "hand", "squash"),
+        ],
+      ],
+    },
+    finding: /^silence: .* it broke the GitRepo, .*failing since /i,
+    appliesTo: (it) => it.request.kind === "revert" || isUndoneLater(it),
+  },
   // A pull request for cart comes together with a broken change of pay. At pay's next failure, its head turns red for pay.
   "red-for-a-failing-neighbour": {
     story: {
@@ -28,20 +82,45 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     finding: /^bystander: .* its head has failure "Failing since /,
     appliesTo: ({ record, isHealthy }) => record.unchanged === "report" && !isHealthy,
   },
-  // The dropped part of a stack for cart is called "Reverted" in pay too, which it never touched.
-  "dropped-in-another-app": {
+  // The Job for a change of cart clones a newer change of pay. When the first is undone, it is called "Reverted" in pay too.
+  "reverted-in-another-app": {
     story: {
       ...trunk,
       webhookMs: 1_500,
-      rounds: [[stack("lower", "cart", "rebase", true), { kind: "pause", ms: 3_000 }, change("other", "pay", "squash")]],
+      rounds: [
+        [
+          bump("one", "cart", "squash"),
+          { kind: "pause", ms: 3_000 },
+          change("broken-pay", "pay", "squash"),
+          revert("one", "hand", "push"),
+        ],
+      ],
     },
     finding: /^bystander: .*Reverted by /,
-    appliesTo: ({ request, record }) =>
-      request.kind === "stacked" &&
-      record.merged.some((it) => it.commit === request.commit && it.kind === "change" && !it.adds.includes(request.adds[0]!)),
+    appliesTo: (it) => isUndoneLater(it) || (it.request.kind === "stacked" && isInStackWithDroppedPart(it)),
   },
-  // A revert comes together with what it reverts, and is then undone and redone. It gets its row, but no webhook lists it.
-  "restored-revert-not-listed": {
+  // A stack for cart adds a file of pay, and deletes it again. Rebased, it counts as a change of pay.
+  "told-for-a-dropped-part": {
+    story: {
+      ...trunk,
+      rounds: [[change("one", "pay", "squash")], [droppingForPay, revert("one", "hand", "squash")]],
+    },
+    finding: /^bystander: /,
+    appliesTo: (it) => it.request.kind === "change" && isInStackWithDroppedPart(it),
+  },
+  // Such a stack is reverted. "Reverted by" then names a commit that is not the revert.
+  "wrong-revert-of-a-dropped-part": {
+    story: {
+      ...trunk,
+      flow: "promotion",
+      unchanged: "report",
+      rounds: [[droppingForPay], [revert("lower", "button", "push"), promote("promotion", "fast-forward")]],
+    },
+    finding: /^revert: .* which changed none of its lines$/,
+    appliesTo: isInStackWithDroppedPart,
+  },
+  // A pull request is undone in a rollout that fails, and then restored. It gets its row, but no webhook lists it.
+  "restored-and-not-listed": {
     story: {
       ...trunk,
       rounds: [
@@ -51,7 +130,7 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
       ],
     },
     finding: /^silence: .* no GitRepoReady has listed it$/,
-    appliesTo: (it) => it.request.kind === "revert" && isUndoneLater(it) && says(it.rows, "deployed"),
+    appliesTo: (it) => isUndoneLater(it) && says(it.rows, "deployed"),
   },
   // A bump is reverted, the image is bumped again, and production gets all three at once. The judge is wrong to deny "Reverted":
   // it counts the old image's absence as a part of the first bump. But the row names the promotion, and not the pushed revert.
@@ -75,6 +154,20 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     finding: /^false green: .* it does not run, but its row says "✅ Deployed"$/,
     appliesTo: (it) => it.request.kind === "pick" && it.hasRun && !it.hasArrived && hasAddedLine(it),
   },
+  // The judge is wrong here too. Any app may read a shared file, but judge.ts allows that only where its commit has arrived.
+  "shared-file-in-a-squashed-promotion": {
+    story: {
+      ...trunk,
+      flow: "promotion",
+      rounds: [
+        [change("one", "pay", "merge")],
+        [revert("one", "hand", "merge"), revert("undo-one", "hand", "push")],
+        [change("shared", sharedFolder, "squash"), promote("promotion", "squash")],
+      ],
+    },
+    finding: /^bystander: .*(in one rollout with |GitRepoReady lists it)/,
+    appliesTo: (it) => below(sharedFolder, it.request.adds).length > 0 && isPromotedBySquash(it),
+  },
 };
 
 /** The name of the known fault that a finding shows; null if it is a new one. */
@@ -97,4 +190,20 @@ function isUndoneLater({ record, request }: Case): boolean {
   const undoes = ({ adds, removes }: Merged) =>
     request.adds.every((it) => removes.includes(it)) && request.removes.every((it) => adds.includes(it));
   return laterThan(record, request).some(undoes);
+}
+
+function hasNeverBeenRed({ record, request }: Case): boolean {
+  return record.rests.every((it) => !says(it.said.get(request.name)?.rows ?? [], "failed", "replaced"));
+}
+
+/** A later promotion has arrived, but without its commit. */
+function isPromotedBySquash({ record, request, hasArrived, now }: Case): boolean {
+  return !hasArrived && laterThan(record, request).some((it) => it.kind === "promote" && now.wanted.arrived.has(it.name));
+}
+
+function isInStackWithDroppedPart({ record, request }: Case): boolean {
+  const [upper, lower] = ["stacked", "change"].map((kind) =>
+    record.merged.find((it) => it.kind === kind && it.commit === request.commit),
+  );
+  return upper !== undefined && lower !== undefined && !upper.adds.some((it) => lower.adds.includes(it));
 }

@@ -1,9 +1,10 @@
+import { knownFaultOf } from "./known-faults.ts";
 import type { Played } from "./play.ts";
 import type { Story } from "./story.ts";
 
-/** Leaves out one act after another, as long as the first finding's rule is still broken. */
+/** Leaves out one act after another, as long as a finding of the first one's kind is left. */
 export async function shrink(played: Played, playAgain: (story: Story) => Promise<Played>): Promise<Played> {
-  const rule = played.findings[0]?.rule;
+  const [kind] = kindsIn(played);
   let shortest = played;
   for (let index = played.story.rounds.flat().length - 1; index >= 0; index -= 1) {
     const left = shortest.story.rounds.flat()[index];
@@ -11,7 +12,12 @@ export async function shrink(played: Played, playAgain: (story: Story) => Promis
     const rounds = shortest.story.rounds.map((acts) => acts.filter((it) => it !== left)).filter((acts) => acts.length > 0);
     // A story cannot be played without an act that a later one names.
     const shorter = await playAgain({ ...shortest.story, rounds }).catch(() => null);
-    if (shorter?.findings.some((it) => it.rule === rule) === true) shortest = shorter;
+    if (shorter !== null && kindsIn(shorter).includes(kind!)) shortest = shorter;
   }
   return shortest;
+}
+
+/** The rule alone is not enough: a new fault would shrink into a known one that breaks the same rule. */
+function kindsIn(played: Played): readonly string[] {
+  return played.findings.map((it) => `${it.rule} ${knownFaultOf(it, played)}`);
 }
