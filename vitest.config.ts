@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
+import { patienceMs } from "./test/patience.ts";
 import { SlowestFirst } from "./test/slowest-first.ts";
 
 /** Tests that put nock or a stub between the product and the network, which every other file of the same process would feel. */
@@ -10,18 +11,14 @@ const withNock = [
   "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
 ];
 
-/** Random inputs, worlds and replays: minutes of computing, which `.ci/run` has and `npm test` has not. */
+/** Random inputs, worlds, replays and programs: minutes of computing, which `.ci/run` has and `npm test` has not. */
 const histories = [
   "simulator/world/git-history.test.ts",
   "src/core/template/handlebars-oracle.test.ts",
   "src/core/delivery/storage/packing.test.ts",
-  "test/{notifications/smuggling,tidy/lint}.test.ts",
+  "test/{notifications/smuggling,tidy/checks,tidy/lint}.test.ts",
   "test/scenarios/{many-commits,written-bytes}.test.ts",
   "test/{properties,pull-requests,replay,simulation,truth}/**/*.test.ts",
-];
-
-/** Slow tests with limits in real time. `.ci/run` does not run them with a low priority, as it does `histories`. */
-const timed = [
   "simulator/{main,story/demo-story}.test.ts",
   "src/{main,commands/render/render-trial,core/template/fuzz}.test.ts",
   "src/hosts/{github/authorities,gitlab/git}.test.ts",
@@ -29,13 +26,14 @@ const timed = [
 ];
 
 /** As slow as `histories`. These wait for the product's dynamic imports, which only Vite can see. */
-const faults = ["test/faults/**/*.test.ts"];
+const faults = ["test/faults/**/*.test.ts", "test/docs/story.test.ts"];
 
 /** Suites that need more than Node. */
-const withPrograms = ["test/{alerts,e2e,node,package,page}/**", "test/deploy/chart/**", "test/contract/**/*.real.test.ts"];
-
-/** With a low priority, a test can take ten times as long. These limits only end one that hangs. */
-const patient = { testTimeout: 1_500_000, hookTimeout: 600_000 };
+const withPrograms = [
+  "test/{alerts,e2e,main-job,node,package,page}/**",
+  "test/deploy/chart/**",
+  "test/contract/**/*.real.test.ts",
+];
 
 const setupFiles = ["test/seed-properties.ts"];
 
@@ -50,19 +48,20 @@ export default defineConfig({
     // Vitest would leave one core to itself, which it hardly uses.
     maxWorkers: "100%",
     sequence: { sequencer: SlowestFirst },
-    // The default is one second, and a busy machine can stand still for that long.
-    expect: { poll: { timeout: 15_000 } },
+    expect: { poll: { timeout: patienceMs } },
+    // These limits only end a test that hangs. A wait for one event ends sooner, and says what it missed.
+    testTimeout: 5 * patienceMs,
+    hookTimeout: 5 * patienceMs,
     projects: [
       {
         test: {
           name: "unit",
           include: ["{src,simulator,test,bench,lint}/**/*.test.ts"],
-          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...histories, ...timed, ...faults],
+          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...histories, ...faults],
           // The files of a process share their modules: to load them anew for each file takes half of the time.
           isolate: false,
           experimental,
           setupFiles,
-          testTimeout: 20_000,
         },
       },
       {
@@ -71,18 +70,16 @@ export default defineConfig({
           include: withNock,
           experimental: { ...experimental, nodeLoader: true },
           setupFiles,
-          testTimeout: 20_000,
         },
       },
-      { test: { name: "histories", include: histories, isolate: false, experimental, setupFiles, ...patient } },
-      { test: { name: "faults", include: faults, isolate: false, ...patient } },
-      { test: { name: "timed", include: timed, isolate: false, experimental, setupFiles, testTimeout: 240_000 } },
+      { test: { name: "histories", include: histories, isolate: false, experimental, setupFiles } },
+      { test: { name: "faults", include: faults, isolate: false } },
+      // The real process on a real API server and a real Gitea.
+      { test: { name: "main-job", include: ["test/main-job/**/*.test.ts"], experimental } },
       {
         test: {
           name: "e2e",
           include: ["test/e2e/**/*.test.ts", "test/contract/**/*.real.test.ts"],
-          testTimeout: 300_000,
-          hookTimeout: 300_000,
           // Each file has servers of its own, and mostly waits for real time to pass. Three files would keep two cores busy.
           maxWorkers: 2,
         },
@@ -92,33 +89,28 @@ export default defineConfig({
         test: {
           name: "node",
           include: ["test/node/**/*.test.ts"],
-          // Some tests build the image, which takes minutes on a slow machine.
-          testTimeout: 420_000,
-          hookTimeout: 120_000,
           fileParallelism: false,
         },
       },
       {
         // The files that `npm run release` has built, used as people use them.
-        test: { name: "package", include: ["test/package/**/*.test.ts"], testTimeout: 400_000, hookTimeout: 200_000 },
+        test: { name: "package", include: ["test/package/**/*.test.ts"] },
       },
       {
         // The demo's page and the board in a real Chromium.
         test: {
           name: "page",
           include: ["test/page/**/*.test.ts"],
-          testTimeout: 180_000,
-          hookTimeout: 180_000,
           fileParallelism: false,
         },
       },
       {
         // deploy/chart in Helm itself.
-        test: { name: "chart", include: ["test/deploy/chart/**/*.test.ts"], testTimeout: 30_000 },
+        test: { name: "chart", include: ["test/deploy/chart/**/*.test.ts"] },
       },
       {
         // deploy/alerts.yaml in Prometheus' own promtool.
-        test: { name: "alerts", include: ["test/alerts/**/*.test.ts"], testTimeout: 30_000 },
+        test: { name: "alerts", include: ["test/alerts/**/*.test.ts"] },
       },
     ],
   },

@@ -13,11 +13,6 @@ import { ApiClient } from "../test/contract/api-client.ts";
 import { until } from "../test/e2e/until.ts";
 
 const gitRepos = "/apis/fleet.cattle.io/v1alpha1/namespaces/fleet-default/gitrepos";
-const withinMs = { timeout: 120_000, interval: 50 };
-/** Jobs, agents and the GitRepo's status take about 2 s for each rollout. */
-const storyMs = 40_000;
-
-const startMs = 9_000;
 
 const lines: string[] = [];
 let program: ChildProcess;
@@ -32,7 +27,7 @@ beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), "signalman-simulators-test-"));
   program = spawn(process.execPath, [join(import.meta.dirname, "main.ts")], { stdio: ["ignore", "pipe", "inherit"] });
   createInterface({ input: program.stdout! }).on("line", (line) => lines.push(line));
-  await until("the simulators say where they are", () => lines.some((line) => line.startsWith("Receiver ")), startMs);
+  await until("the simulators say where they are", () => lines.some((line) => line.startsWith("Receiver ")));
   const { clusters, users } = JSON.parse(await readFile(printed(/KUBECONFIG=(\S+)/), "utf8")) as {
     clusters: [{ cluster: { server: string; "certificate-authority-data": string } }];
     users: [{ user: { token: string } }];
@@ -71,43 +66,39 @@ test("GitHub and the receiver are reachable at the printed addresses, and their 
   await expect.poll(() => lines).toContain("Receiver    204 POST /hook hello");
 });
 
-test(
-  "Fleet deploys a GitRepo that a client creates, follows a push and a changed spec, and cleans up after deletion",
-  async () => {
-    const metadata = { name: "pay", namespace: "fleet-default", annotations: { who: "ada" } };
-    const spec = {
-      repo: "https://github.com/acme/shop.git",
-      branch: "main",
-      pollingInterval: "1s",
-      keepResources: true,
-      targets: [{ name: "one", clusterName: "tokyo" }],
-    };
-    const created = await kubernetes!.request("POST", gitRepos, {
-      body: { apiVersion: "fleet.cattle.io/v1alpha1", kind: "GitRepo", metadata, spec },
-    });
-    expect(created.code).toBe(201);
-    await expect.poll(shown, withinMs).toBe(`${printed(/main is (\w+)/)} True 1/1`);
+test("Fleet deploys a GitRepo that a client creates, follows a push and a changed spec, and cleans up after deletion", async () => {
+  const metadata = { name: "pay", namespace: "fleet-default", annotations: { who: "ada" } };
+  const spec = {
+    repo: "https://github.com/acme/shop.git",
+    branch: "main",
+    pollingInterval: "1s",
+    keepResources: true,
+    targets: [{ name: "one", clusterName: "tokyo" }],
+  };
+  const created = await kubernetes!.request("POST", gitRepos, {
+    body: { apiVersion: "fleet.cattle.io/v1alpha1", kind: "GitRepo", metadata, spec },
+  });
+  expect(created.code).toBe(201);
+  await expect.poll(shown).toBe(`${printed(/main is (\w+)/)} True 1/1`);
 
-    const clone = join(directory, "shop");
-    await git(["clone", "--quiet", printed(/acme\/shop: (\S+)/), clone]);
-    await writeFile(join(clone, "web/prices.yaml"), "kind: ConfigMap\ndata: { prices: some }\n");
-    await git(["-C", clone, "commit", "--quiet", "--all", "--message", "Some prices"]);
-    await git(["-C", clone, "push", "--quiet"]);
-    const sha = await git(["-C", clone, "rev-parse", "HEAD"]);
-    await expect.poll(shown, withinMs).toBe(`${sha} True 1/1`);
+  const clone = join(directory, "shop");
+  await git(["clone", "--quiet", printed(/acme\/shop: (\S+)/), clone]);
+  await writeFile(join(clone, "web/prices.yaml"), "kind: ConfigMap\ndata: { prices: some }\n");
+  await git(["-C", clone, "commit", "--quiet", "--all", "--message", "Some prices"]);
+  await git(["-C", clone, "push", "--quiet"]);
+  const sha = await git(["-C", clone, "rev-parse", "HEAD"]);
+  await expect.poll(shown).toBe(`${sha} True 1/1`);
 
-    await kubernetes!.patch(`${gitRepos}/pay`, { spec: { targets: [{ name: "all", clusterSelector: {} }] } });
-    await expect.poll(shown, withinMs).toBe(`${sha} True 3/3`);
-    const after = await gitRepo();
-    expect(after).toMatchObject({ metadata: { generation: 2, annotations: { who: "ada" } }, spec: { keepResources: true } });
+  await kubernetes!.patch(`${gitRepos}/pay`, { spec: { targets: [{ name: "all", clusterSelector: {} }] } });
+  await expect.poll(shown).toBe(`${sha} True 3/3`);
+  const after = await gitRepo();
+  expect(after).toMatchObject({ metadata: { generation: 2, annotations: { who: "ada" } }, spec: { keepResources: true } });
 
-    await kubernetes!.request("DELETE", `${gitRepos}/pay`);
-    await expect.poll(async () => (await kubernetes!.get(`${gitRepos}/pay`)).code, withinMs).toBe(404);
-    const left = await kubernetes!.get("/apis/fleet.cattle.io/v1alpha1/bundledeployments");
-    expect(left.body.items).toEqual([]);
-  },
-  storyMs,
-);
+  await kubernetes!.request("DELETE", `${gitRepos}/pay`);
+  await expect.poll(async () => (await kubernetes!.get(`${gitRepos}/pay`)).code).toBe(404);
+  const left = await kubernetes!.get("/apis/fleet.cattle.io/v1alpha1/bundledeployments");
+  expect(left.body.items).toEqual([]);
+});
 
 test("SIGTERM stops the program and removes its files", async () => {
   const paths = [printed(/KUBECONFIG=(\S+)/), printed(/PRIVATE_KEY_PATH=(\S+),/), printed(/acme\/shop: (\S+)/)];

@@ -31,7 +31,7 @@ export interface Crash {
 }
 
 /** The product exits at most 10 s after SIGTERM. The rest is a margin for a busy machine. */
-const stopMs = 12_000;
+const stopMs = 60_000;
 const readyPollMs = 50;
 /** Lines of the log that are kept: more than a test's product writes. */
 const logLinesMax = 50_000;

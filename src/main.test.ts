@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import manifest from "../package.json" with { type: "json" };
 import { verbs } from "./settings/verbs.ts";
+import { patienceMs } from "../test/patience.ts";
 
 const root = join(import.meta.dirname, "..");
 const program = join(root, "bin/signalman");
@@ -16,7 +17,7 @@ function signalman(args: readonly string[], options: { input?: string; program?:
     encoding: "utf8",
     env,
     input: options.input ?? "",
-    timeout: 120_000,
+    timeout: patienceMs,
   });
   return { status, stdout, stderr };
 }
@@ -66,7 +67,7 @@ test("run refuses to start where new Function works, and not with the flags of b
   const unsafe = spawnSync(process.execPath, [join(root, "src/main.ts"), "run", "--no-app", "--no-watcher"], {
     encoding: "utf8",
     env,
-    timeout: 120_000,
+    timeout: patienceMs,
   });
   expect({ status: unsafe.status, isUnsafe: unsafe.stderr.includes("[UnsafeRuntime]") }).toEqual({ status: 2, isUnsafe: true });
   const safe = signalman(["run", "--no-app", "--no-watcher"]);
@@ -82,7 +83,7 @@ test("the npm package's program says which Node it needs where this one is too o
   const { status, stdout, stderr } = spawnSync(process.execPath, ["--import", old, join(root, "bin/signalman.cjs"), "check"], {
     encoding: "utf8",
     env,
-    timeout: 120_000,
+    timeout: patienceMs,
   });
   expect({ status, stdout, stderr }).toEqual({
     status: 2,

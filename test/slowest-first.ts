@@ -11,7 +11,6 @@ const slowest = [
   "test/contract/git-host.real.test.ts",
   "test/e2e/pull-requests.test.ts",
   "test/e2e/chaos.test.ts",
-  "test/e2e/gitea.test.ts",
 ];
 
 /** In a new clone, Vitest begins with the largest files. A small, slow one would then run at the end, beside an idle core. */

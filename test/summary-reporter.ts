@@ -5,15 +5,22 @@ import type { Reporter, SerializedError, TestModule } from "vitest/node";
 const errorCharactersMax = 1_200;
 
 /**
- * Writes what `.ci/run` adds up into the file that `SUMMARY_FILE` names: a line with the numbers of passed tests and of failures,
- * then each failure. An error in a hook or outside of any test is a failure too. Vitest's JSON report leaves those out.
+ * Writes what `.ci/steps.sh` adds up into the file that `SUMMARY_FILE` names: a line with the numbers of passed, failed and skipped
+ * tests, then each skipped test and each failure. An error in a hook or outside of any test is a failure too. Vitest's JSON report
+ * leaves those out.
  */
 export default class SummaryReporter implements Reporter {
   onTestRunEnd(files: readonly TestModule[], unhandled: readonly SerializedError[]): void {
     const passed = files.flatMap((it) => [...it.children.allTests("passed")]).length;
     const failures = [...files.flatMap(failuresIn), ...unhandled.map((it) => failure(`unhandled, in ${fileOf(it)}`, it))];
-    writeFileSync(process.env["SUMMARY_FILE"] ?? "/dev/stdout", `${passed} ${failures.length}\n${failures.join("")}`);
+    const skipped = files.flatMap(skippedIn);
+    const counts = `${passed} ${failures.length} ${skipped.length}\n`;
+    writeFileSync(process.env["SUMMARY_FILE"] ?? "/dev/stdout", [counts, ...skipped, ...failures].join(""));
   }
+}
+
+function skippedIn(file: TestModule): readonly string[] {
+  return [...file.children.allTests("skipped")].map((it) => `skipped: ${file.relativeModuleId} > ${it.fullName}\n`);
 }
 
 function failuresIn(file: TestModule): readonly string[] {

@@ -9,9 +9,11 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yaml
+  long:
+    uses: ./.github/workflows/long.yaml
   # This job may write, so it installs nothing. It publishes the files that were tested.
   publish:
-    needs: test
+    needs: [test, long]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:

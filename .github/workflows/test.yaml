@@ -1,4 +1,4 @@
-# The checks that a hosted runner can run. `.ci/run` has the others too, which need Debian and root.
+# The checks of `.ci/run` that need neither Debian nor root.
 name: Test
 on:
   push:
@@ -18,7 +18,7 @@ jobs:
       - run: npm ci
       - run: npm test
       - run: npm run types
-      - run: npx vitest run --project histories --project faults --project timed --project chart
+      - run: npx vitest run --project histories --project faults --project chart
       - run: npm run simulate -- --runs 1000 --jobs 2 --seed 1000
   release:
     runs-on: ubuntu-24.04

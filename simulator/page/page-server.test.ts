@@ -3,6 +3,7 @@ import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { DemoView } from "./demo-view.ts";
 import { type PageServer, startPageServer } from "./page-server.ts";
+import { patienceMs } from "../../test/patience.ts";
 
 let server: PageServer;
 let pressed: string[];
@@ -87,7 +88,7 @@ describe("the page's server", () => {
   });
 
   test("sends a viewer the current view, and the new view after a change", async () => {
-    const response = await fetch(`${server.url}/events`, { signal: AbortSignal.timeout(5_000) });
+    const response = await fetch(`${server.url}/events`, { signal: AbortSignal.timeout(patienceMs) });
     const reader = (response.body as ReadableStream<Uint8Array>).pipeThrough(new TextDecoderStream()).getReader();
     let told = "";
     const until = async (word: string) => {

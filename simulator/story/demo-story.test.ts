@@ -4,6 +4,7 @@ import { expectClusters, expectStatus, shownByFleet, statusContext } from "./exp
 import { Narrator } from "./narrator.ts";
 import { playStory } from "./play-story.ts";
 import { Promises } from "./promises.ts";
+import { patienceMs } from "../../test/patience.ts";
 
 let world: DemoWorld;
 beforeEach(async () => {
@@ -44,7 +45,7 @@ describe("the world of the demo", () => {
         { title: "one", act: async () => (addGitRepo(), [expectClusters(head(), 3)]) },
         { title: "two", act: async () => [expectClusters(await world.push({ "web/x.yaml": "x" }, { message: "x" }), 3)] },
       ],
-      { onStep: (title) => titles.push(title), patienceMs: 10_000, signal: never },
+      { onStep: (title) => titles.push(title), patienceMs, signal: never },
     );
     expect(titles).toEqual(["one", "two"]);
     expect(shownByFleet(world)?.commit).toBe(head());
@@ -56,7 +57,7 @@ describe("the world of the demo", () => {
     addGitRepo();
     await playStory(world, [{ title: "", act: async () => [expectClusters(head(), 3)] }], {
       onStep: () => {},
-      patienceMs: 10_000,
+      patienceMs,
       signal: never,
     });
     postStatus(head(), "success");
@@ -78,7 +79,7 @@ describe("a story", () => {
   test("that is aborted ends at once", async () => {
     const stop = new AbortController();
     const step = { title: "Something", act: async () => [expectStatus(head(), "success", /./)] };
-    const playing = playStory(world, [step], { onStep: () => {}, patienceMs: 60_000, signal: stop.signal });
+    const playing = playStory(world, [step], { onStep: () => {}, patienceMs, signal: stop.signal });
     stop.abort(new Error("Enough."));
     await expect(playing).rejects.toThrow("Enough.");
   });
@@ -95,7 +96,7 @@ describe("the demo's promises are broken by", () => {
   test("a success that leaves out a cluster without naming it, or names one that is online", async () => {
     world.act((fleet) => fleet.setClusterOnline("tokyo", false));
     addGitRepo();
-    await expect.poll(() => world.clustersWith(head()), { timeout: 10_000 }).toBe(2);
+    await expect.poll(() => world.clustersWith(head())).toBe(2);
     const texts = ["Deployed", "Deployed; offline: berlin", "Deployed; offline: tokyo"];
     expect(texts.map((it) => world.bearsOut(head(), it))).toEqual([false, false, true]);
   });
@@ -120,7 +121,7 @@ describe("the demo's promises are broken by", () => {
     addGitRepo();
     await playStory(world, [{ title: "", act: async () => [expectClusters(head(), 3)] }], {
       onStep: () => {},
-      patienceMs: 10_000,
+      patienceMs,
       signal: never,
     });
     postStatus(head(), "pending");

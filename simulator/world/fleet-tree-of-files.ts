@@ -9,6 +9,7 @@ const ok: BundleOutcome = { kind: "ok" };
  *
  * - a `fleet.yaml` with an opened and never closed bracket: the Job fails;
  * - `kind: Nothing`, which no cluster knows: every cluster's apply fails;
+ * - `selector: changed`, an immutable field: every apply fails with an error that no retry fixes;
  * - `image: nowhere/…`, which cannot be pulled: it is applied, and never becomes ready.
  */
 export function treeOfFiles(files: ReadonlyMap<string, string>): FleetTree {
@@ -44,6 +45,8 @@ function outcomeOf(fleetYaml: string, manifests: string): BundleOutcome {
     const kind = 'no matches for kind "Nothing" in version "nosuch.example.test/v1"';
     return { kind: "applyFails", message: `resource mapping not found for name: "x" namespace: "" from "": ${kind}` };
   }
+  if (/^\s*selector: changed$/m.test(manifests))
+    return { kind: "applyFails", message: 'Deployment.apps "web" is invalid: spec.selector: field is immutable' };
   if (/^\s*image: nowhere\//m.test(manifests)) return { kind: "neverReady", message: "Replicas: 0/1" };
   return ok;
 }

@@ -27,7 +27,7 @@ afterEach(async () => {
 
 const start = async (fields: Partial<Settings> = {}) => (board = await startSampleBoard(kubernetes.kubeconfig, fields));
 const asked = async <Result>(path: string) => (await (await fetch(`${board?.url}${path}`)).json()) as Result;
-const eventually = () => expect.poll(() => asked<Answer>("view.json"), { timeout: 15_000 });
+const eventually = () => expect.poll(() => asked<Answer>("view.json"));
 const having = (text: RegExp) => expect.stringMatching(text) as string;
 
 function forbid(plural: string, verb = ""): () => void {

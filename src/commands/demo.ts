@@ -7,7 +7,7 @@ import { type Stage, startStage } from "./demo/start-stage.ts";
 import { type Call, command, messageOf } from "./command.ts";
 
 /** A step of the story takes about 3 s. A step that takes this long is stuck. */
-const patienceMs = 20_000;
+const patienceMs = 60_000;
 
 /**
  * `demo`: runs Signalman as a child process against a cluster, Fleet and GitHub that this process simulates. Shows the story in

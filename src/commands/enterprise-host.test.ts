@@ -104,7 +104,7 @@ async function recordingOnHost(): Promise<string> {
   return file;
 }
 
-test.each(verbs)("with GHE_HOST, %s turns to that host alone, or reads no token at all", { timeout: 60_000 }, async (verb) => {
+test.each(verbs)("with GHE_HOST, %s turns to that host alone, or reads no token at all", async (verb) => {
   const call = calls[verb];
   expect(call, `Say in "calls" whether ${verb} calls GitHub`).toBeDefined();
   if (call === null) {

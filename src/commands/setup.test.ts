@@ -8,7 +8,6 @@ import { type GitHubUnderTest, gitHubUnderTest } from "../../simulator/faces/git
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import { until } from "../../test/kubernetes/simulated-cluster.ts";
 import { followManifest, pageAt, startForm } from "../../test/samples/browser.ts";
 import { Terminal } from "../../test/samples/setup-terminal.ts";
 import { setup } from "./setup.ts";
@@ -221,11 +220,10 @@ describe("before anything is registered", () => {
 });
 
 test("Ctrl-C while GitHub hands over the App comes too late: it exists, and its keys are stored", async () => {
-  github.world.fault({ kind: "latency", latencyMs: 300, match: { method: "POST", path: /conversions$/ } });
   const { terminal, exitCode, stop } = started();
+  // GitHub has answered at this moment, and the command has not read the answer yet.
+  github.world.onRequest(({ path }) => path.endsWith("/conversions") && stop.abort());
   const done = followManifest(await terminal.page);
-  await until(() => github.world.requests.some(({ path }) => path.endsWith("/conversions")));
-  stop.abort();
   expect(await exitCode).toBe(0);
   expect(await done).toContain("/apps/signalman/installations/new");
   expect(Object.keys(secretData())).toContain("PRIVATE_KEY");

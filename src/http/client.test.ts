@@ -1,11 +1,16 @@
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { createServer, type RequestListener, type Server } from "node:http";
 import { type AddressInfo, createServer as createTcpServer, type Server as TcpServer, type Socket } from "node:net";
-import { afterEach, describe, expect, test } from "vitest";
+import { afterEach, describe, expect, onTestFinished, test } from "vitest";
 import type { HttpRequest } from "./request.ts";
 import { createHttpClient, type HttpClient } from "./client.ts";
 import type { Resolve } from "./resolve.ts";
 import { EgressRefusedError, type EgressSettings } from "./egress.ts";
 import { HttpError } from "./http-error.ts";
+import { VirtualClock } from "../clock/virtual-clock.ts";
+
+const clock = new VirtualClock(0);
+const pass = (ms: number) => void clock.moveTo(clock.now() + ms);
 
 const closers: (() => Promise<void>)[] = [];
 afterEach(async () => {
@@ -14,6 +19,7 @@ afterEach(async () => {
 
 function client(egress: Partial<EgressSettings> = {}, resolve?: Resolve): HttpClient {
   const made = createHttpClient({
+    clock,
     egress: { strict: false, allow: ["127.0.0.0/8"], ...egress },
     ...(resolve === undefined ? {} : { resolve }),
   });
@@ -123,6 +129,9 @@ describe("a response is returned whatever its status", () => {
       response.writeHead(200, { "content-length": "100" });
       response.write("part");
     });
+    const timeOut = () => void setImmediate(pass, 300);
+    subscribe("undici:request:bodyChunkReceived", timeOut);
+    onTestFinished(() => void unsubscribe("undici:request:bodyChunkReceived", timeOut));
     expect(await client().request(post(url, { timeoutMs: 300 }), never)).toMatchObject({ status: 200, body: "part" });
     const cut = await rawServer((socket) =>
       socket.once("data", () => socket.end("HTTP/1.1 204 No Content\r\ncontent-length: 9\r\n\r\n")),
@@ -178,7 +187,7 @@ describe("without a response, the error says whether the request may have arrive
   });
 
   test("a receiver that never answers: it may have arrived", async () => {
-    const url = await receiver(() => undefined);
+    const url = await receiver(() => pass(200));
     const error = await failure(client().request(post(url, { timeoutMs: 200 }), never));
     expect(error).toMatchObject({ code: "TimedOut", mayHaveArrived: true });
     expect(error.message).toMatch(/did not answer within 200 ms$/);
@@ -199,8 +208,9 @@ describe("without a response, the error says whether the request may have arrive
     let isHeld = true;
     const resolve: Resolve = (_, callback) => {
       const answer = () => callback(null, [{ address: "127.0.0.1", family: 4 }]);
-      if (isHeld) held.push(answer);
-      else answer();
+      if (!isHeld) return answer();
+      held.push(answer);
+      pass(50);
     };
     const http = client({}, resolve);
     const named = url.replace("127.0.0.1", "slow.example");

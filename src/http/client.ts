@@ -1,4 +1,6 @@
 import { Agent } from "undici";
+import type { Clock } from "../clock/clock.ts";
+import { steadyClock } from "../clock/steady-clock.ts";
 import { limits } from "../core/limits.ts";
 import type { HttpRequest, HttpResponse } from "./request.ts";
 import { ConnectionPools, type MakeConnector } from "./connection-pools.ts";
@@ -21,6 +23,8 @@ export interface HttpClientOptions {
   readonly onDeparture?: () => void;
   /** For tests: how names become addresses; `dns.lookup` by default. */
   readonly resolve?: Resolve;
+  /** For tests: measures a request's `timeoutMs`. */
+  readonly clock?: Clock;
 }
 
 /** The client for every request but those to Kubernetes. */
@@ -48,6 +52,7 @@ export function createHttpClient({
   proxies = noProxies,
   onDeparture = () => {},
   resolve,
+  clock = steadyClock,
 }: HttpClientOptions): HttpClient {
   const guard = createEgressGuard(egress);
   const options = { timeoutMs: connectMs, proxies, onDeparture, ...(resolve !== undefined && { resolve }) };
@@ -68,7 +73,7 @@ export function createHttpClient({
       const { method, headers, body, receiver, timeoutMs } = request;
       const { origin, pathname, search } = parseUrl(request.url, receiver);
       const exchange = new Exchange(receiver, onDeparture);
-      return exchange.run({ timeoutMs, signal }, () => {
+      return exchange.run({ clock, timeoutMs, signal }, () => {
         const sent = { origin, path: pathname + search, method, headers, ...(body !== "" && { body }) };
         pools.of(request.tls, request.owner).dispatch(sent, exchange);
       });

@@ -5,6 +5,7 @@ import { createReceiverWorld, type ReceiverWorld } from "../../simulator/world/r
 import { limits } from "../core/limits.ts";
 import { tlsIdentitiesMax } from "./connection-pools.ts";
 import { createHttpClient, type HttpClient } from "./client.ts";
+import { VirtualClock } from "../clock/virtual-clock.ts";
 
 const never = new AbortController().signal;
 const authority = createAuthority("receivers");
@@ -14,7 +15,7 @@ let http: HttpClient;
 beforeEach(async () => {
   world = createReceiverWorld({ now: () => 0 });
   face = await startWebhookReceiver(world, { tls: authority.issue("x", { hosts: ["127.0.0.1"] }) });
-  http = createHttpClient({ egress: { strict: false, allow: ["127.0.0.1"] } });
+  http = createHttpClient({ clock: new VirtualClock(0), egress: { strict: false, allow: ["127.0.0.1"] } });
 });
 afterEach(async () => {
   await http.close();

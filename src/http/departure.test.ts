@@ -3,6 +3,7 @@ import { startForwardProxy } from "../../simulator/faces/forward-proxy.ts";
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
 import { createReceiverWorld } from "../../simulator/world/receiver.ts";
 import { createHttpClient, type HttpClient } from "./client.ts";
+import { patienceMs } from "../../test/patience.ts";
 
 const closers: (() => Promise<void>)[] = [];
 afterEach(async () => {
@@ -12,7 +13,7 @@ afterEach(async () => {
 const post = { method: "POST", body: "{}" } as const;
 const never = new AbortController().signal;
 const ways: Record<string, (http: HttpClient, url: string) => Promise<{ status: number }>> = {
-  "a webhook": (http, url) => http.request({ ...post, url, receiver: "receiver", headers: {}, timeoutMs: 5_000 }, never),
+  "a webhook": (http, url) => http.request({ ...post, url, receiver: "receiver", headers: {}, timeoutMs: patienceMs }, never),
   "a request to the own GitHub": (http, url) => http.ownFetch(url, post),
   "a request to a Notification's host": (http, url) => http.fetchTrusting(null)(url, post),
 };

@@ -3,6 +3,7 @@ import type { Dispatcher } from "undici";
 import type { HttpResponse } from "./request.ts";
 import { EgressRefusedError } from "./egress.ts";
 import { HttpError, type HttpErrorCode } from "./http-error.ts";
+import type { Clock } from "../clock/clock.ts";
 
 /** Receivers' answers are read for their status and a short error text only. */
 const responseBytesMax = 65_536;
@@ -31,11 +32,12 @@ export class Exchange implements Dispatcher.DispatchHandler {
   }
 
   /** Starts the exchange by `dispatch`, and ends it at the latest after `timeoutMs` or when `signal` says so. */
-  async run(options: { timeoutMs: number; signal: AbortSignal }, dispatch: () => void): Promise<HttpResponse> {
-    const { timeoutMs, signal } = options;
+  async run(options: { clock: Clock; timeoutMs: number; signal: AbortSignal }, dispatch: () => void): Promise<HttpResponse> {
+    const { clock, timeoutMs, signal } = options;
     const abort = () => this.#abort("Aborted", `the request to ${this.#receiver} was stopped`);
     if (signal.aborted) abort();
-    const timer = setTimeout(() => this.#abort("TimedOut", `${this.#receiver} did not answer within ${timeoutMs} ms`), timeoutMs);
+    const timeOut = () => this.#abort("TimedOut", `${this.#receiver} did not answer within ${timeoutMs} ms`);
+    const cancelTimeout = clock.wakeAt(clock.now() + timeoutMs, timeOut);
     signal.addEventListener("abort", abort, { once: true });
     try {
       if (!this.#isSettled) dispatch();
@@ -43,7 +45,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
     } catch (error) {
       throw this.#explain(error);
     } finally {
-      clearTimeout(timer);
+      cancelTimeout();
       signal.removeEventListener("abort", abort);
     }
   }

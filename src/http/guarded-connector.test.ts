@@ -12,6 +12,7 @@ import { createHttpClient, type HttpClientOptions } from "./client.ts";
 import { EgressRefusedError } from "./egress.ts";
 import { HttpError } from "./http-error.ts";
 import { parseNoProxy } from "./proxy-choice.ts";
+import { patienceMs } from "../../test/patience.ts";
 
 const never = new AbortController().signal;
 const closers: (() => Promise<void>)[] = [];
@@ -27,7 +28,7 @@ async function post(url: string, options: Partial<HttpClientOptions> = {}, ca: s
     receiver: new URL(url).host,
     headers: { authorization: "Bearer hunter2" },
     body: "x",
-    timeoutMs: 5_000,
+    timeoutMs: patienceMs,
   };
   try {
     return await http.request({ ...request, ...(ca !== null && { tls: { ca, client: null } }) }, never);

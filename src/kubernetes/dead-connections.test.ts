@@ -1,5 +1,6 @@
 import { createSecureServer } from "node:http2";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { createAuthority } from "../../simulator/world/certificates.ts";
 import { credentialsOf } from "../../test/kubernetes/credentials-of.ts";
@@ -71,8 +72,7 @@ test("a connection that died silently fails only one request, even if the API se
   expect(answers.toSorted()).toEqual(["Timeout", "answered", "answered", "answered"]);
 });
 
-// undici gives up by itself after 10 s.
-test("a request times out even if the TLS handshake is never answered", { timeout: 5_000 }, async () => {
+test("a request times out even if the TLS handshake is never answered", async () => {
   let connections = 0;
   const sockets = new Set<Socket>();
   const silent = createServer((socket) => {
@@ -84,5 +84,6 @@ test("a request times out even if the TLS handshake is never answered", { timeou
   const asked = client.get("/it", { signal, timeoutMs: 1_000 }).catch((error: unknown) => error);
   await until(() => connections === 1);
   clock.moveTo(clock.now() + 1_000);
-  expect(await asked).toMatchObject({ reason: "Timeout" });
+  // undici would give up by itself after 10 s, so the answer must be there in this turn.
+  expect(await Promise.race([asked, nextTurn("still waiting")])).toMatchObject({ reason: "Timeout" });
 });

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { TurnBudget, turnMs } from "./turn-budget.ts";
 
 /** Resolves to whether `work` yielded to the event loop. */
@@ -11,10 +11,11 @@ async function cameRound(work: () => Promise<void>): Promise<boolean> {
 }
 
 test("yields to the event loop only after the budget is spent", async () => {
+  const now = vi.spyOn(performance, "now").mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
   const turn = new TurnBudget();
   expect(await cameRound(() => turn.spend())).toBe(false);
-  const began = performance.now();
-  while (performance.now() - began < turnMs);
+  now.mockReturnValue(turnMs);
   expect(await cameRound(() => turn.spend())).toBe(true);
   expect(await cameRound(() => turn.spend())).toBe(false);
 });

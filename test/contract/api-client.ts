@@ -1,5 +1,6 @@
 import { Agent, request } from "undici";
 import type { Dispatcher } from "undici";
+import { patienceMs } from "../patience.ts";
 
 export interface ApiServerAddress {
   readonly url: string;
@@ -24,8 +25,6 @@ export interface ApiRequestOptions {
   readonly signal?: AbortSignal;
 }
 
-const requestMs = 30_000;
-
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
@@ -47,7 +46,7 @@ export class ApiClient {
   async request(method: Dispatcher.HttpMethod, path: string, options: ApiRequestOptions = {}): Promise<ApiAnswer> {
     const { statusCode, headers, body } = await this.#send(method, path, {
       ...options,
-      signal: options.signal ?? AbortSignal.timeout(requestMs),
+      signal: options.signal ?? AbortSignal.timeout(patienceMs),
     });
     return { code: statusCode, headers, body: parsed(await body.text()) };
   }
@@ -63,7 +62,7 @@ export class ApiClient {
 
   /** Every line of a watch until the server ends it; each is one parsed event. */
   async *watch(path: string, options: ApiRequestOptions = {}): AsyncGenerator<WatchLine> {
-    const { body } = await this.#send("GET", path, { ...options, signal: options.signal ?? AbortSignal.timeout(requestMs) });
+    const { body } = await this.#send("GET", path, { ...options, signal: options.signal ?? AbortSignal.timeout(patienceMs) });
     let rest = "";
     body.setEncoding("utf8");
     for await (const chunk of body as AsyncIterable<string>) {

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { WatchLine } from "./api-client.ts";
 import { bundle, bundlesIn, groups, useContractWorld } from "./contract-world.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
+import { patienceMs } from "../patience.ts";
 
 /** Tests the behaviour that a reflector needs: pages of one snapshot, watches that miss nothing, and 410 if history is gone. */
 export function kubernetesApiListContract(source: ContractTargetSource): void {
@@ -39,7 +40,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       await makeBundles(home, ["c"]);
       await target.compact();
       const page = (token: string) => client.get(`${bundlesIn(home)}?limit=1&continue=${encodeURIComponent(token)}`);
-      await expect.poll(async () => (await page(first.metadata.continue)).code, { timeout: 20_000 }).toBe(410);
+      await expect.poll(async () => (await page(first.metadata.continue)).code).toBe(410);
       const expired = await page(first.metadata.continue);
       expect(expired.body).toMatchObject({ kind: "Status", reason: "Expired", code: 410 });
       const { body: rest } = await client.get(
@@ -87,7 +88,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
     async function watched(query: string, count: number, act: () => Promise<unknown>): Promise<readonly WatchLine[]> {
       const lines: WatchLine[] = [];
       const ending = new AbortController();
-      const signal = AbortSignal.any([ending.signal, AbortSignal.timeout(20_000)]);
+      const signal = AbortSignal.any([ending.signal, AbortSignal.timeout(patienceMs)]);
       const reading = (async () => {
         for await (const line of world().client.watch(query, { signal })) {
           lines.push(line);
@@ -109,7 +110,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       await makeBundles(home, ["old"]);
       const { body: list } = await client.get(bundlesIn(home));
       await makeBundles(home, ["between"]);
-      const path = `${bundlesIn(home)}?watch=1&timeoutSeconds=10&resourceVersion=${list.metadata.resourceVersion}`;
+      const path = `${bundlesIn(home)}?watch=1&resourceVersion=${list.metadata.resourceVersion}`;
       const lines = await watched(path, 5, async () => {
         await makeBundles(home, ["late"]);
         await client.patch(bundlesIn(home, "old"), { spec: { size: 2 } });
@@ -127,7 +128,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       const home = await namespace();
       await makeBundles(home, ["a", "b"]);
       for (const query of ["", "&resourceVersion=0"]) {
-        const lines = await watched(`${bundlesIn(home)}?watch=1&timeoutSeconds=5${query}`, 2, async () => {});
+        const lines = await watched(`${bundlesIn(home)}?watch=1${query}`, 2, async () => {});
         expect(told(lines).toSorted()).toEqual(["ADDED a", "ADDED b"]);
       }
     });
@@ -137,7 +138,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       const home = await namespace();
       await makeBundles(home, ["a"]);
       const { body: list } = await client.get(bundlesIn(home));
-      const query = `watch=1&timeoutSeconds=10&labelSelector=in&resourceVersion=${list.metadata.resourceVersion}`;
+      const query = `watch=1&labelSelector=in&resourceVersion=${list.metadata.resourceVersion}`;
       const lines = await watched(`${bundlesIn(home)}?${query}`, 3, async () => {
         await makeBundles(home, ["unseen"]);
         for (const label of ["yes", "still", null])
@@ -156,7 +157,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       const home = await namespace();
       await client.request("POST", bundlesIn(home), { body: bundle({ name: "held", finalizers: ["example.com/hold"] }) });
       const { body: list } = await client.get(bundlesIn(home));
-      const query = `watch=1&timeoutSeconds=10&resourceVersion=${list.metadata.resourceVersion}`;
+      const query = `watch=1&resourceVersion=${list.metadata.resourceVersion}`;
       const lines = await watched(`${bundlesIn(home)}?${query}`, 2, async () => {
         await client.request("DELETE", bundlesIn(home, "held"));
         await client.patch(bundlesIn(home, "held"), { metadata: { finalizers: null } });
@@ -167,8 +168,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
 
     test("a watch from a resourceVersion that is forgotten answers 200 and one ERROR event 410, and ends", async () => {
       const lines: WatchLine[] = [];
-      for await (const line of world().client.watch(`${groups.fleet}/bundles?watch=1&timeoutSeconds=5&resourceVersion=1`))
-        lines.push(line);
+      for await (const line of world().client.watch(`${groups.fleet}/bundles?watch=1&resourceVersion=1`)) lines.push(line);
       expect(lines).toHaveLength(1);
       expect(lines[0]).toMatchObject({ type: "ERROR", object: { kind: "Status", code: 410, reason: "Expired" } });
       expect(lines[0]?.object.message).toMatch(/^too old resource version: 1 \(\d+\)$/);
@@ -178,26 +178,23 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       const { client, namespace } = world();
       const home = await namespace();
       const { body: list } = await client.get(bundlesIn(home));
-      const query = `watch=1&timeoutSeconds=10&allowWatchBookmarks=true&resourceVersion=${list.metadata.resourceVersion}`;
-      const watch = client.watch(`${bundlesIn(home)}?${query}`);
-      let bookmark: WatchLine | null = null;
-      void watch.next().then(({ value }) => {
-        bookmark = value ?? null;
-        return bookmark;
-      });
       const elsewhere = await namespace();
       await makeBundles(elsewhere, ["a"]);
+      const query = `watch=1&timeoutSeconds=4&allowWatchBookmarks=true&resourceVersion=${list.metadata.resourceVersion}`;
+      let bookmark: WatchLine | undefined;
       let size = 1;
-      // Keep writing until a bookmark arrives: a single write might come before the watch.
-      const told = async () => {
-        size += 1;
-        await client.patch(bundlesIn(elsewhere, "a"), { spec: { size } });
+      // A server sends a bookmark shortly before a watch ends. If the write misses one watch, it is tried with the next.
+      const firstLine = async () => {
+        const watch = client.watch(`${bundlesIn(home)}?${query}`);
+        const first = watch.next();
+        await client.patch(bundlesIn(elsewhere, "a"), { spec: { size: (size += 1) } });
+        bookmark = (await first).value;
+        await watch.return(undefined);
         return bookmark;
       };
       const expected = { type: "BOOKMARK", object: { apiVersion: "fleet.cattle.io/v1alpha1", kind: "Bundle" } };
-      await expect.poll(told, { timeout: 15_000, interval: 100 }).toMatchObject(expected);
-      await watch.return(undefined);
-      const { resourceVersion } = (bookmark as WatchLine | null)?.object.metadata ?? {};
+      await expect.poll(firstLine).toMatchObject(expected);
+      const { resourceVersion } = bookmark!.object.metadata;
       expect(Number(resourceVersion)).toBeGreaterThan(Number(list.metadata.resourceVersion));
     });
 

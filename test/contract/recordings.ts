@@ -80,7 +80,7 @@ export function recordingContract(start: () => Promise<ContractTarget>, files: r
         const played = await playRecording(target, recording);
         const expected = expectedLines(recording.changes, played);
         const ends = lastOf(expected);
-        await expect.poll(() => lastOf(lines), { timeout: 10_000 }).toEqual(ends);
+        await expect.poll(() => lastOf(lines)).toEqual(ends);
         const seen = byObject(lines);
         for (const [name, recorded] of byObject(expected)) {
           expect({ name, states: withoutMakingUp(seen.get(name) ?? [], recorded) }).toEqual({ name, states: recorded });

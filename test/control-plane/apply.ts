@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import { parseAllDocuments } from "yaml";
 import type { ApiAnswer, ApiClient } from "../contract/api-client.ts";
+import { patienceMs } from "../patience.ts";
 
 /** An object as a manifest declares it. */
 export interface Manifest {
@@ -11,7 +12,6 @@ export interface Manifest {
   readonly [field: string]: unknown;
 }
 
-const readyMs = 30_000;
 const pollMs = 25;
 
 /** Every object of a YAML file. Throws where it is not YAML. */
@@ -62,11 +62,11 @@ export async function installCrds(client: ApiClient, files: readonly string[]): 
     const { code, body } = await apply(client, definition, { dryRun: false });
     if (code >= 300) throw new Error(`${definition.metadata.name} was refused: ${JSON.stringify(body)}`);
   }
-  const deadline = Date.now() + readyMs;
+  const deadline = Date.now() + patienceMs;
   for (const { spec, metadata } of definitions) {
     const path = `/apis/${spec.group}/${spec.versions[0]?.name}/${spec.names.plural}?limit=1`;
     while ((await client.get(path)).code !== 200) {
-      if (Date.now() > deadline) throw new Error(`${metadata.name} could not be listed within ${readyMs} ms`);
+      if (Date.now() > deadline) throw new Error(`${metadata.name} could not be listed within ${patienceMs} ms`);
       await delay(pollMs);
     }
   }

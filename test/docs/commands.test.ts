@@ -7,6 +7,7 @@ import type { Setting } from "../../src/settings/setting.ts";
 import { verbs } from "../../src/settings/verbs.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
 import { type Block, parseDocument, readDocuments, root } from "./markdown.ts";
+import { patienceMs } from "../patience.ts";
 
 const run = promisify(execFile);
 const documents = readDocuments();
@@ -24,7 +25,7 @@ describe("a block that says `sh test` is run", () => {
     const { stdout } = await run("bash", ["-euo", "pipefail", "-c", text], {
       cwd: root,
       env: { ...process.env, PATH: path },
-      timeout: 15_000,
+      timeout: patienceMs,
       maxBuffer: 10_000_000,
     });
     expect(stdout).not.toBe("");

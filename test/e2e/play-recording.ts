@@ -4,9 +4,6 @@ import { ApiClient } from "../contract/api-client.ts";
 import type { ApiServerAddress } from "../contract/api-client.ts";
 import { ObjectPlayer } from "./object-player.ts";
 
-/** A recorded gap of this length is a pause, and not part of a burst of changes. */
-const pauseMs = 1_000;
-
 /**
  * Plays a recording into a Kubernetes API, real or simulated, so that whoever watches it sees what was recorded: every recorded change
  * is one write, or a few where the server insists. What a server decides by itself is led there:
@@ -30,25 +27,17 @@ export async function playRecording(address: ApiServerAddress, recording: Record
   // Whole seconds, like the times that are shifted.
   const shiftMs = recording.startedMs === 0 ? 0 : Math.round((Date.now() - recording.startedMs) / 1_000) * 1_000;
   const player = new ObjectPlayer(client, shiftMs);
-  const { speed = Number.POSITIVE_INFINITY, acts = [], keepsPauses = false, signal } = options;
-  const firstMs = performance.now();
-  const writtenMs: number[] = [];
-  const changes = recording.changes.map((change): Act => ({
-    ms: change.ms,
-    run: () => player.play(change).then(() => writtenMs.push(performance.now() - firstMs)),
-  }));
-  let beganMs = firstMs;
-  let lastMs = 0;
+  const { speed = Number.POSITIVE_INFINITY, acts = [], signal } = options;
+  const changes = recording.changes.map((change): Act => ({ ms: change.ms, run: () => player.play(change) }));
+  const beganMs = performance.now();
   try {
     for (const { ms, run } of [...acts, ...changes].toSorted((a, b) => a.ms - b.ms)) {
-      if (keepsPauses && ms - lastMs >= pauseMs) beganMs = Math.max(beganMs, performance.now() - lastMs / speed);
-      lastMs = ms;
       const waitMs = ms / speed - (performance.now() - beganMs);
       if (waitMs > 0) await delay(waitMs, undefined, signal === undefined ? {} : { signal });
       signal?.throwIfAborted();
       await run();
     }
-    return { uids: player.uids, shiftMs: player.shiftMs, writtenMs };
+    return { uids: player.uids, shiftMs: player.shiftMs };
   } finally {
     await client.close();
   }
@@ -57,8 +46,6 @@ export async function playRecording(address: ApiServerAddress, recording: Record
 export interface PlayOptions {
   /** The playback speed: 10 plays a minute in six seconds. If absent, as fast as the server allows. */
   readonly speed?: number;
-  /** If set, a late play does not catch up in a pause, which the product's timers measure. It then lasts longer. */
-  readonly keepsPauses?: boolean;
   /** What happens outside the cluster, such as a push. It keeps its place among the changes. */
   readonly acts?: readonly Act[];
   readonly signal?: AbortSignal;
@@ -75,6 +62,4 @@ export interface Played {
   readonly uids: ReadonlyMap<string, string>;
   /** The offset that was added to every recorded time. */
   readonly shiftMs: number;
-  /** For each change, the real time from the start of the play until it was written. */
-  readonly writtenMs: readonly number[];
 }

@@ -2,11 +2,12 @@ import { createHash } from "node:crypto";
 import { Fleet } from "../../simulator/world/fleet.ts";
 import type { BundleOutcome, FleetGit, FleetTree } from "../../simulator/world/fleet-content.ts";
 import { fleetObjectsIn } from "../../simulator/world/fleet-objects.ts";
-import { fastTimings } from "../../simulator/world/fleet-timings.ts";
+import { fastTimings, recordedTimings } from "../../simulator/world/fleet-timings.ts";
 import { RecordedHistory } from "../../simulator/world/git-recorded-history.ts";
 import type { GitHubWorld } from "../../simulator/world/github.ts";
 import type { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { seededRandom } from "../../simulator/world/seeded-random.ts";
+import type { VirtualClock } from "../../src/clock/virtual-clock.ts";
 
 const passMs = 10;
 
@@ -15,20 +16,22 @@ export class PlayedFleet {
   readonly #fleet: Fleet;
   readonly #git = new Repositories();
   readonly #github: GitHubWorld;
-  readonly #timer: NodeJS.Timeout;
+  readonly #nowMs: () => number;
+  readonly #timer: NodeJS.Timeout | undefined;
 
-  /** Fleet writes into `objects`. */
-  constructor(objects: KubernetesObjects, github: GitHubWorld, timings = fastTimings) {
-    const now = () => Date.now();
+  /** Fleet writes into `objects`. With a virtual clock it has the recorded timings, and goes on only when `now` is read. */
+  constructor(objects: KubernetesObjects, github: GitHubWorld, clock?: VirtualClock) {
+    const now = () => (clock ?? Date).now();
+    this.#nowMs = now;
     this.#github = github;
     this.#fleet = new Fleet({
       startMs: now(),
       git: this.#git,
-      timings,
+      timings: clock === undefined ? fastTimings : recordedTimings,
       objects: fleetObjectsIn(objects, now),
       random: seededRandom(7),
     });
-    this.#timer = setInterval(() => this.#fleet.advance(now()), passMs);
+    if (clock === undefined) this.#timer = setInterval(() => this.#fleet.advance(now()), passMs);
   }
 
   stop(): void {
@@ -37,7 +40,7 @@ export class PlayedFleet {
 
   /** To do something to Fleet or its clusters, now. */
   get now(): Fleet {
-    this.#fleet.advance(Date.now());
+    this.#fleet.advance(this.#nowMs());
     return this.#fleet;
   }
 
@@ -59,11 +62,6 @@ export class PlayedFleet {
     await history.setBranch("main", sha);
     this.#git.push(repoOf(name), { sha, tree: new Map([["app", { manifest: text, outcome }]]) });
     return sha;
-  }
-
-  /** Makes Fleet's polls fail with this error; "" ends the failure. */
-  refusePolls(error: string): void {
-    this.#git.error = error;
   }
 
   /** The ground truth: whether a cluster runs exactly this commit of a GitRepo's repository, acme/<its name> by default. */
@@ -98,8 +96,6 @@ class Repositories implements FleetGit {
   readonly #heads = new Map<string, string>();
   readonly #trees = new Map<string, FleetTree>();
 
-  error = "";
-
   get count(): number {
     return this.#trees.size;
   }
@@ -110,7 +106,6 @@ class Repositories implements FleetGit {
   }
 
   head(repo: string): string | null {
-    if (this.error !== "") throw new Error(this.error);
     return this.#heads.get(repo) ?? null;
   }
 

@@ -132,10 +132,10 @@ export class Stage {
   /** Plays a recording at a pace, its pushes to the branch included. */
   async play(
     recording: Recording,
-    { file, history, ...pace }: { file: string; history: RecordedHistory; speed: number; keepsPauses?: boolean },
+    { file, history, speed }: { file: string; history: RecordedHistory; speed: number },
   ): Promise<Played> {
     const acts = pushes(file).map(({ ms, sha }) => ({ ms, run: () => history.setBranch("main", sha) }));
-    return await playRecording(this.controlPlane, recording, { ...pace, acts });
+    return await playRecording(this.controlPlane, recording, { speed, acts });
   }
 
   /**

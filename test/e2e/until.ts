@@ -1,9 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { patienceMs } from "../patience.ts";
 
 const pollMs = 50;
 
 /** Waits until a condition holds; fails after `timeoutMs` and says which one. A condition that throws does not hold yet. */
-export async function until(what: string, holds: () => boolean | Promise<boolean>, timeoutMs = 60_000): Promise<void> {
+export async function until(what: string, holds: () => boolean | Promise<boolean>, timeoutMs = patienceMs): Promise<void> {
   const endMs = performance.now() + timeoutMs;
   let problem = "";
   while (performance.now() < endMs) {

@@ -7,6 +7,7 @@ import { anyRepository } from "../../src/core/notification/resolving/repository-
 import type { NotificationReport } from "../../src/core/state/core-effect.ts";
 import { newCoreState } from "../../src/core/state/core-state.ts";
 import type { CoreInput } from "../../src/core/step.ts";
+import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { Actor } from "../../src/engine/actor.ts";
 import { Engine } from "../../src/engine/engine.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
@@ -21,9 +22,17 @@ import type { FaultyNetwork } from "./faulty-network.ts";
 
 const nothing = () => {};
 
-/** The engine with the real destinations and hosts, under a virtual clock. A Secret's value is its key. */
+type Surroundings = Pick<DestinationIo, "http" | "secret">;
+
+/** A Secret's value is its key. */
+const withoutWebhooks: Surroundings = {
+  http: () => Promise.reject(new Error("there is no webhook")),
+  secret: async ({ key }) => key,
+};
+
+/** The engine with the real destinations and hosts, under a virtual clock. */
 export class Reporting {
-  readonly clock = new VirtualClock(Date.now());
+  readonly clock: VirtualClock;
   /** The cause in the Notification's condition `Delivering`; null while that is True. */
   failing: NotificationReport["failing"] = null;
   /** Every try that failed, for the message of a failed test. */
@@ -34,14 +43,14 @@ export class Reporting {
   readonly #sign: MockInstance = vi.spyOn(crypto.subtle, "sign");
   #engine!: Engine;
 
-  constructor(network: FaultyNetwork) {
+  constructor(network: FaultyNetwork, startMs = Date.now()) {
+    this.clock = new VirtualClock(startMs);
     this.#network = network;
   }
 
-  async start(settings: Partial<Settings>): Promise<void> {
+  async start(settings: Partial<Settings>, { http, secret } = withoutWebhooks): Promise<void> {
     const { clock } = this;
     const { fetch } = this.#network;
-    const secret = async ({ key }: { key: string }) => key;
     const now = () => clock.now();
     const { clients, connect, isOwnHost } = await startGitHub({
       settings: sampleSettings({ app: false, ...settings }),
@@ -56,7 +65,6 @@ export class Reporting {
     const accounts = new AccountClients({ own: clients, connect, secret });
     const hostOf = connectHosts({ gitHubClients: (...it) => accounts.of(...it), fetchTrusting: () => fetch, secret, now, clock });
     const slots = new SlotMemories();
-    const http = () => Promise.reject(new Error("there is no webhook"));
     const actor = new Actor({
       clock,
       store: new MemoryDeliveryStore(),

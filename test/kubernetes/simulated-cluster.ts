@@ -58,7 +58,7 @@ export function writeBundle(objects: KubernetesObjects, name: string): void {
   write(objects, kinds.bundle, { metadata: { name, namespace: "default" }, spec: {} });
 }
 
-/** Waits in real time until a condition is true. The timeout allows for a busy machine. */
+/** Waits in real time until a condition is true. */
 export async function until(isSo: () => boolean): Promise<void> {
-  await expect.poll(isSo, { interval: 2, timeout: 15_000 }).toBe(true);
+  await expect.poll(isSo, { interval: 2 }).toBe(true);
 }

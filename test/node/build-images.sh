@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # The first release and the latest, as update.test.ts names them.
-releases=(de42d83 18933d9d)
+releases=(de42d83 6f65138b)
 
 build() {
   test/node/cluster/build.sh "$1" "$2" >&2

@@ -7,8 +7,8 @@ import { apply, get, namespace, pods, rolledOut, shell } from "./cluster.ts";
 import { Stage } from "./stage.ts";
 import { Rollouts } from "./rollouts.ts";
 
-/** The first release and the latest. Their manifests come from git, and build-images.sh has built their images. */
-const [first, latest] = ["de42d83", "18933d9d"];
+/** The first release and the latest. Their manifests and images come from git, so a shallow clone skips these tests. */
+const [first, latest] = ["de42d83", "6f65138b"];
 const isKnown =
   (await shell(`git cat-file -e ${first}^{commit} && git cat-file -e ${latest}^{commit} && echo known || true`)) !== "";
 const imageOf = (release: string) => `registry.example.com/signalman:release-${release}`;

@@ -92,8 +92,6 @@ afterAll(async () => {
   expect(complaints).toEqual([]);
 });
 
-const eventually = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: 30_000 });
-
 async function open(query: string): Promise<void> {
   await page.goto(base + query);
   await page.locator("h1").waitFor();
@@ -101,7 +99,7 @@ async function open(query: string): Promise<void> {
 
 async function shows(place: string, text: string | RegExp): Promise<void> {
   const shown = async () => (await page.locator(place).allInnerTexts()).join(" ").replaceAll(/\s+/g, " ");
-  await eventually(shown).toMatch(text);
+  await expect.poll(shown).toMatch(text);
 }
 
 describe("the board, in a browser and below a prefix", () => {
@@ -145,7 +143,7 @@ describe("the board, in a browser and below a prefix", () => {
       "#figures tbody tr:last-child",
       /^production [\d.]+ a week .* 60 s .* 29 % 2 of 7 rollouts \d+ h after a failure$/,
     );
-    await eventually(() => page.locator(".lane a").count()).toBe(35);
+    await expect.poll(() => page.locator(".lane a").count()).toBe(35);
     await shows("#rollouts h2", "35 rollouts");
     await page.getByRole("link", { name: "24 hours" }).click();
     await shows("#rollouts h2", "3 rollouts");
@@ -170,7 +168,7 @@ describe("the board, in a browser and below a prefix", () => {
       await page.keyboard.press("Enter");
     };
     await follow(/^shop$/);
-    await eventually(() => page.title()).toBe("fleet-default/shop · Signalman");
+    await expect.poll(() => page.title()).toBe("fleet-default/shop · Signalman");
     await follow(/#415/);
     await shows("h1", /^Update the base image$/);
   });
@@ -195,7 +193,7 @@ describe("the board, in a browser and below a prefix", () => {
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width, height: 900 });
       expect(await page.evaluate(findPoorContrast)).toEqual([]);
-      await eventually(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
     }
     expect(await page.evaluate(findUnnamed)).toEqual([]);
   });

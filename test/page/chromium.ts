@@ -2,6 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrowserContext, chromium } from "playwright-core";
+import { patienceMs } from "../patience.ts";
 
 /** A headless Chromium without a sandbox or background network requests. */
 const flags = [
@@ -29,6 +30,7 @@ export async function startChromium({
   const profile = await mkdtemp(join(tmpdir(), "signalman-chromium-"));
   const executablePath = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
   const context = await chromium.launchPersistentContext(profile, { executablePath, args: flags, colorScheme, viewport });
+  context.setDefaultTimeout(patienceMs);
   return {
     context,
     close: async () => {

@@ -9,7 +9,6 @@ import { findPoorContrast, findUnnamed, tabThrough } from "./looks.ts";
 
 /** Everything that the browser complained about: no test may leave anything here. */
 const complaints: string[] = [];
-const soon = { timeout: 60_000 };
 const stop = new AbortController();
 const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
 let stage: Stage;
@@ -37,7 +36,7 @@ afterAll(async () => {
 /** Waits until the element shows this text. */
 async function shows(place: string, text: string | RegExp): Promise<void> {
   const found = page.locator(place).filter({ hasText: text }).first();
-  await found.waitFor(soon).catch(async () => {
+  await found.waitFor().catch(async () => {
     throw new Error(
       `${place} does not show ${String(text)}, but:\n${(await page.locator(place).allInnerTexts()).join("\n--\n")}`,
     );
@@ -126,7 +125,7 @@ describe("the page of demo, in a browser", () => {
     await press("Roll back");
     await shows("#clusters", "pinned to");
     await shows("#webhooks", "GitRepoRolledBack");
-    await expect.poll(() => status(), soon).toMatch(/^failure: Rolled back to/);
+    await expect.poll(() => status()).toMatch(/^failure: Rolled back to/);
     await press("Follow main again");
     await headIsDeployed();
   });
@@ -144,7 +143,7 @@ describe("the page of demo, in a browser", () => {
     await shows("#clusters .offline", "tokyo");
     await press("Merge a pull request");
     await shows("#explain", /tokyo/);
-    await expect.poll(() => stage.world.clustersWith(head()), soon).toBe(2);
+    await expect.poll(() => stage.world.clustersWith(head())).toBe(2);
     expect(status()).not.toMatch(/^success/);
     await flip("tokyo");
     await headIsDeployed();
@@ -155,11 +154,11 @@ describe("the page of demo, in a browser", () => {
     await flip("tokyo");
     await press("Merge a pull request");
     const older = head();
-    await expect.poll(() => status(older), soon).toMatch(/^pending/);
+    await expect.poll(() => status(older)).toMatch(/^pending/);
     await press("Merge a pull request");
     await shows("#order", /1 older commit held back/);
     await flip("tokyo");
-    await expect.poll(() => status(older), soon).toMatch(/^success: Deployed with/);
+    await expect.poll(() => status(older)).toMatch(/^success: Deployed with/);
   });
 
   test("while GitHub is offline, pushes fail and the page says so; afterwards everything continues", async () => {
@@ -180,7 +179,7 @@ describe("the page of demo, in a browser", () => {
     await shows("#webhooks li:first-child .answer-code.refused", "503");
     const { pid } = stage.product;
     await press("Crash Signalman");
-    await expect.poll(() => stage.product.crashes.at(-1)?.upMs ?? null, soon).not.toBeNull();
+    await expect.poll(() => stage.product.crashes.at(-1)?.upMs ?? null).not.toBeNull();
     expect(() => process.kill(pid, 0)).toThrow("ESRCH");
     expect(stage.product.pid).not.toBe(pid);
     await flip("receiver");

@@ -1,7 +1,7 @@
 import { bump, change, mend, nextRelease, promote, release, revert, second, stack, trunk } from "./acts.ts";
 import type { Story } from "./story.ts";
 
-/** Short stories that are played on every host, also through `run`. Each has shown a fault. */
+/** Short stories that are played on every host, also on the real Gitea. Each has shown a fault. */
 export const knownStories: Readonly<Record<string, Story>> = {
   // The first Job clones the second merge, whose own rollout then changes nothing.
   "close-merges": {
@@ -69,7 +69,7 @@ export const knownStories: Readonly<Record<string, Story>> = {
   stacks: { ...trunk, rounds: [[stack("squashed", "cart", "squash"), stack("rebased", "pay", "rebase")]] },
 };
 
-/** These are played on the simulated hosts under the virtual clock, where a story costs less. */
+/** These are played only on the simulated hosts, where a story costs less. */
 export const furtherStories: Readonly<Record<string, Story>> = {
   "other-app": {
     ...trunk,

@@ -1,7 +1,7 @@
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
 import { parseRepository } from "../../src/core/git/parse-repository.ts";
 import { rememberRanges, type StartHost } from "./play-virtually.ts";
-import { namespace } from "./stage.ts";
+import { namespace } from "./staged-fleet.ts";
 import type { App, Method } from "./story.ts";
 import { Team } from "./team.ts";
 import type { TeamHost } from "./team-host.ts";

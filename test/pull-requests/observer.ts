@@ -2,11 +2,12 @@ import { Readable, Writable } from "node:stream";
 import { wait } from "../../src/commands/wait.ts";
 import { below } from "./files.ts";
 import { type Merged, type Rest, rowsIn, type Said, type Tree, type Webhook } from "./record.ts";
-import { clusters, namespace, type Stage } from "./stage.ts";
+import { clusters, namespace } from "./staged-fleet.ts";
 import { changeIn } from "./standing.ts";
 import type { Place } from "./story.ts";
 import type { Team } from "./team.ts";
 import type { Status } from "./team-host.ts";
+import type { VirtualStage } from "./virtual-stage.ts";
 
 interface Event {
   readonly type: string;
@@ -14,7 +15,7 @@ interface Event {
 }
 
 export interface Moment {
-  readonly stage: Stage;
+  readonly stage: VirtualStage;
   readonly team: Team;
   /** The tag that pinned GitRepos name. */
   readonly pin: string;
@@ -22,8 +23,6 @@ export interface Moment {
   readonly offered: ReadonlyMap<string, readonly string[]>;
   /** So many webhooks belong to earlier rounds. */
   readonly webhooksBefore: number;
-  /** Whether `wait` is run too, which takes many requests. */
-  readonly withWait: boolean;
 }
 
 /** Reads the files that run, and all that Signalman has said. One instance serves one moment. */
@@ -74,11 +73,11 @@ export class Observer {
   }
 
   async #said(place: Place, merged: Merged): Promise<Said> {
-    const { team, withWait } = this.#moment;
+    const { team } = this.#moment;
     const comments = this.#comments.get(merged.number) ?? (await team.host.comments(merged.number));
     this.#comments.set(merged.number, comments);
     const hasOwnCommit = merged.kind !== "stacked";
-    const isAsked = withWait && hasOwnCommit && Object.values(changeIn(place.app, merged)).flat().length > 0;
+    const isAsked = hasOwnCommit && Object.values(changeIn(place.app, merged)).flat().length > 0;
     return {
       rows: rowsIn(comments, place.name),
       onHead: await this.#status(place, merged.head),

@@ -31,7 +31,7 @@ export async function playVirtually(story: Story, seed: number, startHost: Start
   rememberRanges(host.git);
   const stage = new VirtualStage({ clock, host, seed });
   try {
-    return await play(story, { stage, host, prefix: "", isJudged });
+    return await play(story, { stage, host, isJudged });
   } finally {
     stage.stop();
     await host.close();

@@ -73,12 +73,11 @@ export interface Place {
 
 export const firstRelease = { branch: "release-1", tag: "v1.0.0" } as const;
 
-/** `prefix` keeps the GitRepos of stories apart that share a cluster. */
-export function placesOf({ flow }: Story, prefix: string): readonly Place[] {
-  const onMain = apps.map((app) => ({ name: prefix + app, app, branch: "main" }));
+export function placesOf({ flow }: Story): readonly Place[] {
+  const onMain = apps.map((app) => ({ name: app, app, branch: "main" }));
   if (flow === "trunk") return onMain;
   const branch = flow === "release" ? "" : "production";
-  return [...onMain, ...apps.map((app) => ({ name: `${prefix}${app}-production`, app, branch }))];
+  return [...onMain, ...apps.map((app) => ({ name: `${app}-production`, app, branch }))];
 }
 
 export function storyLines({ flow, webhookMs, unchanged, rounds }: Story): readonly string[] {

@@ -11,6 +11,7 @@ import type { RolloutHistory } from "../../src/core/rollout-history/rollout-hist
 import { runCommand } from "../docs/run-command.ts";
 import { sampleHistoryObject } from "./rollout-history.ts";
 import { stagedNowMs } from "./staged-histories.ts";
+import { holdDeadlines } from "../hold-deadlines.ts";
 
 const kind = kinds.rolloutHistory;
 
@@ -36,6 +37,7 @@ export async function historyTerminal(histories: readonly RolloutHistory[] | nul
   const env = { KUBECONFIG: join(folder, "kubeconfig") };
   await writeFile(env.KUBECONFIG, JSON.stringify({ ...JSON.parse(api.kubeconfig), contexts }));
   const clock = vi.spyOn(systemClock, "now");
+  holdDeadlines();
   vi.stubEnv("TZ", "UTC");
   onTestFinished(async () => {
     clock.mockRestore();

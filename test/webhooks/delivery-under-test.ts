@@ -37,13 +37,15 @@ type MessageNote = Extract<Note, { readonly message: unknown }>;
 /** The engine with the real HTTP client and a virtual clock. It reports one failed rollout to one Notification's webhooks. */
 export class DeliveryUnderTest {
   readonly clock = new VirtualClock(startMs);
+  /** A request times out only when the test moves this clock. */
+  readonly timeoutClock = new VirtualClock(0);
   /** The outcome of each attempt, in order. */
   readonly notes: { readonly kind: MessageNote["kind"]; readonly destination: string; readonly reason: string }[] = [];
   readonly reports: NotificationReport[] = [];
   readonly warnings: NotificationWarning[] = [];
   readonly store = new MemoryDeliveryStore();
   readonly log: string[] = [];
-  readonly #http = createHttpClient({ egress: { strict: false, allow: ["127.0.0.1"] } });
+  readonly #http = createHttpClient({ clock: this.timeoutClock, egress: { strict: false, allow: ["127.0.0.1"] } });
   readonly #abort = new AbortController();
   readonly #metrics = createMetrics();
   #engine: Engine | null = null;

@@ -46,7 +46,7 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
     ],
     [
       "it is too slow",
-      { kind: "slow", latencyMs: 5_000 },
+      { kind: "slow", latencyMs: hourMs },
       { outcome: "unknown", reason: "HOST did not answer within 1000 ms", againMs: afterUnknown, requests: 2 },
     ],
     [
@@ -113,7 +113,12 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
   ])("%s", async (_, behaviour, expected) => {
     await delivery.start({ hook: { url: `${face.url}/secret-path`, timeout: "1s" } });
     receiver.behave(behaviour);
-    await delivery.until(isTried, hourMs);
+    const tried = delivery.until(isTried, hourMs);
+    if (behaviour.kind === "hang" || behaviour.kind === "slow") {
+      await expect.poll(() => receiver.requests).toHaveLength(1);
+      delivery.timeoutClock.moveTo(1_000);
+    }
+    await tried;
     const firstMs = delivery.clock.now();
     expect(delivery.notes).toMatchObject([{ kind: expected.outcome }]);
     expect(delivery.notes[0]?.reason.replace(host(), "HOST").replace(/ \([A-Z_]+\)$/, "")).toBe(expected.reason);

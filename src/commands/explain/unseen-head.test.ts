@@ -11,13 +11,17 @@ import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
 import { runCommand } from "../../../test/docs/run-command.ts";
 import { explain } from "../explain.ts";
+import { holdDeadlines } from "../../../test/hold-deadlines.ts";
+import type { VirtualClock } from "../../clock/virtual-clock.ts";
 
 const place = { nowMs: 0, namespace: "fleet-default" };
 let folder: string;
 let objects: KubernetesObjects;
 let kubernetes: KubernetesApi;
 let github: GitHubUnderTest;
+let deadlines: VirtualClock;
 beforeEach(async () => {
+  deadlines = holdDeadlines();
   folder = await mkdtemp(join(tmpdir(), "signalman-unseen-"));
   objects = new KubernetesObjects({ nowMs: 0 });
   objects.create(kinds.namespace, { metadata: { name: place.namespace } }, { nowMs: 0 });
@@ -42,7 +46,7 @@ const tokenFor = (url: string) => ({ GITHUB_TOKEN: "ada-token", GITHUB_API_URL: 
 const explained = async (env: Readonly<Record<string, string>> = {}, ...args: readonly string[]) =>
   await runCommand(explain, ["fleet-default/shop", `--kubeconfig=${join(folder, "kubeconfig")}`, ...args], "", env);
 
-test("explain names a head that Fleet has not seen, and says how Fleet polls", { timeout: 60_000 }, async () => {
+test("explain names a head that Fleet has not seen, and says how Fleet polls", async () => {
   addGitRepo();
   const before = await explained(tokenFor(github.url));
   expect(before.stdout).not.toContain("behind");
@@ -53,7 +57,7 @@ test("explain names a head that Fleet has not seen, and says how Fleet polls", {
   expect(JSON.parse((await explained(tokenFor(github.url), "--output=json")).stdout)).toMatchObject({ behind: { head } });
 });
 
-test("it does not ask if the given policy has no grant for the repository", { timeout: 60_000 }, async () => {
+test("it does not ask if the given policy has no grant for the repository", async () => {
   addGitRepo();
   const head = await push();
   const withGrant = async (to: string) => await explained(tokenFor(github.url), `--repository-policy=fleet-default=${to}`);
@@ -61,7 +65,7 @@ test("it does not ask if the given policy has no grant for the repository", { ti
   expect((await withGrant("acme/other")).stdout).not.toContain(head);
 });
 
-test("it asks with the account of a Notification", { timeout: 60_000 }, async () => {
+test("it asks with the account of a Notification", async () => {
   addGitRepo({ disablePolling: true });
   objects.create(kinds.secret, { metadata: { name: "github" }, data: { token: btoa("ada-token") } }, place);
   const account = { apiUrl: github.url, auth: { tokenSecretRef: { name: "github", key: "token" } } };
@@ -77,8 +81,8 @@ test.each([{ paused: true }, { revision: "v1" }])("a GitRepo with %j is not behi
   expect((await explained(tokenFor(github.url))).stdout).not.toContain("behind");
 });
 
-test("it says the rest if the token is wrong, a variable is unusable, or the host is silent", { timeout: 60_000 }, async () => {
-  const silent = createServer(() => {});
+test("it says the rest if the token is wrong, a variable is unusable, or the host is silent", async () => {
+  const silent = createServer(() => deadlines.moveTo(5_001));
   await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));
   onTestFinished(() => silent.close().closeAllConnections());
   const url = `http://127.0.0.1:${(silent.address() as AddressInfo).port}`;

@@ -96,4 +96,4 @@ test("status loads no library for git hosts, templates, conditions, metrics or l
   const reader =
     /^(@kubernetes\/client-node|js-yaml|jsonpath-plus|openid-client|oauth4webapi|jose|rfc4648|hpagent|socks.*|smart-buffer|ip-address|agent-base|debug|ms)$/;
   expect([...packages].filter((it) => !reader.test(it)).sort()).toEqual(["ipaddr.js", "undici", "zod"]);
-}, 60_000);
+});

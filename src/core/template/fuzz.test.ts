@@ -8,13 +8,13 @@ import { renderTemplate } from "./evaluate.ts";
 import { compileTemplate } from "./parse-template.ts";
 import { TemplateError } from "./template-problem.ts";
 
-/** On a busy machine; the budgets keep it below some 50 ms. */
+/** Of CPU time, to which a busy machine adds nothing. The budgets keep it below some 50 ms. */
 const renderMsMax = 2_000;
 
 /** Renders hostile data by a hostile template: text within its budget or a TemplateError, soon, and nothing else happens. */
 function survives(source: string, context: object, escaping: Escaping): "text" | "error" {
   const prototypes = prototypeNames();
-  const before = performance.now();
+  const before = process.cpuUsage();
   try {
     const text = renderTemplate(compileTemplate(source), { context, escaping });
     expect(text.length).toBeLessThanOrEqual(templateOutputMax);
@@ -24,7 +24,7 @@ function survives(source: string, context: object, escaping: Escaping): "text" |
     if (!(error instanceof TemplateError)) throw error;
     return "error";
   } finally {
-    expect(performance.now() - before).toBeLessThan(renderMsMax);
+    expect(process.cpuUsage(before).user / 1_000).toBeLessThan(renderMsMax);
     expect(prototypeNames()).toEqual(prototypes);
   }
 }
@@ -244,11 +244,11 @@ describe("hostile templates over hostile data", () => {
         fc.oneof(hostileTemplate, noTemplate),
         fc.constantFrom("text/plain", "application/json", "application/x-www-form-urlencoded"),
         (source, contentType) => {
-          const before = performance.now();
+          const before = process.cpuUsage();
           for (const { line, column, message } of checkTemplate(source, { contentType })) {
             expect([line > 0, column > 0, /[\r\n]/.test(message)]).toEqual([true, true, false]);
           }
-          expect(performance.now() - before).toBeLessThan(renderMsMax);
+          expect(process.cpuUsage(before).user / 1_000).toBeLessThan(renderMsMax);
         },
       ),
       { numRuns: 1_500 },

@@ -6,6 +6,7 @@ import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import { AppClients } from "./app-clients.ts";
 import { createProbot } from "./create-probot.ts";
+import { patienceMs } from "../../../test/patience.ts";
 
 const privateKey = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ type: "pkcs1", format: "pem" });
 const refusal = (status: number, message = "Resource not accessible by integration") => Response.json({ message }, { status });
@@ -33,7 +34,7 @@ async function appOn(server = "first", selection = "all") {
   /** Lets this many pauses pass. */
   const pass = async (count: number) => {
     for (let index = 0; index < count; index += 1) {
-      await vi.waitFor(() => expect(clock.nextMs()).toBeLessThan(Infinity), { interval: 1, timeout: 10_000 });
+      await vi.waitFor(() => expect(clock.nextMs()).toBeLessThan(Infinity), { interval: 1, timeout: patienceMs });
       clock.moveTo(clock.nextMs());
     }
   };
@@ -106,7 +107,7 @@ describe("an installation's token", () => {
     const slow = Promise.withResolvers<Response>();
     first.next.token.push(slow.promise);
     const reading = first.read();
-    await vi.waitFor(() => expect(first.seen.tokens).toBe(1), { timeout: 10_000 });
+    await vi.waitFor(() => expect(first.seen.tokens).toBe(1), { timeout: patienceMs });
     await second.read();
     slow.resolve(Response.json({ token: "first-1" }));
     await reading;

@@ -6,6 +6,7 @@ import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import { startGitHub } from "./start-github.ts";
+import { patienceMs } from "../../../test/patience.ts";
 
 let github: GitHubUnderTest;
 beforeEach(async () => {
@@ -67,7 +68,7 @@ async function started(deliveries: readonly ReturnType<typeof delivery>[], isWor
   /** Returns the steps that succeeded. A poll has ended when it plans the next one. */
   const poll = async () => {
     clock.moveTo(clock.now() + hooksFetchedMs);
-    await vi.waitUntil(() => wakeAt.mock.lastCall?.[0] === clock.now() + hooksFetchedMs, { timeout: 10_000, interval: 5 });
+    await vi.waitUntil(() => wakeAt.mock.lastCall?.[0] === clock.now() + hooksFetchedMs, { timeout: patienceMs, interval: 5 });
     return steps.splice(0);
   };
   return { failing, poll };

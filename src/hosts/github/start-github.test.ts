@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
 import { pino } from "pino";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
 import { sampleSettings } from "../../../test/samples/settings.ts";
@@ -129,9 +129,11 @@ describe("the App", () => {
     }
     expect(asked(/statuses/)).toBe(2);
     clock.moveTo(3_600_000);
-    const startedMs = performance.now();
+    // No timer fires from here on, so a write that waited for one would never end.
+    vi.useFakeTimers({ toFake: ["setTimeout"] });
+    onTestFinished(() => void vi.useRealTimers());
     for (let index = 0; index < 5; index += 1) await octokit.rest.repos.createCommitStatus(status());
-    expect(performance.now() - startedMs).toBeLessThan(2_000);
+    expect(asked(/statuses/)).toBe(7);
   });
 
   test("aborts a hanging request when the Lease is lost", async () => {

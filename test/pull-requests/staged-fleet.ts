@@ -8,26 +8,6 @@ export const clusters = ["c1", "c2"] as const;
 /** Stands for `disablePolling`: the simulated Fleet then polls only when a GitRepo is created or changed, as the real one does. */
 export const neverMs = 86_400_000;
 
-/** A simulated Fleet, Signalman and a receiver of webhooks, under a virtual or the real clock. */
-export interface Stage {
-  readonly fleet: StagedFleet;
-  readonly pollingIntervalMs: number;
-  readonly receiverUrl: string;
-  /** The bodies that the receiver got, one for each `webhook-id`. */
-  readonly webhooks: readonly string[];
-  /** How many requests Signalman has sent to the git host. null: they are not counted. */
-  readonly requests: number | null;
-  /** Creates a Notification, and a Secret of the same name with the key `token`. Resolves when Signalman follows it. */
-  notify(name: string, spec: { readonly timing?: object }, token: string): Promise<void>;
-  /** Lets time pass. `ms` is meant for a Fleet with the recorded timings. */
-  pass(ms: number): Promise<void>;
-  after(ms: number, act: () => void): void;
-  /** Makes sure that every agent checks in. Only then does Signalman know that an error has come again. */
-  checkIn(): Promise<void>;
-  /** Lets everything come to rest. The real clock stops waiting once `isDone`, or after a long time. */
-  rest(isDone: () => Promise<boolean>): Promise<void>;
-}
-
 /** A Fleet that fetches from teams, and remembers each commit whose files a cluster ran. */
 export class StagedFleet extends Fleet {
   readonly #teams: Map<string, Team>;

@@ -6,8 +6,11 @@ import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
 import type { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { treeOfFiles } from "../../simulator/world/fleet-tree-of-files.ts";
 import { simulatedGitLab } from "../contract/host-under-test.ts";
+import { patienceMs } from "../patience.ts";
 import { recipe } from "../samples/recipe.ts";
-import { GiteaStage } from "./gitea-stage.ts";
+import { GiteaStage } from "../e2e/gitea-stage.ts";
+
+// No step may have to happen within a time. So each waits for all of its reports, and the grace periods keep their defaults.
 
 let world: GiteaStage;
 let product: ProductProcess;
@@ -15,26 +18,28 @@ let shop: GiteaRepository;
 let blog: GiteaRepository;
 /** The commits of shop, by the names that the story gives them. */
 const shas: Record<string, string> = {};
-const soon = { timeout: 60_000, interval: 200 };
+const soon = { timeout: patienceMs, interval: 200 };
 const deployed = /^success Deployed to 2\/2 clusters/;
+const refused = "selector: changed";
 
-const specOf = (name: string, account = world.account()) => ({
+const specOf = (name: string) => ({
   gitRepos: { names: [name] },
-  timing: { settle: "500ms", errorGrace: "2s" },
+  timing: { settle: "500ms" },
   destinations: [
-    { name: "status", gitea: { ...account, commitStatus: {} } },
-    { name: "comment", gitea: { ...account, pullRequestComment: {} } },
+    { name: "status", gitea: { ...world.account(), commitStatus: {} } },
+    { name: "comment", gitea: { ...world.account(), pullRequestComment: {} } },
     { name: "hook", order: "every", webhook: { url: `${world.stage.receiverUrl}/${name}` } },
   ],
 });
 
 beforeAll(async () => {
   world = await GiteaStage.start({ berlin: {}, lisbon: {} });
-  product = world.stage.startProduct("pod-1");
+  product = world.stage.startProduct("pod-1", world.stage.withOwnRights);
   [shop, blog] = [await world.repository("shop"), await world.repository("blog")];
   await product.ready();
   for (const [name, { url }] of Object.entries({ shop, blog })) {
     await world.notify(name, specOf(name));
+    await isInForce(name);
     world.fleet.addGitRepo({ name, repo: url, pollingIntervalMs: 1_000 });
   }
   shas["first"] = shop.git.head("main")!;
@@ -48,10 +53,12 @@ const shows = (sha: string | undefined, text: RegExp, on = shop) =>
   vi.waitFor(async () => expect((await on.statuses(sha!)).at(-1)).toMatch(text), soon);
 const says = (number: number, text: RegExp, on = shop) =>
   vi.waitFor(async () => expect(await on.comments(number)).toEqual([expect.stringMatching(text)]), soon);
+const isInForce = (name: string) => vi.waitFor(async () => expect(await world.condition(name, "Ready")).toMatch(/^True/), soon);
+const hears = (beginning: string) => vi.waitFor(() => expect(hooks().at(-1)).toContain(beginning), soon);
 
-async function merge(name: string, method: MergeMethod, { content = name, on = shop } = {}): Promise<string> {
-  await on.git.commit({ [`app/${name}.yaml`]: content }, { branch: name, parents: [on.git.head("main")!] });
-  return (shas[name] = await on.merge(await on.openPullRequest(name, name), method));
+async function merge(name: string, method: MergeMethod, content = name): Promise<string> {
+  await shop.git.commit({ [`app/${name}.yaml`]: content }, { branch: name, parents: [shop.git.head("main")!] });
+  return (shas[name] = await shop.merge(await shop.openPullRequest(name, name), method));
 }
 
 /** "GitRepoReady squash ahead #2". A repeated webhook has the same id, and counts once. */
@@ -76,35 +83,23 @@ async function command(args: readonly string[], input = ""): Promise<string> {
 
 test.concurrent("merges, a failure and its revert are reported", async () => {
   await shows(shas["first"], deployed);
+  await hears("GitRepoReady first");
   for (const [index, method] of (["merge", "squash", "rebase"] as const).entries()) {
     await shows(await merge(method, method), deployed);
     await says(index + 1, /Deployed/);
+    await hears(`GitRepoReady ${method}`);
   }
-  const broken = await merge("broken", "squash", { content: "kind: Nothing" });
-  await shows(broken, /^failure .*Nothing/);
+  const broken = await merge("broken", "squash", refused);
+  await shows(broken, /^failure .*field is immutable/);
   await says(4, /Failed/);
+  await hears("GitRepoFailed broken");
   await shop.git.createBranch("undo", broken);
   await shop.git.revert(broken, { branch: "undo" });
   shas["revert"] = await shop.merge(await shop.openPullRequest("undo", "Undo"));
   await shows(shas["revert"], deployed);
   await says(4, /Reverted by #\W?5/);
   await shows(broken, /^failure/);
-});
-
-test.concurrent("a wrong token, another server and a missing right each show within a minute, and lose nothing", async () => {
-  const complains = (text: RegExp) =>
-    vi.waitFor(async () => expect(await world.condition("blog", "Delivering")).toMatch(text), soon);
-  await shows(blog.git.head("main")!, deployed, blog);
-  await world.notify("blog", specOf("blog", world.account("wrong")));
-  const sha = await merge("post", "squash", { on: blog });
-  await complains(/^False .*Gitea 401.*Check that the token/);
-  await world.notify("blog", specOf("blog", { ...world.account(), apiUrl: world.stage.receiverUrl }));
-  await complains(/^False .*not the expected JSON. Check that .* is a Gitea/);
-  await world.notify("blog", specOf("blog", world.account("reader")));
-  await complains(/^False Refused: Gitea 403.*Give the token the scopes/);
-  await world.notify("blog", specOf("blog"));
-  await shows(sha, deployed, blog);
-  await says(1, /Deployed/, blog);
+  await hears("GitRepoReady revert");
 });
 
 test.concurrent("the same process reports a merge and its rollback to a simulated GitLab", async ({ onTestFinished }) => {
@@ -126,6 +121,7 @@ test.concurrent("the same process reports a merge and its rollback to a simulate
     gitlab: { apiUrl, auth, [kind]: {} },
   }));
   await world.notify("lab", { ...specOf("lab"), destinations });
+  await isInForce("lab");
   world.serve(served);
   world.fleet.addGitRepo({ name: "lab", repo: served.url, pollingIntervalMs: 1_000 });
   const first = await deploy(await git.commit({ "app/fleet.yaml": "" }));
@@ -144,27 +140,53 @@ test.concurrent("the same process reports a merge and its rollback to a simulate
   }, soon);
 });
 
+test.concurrent("Gitea merges into production only once the gate has passed", async ({ expect }) => {
+  const context = "gate/fleet-default/staging";
+  const staging = await world.repository("staging");
+  await staging.git.commit({ "README.md": "production" }, { branch: "production", parents: [staging.git.head("main")!] });
+  const sha = await staging.git.commit({ "app/prices.yaml": "tea: 3" });
+  const number = await staging.openPullRequest("main", "Promote", "production");
+  const protection = { rule_name: "production", enable_status_check: true, status_check_contexts: [context] };
+  await staging.call("POST", "/branch_protections", protection);
+  world.fleet.addGitRepo({ name: "staging", repo: staging.url, pollingIntervalMs: 1_000 });
+  // The scenarios gate-*.txt test how the time is counted.
+  const gateShows = async (healthyFor: string, text: RegExp) => {
+    const destinations = [{ name: "gate", gitea: { ...world.account(), commitStatus: { healthyFor } } }];
+    await world.notify("staging", { ...specOf("staging"), destinations });
+    await expect.poll(async () => (await staging.statuses(sha, context)).at(-1), soon).toMatch(text);
+  };
+  await gateShows("2h", /^pending Passes by .* UTC if 2\/2 clusters stay healthy /);
+  await expect(staging.merge(number)).rejects.toThrow(/405.*status checks/i);
+  await gateShows("1s", /^success Healthy for 1s on 2\/2 clusters$/);
+  expect(await staging.merge(number)).toBe(staging.git.head("production"));
+});
+
 test("a rollback and a force-push are reported", async () => {
   world.fleet.setRevision("shop", shas["squash"]!);
   await shows(shas["revert"], /^failure Rolled back/);
   await says(3, /Rolled back/);
+  await hears("GitRepoRolledBack revert");
   world.fleet.setRevision("shop", "");
+  await shows(shas["revert"], /^success/);
   await says(3, /Deployed/);
+  await hears("GitRepoReady revert");
   shas["forced"] = await shop.git.commit({ "app/forced.yaml": "" }, { parents: [shas["squash"]!] });
   await shop.push();
   await shows(shas["forced"], deployed);
   await says(3, /History was rewritten/);
+  await hears("GitRepoReady forced");
 });
 
 const issues = () => blog.call<{ number: number; title: string; state: string }[]>("GET", "/issues?type=issues&state=all");
 
 test("the issue recipe opens an issue for a failure", async () => {
+  await shows(blog.git.head("main")!, deployed, blog);
   const { webhook, ...destination } = recipe("issue");
   const auth = { bearer: { secretRef: world.account().auth.tokenSecretRef } };
   const url = `${world.gitea.url}/api/v1/repos/acme/blog/issues`;
   await world.notify("issue", { ...specOf("blog"), destinations: [{ ...destination, webhook: { ...webhook, url, auth } }] });
-  await expect.poll(() => world.condition("issue", "Ready"), soon).toMatch(/^True/);
-  await blog.git.commit({ "app/page.yaml": "kind: Nothing" });
+  await isInForce("issue");
+  await blog.git.commit({ "app/page.yaml": refused });
   await blog.push();
   // A kill before the number is stored may open a second issue.
   const deliveries = "/apis/signalman.dev/v1alpha1/namespaces/fleet-default/deliveries";
@@ -174,12 +196,19 @@ test("the issue recipe opens an issue for a failure", async () => {
   expect(await issues()).toMatchObject([{ title: "fleet-default/blog fails", state: "open" }]);
 });
 
-test("kill -9 and an outage of Gitea lose nothing", async () => {
-  await shows(await merge("killed", "merge"), /^(pending|success)/);
-  await product.kill();
-  product = world.stage.startProduct("pod-1");
+test("a failover after kill -9 and an outage of Gitea lose nothing", async ({ onTestFinished }) => {
+  const holder = product;
+  onTestFinished(() => holder.kill());
+  product = world.stage.startProduct("pod-2", world.stage.withOwnRights);
+  await product.ready();
+  // The rollout cannot end without this cluster, so only the standby can report its end.
+  world.fleet.setClusterOnline("lisbon", false);
+  await shows(await merge("killed", "merge"), /^pending/);
+  await holder.kill();
+  world.fleet.setClusterOnline("lisbon", true);
   await says(6, /Deployed/);
   await shows(shas["killed"], deployed);
+  await hears("GitRepoReady killed");
   const sha = await merge("outage", "squash");
   await world.gitea.halt();
   await expect.poll(() => world.fleet.isTrue("shop", shop.trees.get(sha)!), soon).toBe(true);
@@ -199,7 +228,7 @@ test("the next process closes that issue on the recovery: one issue, closed once
 });
 
 test("each report came once, and in order", async () => {
-  await expect.poll(() => hooks().at(-1), soon).toContain("outage");
+  await hears("GitRepoReady outage");
   expect(hooks()).toEqual([
     "GitRepoReady first first",
     "GitRepoReady merge ahead #1",
@@ -221,6 +250,9 @@ test("each report came once, and in order", async () => {
     ).toEqual([]);
     expect(statuses.at(-1), name).not.toMatch(/^pending/);
   }
+  const path = "/apis/signalman.dev/v1alpha1/namespaces/fleet-default/notifications/shop";
+  const { metadata, status } = (await world.stage.client.get(path)).body;
+  expect(Date.parse(status.lastSentTime)).toBeGreaterThan(Date.parse(metadata.creationTimestamp));
   for (let number = 1; number <= 7; number += 1) expect(await shop.comments(number)).toHaveLength(1);
 });
 

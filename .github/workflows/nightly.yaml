@@ -1,0 +1,45 @@
+# The long checks, and random worlds, histories and inputs from new seeds. A red job of those means a finding that no known fault
+# explains. docs/internals/simulation.md says what to do with it.
+name: Nightly
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  long:
+    uses: ./.github/workflows/long.yaml
+  simulation:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: npm ci
+      - run: npm run simulate -- --known --runs 20000 --jobs 4 --seed "$((GITHUB_RUN_NUMBER * 100000))"
+  properties:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: npm ci
+      - name: Draw a seed
+        run: echo "PROPERTY_SEED=$((GITHUB_RUN_NUMBER * 100000))" | tee -a "$GITHUB_ENV"
+      - run: npx vitest run --project unit --project histories
+  judge:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        host: [github, gitlab]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: npm ci
+      - run: npm run judge -- --known --host ${{ matrix.host }} --runs 200 --seed "$((GITHUB_RUN_NUMBER * 100000))"

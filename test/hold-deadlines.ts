@@ -1,0 +1,23 @@
+import { onTestFinished, vi } from "vitest";
+import { realClock } from "../src/clock/real-clock.ts";
+import { systemClock } from "../src/clock/system-clock.ts";
+import { VirtualClock } from "../src/clock/virtual-clock.ts";
+
+/** Shorter timers pace requests, and a command cannot end without them. */
+const deadlineMinMs = 2_000;
+
+/** Until the test ends, the deadlines of a command in this process pass only when the returned clock is moved. It starts at 0. */
+export function holdDeadlines(): VirtualClock {
+  const [held, real] = [new VirtualClock(0), realClock(Date.now)];
+  const wakeAt = vi.spyOn(systemClock, "wakeAt").mockImplementation((atMs, wake) => {
+    const leftMs = atMs - Date.now();
+    return leftMs < deadlineMinMs ? real.wakeAt(atMs, wake) : held.wakeAt(held.now() + leftMs, wake);
+  });
+  const timeout = vi.spyOn(AbortSignal, "timeout").mockImplementation((ms) => {
+    const abort = new AbortController();
+    held.wakeAt(held.now() + ms, () => abort.abort(new DOMException("timed out", "TimeoutError")));
+    return abort.signal;
+  });
+  onTestFinished(() => [wakeAt, timeout].forEach((it) => it.mockRestore()));
+  return held;
+}
