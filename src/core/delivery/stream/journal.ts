@@ -213,8 +213,9 @@ export function withStatesInDoubt(
   { fates, mayLeavePending }: Pick<Message, "fates"> & { readonly mayLeavePending: boolean },
 ): Journal {
   const turning = new Set(fates.filter(({ fate }) => turningFates.has(fate)).map((it) => it.commit));
+  const rolledBack = new Set(fates.filter(({ fate }) => fate === "rolledBack").map((it) => it.commit));
   const turns = journal.turns.map((it): SeenCommit => {
-    if (isOpen(it)) return it;
+    if (isOpen(it) && !(it.outcome === "failed" && rolledBack.has(it.commit))) return it;
     if (it.commit === commit) return mayLeavePending || it.shows !== "ended" ? { ...it, shows: "unknown" } : it;
     if (!turning.has(it.commit)) return it;
     // Its own failure is being replaced, so a red mark on it must no longer be taken for that failure.
@@ -247,8 +248,9 @@ export function mayBePending({ turns }: Journal): readonly SeenCommit[] {
   return turns.filter(isOpen);
 }
 
+/** The commits whose marks are written again after a crash. The red mark of a commit that failed would stay. */
 export function openCommits(journal: Journal): readonly string[] {
-  return mayBePending(journal).map((it) => it.commit);
+  return mayBePending(journal).flatMap((it) => (it.outcome === "failed" ? [] : it.commit));
 }
 
 export function isOpen({ shows }: SeenCommit): boolean {
