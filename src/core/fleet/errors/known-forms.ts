@@ -7,11 +7,13 @@ const mark = raw`\[withheld\]`;
 /** The name of a Kubernetes object. A value that was used as a name and is none does not match. */
 const name = raw`(?:[a-z0-9][-a-z0-9.:]{0,252}|${mark})`;
 const placedName = raw`(?:${name}?/)?${name}`;
+const policy = raw`[a-z0-9][-a-z0-9.]{0,252}`;
 const kind = raw`[A-Z][A-Za-z0-9]{1,62}`;
 const group = raw`(?:\.[-a-z0-9.]{1,253})?`;
 const version = raw`(?:[-a-z0-9.]{0,253}/)?v\d\w{0,16}`;
 const goType = raw`(?:\[\]|map\[string\]){0,3}(?:interface \{\}|[\w.*]{1,100})`;
 const chartFile = raw`[-\w./]{0,200}templates/[-\w./]{1,200}`;
+const afterTemplateLine = raw`(?<=templates/[-\w./]{1,200}:\d{1,9}\)?: )`;
 
 /** `[0]`, `[app.kubernetes.io/name]`, or a key of a list as server-side apply names it: `[name="web"]`. */
 const subscript = raw`\[(?:[-\w./]{0,253}|(?:(?:name="[-\w.]{1,253}"|protocol="[A-Z]+"|\w{0,63}=${mark}),?){1,3})\]`;
@@ -31,13 +33,33 @@ const unmistakables = [
   raw`${rootedPath}(?=:| in body | of type )`,
   raw`\.Values(?:\.\w{1,63}){1,30}`,
   raw`(?:[a-z][A-Za-z]{0,62}(?:\.[a-z][A-Za-z]{0,62}){1,9}|[Pp]assword)(?= is required| must be (?:set|provided|specified))`,
-  raw`"?${mark}"?`,
+  raw`(?:object)?\.?(?:spec${steps}|metadata\.(?:name|namespace|generateName|labels|annotations))${steps}{0,30}`,
+  raw`(?:resources\.)?(?:limits|requests)\.(?:cpu|memory|storage|ephemeral-storage)(?:=${mark})?|resources\.(?:limits|requests)`,
+  // Gatekeeper begins each line with a constraint. Kyverno lists policies and their rules as YAML, and folds long lines.
+  raw`\[(?<=gatekeeper\.sh" denied the request: (?:[^]{0,2000}\n)?\[)(?:denied by )?${policy}\](?= )`,
+  raw`(?<=\n)(?<=following policies:? ?\n[^]{0,2000})${policy}:\n  ${policy}(?=: )`,
+  raw`'validation (?:error|failure)|[Rr]ule\s+${policy}(?:\[\d\])?\s+failed\s+at\s+path\s+/(?:spec|metadata|data)/[-\w./]{0,500}'?`,
+];
+
+/** The forms that a value can have by chance. They pass only where the text before them is known. */
+const lookalikes = [
+  raw`${kind}${group} "${name}"(?=: | not found| in namespace | has timed out| is progressing)`,
+  raw`[a-z]{2,62}s${group} "${name}"(?= not found)`,
+  raw`${path}(?=: (?:${refusal}|expected |duplicate entries))`,
+  raw`(?<=\n- )(?:${path}|\(root\))(?=: )`,
+  raw`(?:than|than or equal to|at most|at least|between \d{1,9} and|RFC|line|input byte|generation is) \d{1,9}%?`,
+  raw`(?:Replicas|Available|Ready|[Uu]pdated|Current|failed|Pending termination): \d{1,9}(?:/\d{1,9})?`,
+  raw`'(?:[-_./*:,\]}]|\.\.)'`,
+  raw`(?:in|in the) namespace "${name}?"|[Cc]ontainers? "${name}"(?= must )`,
+  raw`${chartFile}|values(?::\d+){1,2}`,
 ];
 
 /** The forms that name a resource. */
 const resources = [
-  raw`${kind}${group} "${name}"(?=: | not found| in namespace | has timed out| is progressing)`,
-  raw`[a-z]{2,62}s${group} "${name}"(?= is forbidden| not found| already exists|: the object has been modified)`,
+  raw`[a-z]{2,62}s${group} "${name}"(?= is forbidden| already exists|: the object has been modified)`,
+  raw`(?:secrets|configmaps|namespaces|serviceaccounts|services) "${name}"(?= not found)`,
+  raw`${kind} "${name}"(?= in namespace "| has timed out)`,
+  raw`release ${name}(?= failed[:,])|service account ${placedName}(?=: )`,
   raw`(?<=cannot (?:patch|create|update|delete|replace) )"${name}" with kind ${kind}`,
   raw`object ${placedName} ${version}, Kind=${kind}`,
   raw`\(?${placedName}; ${version}, Kind=${kind}\)?`,
@@ -45,30 +67,32 @@ const resources = [
   raw`${kind} in version "${version}"(?: cannot be handled as a ${kind})?`,
   raw`no matches for kind "${kind}" in version "${version}"`,
   raw`for name: "${name}?" namespace: "${name}?" from ""`,
-  raw`(?:in|in the) namespace "${name}?"`,
   raw`^${kind} ${placedName}(?=: | is missing| is not in the commit| differs)`,
   raw`^[a-z0-9]{1,63}${group} ${placedName} (?:(?:\[?(?:progressing|error|failed),?){1,2}\]|modified|missing|extra|is not owned by us)`,
 ];
 
 /** The forms that name a field, or a place in a chart. */
 const fields = [
-  raw`${path}(?=: (?:${refusal}|expected |duplicate entries))`,
   raw`(?<=: )${path}(?= in body )`,
   raw`(?:unknown|duplicate|missing required) field "${path}"(?: in (?:io|com)\.[\w.]{1,253})?`,
   raw`ValidationError\(${path}\)`,
   raw`into Go (?:struct field ${path}|value) of type ${goType}`,
   raw`(?<=differs in |differs in [^ ]{1,999}, |differs in [^ ]{1,999}, [^ ]{1,999}, )${path}(?: and \d+ more)?`,
-  raw`(?<=\n- )(?:at '(?:/[-\w.]{1,253}){0,30}'|${path}|\(root\))(?=: )`,
+  raw`(?<=\n- )at '(?:/[-\w.]{1,253}){0,30}'(?=: )`,
   raw`(?:missing|additional) propert(?:y|ies) '\w{1,63}'(?:, '\w{1,63}'){0,20}`,
   raw`values don't meet the specifications of the schema\(s\) in the following chart\(s\):(?:\s${name}(?<!:))?`,
-  raw`(?:template: )?(?:${chartFile}|values(?=:\d))(?::\d+){0,2}`,
+  raw`(?:template: )?${chartFile}(?::\d+){1,2}|template: values(?::\d+){1,2}|(?:Chart|values|kustomization)\.yaml`,
+  raw`(?:warning: )?Hook (?:pre|post)-[a-z]{1,9} ${chartFile}`,
+  raw`no template "[-\w./]{1,200}" associated with template "gotpl"|wrong number of args for \w{1,30}: want (?:at least )?\d got \d`,
+  raw`(?:securityContext(?:\.\w{1,63}){1,3}|host(?:Network|PID|IPC))(?:=(?:true|false|\["ALL"\]))?|[a-zA-Z]{1,63} != (?:true|false)`,
   raw`(?:execution|parse) error (?:at|in) \(${chartFile}(?::\d+){0,2}\)`,
   raw`executing "(?!gotpl)[-\w./]{1,400}" at <(?:[-\w.$|() ]|"[-\w./]{0,100}"){1,200}>`,
   raw`nil pointer evaluating ${goType}(?:\.\w{1,63})?`,
   raw`can't evaluate field \w{1,63} in type ${goType}`,
   raw`map has no entry for key "[-\w./]{1,253}"`,
   raw`error calling (?!tpl)[a-z]\w{1,30}(?=:)`,
-  raw`(?<=templates/[-\w./]{1,200}:\d{1,9}\)?: )function "\w{1,63}" not defined`,
+  raw`${afterTemplateLine}(?:unexpected (?:\{\{(?:end|else)\}\}|"[^\w"]")|bad character U\+00[2-7][0-9A-F] '\W')`,
+  raw`${afterTemplateLine}(?:function "\w{1,63}" not defined|undefined variable "\$\w{1,63}")`,
 ];
 
 /** The forms of causes whose names and numbers are the cluster's or a schema's, and no chart's values. */
@@ -80,7 +104,7 @@ const causes = [
   raw`cluster ${name} in namespace ${name}(?=: )`,
   raw`(?:admission|calling) webhook "${name}"`,
   raw`(?:ValidatingAdmissionPolicy|with binding) '${name}'`,
-  raw`exceeded quota: ${name}(?=,)`,
+  raw`(?:exceeded|failed) quota: ${policy}(?=[,:])`,
   raw`violates PodSecurity "[a-z]+:[\w.]+"`,
   raw`User "system:serviceaccount:${name}" cannot [a-z]+ resource "[a-z/]+" in API group "${name}?"`,
   raw`(?<=Unsupported value: "?${mark}"?: )supported values: "[-\w./]{0,63}"(?:, "[-\w./]{0,63}"){0,50}`,
@@ -88,15 +112,15 @@ const causes = [
   raw`must match the regular expression '\^[^']{1,100}\$'`,
   raw`of type (?:integer|string|boolean|number|object|array|int32|int64)`,
   raw`(?:got|expected|want) (?:(?:\[\]|map\[string\])?interface \{\}|float64|int64|int|integer|string|boolean|bool|number|numeric \(int or float\)|object|array|null|map|list)(?=$|[,;\n])`,
-  raw`(?:than|than or equal to|at most|at least|between \d{1,9} and|RFC|line|input byte|generation is) \d{1,9}%?`,
   raw`error code: \d{3}|\(get [a-z]+${group}\)`,
   raw`key "(?:app\.kubernetes\.io/managed-by|meta\.helm\.sh/release-name(?:space)?)"|must be set to "Helm"`,
-  raw`conflicts? with "[-\w]{1,63}"(?: using ${version})?(?::\s(?:- )?${rootedPath}(?:\n- ${rootedPath}){0,20})?`,
+  raw`conflicts? with "[-\w./]{1,128}"(?: with subresource "[a-z]{1,30}")?(?: using ${version})?(?::\s(?:- )?${rootedPath}(?:\n- ${rootedPath}){0,20})?`,
+  raw`with \d{1,3} conflicts?|\d{1,5}/\d{1,5} nodes are available|(?:api|error|field|node|option|resource)\(s\)`,
+  raw`missing in charts/ directory: ${name}(?:, ${name}){0,20}`,
   raw`range of valid ports is \d+-\d+`,
-  raw`(?:Replicas|Available|Ready|[Uu]pdated|Current|failed|Pending termination): \d{1,9}(?:/\d{1,9})?`,
   raw`(?:chart requires kubeVersion: [-\d.<>=~^x|, ]{1,63} which is incompatible with Kubernetes) v[-\w.+]{1,63}`,
   raw`cannot unmarshal (?:!![a-z]{3,9}|string|number|bool|object|array)`,
-  raw`'(?:[-_./*:,\]}]|\.\.)'|'(?:replicas|ordinals|template|updateStrategy|revisionHistoryLimit|minReadySeconds)'`,
+  raw`'(?:replicas|ordinals|template|updateStrategy|revisionHistoryLimit|minReadySeconds)'`,
   raw`'persistentVolumeClaimRetentionPolicy'|\x60(?:immutable|selector|template)\x60`,
   raw`\d{1,3} errors? occurred|(?:job|pod) ${name} failed(?:: (?:BackoffLimitExceeded|DeadlineExceeded))?`,
 ];
@@ -115,12 +139,18 @@ const phrases = [
 /** A part of an error that passes as it is. It ends where a word can end. */
 const formOf = (forms: readonly string[]) => new RegExp(raw`(?:${forms.join("|")})(?=$|[\s:,;.)\]])`, "y");
 
-export const knownForm = formOf([...causes, ...unmistakables, ...resources, ...fields, phrases]);
+const withheld = `"?${mark}"?`;
+const distinct = [...causes, ...unmistakables, ...resources, ...fields, phrases, withheld];
+
+export const knownForm = formOf([...distinct, ...lookalikes]);
+
+/** The forms that pass wherever they stand, also after an unknown word. */
+export const distinctForm = formOf(distinct);
 
 /** A chart or a webhook words the rest as it likes. `Password "x": too short` would pass there for a resource and its name. */
 export const beforeOwnWords =
   /(?<=execution error at \([^()\s]{1,500}\)|error calling (?:fail|required)|denied (?:the )?request):/;
-export const formInOwnWords = formOf([...unmistakables, phrases]);
+export const formInOwnWords = formOf([...unmistakables, phrases, withheld]);
 
 /** The words after which Helm, Go's templates or the API server print a value without quotes. */
 export const beforeBareValue = new RegExp(
@@ -131,14 +161,14 @@ export const beforeBareValue = new RegExp(
   "y",
 );
 
-/** Where reading goes on after an unknown part: the next refused object or field, or a cause. */
+/** The places after which the text is surely a tool's again: the next refused object or field, or a cause. */
 export const knownStart = new RegExp(
-  raw`(?<=^|[\s[(])(?:${[
+  raw`(?:${[
     invalidObject,
     raw`(?:${rootedPath}|data|spec|type)(?=: (?:${refusal}))`,
     raw`(?<=: |\n)(?:must|may not|should|cannot|a valid|a lowercase) `,
     raw`(?<=\n- )at '/`,
     raw`yaml: line \d|cannot unmarshal \w+ into Go |failed calling webhook|(?:${phrases})\b`,
   ].join("|")})`,
-  "g",
+  "y",
 );

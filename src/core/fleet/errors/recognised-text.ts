@@ -1,9 +1,20 @@
-import { beforeBareValue, beforeOwnWords, formInOwnWords, knownForm, knownStart, withheldMark } from "./known-forms.ts";
+import {
+  beforeBareValue,
+  beforeOwnWords,
+  distinctForm,
+  formInOwnWords,
+  knownForm,
+  knownStart,
+  withheldMark,
+} from "./known-forms.ts";
 import { knownWords } from "./known-words.ts";
 import { dumpMark } from "./without-dumps.ts";
+import { withoutRefusedNames } from "./without-refused-names.ts";
 
 /** A quoted text, or a number with its unit. Go escapes only within double quotes. */
 const value = /(?:"(?:[^"\\]|\\.)*"|'[^'\n]*'|`[^`\n]*`|-?\d[\w.]*(?<!\.))(?=$|[\s:,;.)\]])/y;
+/** A word up to the end of a quoted text that begins in it, as in `Value:"a b"`. */
+const quotedInWord = /[^\s"'`]{0,200}(?:"(?:[^"\\]|\\.)*"|(?<!\w)'[^'\n]*'|`[^`\n]*`)/y;
 const word = /[A-Za-z][-\w'/]*(?=[:,;.!)\]]*(?:$|\s))/y;
 const clauseEnd = /[:,;.!](?=$|[\s:,;.)\]]) *|\n\s*(?:[-*] )?| && /y;
 const filler = /[ \t]+|(?<=^|\s)[[(](?!withheld)|[)\]](?=$|[\s:,;.)\]])/y;
@@ -12,13 +23,13 @@ const filler = /[ \t]+|(?<=^|\s)[[(](?!withheld)|[)\]](?=$|[\s:,;.)\]])/y;
 const rule = /^(?:must|may|should|cannot) /;
 /** Kubernetes' examples and regular expression, which are longer than the rule that they explain. */
 const examples = / \(e\.g\. .{0,200}?regex used for validation is '[^']*'\)/g;
-/** Server-side apply finds an entry of a list by the values of its keys: `[port="http"]`. Only a name is a name. */
-const listKey = /(?<=[[,](?!name=|protocol=)\w{0,63}=)(?:"(?:[^"\\]|\\.)*"|\d+(?=[,\]]))/g;
-const refusedValue = /(?:Invalid|Unsupported|Duplicate) value: "((?:[^"\\]|\\.)+)"/g;
+/** What a sentence says about an unknown subject begins with one of these words. */
+const predicate =
+  /(?:is|are|was|were|has|have|does|did|must|may|should|cannot|could|not|already|exceeds|exists|requires|because|failed) /y;
+const clauseStart = /(?<=[:,;.] |\n\s{0,9}(?:[-*] )?| [[(])/y;
+const wordStart = /(?<=[\s[(])\S/g;
 const sentenceWordsMin = 3;
 const readingsMax = 5;
-/** An object is refused for its name first. Each value takes one pass over the text. */
-const refusedNamesMax = 20;
 /** Rules put a field between backticks, and a constant between single quotes. */
 const ruleTerm = /`[A-Za-z.]{1,63}`|'(?:Always|Never|OnFailure|None|ClusterIP|NodePort|LoadBalancer|Exists|In|NotIn|Recreate)'/y;
 
@@ -37,56 +48,98 @@ export function recognisedText(error: string): string {
   return withheldMark;
 }
 
+/** An error, and the place from which a chart or a webhook words it. */
+interface Reading {
+  readonly text: string;
+  readonly ownWordsStart: number;
+}
+
+/** Where reading starts, and the forms that pass from there on. */
+interface Start {
+  readonly index: number;
+  readonly form: RegExp;
+}
+
+interface KnownPart {
+  readonly known: string;
+  /** Where the next unknown part begins. */
+  readonly end: number;
+  /** Set if that part is a value without quotes, whose end nothing shows. */
+  readonly isBeforeValue?: true;
+}
+
 function readOnce(text: string): string {
-  const ownWordsStart = beforeOwnWords.exec(text)?.index ?? text.length;
+  const reading = { text, ownWordsStart: beforeOwnWords.exec(text)?.index ?? text.length };
   let kept = "";
-  for (let start = 0; start < text.length;) {
-    const { known, end } = readKnown(text, start, ownWordsStart);
-    kept += known;
-    if (end === text.length) break;
-    knownStart.lastIndex = end + 1;
-    start = knownStart.exec(text)?.index ?? text.length;
-    const separator = start === text.length ? "" : (/(?:[:,;] |\n- |\n)$/.exec(text.slice(start - 3, start))?.[0] ?? " ");
-    kept += withheldMark + separator;
+  for (let start: Start | null = { index: 0, form: knownForm }; start !== null;) {
+    const part = readKnown(reading, start);
+    kept += part.known;
+    if (part.end === text.length) break;
+    start = nextStart(reading, part);
+    const skipped = text.slice(part.end, start?.index);
+    kept += withheldMark + (start === null ? "" : (/(?:[:,;] |\n- |\n| \()$/.exec(skipped)?.[0] ?? " "));
   }
   return kept;
 }
 
-/** A value that was refused as a name or a key also stands where names and keys pass. */
-function withoutRefusedNames(error: string): string {
-  let text = error.replaceAll(listKey, withheldMark);
-  for (const [, refused = ""] of [...error.matchAll(refusedValue)].slice(0, refusedNamesMax)) {
-    text = text
-      .replaceAll(`"${refused}"`, `"${withheldMark}"`)
-      .replaceAll(`[${refused}]`, withheldMark)
-      .replaceAll(`/${refused} `, `/${withheldMark} `)
-      .replaceAll(` ${refused}/`, ` ${withheldMark}/`)
-      .replaceAll(`.${refused}: `, `${withheldMark}: `);
+/** Finds the end of an unknown part. Within quotes and after a bare value, words and forms may be the value's own. */
+function nextStart({ text, ownWordsStart }: Reading, { end, isBeforeValue }: KnownPart): Start | null {
+  let valueEnd = isBeforeValue ? text.length : end + (matchAt(quotedInWord, text, end)?.length ?? 0);
+  for (const { index: offset } of text.slice(end).matchAll(wordStart)) {
+    const index = end + offset;
+    if (matchAt(knownStart, text, index) !== undefined) return { index, form: knownForm };
+    if (index < valueEnd) continue;
+    const form = matchAt(index < ownWordsStart ? distinctForm : formInOwnWords, text, index);
+    if (form === undefined ? beginsSentence(text, index) : !/^"?\[withheld/.test(form)) return { index, form: distinctForm };
+    const isBare = matchAt(beforeBareValue, text, index) !== undefined;
+    valueEnd = isBare ? text.length : index + (matchAt(quotedInWord, text, index)?.length ?? 0);
   }
-  return text;
+  return null;
 }
 
-/** Reads up to the first unknown part, which begins at `end`. */
-function readKnown(text: string, start: number, ownWordsStart: number): { readonly known: string; readonly end: number } {
+/** Known words in the middle of a clause may be the end of a value, unless they begin with a verb. */
+function beginsSentence(text: string, start: number): boolean {
+  const isPredicate = matchAt(predicate, text, start) !== undefined;
+  if (!isPredicate && matchAt(clauseStart, text, start) === undefined) return false;
+  for (let index = start, count = 1; count <= sentenceWordsMin; count += 1) {
+    const found = wordAt(text, index);
+    if (found === undefined) return count > 2 && (text[index] === "(" || matchAt(distinctForm, text, index) !== undefined);
+    index += found.length + 1;
+    if (text[index - 1] !== " ") return count > 1;
+  }
+  return true;
+}
+
+function matchAt(pattern: RegExp, text: string, index: number): string | undefined {
+  pattern.lastIndex = index;
+  return pattern.exec(text)?.[0];
+}
+
+function wordAt(text: string, index: number): string | undefined {
+  const found = matchAt(word, text, index);
+  return found !== undefined && knownWords.has(found.toLowerCase()) ? found : undefined;
+}
+
+/** Reads up to the first unknown part. */
+function readKnown({ text, ownWordsStart }: Reading, start: Start): KnownPart {
   let known = "";
   let clause = "";
-  let end = start;
+  let { index: end, form } = start;
   const take = (pattern: RegExp) => {
-    pattern.lastIndex = end;
-    const found = pattern.exec(text)?.[0];
-    if (found === undefined || (pattern === word && !knownWords.has(found.toLowerCase()))) return undefined;
-    end += found.length;
+    const found = pattern === word ? wordAt(text, end) : matchAt(pattern, text, end);
+    end += found?.length ?? 0;
     return found;
   };
   while (end < text.length) {
-    const certain = take(clauseEnd) ?? take(end < ownWordsStart ? knownForm : formInOwnWords);
+    if (form !== knownForm && matchAt(knownStart, text, end) !== undefined) form = knownForm;
+    const certain = take(clauseEnd) ?? take(end < ownWordsStart ? form : formInOwnWords);
     if (certain !== undefined) {
       known += clause + certain;
       clause = "";
       continue;
     }
     const opening = take(beforeBareValue);
-    if (opening !== undefined) return { known: known + clause + opening, end };
+    if (opening !== undefined) return { known: known + clause + opening, end, isBeforeValue: true };
     const next = take(filler) ?? take(word) ?? (rule.test(clause) ? take(ruleTerm) : undefined) ?? masked(take(value));
     if (next === undefined) return { known: known + (isSentence(clause) ? clause : leadingSpace(clause)), end };
     clause += next;

@@ -1,0 +1,39 @@
+import { withheldMark } from "./known-forms.ts";
+
+const { raw } = String;
+const quoted = raw`"((?:[^"\\]|\\.)+)"`;
+
+/** Server-side apply finds an entry of a list by the values of its keys: `[port="http"]`. Only a name is a name. */
+const listKey = /(?<=[[,](?!name=|protocol=)\w{0,63}=)(?:"(?:[^"\\]|\\.)*"|\d+(?=[,\]]))/g;
+
+/** A quota refuses an amount, and prints it in one word with its field: `limits.cpu=4`. */
+const amount = /(?<=\b(?:limits|requests)\.[-a-z]{3,20}=)\d[\w.]*/g;
+
+/** The ways in which a value is refused. A namespace is refused if it is missing, is being deleted, or may not be used. */
+const refusal = new RegExp(
+  [
+    raw`(?:(?:Invalid|Unsupported|Duplicate) value:|invalid resource name|(?:invalid|the|get|update) namespace|namespaces|provided object) ${quoted}`,
+    raw`[Nn]amespace ${quoted} (?:not found|does not|is )`,
+    raw`namespace ([-a-z0-9.:]{1,253}) (?:because|not found|does not|is )`,
+  ].join("|"),
+  "g",
+);
+
+/** An object is refused for its name first. Each value takes one pass over the text. */
+const refusedNamesMax = 20;
+
+/** A value that was refused as a name, a namespace or a key also stands where those pass. */
+export function withoutRefusedNames(error: string): string {
+  let text = error.replaceAll(listKey, withheldMark).replaceAll(amount, withheldMark);
+  const names = new Set(Array.from(error.matchAll(refusal), (it) => it[1] ?? it[2] ?? it[3] ?? ""));
+  for (const refused of [...names].slice(0, refusedNamesMax)) {
+    text = text
+      .replaceAll(`"${refused}"`, `"${withheldMark}"`)
+      .replaceAll(`[${refused}]`, withheldMark)
+      .replaceAll(`/${refused} `, `/${withheldMark} `)
+      .replaceAll(`.${refused}: `, `${withheldMark}: `)
+      .replaceAll(`namespace ${refused} `, `namespace ${withheldMark} `);
+    for (const before of " (/") text = text.replaceAll(`${before}${refused}/`, `${before}${withheldMark}/`);
+  }
+  return text;
+}
