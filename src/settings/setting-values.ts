@@ -83,7 +83,7 @@ export function parseCommit(text: string): string {
 /** `team-a=acme/shop`, `team-*=acme/*:comments`: which namespaces may report to which repositories (`repositoryPolicy`). */
 export function parseRepositoryGrant(text: string): RepositoryGrant {
   const [, namespace, host, repository, only] =
-    /^([a-z0-9*?-]{1,63})=(?:([A-Za-z0-9.*?-]{1,253}):)?([A-Za-z0-9_.~*?-]{1,100}(?:\/[A-Za-z0-9_.~*?-]{1,100})+)(:comments)?$/.exec(
+    /^([a-z0-9*?-]{1,63})=(?:([A-Za-z0-9.*?-]{1,253}):)?((?:[\p{L}\p{M}\p{N}_.~()*?-]{1,100}\/)+[\p{L}\p{M}\p{N}_.~()*?-]{1,100})(:comments)?$/u.exec(
       text,
     ) ?? [];
   if (namespace !== undefined && repository !== undefined)

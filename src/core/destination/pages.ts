@@ -24,5 +24,7 @@ export function pathOf({ owner, name }: Repository, { webUrl }: Pick<Site, "webU
 export function pageOf(commits: readonly string[], { repository, pages }: { repository: Repository; pages: Pages }): string {
   if (!commits.every(isFullSha)) return "";
   const page = commits.length === 1 ? "commit" : "compare";
-  return `${pages.webUrl}/${encodeURI(pathOf(repository, pages))}${hosts[pages.host].pagesPath}/${page}/${commits.join("...")}`;
+  // A round bracket would end a link in Markdown.
+  const path = encodeURI(pathOf(repository, pages)).replaceAll("(", "%28").replaceAll(")", "%29");
+  return `${pages.webUrl}/${path}${hosts[pages.host].pagesPath}/${page}/${commits.join("...")}`;
 }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parseRepository } from "./parse-repository.ts";
+import { parseRepository, projectOf } from "./parse-repository.ts";
 
 describe("repository names from every form that a GitRepo's repo may have", () => {
   test.each([
@@ -38,6 +38,16 @@ describe("repository names from every form that a GitRepo's repo may have", () =
     });
   });
 
+  test.each(["Web Shop", "Logística", "Shop (EU)", "R&D", "商店"])("the Azure project %s, however it is encoded", (project) => {
+    for (const written of [encodeURIComponent(project), project.replaceAll(" ", "%20")]) {
+      for (const repo of [
+        `https://dev.azure.com/acme/${written}/_git/${written}`,
+        `git@ssh.dev.azure.com:v3/acme/${written}/${written}`,
+      ])
+        expect([projectOf(parseRepository(repo)), parseRepository(repo)?.name]).toEqual([project, project]);
+    }
+  });
+
   test.each([
     [""],
     ["shop"],
@@ -46,11 +56,16 @@ describe("repository names from every form that a GitRepo's repo may have", () =
     ["https://github.com/acme/sh op"],
     ["https://github.com/acme/.."],
     ["../shop"],
+    ["git@github.com:acme/%2E%2E/shop"],
+    ["https://github.com/acme/a%2Fb"],
+    ["https://github.com/acme/a%0Ab"],
+    ["https://github.com/acme/a%E2%80%AEb"],
+    ["https://github.com/acme/100%"],
   ])("%j names none", (repo) => {
     expect(parseRepository(repo)).toBeNull();
   });
 
-  test("never throws, and what it returns can go into a path as it is", () => {
+  test("never throws, and what it returns cannot leave its place in a path", () => {
     fc.assert(
       fc.property(
         fc.oneof(
@@ -60,7 +75,7 @@ describe("repository names from every form that a GitRepo's repo may have", () =
         ),
         (repo) => {
           const parsed = parseRepository(repo);
-          if (parsed !== null) expect(`${parsed.owner}/${parsed.name}`).toMatch(/^[A-Za-z0-9_./-]+$/);
+          if (parsed !== null) expect(`${parsed.owner}/${parsed.name}`).not.toMatch(/[%?#\\:"<>`\p{C}]|(?:^|\/)\.{0,2}(?:$|\/)/u);
         },
       ),
     );

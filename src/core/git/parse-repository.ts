@@ -4,8 +4,11 @@ import type { Repository } from "./relation.ts";
 /** `user@host:path`: git's scp-like form; a colon followed by `//` is a URL instead. */
 const scpLike = /^(?:[^@/\s]+@)?([A-Za-z0-9.-]+):(?!\/\/)(.+)$/;
 const schemes = new Set(["http:", "https:", "ssh:", "git:", "git+ssh:", "git+https:"]);
-/** One part of a path. Bitbucket writes a user as `~name`, and names on Azure DevOps can have spaces, written as %20. */
-const pathPart = /^~?(?:[A-Za-z0-9_.-]|%20){1,100}$/;
+/**
+ * One part of a path, decoded. Bitbucket writes a user as `~name`. Names on Azure DevOps can have spaces, brackets and all of
+ * Unicode's visible characters. The signs that end or escape a part of a path are left out.
+ */
+const pathPart = /^(?!\.\.?$)~?(?:[\w .()[\]!&@^-]|[^\p{ASCII}\p{C}\p{Zl}\p{Zp}]){1,100}$/u;
 
 /**
  * The repository that a GitRepo's `spec.repo` names: https, ssh and scp-like forms, with and without `.git`, port and user.
@@ -29,16 +32,22 @@ const known = new Map<string, Repository | null>();
 function parse(repo: string): Repository | null {
   const location = locate(repo.trim());
   if (location === null || repo.trim().includes(" ")) return null;
-  const parts = location.path.split("/").filter((part) => part !== "");
+  const parts = location.path
+    .split("/")
+    .filter((part) => part !== "")
+    .map(decoded);
   const name = (parts.pop() ?? "").replace(/\.git$/, "");
-  if (
-    parts.length === 0 ||
-    name === "" ||
-    [...parts, name].some((part) => !pathPart.test(part) || part === "." || part === "..")
-  ) {
-    return null;
+  if (parts.length === 0 || ![...parts, name].every((part) => pathPart.test(part))) return null;
+  return { host: canonicalHost(location.host), owner: parts.join("/"), name };
+}
+
+/** "" if the percent signs encode no text. */
+function decoded(part: string): string {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    return "";
   }
-  return { host: canonicalHost(location.host), owner: decodeURIComponent(parts.join("/")), name: decodeURIComponent(name) };
 }
 
 function locate(repo: string): { host: string; path: string } | null {
