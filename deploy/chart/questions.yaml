@@ -47,6 +47,11 @@ questions:
     label: Public URL
     description: Creates an Ingress for GitHub's webhooks. Signalman also works without them.
     type: string
+  - variable: secrets.requireLabel
+    group: Security
+    label: Use only the Secrets that have the label signalman.dev/secret=true
+    description: Without it, an editor of Notifications can have most Secrets of that namespace sent to any address.
+    type: boolean
   - variable: board.enabled
     group: Board
     label: Run the board, with an entry in Rancher's menu

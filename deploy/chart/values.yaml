@@ -52,6 +52,8 @@ repositoryPolicy: []
 secrets:
   # Namespaces in which Signalman may read the Secrets that Notifications refer to. ["*"]: all.
   namespaces: ["*"]
+  # true: Notifications can use only the Secrets that have the label signalman.dev/secret=true.
+  requireLabel: false
 
 egress:
   # true: webhooks to private addresses are refused too.

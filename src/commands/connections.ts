@@ -1,4 +1,6 @@
 import { systemClock } from "../clock/system-clock.ts";
+import { isKubeconfigAmong } from "../core/fleet/is-kubeconfig.ts";
+import type { ClusterRecord } from "../core/fleet/record.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
 import type { AccountClients } from "../hosts/github/account-clients.ts";
 import type { GitHub } from "../hosts/github/start-github.ts";
@@ -18,6 +20,7 @@ export class Connections {
   #credentials: Promise<Credentials> | null = null;
   #http: Promise<HttpClient> | null = null;
   #accounts: Promise<AccountClients> | null = null;
+  #clusters: Promise<readonly ClusterRecord[]> | null = null;
   /** Gets every write to a git host, once it was answered. */
   onHostWrite: (write: HostWrite) => void = () => {};
 
@@ -49,7 +52,12 @@ export class Connections {
   /** Reads a Secret of the cluster. */
   async secret(reference: SecretReference, signal: AbortSignal): Promise<string> {
     const { SecretReader } = await import("../kubernetes/secret-reader.ts");
-    return await new SecretReader({ client: await this.kubernetes(), signal }).read(reference);
+    const { readableClusters } = await import("../kubernetes/readable-clusters.ts");
+    const client = await this.kubernetes();
+    const isKubeconfig = async (namespace: string, name: string) =>
+      isKubeconfigAmong(await (this.#clusters ??= readableClusters(client, signal)), namespace, name);
+    const policy = { requiresLabel: this.#settings.requireSecretLabel, isKubeconfig };
+    return await new SecretReader({ client, policy, signal }).read(reference);
   }
 
   http(): Promise<HttpClient> {

@@ -1,6 +1,7 @@
 import { restoreStream } from "../core/delivery/storage/stored-stream.ts";
 import { attemptOf } from "../core/delivery/stream/receiver-position.ts";
 import type { StreamState } from "../core/delivery/stream/stream.ts";
+import { FedObjects } from "../core/fleet/errors/error-source.ts";
 import { sourceSelectorOf } from "../core/fleet/helm-op.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
 import { project } from "../core/fleet/project.ts";
@@ -14,7 +15,7 @@ import type { KubernetesObject } from "../kubernetes/kubernetes-object.ts";
 import { listEach } from "../kubernetes/list-each.ts";
 import { missingKinds } from "../kubernetes/missing-kinds.ts";
 import { resources } from "../kubernetes/resources.ts";
-import { type fleetKinds, kindsWithout } from "../kubernetes/watch-fleet.ts";
+import { fleetKinds, kindsWithout } from "../kubernetes/watch-fleet.ts";
 import { type GitRepoName, MissingGitRepoError } from "./missing-git-repo-error.ts";
 
 /** A GitRepo's current state, and the rollout memory that `run` stored, updated with that state. */
@@ -49,13 +50,17 @@ export class LiveCluster {
     const inventory = new Inventory();
     const deliveries: KubernetesObject[] = [];
     const missing = await missingKinds(client, signal);
-    const reads = kindsWithout(missing).map(({ kind, resource }) => {
+    const fed = new FedObjects();
+    const read = (kind: keyof typeof fleetKinds) => {
+      const { resource } = fleetKinds[kind];
       const onItem = (object: unknown) => {
-        const record = project(object, { kind, checkinIntervalMs });
+        const record = project(object, { kind, checkinIntervalMs, fed });
         if (record !== null) inventory.apply({ kind: "put", record });
       };
       return listEach(client, { resource, onItem, ...(only && narrowed(kind, only)) }, signal);
-    });
+    };
+    await read("Cluster");
+    const reads = kindsWithout(missing).flatMap(({ kind }) => (kind === "Cluster" ? [] : [read(kind)]));
     const onDelivery = (object: unknown) => deliveries.push(object as KubernetesObject);
     const stored = listEach(
       client,

@@ -2,7 +2,6 @@ import { once } from "node:events";
 import { open } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
-import { FedDeployments } from "../core/fleet/errors/error-source.ts";
 import { withoutCredentials } from "../core/fleet/without-credentials.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
@@ -10,7 +9,7 @@ import { tryList } from "../kubernetes/list-each.ts";
 import { missingKinds } from "../kubernetes/missing-kinds.ts";
 import { Reflector } from "../kubernetes/reflector.ts";
 import { resourcePath } from "../kubernetes/resource-path.ts";
-import { kindsWithout } from "../kubernetes/watch-fleet.ts";
+import { kindsWithout, startReflectors } from "../kubernetes/watch-fleet.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { stripObject } from "./record/strip-object.ts";
 import { type Call, command } from "./command.ts";
@@ -57,14 +56,14 @@ async function writeRecording({ client, kinds, file }: Recorder, { signal, say }
   let lines = 0;
   // All initial objects get time 0, however long the listing takes, so that replay has them all before it decides.
   let isSynced = false;
-  const reflectors = kinds.map(({ kind, resource }) => {
+  const reflectors = startReflectors(kinds, ({ kind, resource, fed, after }) => {
     const known = new Set<string>();
-    const fed = new FedDeployments();
     return new Reflector<unknown>({
       client,
       clock: systemClock,
       random: Math.random,
       path: resourcePath(resource),
+      after,
       project: (object) => stripObject({ ...(object as object), kind }, fed),
       onChange(change) {
         const isKnown = known.has(change.uid);
@@ -81,7 +80,7 @@ async function writeRecording({ client, kinds, file }: Recorder, { signal, say }
     });
   });
   const noteSynced = async () => {
-    await Promise.all(reflectors.map((it) => it.synced));
+    await Promise.all(reflectors.map((it) => it.reflector.synced));
     isSynced = true;
   };
   void noteSynced();
@@ -89,7 +88,7 @@ async function writeRecording({ client, kinds, file }: Recorder, { signal, say }
   try {
     if (!signal.aborted) await Promise.race([once(signal, "abort"), written]);
   } finally {
-    await Promise.all(reflectors.map((it) => it.stop()));
+    await Promise.all(reflectors.map((it) => it.reflector.stop()));
   }
   gzip.end();
   await written;

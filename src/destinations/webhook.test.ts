@@ -126,7 +126,7 @@ describe("credentials come from Secrets, when they are used", () => {
     ],
     [
       "a key that is missing",
-      new SecretMissingError(token, "key"),
+      new SecretMissingError(token, 'has no key "token". Add the key'),
       'Secret fleet-default/hook has no key "token". Add the key; Signalman checks again every 5 minutes.',
     ],
     [

@@ -24,6 +24,8 @@ export interface ReflectorOptions<Record> {
   readonly labelSelector?: string;
   /** `limits.kubernetesPageItemsMax` by default. */
   readonly pageItemsMax?: number;
+  /** The first list waits for this, such as another reflector's `synced`. It must resolve when this reflector is stopped. */
+  readonly after?: Promise<unknown> | undefined;
   /** Reduces an object, which is not kept, to a record. Returns null if the object is not relevant. */
   readonly project: (object: unknown) => Record | null;
   /** Called in order, never after `stop`. If it throws, the next list reports the change again. */
@@ -108,8 +110,9 @@ export class Reflector<Record> {
   }
 
   async #run(): Promise<void> {
-    const { clock } = this.#options;
+    const { clock, after } = this.#options;
     const { signal } = this.#stopping;
+    if (after !== undefined) await after;
     while (!signal.aborted) {
       const beganMs = clock.now();
       this.#watchedMs = 0;

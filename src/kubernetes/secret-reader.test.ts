@@ -1,20 +1,25 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startMs, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
+import { isKubeconfigAmong } from "../core/fleet/is-kubeconfig.ts";
+import { readableClusters } from "./readable-clusters.ts";
 import { SecretReader } from "./secret-reader.ts";
 
 const cluster = useSimulatedCluster();
 const token = { namespace: "default", name: "hook", key: "token" };
 const url = { ...token, key: "url" };
+const labels = { "signalman.dev/secret": "true" };
 const encoded = (text: string) => Buffer.from(text).toString("base64");
 
-function newReader(signal = new AbortController().signal): SecretReader {
-  return new SecretReader({ client: cluster().client, signal });
+function newReader(signal = new AbortController().signal, requiresLabel = false): SecretReader {
+  const isKubeconfig = async (namespace: string, name: string) =>
+    isKubeconfigAmong(await readableClusters(cluster().client, signal), namespace, name);
+  return new SecretReader({ client: cluster().client, policy: { requiresLabel, isKubeconfig }, signal });
 }
 
 function writeSecret(): void {
   write(cluster().objects, kinds.secret, {
-    metadata: { namespace: "default", name: "hook" },
+    metadata: { namespace: "default", name: "hook", labels },
     data: { token: encoded("t"), url: encoded("u") },
   });
 }
@@ -68,5 +73,59 @@ describe("reading Secrets for many messages", () => {
     const reading = newReader(term.signal).read(token);
     term.abort();
     await expect(reading).rejects.toThrow(": aborted");
+  });
+});
+
+describe("a Secret without the label", () => {
+  const metadata = { namespace: "default", name: "hook" };
+  const data = { token: encoded("t") };
+  const remedy = "kubectl label secret hook --namespace default signalman.dev/secret=true";
+  const label = () => cluster().objects.patch(kinds.secret, { ...metadata, patch: { metadata: { labels } } }, { nowMs: startMs });
+
+  test.each(["Opaque", "kubernetes.io/tls", "kubernetes.io/basic-auth"])(
+    "of type %s is used, unless labels are required",
+    async (type) => {
+      write(cluster().objects, kinds.secret, { metadata, type, data });
+      expect(await newReader().read(token)).toBe("t");
+      await expect(newReader(undefined, true).read(token)).rejects.toThrow(remedy);
+      label();
+      expect(await newReader(undefined, true).read(token)).toBe("t");
+    },
+  );
+
+  const owner = { apiVersion: "provisioning.cattle.io/v1", kind: "Cluster", name: "oslo", uid: "u" };
+  test.each([
+    { type: "kubernetes.io/service-account-token" },
+    { type: "bootstrap.kubernetes.io/token" },
+    { type: "fleet.cattle.io/cluster-registration-values" },
+    { type: "fleet.cattle.io/bundle-values/v1alpha1" },
+    { type: "rke.cattle.io/cluster-state" },
+    { type: "cluster.x-k8s.io/secret" },
+    { type: "helm.sh/release.v1" },
+    { data: { ...data, value: encoded("apiVersion: v1\nkind: Config\n") } },
+    { metadata: { ...metadata, ownerReferences: [owner] } },
+  ])("is refused with %j, until it is labelled", async (part) => {
+    write(cluster().objects, kinds.secret, { metadata, data, ...part });
+    await expect(newReader().read(token)).rejects.toMatchObject({
+      code: "SecretMissing",
+      message: expect.stringContaining(remedy),
+    });
+    label();
+    expect(await newReader().read(token)).toBe("t");
+  });
+
+  test.each([
+    ["default", {}, /holds a cluster's credentials/],
+    ["fleet-default", { kubeConfigSecretNamespace: "default" }, /holds a cluster's credentials/],
+    ["fleet-default", {}, /^t$/],
+    ["team-a", { kubeConfigSecretNamespace: "default" }, /^t$/],
+  ])("whose name a Cluster in %s has as kubeConfigSecret, with %j, gives %s", async (namespace, spec, result) => {
+    write(cluster().objects, kinds.secret, { metadata, data });
+    if (namespace !== "default") write(cluster().objects, kinds.namespace, { metadata: { name: namespace } });
+    write(cluster().objects, kinds.cluster, {
+      metadata: { namespace, name: "oslo" },
+      spec: { kubeConfigSecret: "hook", ...spec },
+    });
+    expect(await newReader().read(token).catch(String)).toMatch(result);
   });
 });

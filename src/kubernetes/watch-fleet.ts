@@ -1,4 +1,4 @@
-import { FedDeployments } from "../core/fleet/errors/error-source.ts";
+import { FedObjects } from "../core/fleet/errors/error-source.ts";
 import { forShard } from "../core/fleet/for-shard.ts";
 import { recordKindOf } from "../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind, FleetRecord, RecordChange } from "../core/fleet/record.ts";
@@ -57,7 +57,7 @@ interface FollowedKind {
 }
 
 /**
- * The watched Fleet kinds. `isSharded`: the shard label selects the objects to watch. All shards watch all GitRepos and
+ * The watched Fleet kinds, Clusters first. `isSharded`: the shard label selects the objects to watch. All shards watch all GitRepos and
  * HelmOps, but only one shard reports on each (`forShard`).
  */
 export const fleetKinds: Readonly<Record<FleetObjectKind, FollowedKind>> = {
@@ -76,20 +76,32 @@ const notificationKinds: Readonly<Record<NotificationIdentity["kind"], Kubernete
 };
 
 /** `without`: what `missingKinds` found. */
-export function kindsWithout(
-  without: ReadonlyMap<FleetObjectKind, unknown> = new Map(),
-): readonly (FollowedKind & { readonly kind: FleetObjectKind })[] {
+export function kindsWithout(without: ReadonlyMap<FleetObjectKind, unknown> = new Map()): readonly NamedKind[] {
   const all = Object.entries(fleetKinds) as [FleetObjectKind, FollowedKind][];
   return all.filter(([kind]) => !without.has(kind)).map(([kind, followed]) => ({ kind, ...followed }));
+}
+
+type NamedKind = FollowedKind & { readonly kind: FleetObjectKind };
+type StartedKind = NamedKind & { readonly fed: FedObjects; readonly after: Promise<unknown> | undefined };
+
+/** Starts a reflector for each kind. Clusters are listed first, because they show whose errors may quote `templateValues`. */
+export function startReflectors<Record>(
+  kinds: readonly NamedKind[],
+  start: (kind: StartedKind) => Reflector<Record>,
+): readonly { readonly plural: string; readonly reflector: Reflector<Record> }[] {
+  const fed = new FedObjects();
+  let after: Promise<unknown> | undefined;
+  return kinds.map((it) => {
+    const reflector = start({ ...it, fed, after });
+    if (it.kind === "Cluster") after = reflector.synced;
+    return { plural: it.resource.plural, reflector };
+  });
 }
 
 /** Watches all objects that Signalman needs and reports their changes. Fleet objects are reduced to records. Starts at once. */
 export function watchFleet(options: WatchFleetOptions): FleetWatch {
   const started = [
-    ...kindsWithout(options.without).map((it) => ({
-      plural: it.resource.plural,
-      reflector: reflectFleetKind(it, options),
-    })),
+    ...startReflectors(kindsWithout(options.without), (it) => reflectFleetKind(it, options)),
     ...Object.entries(notificationKinds).map(([kind, resource]) => ({
       plural: resource.plural,
       reflector: reflectNotifications(kind as NotificationIdentity["kind"], resource, options),
@@ -110,15 +122,15 @@ export function watchFleet(options: WatchFleetOptions): FleetWatch {
 }
 
 function reflectFleetKind(
-  { kind, resource, isSharded }: FollowedKind & { readonly kind: FleetObjectKind },
+  { kind, resource, isSharded, fed, after }: StartedKind,
   options: WatchFleetOptions,
 ): Reflector<FleetRecord> {
   const { shard, checkinIntervalMs, onFleetChange } = options;
   const report = (change: RecordChange) => onFleetChange(shard === null ? change : forShard(change, shard));
-  const fed = new FedDeployments();
   const versions = new KnownVersions();
   return new Reflector<FleetRecord>({
     ...shared(resource, options),
+    after,
     ...(isSharded && shard !== null ? { labelSelector: shard === "" ? `!${shardLabel}` : `${shardLabel}=${shard}` } : {}),
     project: (object) => project(object, { kind, checkinIntervalMs, fed, versionsOf: versions.of }),
     onChange(change) {

@@ -161,6 +161,12 @@ export const settingsTable = {
     description:
       "Fleet's agentCheckinInterval, if it is not 15m. A cluster is offline after three intervals without a check-in, but at least 45 min.",
   },
+  requireSecretLabel: {
+    flag: "require-secret-label",
+    fallback: false,
+    usedBy: egressGuarded,
+    description: "Lets Notifications use only the Secrets that have the label signalman.dev/secret=true.",
+  },
   strictEgress: {
     flag: "strict-egress",
     fallback: false,

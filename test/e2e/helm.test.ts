@@ -76,6 +76,10 @@ test("for Gitea it asks for the token and not for an App, and may read that Secr
   expect(notes).not.toMatch(/GitHub|signalman setup/);
   await shell(`TOKEN=x; ${/kubectl create secret .*/.exec(notes)?.[0] ?? "false"}`);
   expect(await shell(forGitea)).not.toMatch(/token/);
+  const advice = "--set secrets.requireLabel=true";
+  expect(notes).toContain(advice);
+  await shell(/kubectl label secret signalman-gitea .*/.exec(await shell(`${forGitea} ${advice}`))?.[0] ?? "false");
+  expect(await shell(`${forGitea} ${advice}`)).not.toContain("kubectl label");
   const servers = "kubectl get clusternotification deployments --output='jsonpath={.spec.destinations[*].*.apiUrl}'";
   expect(await shell(servers)).toBe("https://gitea.example.com https://gitea.example.com");
   const mayRead = (name: string) =>

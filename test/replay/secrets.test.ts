@@ -18,6 +18,7 @@ import { isPermanent } from "../../src/core/rollout/is-permanent.ts";
 import { safeText } from "../../src/core/fleet/errors/read-error.ts";
 import { dumpingErrors, quotingErrors } from "../samples/fleet-errors.ts";
 import { recordingsFolder } from "./replayed.ts";
+import { FedObjects } from "../../src/core/fleet/errors/error-source.ts";
 
 const marker = "zq7Marker";
 const fileOf = (name: string) => resolve(recordingsFolder, name);
@@ -139,4 +140,25 @@ test("a real Fleet's error quotes a Secret's value: `replay` gives field, cause 
     String.raw`ConfigMap \"conf\": metadata.labels: \"[withheld]\": a valid label must be an empty string`,
   );
   expect(comment).toContain("kubectl get bundledeployments -A --field-selector metadata.name=vals-app -o yaml");
+});
+
+test("a Cluster's templateValues are withheld: as they are watched, as they are recorded, and if a recording cannot show them", async () => {
+  const recording = await readRecording(fileOf("beside-gitea/tv.jsonl.gz"));
+  const live = changed(recording, (it) =>
+    (it as { kind: string }).kind === "Cluster"
+      ? { ...(it as object), spec: { templateValues: { note: "MARKERF secret!" } } }
+      : it,
+  );
+  const fed = new FedObjects();
+  const stripped = changed(live, (it) => stripObject(it, fed));
+  expect(JSON.stringify(stripped)).not.toContain("MARKERF");
+  for (const variant of [live, stripped, withAssumedSecrets(recording)]) {
+    const outputs = await outputsOf(variant);
+    expect([outputs.includes("a valid label must be"), outputs.includes("MARKERF")]).toEqual([true, false]);
+  }
+});
+
+test("a Secret's value that is refused as a namespace is withheld", async () => {
+  const outputs = await outputsOf(await readRecording(fileOf("beside-gitea/fed.jsonl.gz")));
+  expect([/namespaces \W+withheld\W+ not found/.test(outputs), outputs.includes("markerb")]).toEqual([true, false]);
 });

@@ -44,6 +44,9 @@ spec:
             {{- if or .shard (not $values.publicUrl) }}
             - --no-app
             {{- end }}
+            {{- if $values.secrets.requireLabel }}
+            - --require-secret-label
+            {{- end }}
             {{- if $values.egress.strict }}
             - --strict-egress
             {{- end }}

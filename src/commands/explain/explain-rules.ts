@@ -4,7 +4,12 @@ import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { compileMatcher } from "../../core/notification/resolving/match.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
 import { parseNotification } from "../../core/notification/schema/parse-notification.ts";
-import { knownPolicy, type RepositoryGrant, repositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
+import {
+  knownPolicy,
+  needsGrant,
+  type RepositoryGrant,
+  repositoryPolicy,
+} from "../../core/notification/resolving/repository-policy.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { NotificationIdentity, Rule } from "../../core/notification/rule.ts";
 import { type TracedRule, traceRule } from "../../core/notification/resolving/trace-rule.ts";
@@ -14,7 +19,6 @@ import { listEach } from "../../kubernetes/list-each.ts";
 import { resources } from "../../kubernetes/resources.ts";
 import { fleetKinds } from "../../kubernetes/watch-fleet.ts";
 import { type GitRepoName, MissingGitRepoError } from "../missing-git-repo-error.ts";
-import { isOnHost } from "../../core/destination/kinds.ts";
 
 /** The messages that Notifications send for a GitRepo, and why. */
 export interface ExplainedRules {
@@ -72,7 +76,7 @@ function resolved(
     .map(({ problem }) => `If that namespace is in use: ${problem.message}`);
   const ungranted = grants.length === 0 ? doubtsWithoutGrant(valid) : [];
   const isSelecting = (it: Notification) => compileMatcher(it)(gitRepo);
-  const needsGrant = grants.length === 0 && !repositoryPolicy([])(gitRepo) && rules.some((it) => isOnHost(it.config));
+  const lacksGrant = grants.length === 0 && !repositoryPolicy([])(gitRepo) && rules.some(needsGrant);
   const grantRemark = `Statuses, comments and deployments of namespace ${gitRepo.namespace} work only if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`;
   return {
     gitRepo,
@@ -89,7 +93,7 @@ function resolved(
       ...problems,
     ],
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
-    remarks: [...(needsGrant ? [grantRemark] : []), ...doubts, ...ungranted.map((it) => it.problem.message)],
+    remarks: [...(lacksGrant ? [grantRemark] : []), ...doubts, ...ungranted.map((it) => it.problem.message)],
   };
 }
 

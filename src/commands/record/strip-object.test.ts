@@ -29,7 +29,11 @@ test.each([
     },
   ],
   ["Job", { backoffLimit: 0, template: { spec: { containers: [] } } }, { backoffLimit: 0 }],
-  ["Cluster", { paused: true, templateValues: values, agentEnvVars: [values] }, { paused: true }],
+  [
+    "Cluster",
+    { paused: true, templateValues: values, agentEnvVars: [values] },
+    { paused: true, templateValues: { values: "not recorded" } },
+  ],
 ])("the spec of a %s has no values and no contents: %j", (kind, spec, stripped) => {
   expect(recorded({ kind, metadata: {}, spec })["spec"]).toEqual(stripped);
 });

@@ -1,5 +1,5 @@
 import { annotationsOf } from "../../core/fleet/annotations.ts";
-import { FedDeployments, isFedBySecret } from "../../core/fleet/errors/error-source.ts";
+import { FedObjects, hasTemplateValues, isFedBySecret } from "../../core/fleet/errors/error-source.ts";
 import { gitValuesOf } from "../../core/fleet/helm-values.ts";
 import { type RawObject, listOf, objectOf } from "../../core/fleet/raw-value.ts";
 import { variantOf } from "../../core/fleet/version.ts";
@@ -29,11 +29,11 @@ const specFields: Readonly<Record<string, string>> = {
  * Keeps what a replay and a bug report need of an object (docs/reference/recordings.md#make-one). A field that is not named here
  * is left out, so a new field of Fleet's cannot bring values into a recording.
  */
-export function stripObject(raw: unknown, fed = new FedDeployments()): unknown {
+export function stripObject(raw: unknown, fed = new FedObjects()): unknown {
   const object = objectOf(raw);
   const kind = String(object["kind"]);
   const [metadata, spec] = [objectOf(object["metadata"]), objectOf(object["spec"])];
-  const isFed = kind === "BundleDeployment" ? fed.follow(object) : kind === "Bundle" && isFedBySecret(spec);
+  const isFed = fed.follow(kind, object);
   return {
     ...pick(object, "apiVersion kind"),
     metadata: { ...pick(metadata, metadataFields), annotations: keptAnnotations(kind, objectOf(metadata["annotations"])) },
@@ -51,7 +51,6 @@ function keptAnnotations(kind: string, annotations: RawObject): RawObject | unde
 
 /** The fields of a spec of which only a part is recorded. */
 function reducedSpec(kind: string, spec: RawObject, isFed: boolean): RawObject {
-  const valuesFrom = isFed ? fedBySecret : [];
   const targets =
     spec["targets"] === undefined ? undefined : listOf(spec["targets"]).map((it) => pick(objectOf(it), targetFields));
   switch (kind) {
@@ -59,9 +58,11 @@ function reducedSpec(kind: string, spec: RawObject, isFed: boolean): RawObject {
       return { repo: addressOf(spec["repo"]), targets };
     case "HelmOp":
       return { helm: chartOf(spec), targets };
+    case "Cluster":
+      return { templateValues: hasTemplateValues(spec) ? { values: "not recorded" } : {} };
     case "Bundle": {
       const isOfHelmOp = spec["helmOpOptions"] !== undefined;
-      const helm = { ...(isOfHelmOp && chartOf(spec)), valuesFrom };
+      const helm = { ...(isOfHelmOp && chartOf(spec)), valuesFrom: isFedBySecret(spec) ? fedBySecret : [] };
       const resources = { count: listOf(spec["resources"]).length, versions: versionsOf({ spec }) };
       // Of the values, a replay needs only whether they are from git, and whether targets may have their own.
       const gitValues = gitValuesOf(spec);
@@ -78,7 +79,7 @@ function reducedSpec(kind: string, spec: RawObject, isFed: boolean): RawObject {
       const reduced = (options: RawObject) => {
         const helm = chartOptions === undefined ? pick(objectOf(options["helm"]), "version") : chartOf(options);
         return {
-          helm: { ...helm, valuesFrom },
+          helm: { ...helm, valuesFrom: isFed ? fedBySecret : [] },
           variant: (chartOptions === undefined && variantOf(options)) || undefined,
           ...pick(options, "keepResources"),
         };

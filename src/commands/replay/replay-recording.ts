@@ -3,7 +3,7 @@ import { anyRepository } from "../../core/notification/resolving/repository-poli
 import type { Send } from "../../core/delivery/stream/effect.ts";
 import { versionsOf } from "../../kubernetes/versions/bundle-versions.ts";
 import { project } from "../../core/fleet/project.ts";
-import { FedDeployments } from "../../core/fleet/errors/error-source.ts";
+import { FedObjects } from "../../core/fleet/errors/error-source.ts";
 import { recordKindOf } from "../../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind } from "../../core/fleet/record.ts";
 import { reportedRelation } from "../../core/message/event-document.ts";
@@ -103,7 +103,7 @@ export async function replayRecording(
 
 async function play({ engine, clock, recording }: { engine: Engine; clock: VirtualClock; recording: Recording }): Promise<void> {
   const firstMs = recording.changes[0]?.ms ?? 0;
-  const fed = new FedDeployments();
+  const fed = new FedObjects();
   let isSynced = false;
   const moveTo = async (ms: number) => {
     while (clock.nextMs() < ms) {
@@ -134,7 +134,7 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
 }
 
 /** Skips objects that do not belong to Fleet. Of a DELETED object, only the kind and uid matter. */
-function fleetChanges(change: RecordedChange, fed: FedDeployments): FleetChange[] {
+function fleetChanges(change: RecordedChange, fed: FedObjects): FleetChange[] {
   const record = project(change.object, { fed, versionsOf });
   if (change.type !== "DELETED") return record === null ? [] : [{ kind: "put", record }];
   const { kind, metadata } = (change.object ?? {}) as { kind?: FleetObjectKind; metadata?: { uid?: string } };

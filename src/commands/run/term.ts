@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { type CoreState, newCoreState } from "../../core/state/core-state.ts";
 import { backoffMs } from "../../core/delivery/stream/backoff.ts";
+import { isKubeconfigAmong } from "../../core/fleet/is-kubeconfig.ts";
 import { limits } from "../../core/limits.ts";
 import { repositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import type { Repository } from "../../core/git/relation.ts";
@@ -28,6 +29,7 @@ import { pause } from "../../clock/pause.ts";
 import { SecretReader } from "../../kubernetes/secret-reader.ts";
 import { missingKinds } from "../../kubernetes/missing-kinds.ts";
 import { type FleetWatch, watchFleet } from "../../kubernetes/watch-fleet.ts";
+import type { SecretPolicy } from "../../secrets/secret-refusal.ts";
 import type { Settings } from "../../settings/settings.ts";
 import type { Health } from "../../telemetry/health.ts";
 import type { Log } from "../../telemetry/log.ts";
@@ -51,7 +53,8 @@ export interface TermOptions {
   readonly github: Pick<GitHub, "clients" | "isOwnHost" | "connect">;
   readonly http: HttpClient;
   readonly instance: Instance;
-  readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl"> & SiteSettings;
+  readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl" | "requireSecretLabel"> &
+    SiteSettings;
   /** Which process this is. */
   readonly identity: string;
   /** NAMESPACE/NAME. */
@@ -164,6 +167,14 @@ export class Term {
     await sweepHistories({ store: this.#histories, state: this.#state, clock, log }, this.#held);
   }
 
+  /** Nothing is sent or asked before the caches are filled, so the inventory has every Cluster. */
+  #secretPolicy(): SecretPolicy {
+    return {
+      requiresLabel: this.#options.settings.requireSecretLabel,
+      isKubeconfig: async (namespace, name) => isKubeconfigAmong(this.#state.inventory.clusters(), namespace, name),
+    };
+  }
+
   #actor(installation: Installation): Actor {
     const { clock, github, http, instance, log, metrics, kubernetes: client, identity } = this.#options;
     const events = new KubernetesEvents({ client, clock, instance: identity, nonce: randomUUID });
@@ -182,7 +193,7 @@ export class Term {
       report: (report) => reporter.report(report),
       warn: (warning) => reporter.warn(warning),
     });
-    const secrets = new SecretReader({ client, signal: this.#held });
+    const secrets = new SecretReader({ client, policy: this.#secretPolicy(), signal: this.#held });
     const secret = (reference: SecretReference) => secrets.read(reference);
     const accounts = new AccountClients({ own: github.clients, connect: github.connect, secret });
     const hostOf = connectHosts({

@@ -1,5 +1,5 @@
 import { conditionOf } from "./condition.ts";
-import { type FedDeployments, deploymentSourceOf, isFedBySecret } from "./errors/error-source.ts";
+import { deploymentSourceOf } from "./errors/error-source.ts";
 import { type ErrorSource, type ErrorText, noError, readResourceError } from "./errors/read-error.ts";
 import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { patchedFields } from "./patched-fields.ts";
@@ -15,7 +15,7 @@ const detailsMax = 20;
 /** A BundleDeployment that belongs to a GitRepo or a HelmOp; null for every other one. */
 export function projectBundleDeployment(
   object: RawObject,
-  { fed }: { readonly fed?: FedDeployments | undefined } = {},
+  { isFed }: { readonly isFed: boolean },
 ): BundleDeploymentRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
@@ -26,7 +26,7 @@ export function projectBundleDeployment(
   const spec = objectOf(object["spec"]);
   const status = objectOf(object["status"]);
   const nonReady = listOf(status["nonReadyStatus"]).map(objectOf);
-  const source = deploymentSourceOf(object, fed?.follow(object) ?? isFedBySecret(spec));
+  const source = deploymentSourceOf(object, isFed);
   return {
     kind: "BundleDeployment",
     uid: metadata.uid,

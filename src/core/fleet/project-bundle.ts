@@ -1,5 +1,5 @@
 import { conditionOf } from "./condition.ts";
-import { isFedBySecret, sourceOf } from "./errors/error-source.ts";
+import { sourceOf } from "./errors/error-source.ts";
 import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { gitValuesOf } from "./helm-values.ts";
 import { readMetadata } from "./metadata.ts";
@@ -15,7 +15,7 @@ export type VersionsOf = (bundle: RawObject) => BundleVersions | undefined;
 /** A Bundle that belongs to a GitRepo or a HelmOp; null for other Bundles, which have no commit. */
 export function projectBundle(
   object: RawObject,
-  { versionsOf }: { readonly versionsOf?: VersionsOf | undefined } = {},
+  { versionsOf, isFed }: { readonly versionsOf?: VersionsOf | undefined; readonly isFed: boolean },
 ): BundleRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
@@ -44,7 +44,7 @@ export function projectBundle(
     withheld: withheldOf({ spec, status }),
     desiredReady: numberOf(objectOf(status["summary"])["desiredReady"]),
     correctsDrift: flagOf(objectOf(spec["correctDrift"])["enabled"]),
-    ready: conditionOf(status, "Ready", sourceOf("bundle", object, isFedBySecret(spec))),
+    ready: conditionOf(status, "Ready", sourceOf("bundle", object, isFed)),
     shard: metadata.shard,
   };
 }

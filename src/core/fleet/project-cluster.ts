@@ -1,7 +1,9 @@
 import { limits } from "../limits.ts";
 import { isComputedNamespace } from "./cluster-namespaces.ts";
 import { readMetadata } from "./metadata.ts";
+import { isPlatformNamespace } from "./platform-namespace.ts";
 import { type RawObject, flagOf, nameOf, objectOf, textsOf, timeMsOf } from "./raw-value.ts";
+import { keyOf } from "./record-key.ts";
 import type { ClusterRecord } from "./record.ts";
 
 /**
@@ -32,5 +34,13 @@ export function projectCluster(
     checkinIntervalMs,
     backMs: 0,
     ...(isRenamed && { deploymentNamespace }),
+    ...kubeconfigSecretOf(objectOf(object["spec"]), metadata.namespace),
   };
+}
+
+/** A tenant's Cluster is not believed about another namespace's Secret. It could stop that namespace's messages. */
+function kubeconfigSecretOf(spec: RawObject, ownNamespace: string): Pick<ClusterRecord, "kubeconfigSecret"> {
+  const [namespace, name] = [nameOf(spec["kubeConfigSecretNamespace"]) || ownNamespace, nameOf(spec["kubeConfigSecret"])];
+  const isBelieved = namespace === ownNamespace || isPlatformNamespace(ownNamespace);
+  return name !== "" && isBelieved ? { kubeconfigSecret: keyOf(namespace, name) } : {};
 }

@@ -1,4 +1,4 @@
-import type { FedDeployments } from "./errors/error-source.ts";
+import { FedObjects } from "./errors/error-source.ts";
 import { projectBundleDeployment } from "./project-bundle-deployment.ts";
 import { type VersionsOf, projectBundle } from "./project-bundle.ts";
 import { projectClusterGroup } from "./project-cluster-group.ts";
@@ -9,7 +9,9 @@ import { projectJob } from "./project-job.ts";
 import { type RawObject, objectOf } from "./raw-value.ts";
 import type { FleetObjectKind, FleetRecord } from "./record.ts";
 
-const projections: Readonly<Record<FleetObjectKind, (object: RawObject, known: ProjectOptions) => FleetRecord | null>> = {
+type Known = ProjectOptions & { readonly isFed: boolean };
+
+const projections: Readonly<Record<FleetObjectKind, (object: RawObject, known: Known) => FleetRecord | null>> = {
   GitRepo: (object) => projectGitRepo(object),
   HelmOp: projectHelmOp,
   Job: projectJob,
@@ -24,8 +26,8 @@ export interface ProjectOptions {
   readonly kind?: FleetObjectKind | undefined;
   /** Fleet's `agentCheckinInterval`, which is in no watched object; absent: Fleet's default. */
   readonly checkinIntervalMs?: number | undefined;
-  /** What earlier versions of the objects have shown. Whoever follows changes keeps one. */
-  readonly fed?: FedDeployments | undefined;
+  /** What the objects before this one have shown. Whoever reads errors keeps one for all kinds. */
+  readonly fed?: FedObjects | undefined;
   /** Reads a Bundle's files (kubernetes/versions). Without it, Bundles have no versions. */
   readonly versionsOf?: VersionsOf | undefined;
 }
@@ -37,7 +39,7 @@ export interface ProjectOptions {
 export function project(object: unknown, options: ProjectOptions = {}): FleetRecord | null {
   const raw = objectOf(object);
   const wanted = options.kind ?? raw["kind"];
-  return typeof wanted === "string" && Object.hasOwn(projections, wanted)
-    ? projections[wanted as FleetObjectKind](raw, options)
-    : null;
+  if (typeof wanted !== "string" || !Object.hasOwn(projections, wanted)) return null;
+  const isFed = (options.fed ?? new FedObjects()).follow(wanted, raw);
+  return projections[wanted as FleetObjectKind](raw, { ...options, isFed });
 }

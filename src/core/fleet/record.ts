@@ -190,6 +190,8 @@ export interface ClusterRecord {
   readonly checkinIntervalMs: number;
   /** `status.namespace`, where its BundleDeployments are. Absent if it is the name that Fleet computes. */
   readonly deploymentNamespace?: string;
+  /** `namespace/name` of the Secret with which Fleet administers it. Absent if its agent registered by itself. */
+  readonly kubeconfigSecret?: string;
 }
 
 export interface ClusterGroupRecord {

@@ -95,6 +95,12 @@ describe("what is installed", () => {
 });
 
 describe("the settings of `run`", () => {
+  test("a label on Secrets is required only on request", () => {
+    const isRequired = (set: readonly string[]) =>
+      JSON.stringify([...render({ set }).values()]).includes("--require-secret-label");
+    expect([isRequired([]), isRequired(["secrets.requireLabel=true"])]).toEqual([false, true]);
+  });
+
   test("come from the chart's values", () => {
     const pods = podsOf(
       render({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { FedDeployments, deploymentSourceOf, isFedBySecret } from "./error-source.ts";
+import { FedObjects, deploymentSourceOf, isFedBySecret } from "./error-source.ts";
 
 const fed = { helm: { valuesFrom: [{ configMapKeyRef: { name: "a" } }, { secretKeyRef: { name: "b" } }] } };
 
@@ -17,9 +17,9 @@ test.each([
 });
 
 test("a BundleDeployment counts as fed until it runs well without the Secret", () => {
-  const deployments = new FedDeployments();
+  const deployments = new FedObjects();
   const follow = (options: object, [wanted, applied]: string, deployed: string) =>
-    deployments.follow({
+    deployments.follow("BundleDeployment", {
       metadata: { uid: "u" },
       spec: { deploymentID: wanted, options },
       status: { appliedDeploymentID: applied, conditions: [{ type: "Deployed", status: deployed }] },
@@ -31,6 +31,24 @@ test("a BundleDeployment counts as fed until it runs well without the Secret", (
   expect(follow({}, "ca", "True")).toBe(true);
   expect(follow({}, "cc", "True")).toBe(false);
   expect(follow({}, "dc", "False")).toBe(false);
+});
+
+test("a Cluster's templateValues feed what is on that cluster, and the Bundles that can target it", () => {
+  const objects = new FedObjects();
+  const cluster = (namespace: string, templateValues: object) =>
+    objects.follow("Cluster", { metadata: { namespace, name: "oslo" }, spec: { templateValues } });
+  const bundleIn = (namespace: string) => objects.follow("Bundle", { metadata: { namespace } });
+  const failingOn = (name: string) =>
+    objects.follow("BundleDeployment", {
+      metadata: { uid: name, labels: { "fleet.cattle.io/cluster-namespace": "team-a", "fleet.cattle.io/cluster": name } },
+      status: { conditions: [{ status: "False" }] },
+    });
+  cluster("team-a", { password: "x" });
+  expect([failingOn("oslo"), failingOn("rome"), bundleIn("team-a"), bundleIn("team-b")]).toEqual([true, false, true, false]);
+  cluster("team-a", {});
+  expect([failingOn("oslo"), bundleIn("team-a")]).toEqual([true, false]);
+  cluster("fleet-default", { password: "x" });
+  expect(bundleIn("team-b")).toBe(true);
 });
 
 test("the command holds nothing that a shell would run", () => {

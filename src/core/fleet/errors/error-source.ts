@@ -1,3 +1,4 @@
+import { isPlatformNamespace } from "../platform-namespace.ts";
 import { type RawObject, listOf, nameOf, objectOf } from "../raw-value.ts";
 import type { ErrorSource } from "./read-error.ts";
 
@@ -32,24 +33,52 @@ function namesSecret(options: RawObject): boolean {
   );
 }
 
-/**
- * Remembers the BundleDeployments that a Secret has fed. When a commit removes `valuesFrom`, the spec changes first. The old error
- * stays until the agent answers, and the live resources keep the values until it has applied the commit.
- */
-export class FedDeployments {
-  readonly #uids = new Set<string>();
+export function hasTemplateValues(clusterSpec: RawObject): boolean {
+  return Object.keys(objectOf(clusterSpec["templateValues"])).length > 0;
+}
 
-  /** Takes each version of a BundleDeployment in order. Returns true if its errors may quote a Secret. */
-  follow(object: RawObject): boolean {
-    const uid = nameOf(objectOf(object["metadata"])["uid"]);
-    const spec = objectOf(object["spec"]);
-    if (isFedBySecret(spec)) this.#uids.add(uid);
-    else if (this.#uids.has(uid) && runsWell(spec, objectOf(object["status"]))) this.#uids.delete(uid);
-    return this.#uids.has(uid);
+/**
+ * Finds the objects whose errors may quote secret values: a Secret's, or a Cluster's `templateValues`. Fleet does not show which
+ * bundles use the latter, so they count for every bundle on the cluster. Clusters must be followed before the other kinds.
+ */
+export class FedObjects {
+  /**
+   * The uids of the BundleDeployments that were fed. When a commit removes `valuesFrom`, the spec changes first. The old error stays
+   * until the agent answers, and the live resources keep the values until it has applied the commit.
+   */
+  readonly #deployments = new Set<string>();
+  /** The names of the Clusters that have `templateValues`, by namespace. A deleted one stays, since its errors outlive it. */
+  readonly #clusters = new Map<string, Set<string>>();
+
+  /** Takes each version of an object in order. Returns true if its errors may quote a secret value. */
+  follow(kind: string, object: RawObject): boolean {
+    const [metadata, spec] = [objectOf(object["metadata"]), objectOf(object["spec"])];
+    if (kind === "BundleDeployment") return this.#followDeployment(metadata, spec, objectOf(object["status"]));
+    const namespace = nameOf(metadata["namespace"]);
+    if (kind === "Cluster") this.#followCluster(namespace, nameOf(metadata["name"]), spec);
+    // Fleet renders a Bundle's values for each cluster, and puts the error on the Bundle.
+    return (
+      kind === "Bundle" &&
+      (isFedBySecret(spec) || [...this.#clusters.keys()].some((it) => it === namespace || isPlatformNamespace(it)))
+    );
   }
 
   forget(uid: string): void {
-    this.#uids.delete(uid);
+    this.#deployments.delete(uid);
+  }
+
+  #followCluster(namespace: string, name: string, spec: RawObject): void {
+    const names = this.#clusters.get(namespace) ?? new Set<string>();
+    if (hasTemplateValues(spec)) this.#clusters.set(namespace, names.add(name));
+    else if (names.delete(name) && names.size === 0) this.#clusters.delete(namespace);
+  }
+
+  #followDeployment(metadata: RawObject, spec: RawObject, status: RawObject): boolean {
+    const [uid, labels] = [nameOf(metadata["uid"]), objectOf(metadata["labels"])];
+    const clusters = this.#clusters.get(nameOf(labels["fleet.cattle.io/cluster-namespace"]));
+    if (isFedBySecret(spec) || clusters?.has(nameOf(labels["fleet.cattle.io/cluster"]))) this.#deployments.add(uid);
+    else if (this.#deployments.has(uid) && runsWell(spec, status)) this.#deployments.delete(uid);
+    return this.#deployments.has(uid);
   }
 }
 

@@ -56,6 +56,32 @@ describe("which namespace may report to which repository", () => {
   });
 });
 
+describe("a webhook that the platform shares", () => {
+  const auth = "auth: { bearer: { secretRef: { namespace: signalman, name: host, key: token } } }";
+  const shared = clusterNotification(`destinations:
+      - { name: recipe, webhook: { url: "https://git.example.com/{{commit}}", perCommit: true, format: template, body: "{}", ${auth} } }
+      - { name: by-path, webhook: { url: "https://git.example.com/{{gitRepo.owner}}/{{gitRepo.repository}}", ${auth} } }
+      - { name: one-project, webhook: { url: "https://git.example.com/42/statuses/{{commit}}", ${auth} } }
+      - { name: audit, webhook: { url: "https://audit.example.com/{{commit}}?of={{gitRepo.repository}}", ${auth} } }`);
+  const policy = repositoryPolicy([
+    { namespace: "team-b", repository: "acme/shop" },
+    { namespace: "team-c", repository: "acme/shop", only: "comments" },
+  ]);
+
+  test.each([
+    ["fleet-default", "acme/shop", true],
+    ["team-b", "acme/shop", true],
+    ["team-b", "acme/payments", false],
+    ["team-c", "acme/shop", false],
+    ["team-a", "acme/shop", false],
+    ["team-a", "no-owner", false],
+  ])("writes for %s to %s: %s", (namespace, path, isAllowed) => {
+    const { rules, problems } = resolveRules([shared], { policy }).rulesOf(gitRepo(asked(namespace, path)));
+    expect(rules.map((it) => it.destination)).toEqual([...(isAllowed ? ["recipe", "by-path", "one-project"] : []), "audit"]);
+    expect(problems.map((it) => it.problem.code)).toEqual(isAllowed ? [] : Array(3).fill("RepositoryNotAllowed"));
+  });
+});
+
 describe("the rules of a GitRepo that may not report to its repository", () => {
   const written = notification(
     `destinations:

@@ -1,10 +1,11 @@
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
+import { withoutCredentials } from "../../fleet/without-credentials.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
 import { compileGlob } from "./glob.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";
 import type { Rule } from "../rule.ts";
-import { isOnHost } from "../../destination/kinds.ts";
+import { isOnHost, isWebhook } from "../../destination/kinds.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type HostAccount, hostTitleOf, secretOfAccount } from "../../destination/account.ts";
 
@@ -89,22 +90,35 @@ export function knownPolicy(grants: readonly RepositoryGrant[]): RepositoryPolic
   return grants.length === 0 ? anyRepository : repositoryPolicy(grants);
 }
 
+/** A URL whose path lets the GitRepo choose the repository, or the commit that gets a status. */
+const placeInPath = /^[^?]*(?:\{\{[^}]*\b(?:owner|project|repo|repository)\b|\/statuses\/\{\{|\}\}\/statuses\b)/;
+
+/** True if a rule writes to the GitRepo's repository: on a git host, or as a webhook with the platform's credentials. */
+export function needsGrant({ config, notification, inheritsNoSecret }: Rule): boolean {
+  if (!isWebhook(config)) return isOnHost(config);
+  if (notification.kind !== "ClusterNotification" || inheritsNoSecret === true) return false;
+  const hasCredentials = config.auth.kind !== "none" || Boolean(config.tls?.client);
+  return config.perCommit === true || (hasCredentials && placeInPath.test(config.url));
+}
+
 /** Drops the rules that the GitRepo's namespace has no grant for. The problems appear in the condition of each Notification. */
 export function settlePolicy(
   rules: readonly Rule[],
   { gitRepo, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },
 ): { readonly rules: readonly Rule[]; readonly problems: readonly NotificationProblem[] } {
   const { namespace, repo } = gitRepo;
-  if (policy({ namespace, repo, needsFullGrant: true })) return { rules, problems: [] };
-  const mayComment = policy({ namespace, repo });
-  const isAllowed = (it: Rule) => !isOnHost(it.config) || (mayComment && isComment(it));
+  const isGranted = policy({ namespace, repo, needsFullGrant: true });
+  // The policy allows every address that names no repository, but a webhook would still be sent for it.
+  if (isGranted && trustOf(namespace, policy) !== "none") return { rules, problems: [] };
+  const mayComment = !isGranted && policy({ namespace, repo });
+  const isAllowed = (it: Rule) => (isOnHost(it.config) ? isGranted || (mayComment && isComment(it)) : !needsGrant(it));
   const refused = rules.filter((it) => !isAllowed(it) && !it.suspended);
   return { rules: rules.filter(isAllowed), problems: refused.map((it) => refusal(it, { gitRepo, mayComment })) };
 }
 
 /** The sentence that proposes a grant in a message. */
 export function proposeGrant({ namespace, repository, only }: RepositoryGrant): string {
-  const grant = `${namespace}=${repository.replaceAll(" ", "?")}${only === undefined ? "" : `:${only}`}`;
+  const grant = `${namespace}=${repository.replaceAll(/[^\w./~*-]/g, "?")}${only === undefined ? "" : `:${only}`}`;
   return `Signalman's administrator can allow it with ${grant} in the chart's value repositoryPolicy, or with --repository-policy ${grant}.`;
 }
 
@@ -113,13 +127,13 @@ function isComment({ config }: Rule): boolean {
 }
 
 function refusal(rule: Rule, { gitRepo, mayComment }: { gitRepo: SelectedGitRepo; mayComment: boolean }): NotificationProblem {
-  const { notification, destination, account } = rule;
+  const { notification, destination, account, config } = rule;
   const { namespace, name, repo } = gitRepo;
   const repository = parseRepository(repo);
-  const path = repository === null ? repo : `${repository.owner}/${repository.name}`;
+  const path = repository === null ? withoutCredentials(repo) : `${repository.owner}/${repository.name}`;
   const message =
     `Destination "${destination}" is not sent for GitRepo ${namespace}/${name}: namespace ${namespace} ` +
-    `${mayComment ? "may only comment in" : "may not report to"} ${path} on ${hostTitleOf(account)}. ` +
+    `${mayComment ? "may only comment in" : "may not report to"} ${path}${isOnHost(config) ? ` on ${hostTitleOf(account)}` : ""}. ` +
     proposeGrant({ namespace, repository: path, ...(isComment(rule) && { only: "comments" }) });
   return { notification, problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message } };
 }

@@ -1,0 +1,34 @@
+import { type RawObject, listOf, nameOf, objectOf } from "../core/fleet/raw-value.ts";
+
+/** Whoever may change a Secret offers it to Signalman by setting this label to "true". */
+export const secretLabel = "signalman.dev/secret";
+
+/** The types that Kubernetes, Fleet, Rancher, Cluster API and Helm keep for themselves. */
+const reservedType =
+  /^(?:kubernetes\.io\/service-account-token$|(?:[^/]*\.)?(?:bootstrap\.kubernetes\.io|cattle\.io|cluster\.x-k8s\.io|helm\.sh)\/)/;
+
+export interface SecretPolicy {
+  readonly requiresLabel: boolean;
+  /** True if a Cluster names the Secret as its `kubeConfigSecret`. */
+  readonly isKubeconfig: (namespace: string, name: string) => Promise<boolean>;
+}
+
+/** Why no Notification may use a Secret, as words that follow its name; "" if it may be used (docs/guide/security.md#secrets). */
+export async function refusalOf(secret: RawObject, { requiresLabel, isKubeconfig }: SecretPolicy): Promise<string> {
+  const metadata = objectOf(secret["metadata"]);
+  if (nameOf(objectOf(metadata["labels"])[secretLabel]).toLowerCase() === "true") return "";
+  const [namespace, name, type] = [nameOf(metadata["namespace"]), nameOf(metadata["name"]), nameOf(secret["type"])];
+  const offer = `kubectl label secret ${name} --namespace ${namespace} ${secretLabel}=true --overwrite`;
+  const remedy = `Name a Secret that was made for this destination. If this one is meant to be sent, its owner runs: ${offer}`;
+  if (reservedType.test(type)) return `has the type ${type}, which holds a cluster's own credentials or values. ${remedy}`;
+  if (looksLikeKubeconfig(secret) || (await isKubeconfig(namespace, name))) return `holds a cluster's credentials. ${remedy}`;
+  return requiresLabel ? `lacks the label that offers it to Signalman. Run: ${offer}` : "";
+}
+
+/** Rancher makes the Secret before Fleet's Cluster names it, and it can outlive that Cluster. */
+function looksLikeKubeconfig({ metadata, data }: RawObject): boolean {
+  const isOfCluster = ({ kind, apiVersion }: RawObject) => kind === "Cluster" && reservedType.test(nameOf(apiVersion));
+  if (listOf(objectOf(metadata)["ownerReferences"]).some((it) => isOfCluster(objectOf(it)))) return true;
+  const { value } = objectOf(data);
+  return typeof value === "string" && /\bkind"?: ?"?Config\b/.test(Buffer.from(value, "base64").toString());
+}
