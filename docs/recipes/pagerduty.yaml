@@ -8,6 +8,8 @@ metadata:
   name: pagerduty
   namespace: fleet-default
 spec:
+  # While the git host is down, a page waits this long for the order of the commits.
+  timing: { maxHold: 30s }
   destinations:
     - name: pagerduty
       events: [GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]

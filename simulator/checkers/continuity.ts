@@ -6,7 +6,7 @@ import type { Checker, Violation } from "./violation.ts";
 
 /**
  * Checks that under `every` each message continues from the previous one, even across a receiver's outage. `previousCommit` must
- * be the receiver's last position, and "deployed" may name only pull requests merged since the last "deployed".
+ * be the receiver's last position, and "deployed" may name only pull requests merged since the last one that had its list.
  */
 export const continuity: Checker = (world) => {
   return [...toldStreams(world.ledger.of("hook"))].flatMap(([stream, told]) =>
@@ -29,7 +29,7 @@ function broken(world: ObservedWorld, told: readonly ToldEvent[]): readonly { ev
       const known = knownBefore(world, deployed, event);
       if (known.length > 0) found.push({ event, text: `with #${known.join(", #")}, which came in before ${deployed.at}` });
     }
-    if (event.type === "GitRepoReady" || event.type === "GitRepoRolledBack") deployed = event;
+    if ((event.type === "GitRepoReady" || event.type === "GitRepoRolledBack") && !event.pullRequestsPending) deployed = event;
     before = event;
   }
   return found;

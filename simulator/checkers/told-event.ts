@@ -22,6 +22,7 @@ export interface ToldEvent {
   readonly rolledBackTo: string;
   /** The pull requests' numbers. */
   readonly pullRequests: readonly number[];
+  readonly pullRequestsPending: boolean;
 }
 
 interface EventBody {
@@ -37,6 +38,7 @@ interface EventBody {
     readonly rolledBackTo: string;
     /** Absent in the template that stories use. */
     readonly pullRequests?: readonly { readonly number: number }[];
+    readonly pullRequestsPending?: boolean;
   };
 }
 
@@ -67,6 +69,7 @@ function readEvent(hook: Hook): ToldEvent {
     rolledBackFrom,
     rolledBackTo,
     pullRequests: pullRequests.map((it) => it.number),
+    pullRequestsPending: data.pullRequestsPending === true,
   };
 }
 

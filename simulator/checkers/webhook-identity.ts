@@ -25,6 +25,8 @@ function saidTwice(world: ObservedWorld, told: readonly ToldEvent[]): Violation[
     // A GitRepo that was pointed to another repository and back starts again, even if nothing was sent meanwhile.
     if (event.relation === "first" && world.find(event.gitRepo).formerly !== undefined) return [];
     const says = (it: ToldEvent) => [it.type, it.at, it.commit, it.rolledBackFrom, it.uid].join(" ");
+    // A success that came without its pull requests is followed by one that has them.
+    if (event.type === "GitRepoReady" && before.pullRequestsPending && !event.pullRequestsPending) return [];
     if (says(before) !== says(event)) return [];
     return [
       { promise: "webhook identity", ms: event.hook.ms, text: `${event.hook.stream} was told ${says(event)} under two ids` },

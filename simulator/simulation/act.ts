@@ -92,6 +92,7 @@ export type ActKind =
   | keyof typeof weights
   | keyof typeof stagedWeights
   | "outage"
+  | "questionOutage"
   | "pushRefused"
   | keyof typeof clusterWeights
   | keyof typeof leaseWeights

@@ -25,7 +25,7 @@ export type Fault = FaultAt<FaultPlace>;
 export interface Outage {
   readonly place: FaultPlace;
   readonly fault: Fault;
-  /** A receiver's host; "" for all requests at that place. */
+  /** A receiver's host, or a kind of question; "" for all requests at that place. */
   readonly host: string;
 }
 
@@ -76,17 +76,22 @@ export class FaultPlan {
     return () => void this.#outages.delete(outage);
   }
 
-  /** `host` is the receiver, if the request is a webhook. */
+  /** `host` is as in `Outage`. */
   draw<Place extends FaultPlace>(place: Place, host = ""): FaultAt<Place> | null {
+    const lasting = this.outageAt(place, host);
+    if (lasting !== null || this.#isOver || !this.#dice.chance(this.#rates[place])) return lasting;
+    this.#inject(place);
+    return this.#dice.pick<(typeof faults)[Place][number]>(this.#kinds[place]);
+  }
+
+  outageAt<Place extends FaultPlace>(place: Place, host: string): FaultAt<Place> | null {
     if (this.#isOver) return null;
     for (const outage of this.#outages) {
       if (outage.place !== place || (outage.host !== "" && outage.host !== host)) continue;
       this.#inject(place);
       return outage.fault as FaultAt<Place>;
     }
-    if (!this.#dice.chance(this.#rates[place])) return null;
-    this.#inject(place);
-    return this.#dice.pick<(typeof faults)[Place][number]>(this.#kinds[place]);
+    return null;
   }
 
   #inject(place: FaultPlace): void {

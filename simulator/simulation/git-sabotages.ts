@@ -1,6 +1,7 @@
 import type { RepositoryHost } from "../../src/ports/ports.ts";
-import { type Sabotage, sabotage, withTiming } from "./sabotage.ts";
+import { eachTurn, type Sabotage, sabotage, withTiming } from "./sabotage.ts";
 import { tenantNamespace } from "./tenant-server.ts";
+import { stopAwaitingDetails } from "../../src/core/delivery/stream/obstacles.ts";
 
 /** Sabotages of how the product learns and uses git history. */
 export const gitSabotages: Readonly<Record<string, Sabotage>> = {
@@ -31,6 +32,9 @@ export const gitSabotages: Readonly<Record<string, Sabotage>> = {
   }),
   "history-not-waited-for": sabotage("a webhook waits only a second for an answer about history", {
     notification: withTiming({ maxHold: "1s" }),
+  }),
+  "details-waited-for": sabotage("an outcome waits until its pull requests are known", {
+    clock: (clock, state) => eachTurn(clock, state, ({ delivery }) => delivery.streams.forEach((it) => stopAwaitingDetails(it))),
   }),
   "head-not-asked": sabotage("Fleet's commit is assumed to be the branch's head on GitHub", { host: agreeing }),
   "tenant-answers-for-all": sabotage("every namespace reads the history that a tenant's server gave", {

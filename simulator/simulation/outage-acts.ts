@@ -26,10 +26,14 @@ const meanwhile = { push: 10, pushBad: 3, merge: 3, revert: 1, forcePush: 1, pin
 
 /** An outage that begins during a story, and the acts until it ends. Usually empty. */
 export function outageStory(seed: number, startMs: number): readonly Act[] {
-  const dice = new Dice(seed).fork("outage");
+  return (["outage", "questionOutage"] as const).flatMap((kind) => storyOf(kind, seed, startMs));
+}
+
+function storyOf(kind: Act["kind"], seed: number, startMs: number): readonly Act[] {
+  const dice = new Dice(seed).fork(kind);
   if (!dice.chance(share)) return [];
   const fromMs = startMs + dice.between(0, 60_000);
-  const outage: Act = { atMs: fromMs, kind: "outage", seed: dice.fork("outage").seed };
+  const outage: Act = { atMs: fromMs, kind, seed: dice.fork("outage").seed };
   const toMs = fromMs + lengthMs(new Dice(outage.seed));
   const acts = Array.from({ length: dice.between(1, 12) }, (_, index): Act => {
     return {
@@ -58,6 +62,17 @@ export function beginOutage({ world, dice }: Scene): void {
     for (const restore of restores) restore();
     if (isTold) world.feed({ kind: "installed" });
   });
+}
+
+/** The kinds of question that random worlds ask, with the relative frequency of their outages. */
+const questionKinds = { pullRequests: 5, pullRequest: 1, relation: 1, branchHead: 1 } as const;
+
+/** Fails one kind of question alone, for a while or for as long as the world has faults. */
+export function beginQuestionOutage({ world, dice }: Scene): void {
+  const [host, isLasting] = [dice.weighted(questionKinds), dice.chance(0.3)];
+  world.tell(`the question ${host} fails ${isLasting ? "from now on" : `for ${Math.round(lengthMs(dice) / 1_000)} s`}`);
+  const restore = world.faults.takeDown({ place: "ask", fault: "unavailable", host });
+  if (!isLasting) world.clock.wakeAt(world.nowMs + lengthMs(dice), restore);
 }
 
 /** The outage's duration. It depends only on the act's seed. */

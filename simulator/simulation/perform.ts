@@ -20,7 +20,7 @@ import { type Act, type ActKind, redeploying } from "./act.ts";
 import { changeContext, changeTiming, removeDestination, returnDestination, rewriteWebhook } from "./destination-acts.ts";
 import { Dice } from "./dice.ts";
 import { addNotification, changeTeam, removeNotification, suspend } from "./notification-acts.ts";
-import { beginOutage } from "./outage-acts.ts";
+import { beginOutage, beginQuestionOutage } from "./outage-acts.ts";
 import { muteGitRepo } from "./mute-git-repo.ts";
 import { pauseGitRepo } from "./pause-git-repo.ts";
 import { dealt, moveGitRepo, shardLabels } from "./shard-acts.ts";
@@ -137,6 +137,7 @@ const acts: Readonly<Record<ActKind, (scene: Scene) => void>> = {
   },
   kill: ({ world, dice }) => (dice.chance(0.5) ? world.kill("by the story") : world.stop()),
   outage: (scene) => beginOutage(scene),
+  questionOutage: (scene) => beginQuestionOutage(scene),
   uninstall: ({ world }) => setInstalled(world, { isInstalled: false, isTold: false }),
   install: ({ world, dice }) => setInstalled(world, { isInstalled: true, isTold: dice.chance(0.5) }),
   rotateSecret({ world }) {

@@ -65,10 +65,16 @@ export class QuestionTimeline {
     });
   }
 
-  /** How long processes waited in the span for answers about a commit. Infinity after a refusal, which is retried hourly. */
-  waitedMs(sha: string, [fromMs, toMs]: readonly [fromMs: number, toMs: number]): number {
+  /** How late answers about a commit may make its messages in the span: the wait for the order, and a minute at most for the rest. */
+  waitedMs(sha: string, span: readonly [fromMs: number, toMs: number]): number {
+    const forOrder = this.#waits.filter((it) => it.text.startsWith("relation "));
+    return Math.min(this.#sumMs(this.#waits, sha, span), this.#sumMs(forOrder, sha, span) + 60_000);
+  }
+
+  /** Infinity after a refusal, which may be retried only after an hour. */
+  #sumMs(waits: readonly Wait[], sha: string, [fromMs, toMs]: readonly [fromMs: number, toMs: number]): number {
     let [sumMs, untilMs] = [0, fromMs];
-    for (const wait of this.#waits) {
+    for (const wait of waits) {
       if (!isAbout(wait, sha) || wait.fromMs > toMs || endOf(wait) < fromMs) continue;
       if (wait.isRefused) return Infinity;
       const endMs = Math.min(endOf(wait), toMs);

@@ -13,9 +13,16 @@ interface WrittenDestination {
 const plainContext = "fleet/{{gitRepo.namespace}}/{{gitRepo.name}}{{#if target.name}} ({{target.name}}){{/if}}";
 
 /** The fields of `format: event` that the checkers read. The template sends them and adds `isTemplate`. */
-const data = ["gitRepo", "target", "commit", "previousCommit", "relation", "rolledBackFrom", "rolledBackTo"].map(
-  (it) => `"${it}": {{json ${it}}}`,
-);
+const data = [
+  "gitRepo",
+  "target",
+  "commit",
+  "previousCommit",
+  "relation",
+  "rolledBackFrom",
+  "rolledBackTo",
+  "pullRequestsPending",
+].map((it) => `"${it}": {{json ${it}}}`);
 const template = `{"type": {{json type}}, "timestamp": {{json timestamp}}, "isTemplate": true, "data": {${data.join(", ")}} }`;
 
 /** The longest timings of any world. A check that is valid for shorter timings is valid for these too. */

@@ -33,9 +33,16 @@ interface Range {
 
 type Unavailable = Extract<Awaited<ReturnType<RepositoryHost["relation"]>>, { kind: "unavailable" }>;
 
+type Drawing = "draw" | "outageAt";
+
+/** After this time a process has forgotten a range, and may need it anew. */
+const furtherLooksMs = 3_600_000;
+
 /** GitHub's answers about history for one process. They are always true, but may be late or missing. */
 export class SimulatedHost implements RepositoryHost {
   readonly #options: HostOptions;
+  /** When each range was answered. */
+  readonly #answeredMs = new Map<string, number>();
 
   constructor(options: HostOptions) {
     this.#options = options;
@@ -46,7 +53,13 @@ export class SimulatedHost implements RepositoryHost {
   }
 
   async pullRequests(question: Range): ReturnType<RepositoryHost["pullRequests"]> {
-    return await this.#noted("pullRequests", question, async () => await this.#pullRequests(question));
+    const key = JSON.stringify(question);
+    // Nothing waits for a further look at a range, so it is not in the timeline. It meets only outages.
+    if ((this.#answeredMs.get(key) ?? -Infinity) > this.#options.now() - furtherLooksMs)
+      return await this.#pullRequests(question, "outageAt");
+    const answer = await this.#noted("pullRequests", question, async () => await this.#pullRequests(question, "draw"));
+    if (answer.kind === "pullRequests") this.#answeredMs.set(key, this.#options.now());
+    return answer;
   }
 
   async #noted<Answer extends { readonly kind: string }>(
@@ -64,7 +77,7 @@ export class SimulatedHost implements RepositoryHost {
   }
 
   async #relation(question: Range): ReturnType<RepositoryHost["relation"]> {
-    const denied = await this.#ask();
+    const denied = await this.#ask("relation");
     if (denied !== null) return denied;
     const repository = this.#find(question.repository);
     if (repository === null) return { kind: "noRepository", reason: "404" };
@@ -76,7 +89,7 @@ export class SimulatedHost implements RepositoryHost {
   /** The branch head is always up to date, unlike the data of new commits: Fleet gets the same head from git. */
   async branchHead(question: Parameters<RepositoryHost["branchHead"]>[0]): ReturnType<RepositoryHost["branchHead"]> {
     if (question.isRoutine === true) this.#options.questions.routineCount += 1;
-    const denied = await this.#ask();
+    const denied = await this.#ask("branchHead");
     if (denied !== null) return denied;
     const repository = this.#find(question.repository);
     if (repository === null) return { kind: "noRepository", reason: "404" };
@@ -84,8 +97,8 @@ export class SimulatedHost implements RepositoryHost {
     return sha === null ? { kind: "commitNotKnown" } : { kind: "head", sha };
   }
 
-  async #pullRequests(question: Range): ReturnType<RepositoryHost["pullRequests"]> {
-    const denied = await this.#ask();
+  async #pullRequests(question: Range, drawing: Drawing): ReturnType<RepositoryHost["pullRequests"]> {
+    const denied = await this.#ask("pullRequests", drawing);
     if (denied !== null) return denied;
     const repository = this.#find(question.repository);
     if (repository === null) return { kind: "noRepository", reason: "404" };
@@ -101,7 +114,7 @@ export class SimulatedHost implements RepositoryHost {
   async pullRequest(question: { repository: Repository; number: number }): Promise<HostAnswer<"pullRequest">> {
     const asked = { repository: question.repository, base: "", head: `#${question.number}` };
     return await this.#noted("pullRequest", asked, async () => {
-      const denied = await this.#ask();
+      const denied = await this.#ask("pullRequest");
       if (denied !== null) return denied;
       const repository = this.#find(question.repository);
       if (repository === null) return { kind: "noRepository", reason: "404" };
@@ -111,7 +124,7 @@ export class SimulatedHost implements RepositoryHost {
   }
 
   async openPullRequests(question: { repository: Repository; branch: string }): Promise<HostAnswer<"openPullRequests">> {
-    const denied = await this.#ask();
+    const denied = await this.#ask("openPullRequests");
     if (denied !== null) return denied;
     const repository = this.#find(question.repository);
     if (repository === null) return { kind: "noRepository", reason: "404" };
@@ -120,7 +133,7 @@ export class SimulatedHost implements RepositoryHost {
   }
 
   async commit(question: { repository: Repository; commit: string }): Promise<HostAnswer<"commit">> {
-    const denied = await this.#ask();
+    const denied = await this.#ask("commit");
     if (denied !== null) return denied;
     const repository = this.#find(question.repository);
     if (repository === null) return { kind: "noRepository", reason: "404" };
@@ -128,19 +141,22 @@ export class SimulatedHost implements RepositoryHost {
   }
 
   /** null if GitHub answers. */
-  async #ask(): Promise<Unavailable | null> {
+  async #ask(kind: keyof RepositoryHost, drawing: Drawing = "draw"): Promise<Unavailable | null> {
     const { asker } = this.#options;
-    const { status, headers } = await askConsiderately(asker, { isQuestion: true, send: async () => await this.#send() });
+    const { status, headers } = await askConsiderately(asker, {
+      isQuestion: true,
+      send: async () => await this.#send(kind, drawing),
+    });
     if (status === 200) return null;
     const reason = `GitHub ${status}`;
     return { kind: "unavailable", retryAtMs: restUntil({ status, headers, reason }, asker.now()), reason };
   }
 
-  async #send(): Promise<Answer> {
+  async #send(kind: string, drawing: Drawing): Promise<Answer> {
     const { life, faults, now, rateLimit } = this.#options;
     await life.goOn();
     rateLimit.depart(life, now());
-    const fault = faults.draw("ask");
+    const fault = faults[drawing]("ask", kind);
     if (fault === "killAfter") return await life.dieHere("while it asked about history");
     if (fault === "slow") await life.sleep(faults.slownessMs());
     if (fault === "limited") rateLimit.use("primary", now() + faults.rateLimitMs());

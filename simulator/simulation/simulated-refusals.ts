@@ -17,7 +17,10 @@ export interface Asked {
 /** Records the requests that GitHub refused permanently, and those that were repeated before a retry could help. */
 export class SimulatedRefusals {
   /** Until when each request must not be repeated for a stream's current message. Another message may be sent at once. */
-  readonly #streams = new Map<string, { readonly about: string; readonly untilMs: Map<string, number> }>();
+  readonly #streams = new Map<
+    string,
+    { readonly about: string; readonly untilMs: Map<string, number>; readonly counts: Map<string, number> }
+  >();
   /** True after any refusal, because the retry may take an hour. That includes a commit that stays unknown to GitHub. */
   hasParked = false;
   /** Counts the changes that may fix a refusal. Refusals of requests sent before a change are ignored. */
@@ -33,14 +36,19 @@ export class SimulatedRefusals {
     const { message } = data as { message: string };
     const key = `${process} ${stream}`;
     const known = this.#streams.get(key);
-    const untilMs = known?.about === about ? known.untilMs : new Map<string, number>();
+    const { untilMs, counts } =
+      known?.about === about ? known : { untilMs: new Map<string, number>(), counts: new Map<string, number>() };
     // Deployments of all commits are posted to one path: only the answer names the commit.
     const refused = message.startsWith("No ref found") ? `${request} ${message}` : request;
     const earlyMs = (untilMs.get(refused) ?? -Infinity) - ms;
     if (earlyMs > 0) this.repetitions.push({ ms, earlyMs, text: `${request} for ${key}, ${about}: ${status} ${message}` });
+    // The promise is a pause of 15 s that doubles up to an hour.
+    const count = counts.get(refused) ?? 0;
     // GitHub may soon know a commit that it does not know yet.
-    const pauseMs = /^No (commit|ref) found/.test(message) ? limits.askUnknownCommitMs : limits.parkedMs;
-    this.#streams.set(key, { about, untilMs: untilMs.set(refused, ms + pauseMs) });
+    const pauseMs = /^No (commit|ref) found/.test(message)
+      ? limits.askUnknownCommitMs
+      : Math.min(15_000 * 2 ** count, limits.parkedMs);
+    this.#streams.set(key, { about, untilMs: untilMs.set(refused, ms + pauseMs), counts: counts.set(refused, count + 1) });
   }
 
   /** Forgets all refusals, after a change that may fix them. */

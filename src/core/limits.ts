@@ -55,7 +55,7 @@ export const limits = {
   hostInFlightMax: 64,
   /** Messages in flight to one owner on a host. Writes go one a second, and an outcome cannot overtake a message in flight. */
   ownerInFlightMax: 8,
-  /** History requests in flight for one owner on a host. With the messages in flight, far below GitHub's limit of 100 at once. */
+  /** Questions in flight for one owner on a host, about the order and about details each. With the messages in flight, far below GitHub's limit of 100 at once. */
   ownerQuestionsMax: 8,
   /**
    * A pending description is updated at most this often: most rollouts are over by then. A destination that does not announce

@@ -98,19 +98,18 @@ describe("the relation between two commits", () => {
     nock.cleanAll();
   });
 
-  test("a missing permission gives noRepository once it lasts, and is logged once", async () => {
+  test("a missing permission gives noRepository, and is logged once", async () => {
     const { id } = github.world.install("acme/shop", { metadata: "read" });
     const octokit = github.octokit(github.world.installations.createToken(id).token);
     const clock = new VirtualClock(0);
     const asked = hostWith(octokit, clock);
     const question = { repository, base: github.first, head: "a".repeat(40) };
     const kinds: string[] = [];
-    // The last refusal comes so much later that it may be a passing one again.
-    for (const ms of [0, 4_999, 5_000, 1_000_000]) {
+    for (const ms of [0, 1_000_000]) {
       clock.moveTo(ms);
       kinds.push((await asked.relation(question, signal)).kind);
     }
-    expect(kinds).toEqual(["unavailable", "unavailable", "noRepository", "unavailable"]);
+    expect(kinds).toEqual(["noRepository", "noRepository"]);
     expect(warnings).toHaveLength(1);
     expect(warnings[0]).toContain("Grant the App the permissions of app.yml");
   });
@@ -202,7 +201,7 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(answer.pullRequests).toEqual([]);
   });
 
-  test("are those of the head commit alone if there is no base", async () => {
+  test("are found at the third try if there is no base", async () => {
     const one = await merged("squash");
     const two = await merged("squash");
     expect((await inRange("", two.mergeCommitSha ?? "")).pullRequests.map((it) => it.number)).toEqual([two.number]);
@@ -246,8 +245,10 @@ describe("the pull requests that came in with a range of commits", () => {
 
   test("are those of the head commit alone if GitHub cannot compare the range", async () => {
     const { mergeCommitSha, number } = await merged("squash");
-    github.world.fault({ kind: "compareTooLong", times: 1 });
-    expect((await inRange(github.first, mergeCommitSha ?? "")).pullRequests.map((it) => it.number)).toEqual([number]);
+    github.world.fault({ kind: "compareTooLong" });
+    const asked = hostWith(github.octokit());
+    const ask = () => asked.pullRequests({ repository, base: github.first, head: mergeCommitSha ?? "", branch: "main" }, signal);
+    expect([await ask(), await ask(), await ask()].at(-1)).toMatchObject({ landings: [{ pullRequest: { number } }] });
   });
 
   test("a missing permission gives noRepository, so nothing waits", async () => {

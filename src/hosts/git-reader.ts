@@ -5,15 +5,15 @@ import { forgetOldest } from "../core/git/forget-oldest.ts";
 import { repositoryKey } from "../core/git/parse-repository.ts";
 import type { Repository } from "../core/git/relation.ts";
 import { limits } from "../core/limits.ts";
-import type { GitHost, HostFailure, HostGit, Recall } from "../ports/git-host.ts";
+import type { GitHost, HostFailure, HostGit } from "../ports/git-host.ts";
 import type { HostAnswer, Question, RepositoryHost } from "../ports/ports.ts";
 import type { Log } from "../telemetry/log.ts";
-import { CommitDiffs, diffTriesFor } from "./commit-diffs.ts";
 import { CherryPicks } from "./cherry-picks.ts";
 import type { HostOf } from "./connect-hosts.ts";
 import { landingsOf } from "./landings.ts";
 import { RememberedAnswers } from "./remembered-answers.ts";
-import { Refusals } from "./refusals.ts";
+import { FailingParts } from "./failing-parts.ts";
+import { RangeReader } from "./range-reader.ts";
 
 /** The failures that all kinds of answer share. */
 type Failed = HostAnswer<never>;
@@ -29,17 +29,15 @@ export class GitReader implements RepositoryHost {
   readonly #hostOf: HostOf;
   readonly #clock: Clock;
   readonly #log: Log | null;
-  readonly #refusals: Refusals;
   /** When each warning was logged, so that it repeats at most hourly. Bounded by `limits.installationsKnownMax`. */
   readonly #warned = new Map<string, number>();
-  readonly #diffs = new CommitDiffs();
+  readonly #parts = new FailingParts(() => this.#clock.now());
   readonly #answers = new RememberedAnswers(() => this.#clock.now());
 
   constructor({ hostOf, clock, log }: { hostOf: HostOf; clock: Clock; log?: Log }) {
     this.#hostOf = hostOf;
     this.#clock = clock;
     this.#log = log ?? null;
-    this.#refusals = new Refusals(clock);
   }
 
   async relation(
@@ -64,15 +62,25 @@ export class GitReader implements RepositoryHost {
     { base, head, branch, withOriginals = false, ...question }: Parameters<RepositoryHost["pullRequests"]>[0],
     signal: AbortSignal,
   ): Promise<HostAnswer<"pullRequests">> {
-    return await this.#ask(question, signal, async (git, host, recall) => {
+    return await this.#ask(question, signal, async (git, host, scope) => {
       const failureOf = (error: unknown) => host.failureOf(error, this.#clock.now());
       const isUnknownCommit = (error: unknown) => mayBeUnknownCommit(failureOf(error));
       const picks = withOriginals ? new CherryPicks(git, isUnknownCommit) : null;
       const isHostUp = async () => (await this.#checkFailure({ repository: question.repository, host, signal })) === null;
-      const triesFor = async (error: unknown) => (signal.aborted ? Infinity : await diffTriesFor(failureOf(error), isHostUp));
-      const key = `${repositoryKey(question.repository)} ${base} ${head}`;
-      const filesOf = (commits: readonly string[]) => this.#diffs.of(commits, key, { git, recall, triesFor });
-      return { kind: "pullRequests", ...(await landingsOf(git, { base, head, branch, picks, filesOf })) };
+      const key = `${scope} ${base} ${head}`;
+      const reader = new RangeReader({
+        git,
+        recall: this.#answers.of(scope),
+        base,
+        isHostUp,
+        failureOf: (error) => (signal.aborted ? null : failureOf(error)),
+        keepsFailing: (part, forMs) => this.#parts.keepsFailing(`${key} ${part}`, forMs),
+      });
+      const { range, describe, filesOf } = reader;
+      const found = await landingsOf({ ...git, range, describe }, { base, head, branch, picks, filesOf });
+      // The part of a host that lists a new commit can be ahead of the part that describes it.
+      if (found.commits.length > 0 && found.landings.length === 0) return { kind: "commitNotKnown" };
+      return { kind: "pullRequests", ...found, ...(reader.isPartial && { isPartial: true }) };
     });
   }
 
@@ -107,15 +115,15 @@ export class GitReader implements RepositoryHost {
   async #ask<const Answer>(
     { repository, accounts = [] }: Question,
     signal: AbortSignal,
-    ask: (git: HostGit, host: GitHost, recall: Recall) => Promise<Answer>,
+    ask: (git: HostGit, host: GitHost, scope: string) => Promise<Answer>,
   ): Promise<Answer | Failed> {
     let failed: Failed | null = null;
     for (const account of [...accounts, null]) {
       const host = this.#hostOf(account);
       try {
-        const recall = this.#answers.of(`${repositoryKey(repository)} ${hash("sha256", JSON.stringify(account))}`);
+        const scope = `${repositoryKey(repository)} ${hash("sha256", JSON.stringify(account))}`;
         const { git } = await host.open(repository, signal);
-        return await ask(git.remembering?.(recall) ?? git, host, recall);
+        return await ask(git.remembering?.(this.#answers.of(scope)) ?? git, host, scope);
       } catch (error) {
         const next = await this.#failed({ repository, host, signal }, host.failureOf(error, this.#clock.now()));
         if (next.kind === "commitNotKnown") return next;
@@ -149,8 +157,7 @@ export class GitReader implements RepositoryHost {
     if (failure.status === 401) return later();
     // A second request has confirmed the 404.
     if (failure.status === 404) return denied;
-    if (!this.#refusals.isLasting(`${repositoryKey(asker.repository)} ${reason}`)) return later();
-    return denied.kind === "noRepository" && failure.status === 403 ? { ...denied, isForbidden: true } : denied;
+    return denied.kind === "noRepository" ? { ...denied, isForbidden: true } : denied;
   }
 
   /** True if the host says that there is no such repository; false if it is there, or the host does not say. */

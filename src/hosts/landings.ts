@@ -25,7 +25,7 @@ interface Found extends Landings {
 }
 
 /** A landing before its files are read. Those are the sum of the diffs of `commits`. */
-interface Outline extends Pick<Landing, "commit" | "pullRequest" | "isOfCarrier"> {
+interface Outline extends Pick<Landing, "commit" | "rebased" | "pullRequest" | "isOfCarrier"> {
   /** The branch into which its pull request was merged. */
   readonly target?: string | undefined;
   readonly commits: readonly string[];
@@ -149,7 +149,8 @@ function asOfCarrier(outline: Outline): Outline {
 }
 
 function joined(before: Outline, next: Outline): Outline {
-  return { ...next, commits: [...before.commits, ...next.commits], carries: once([...before.carries, ...next.carries]) };
+  const commits = [...before.commits, ...next.commits];
+  return { ...next, commits, rebased: commits, carries: once([...before.carries, ...next.carries]) };
 }
 
 /** If a pull request is carried twice, the later one counts. */

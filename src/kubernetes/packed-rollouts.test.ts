@@ -35,6 +35,7 @@ const whole: Required<PastRollout> = {
   isCommitIdle: true,
   versions: [{ kind: "image", name: "acme/db", version: "2" }],
   mayLackPullRequests: true,
+  pullRequestsPending: true,
   changes: { added: [{ name: "web" }], changed: [], removed: [bundle], addedCount: 11, changedCount: 0, removedCount: 1 },
 };
 

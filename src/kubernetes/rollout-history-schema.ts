@@ -99,5 +99,6 @@ export const rareFieldsSchema = z.object({
     )
     .optional(),
   mayLackPullRequests: flag,
+  pullRequestsPending: flag,
   isCommitIdle: flag,
 });

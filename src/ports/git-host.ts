@@ -47,7 +47,7 @@ export interface HostGit {
    * list of files, or if it is beyond our own limits (hosts/shared/file-diffs.ts).
    */
   diff(sha: string): Promise<readonly FileDiff[] | null>;
-  /** The same, but it keeps its answers in `recall`. For a host on which one question can exceed the rate limit. */
+  /** The same, but it keeps its answers in `recall`. A question that is asked again then repeats only what can have changed. */
   remembering?(recall: Recall): HostGit;
 }
 

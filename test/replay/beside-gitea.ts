@@ -25,7 +25,7 @@ const notificationFile = (name: string) => (name === "slack" ? slackRecipe : fil
 /** Replays a recording of test/recordings/beside-gitea with the Notification "deployments", and those in `also`. */
 export async function besideGitea(
   name: string,
-  ...also: readonly ("audit" | "history" | "targets" | "promotion" | "grace" | "stages" | "slack")[]
+  ...also: readonly ("audit" | "history" | "targets" | "promotion" | "grace" | "stages" | "slack" | "divided" | "pager")[]
 ): Promise<BesideGitea> {
   const recording = await readRecording(fileOf(`${name}.jsonl.gz`));
   const commits = await readCommits(fileOf(`${name}.commits.jsonl`));

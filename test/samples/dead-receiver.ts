@@ -45,6 +45,8 @@ export class DeadReceiver extends CorePlayer {
   override turn(...inputs: CoreInput[]): CoreInput[] {
     return super.turn(...inputs).map((it) => {
       if (it.kind === "answered" && it.inquiry.kind === "relation") return { ...it, answer: ahead };
+      if (it.kind === "answered" && it.inquiry.kind === "pullRequests")
+        return { ...it, answer: { kind: "pullRequests", landings: [], root: it.inquiry.base, commits: [] } };
       return it.kind === "sent" && !this.isBack && it.stream.includes("/dead:") ? { ...it, outcome: refused } : it;
     });
   }

@@ -14,7 +14,7 @@ export class KeptHistories {
   /** Of histories, and of the Deliveries of the destination `history`, since they were last printed. */
   #writes = 0;
 
-  readonly #store: HistoryStore = {
+  readonly store: HistoryStore = {
     update: async (place, change) => {
       const kept = change(this.#read(historyName(place)));
       if (kept === null) return;
@@ -24,7 +24,7 @@ export class KeptHistories {
   };
 
   readonly seams: Pick<Seams, "io" | "store"> = {
-    io: (io) => ({ ...io, histories: this.#store }),
+    io: (io) => ({ ...io, histories: this.store }),
     store: (store) => ({
       ...store,
       save: (document, signal) => {

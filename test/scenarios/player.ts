@@ -138,6 +138,7 @@ class Player {
       this.#world.notification.isThere = true;
       this.#world.putNotification(this.#world.notification);
     },
+    question: ([kind = "", , duration = ""]) => this.#down({ ask: ["unavailable"] }, duration, kind),
     next: ([place = "", fault = ""]) => this.#faults.meetNext(place as FaultPlace, faultAt(place as FaultPlace, fault)),
     ...Object.fromEntries(
       Object.entries(outages).map(([name, ways]) => [name, ([, duration = ""]: readonly string[]) => this.#down(ways, duration)]),
@@ -145,9 +146,9 @@ class Player {
   };
 
   /** `NAME down DURATION`: uses the first fault that NAME supports. */
-  #down(ways: (typeof outages)[string], duration: string): void {
+  #down(ways: (typeof outages)[string], duration: string, host = ""): void {
     for (const [place, [fault]] of Object.entries(ways)) {
-      const restore = this.#faults.takeDown({ place: place as FaultPlace, fault, host: "" });
+      const restore = this.#faults.takeDown({ place: place as FaultPlace, fault, host });
       this.#world.clock.wakeAt(this.#world.nowMs + durationMs(duration), restore);
     }
   }

@@ -35,7 +35,7 @@ interface Expected {
 
 const backoff = [500, 1_000] as const;
 const afterUnknown = [10_000, 12_000] as const;
-const parked = [hourMs, hourMs + 1_000] as const;
+const parked = [15_000, 16_000] as const;
 
 describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", () => {
   test.each<[string, ReceiverBehaviour, Expected]>([

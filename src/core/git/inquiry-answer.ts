@@ -18,6 +18,8 @@ export type InquiryAnswer =
       /** The text of the range's newest commit. */
       readonly headText?: CommitText | null;
       readonly texts?: readonly (readonly [commit: string, text: LandedText])[];
+      /** Set if some commits count as pushes only because the host keeps failing to describe them. */
+      readonly isPartial?: true | undefined;
       readonly unknownOriginals?: readonly UnknownOriginal[];
     }
   | { readonly kind: "pullRequest"; readonly pullRequest: PullRequest | null }

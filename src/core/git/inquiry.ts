@@ -26,6 +26,11 @@ export function isRoutine(inquiry: Inquiry): boolean {
   return inquiry.kind === "branchHead" && inquiry.isRoutine === true;
 }
 
+/** True if the answer says nothing of the order. Such questions can all hang without taking the place of a comparison. */
+export function isOfDetails({ kind }: Inquiry): boolean {
+  return kind !== "relation" && kind !== "branchHead";
+}
+
 /** Equal for two questions that have the same answer. */
 export function inquiryKey(inquiry: Inquiry): string {
   const repository = repositoryKey(inquiry.repository);
@@ -51,7 +56,11 @@ export interface OpenInquiry {
   failures: number;
   /** The time when the host first said that it does not know the commit; Infinity if it never did. */
   unknownSinceMs: number;
-  /** True if the repository is not on its host, or the commit was unknown for 5 min. Reads as "unknownEver"; asked again hourly. */
+  /** The time when the host first refused the question; absent if it never did. */
+  refusedSinceMs?: number | undefined;
+  /** How many answers it has had that may lack a pull request (late-landings.ts). */
+  looks?: number;
+  /** True if the host keeps refusing, or the commit was unknown for 5 min. Reads as "unknownEver"; asked again hourly. */
   hopeless: boolean;
   /** Set if the question is hopeless only because the account lacks a permission, which a person can grant. */
   isForbidden?: true | undefined;
@@ -66,12 +75,12 @@ export function isForgotten({ wantedMs, calledMs }: OpenInquiry, now: number): b
 }
 
 /**
- * Decides whether to wake the readers after a question got no useful answer. They are woken before a long pause, because the
- * result may now be "unknownEver", and from time to time, to see whether they still need the answer. They are not woken every
+ * Decides whether to wake the readers after a question got no useful answer. They are woken if the
+ * result is now "unknownEver", and from time to time, to see whether they still need the answer. They are not woken every
  * time, because a repository may have a thousand GitRepos.
  */
 export function shouldWakeReaders(open: OpenInquiry, now: number): boolean {
-  if (open.notBeforeMs - open.wantedMs < limits.askAgainMs / 2) return false;
+  if (!open.hopeless && open.notBeforeMs - open.wantedMs < limits.askAgainMs / 2) return false;
   open.calledMs = now;
   return true;
 }
@@ -94,10 +103,7 @@ export function noteUnknownCommit(open: OpenInquiry, now: number): void {
   open.notBeforeMs = now + (open.hopeless ? limits.askAgainMs : limits.askUnknownCommitMs);
 }
 
-/** Records that the host lacks the repository, or cannot be asked. The question is hopeless, and is repeated hourly. */
-export function noRepository(open: OpenInquiry, now: number, { isForbidden }: Pick<OpenInquiry, "isForbidden">): void {
-  open.failures = 0;
-  open.isForbidden = isForbidden;
-  open.hopeless = true;
-  open.notBeforeMs = now + limits.askAgainMs;
+/** True if the question has had an answer that was of no use. */
+export function hasFailed({ failures, hopeless, refusedSinceMs }: OpenInquiry): boolean {
+  return failures > 0 || hopeless || refusedSinceMs !== undefined;
 }

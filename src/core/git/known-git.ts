@@ -1,14 +1,25 @@
 import type { UnknownOriginal } from "./copies.ts";
 import { limits } from "../limits.ts";
 import type { BranchHead } from "../rollout/memory.ts";
-import { type Inquiry, shouldWakeReaders, failed, inquiryKey, isRoutine, noRepository, noteUnknownCommit } from "./inquiry.ts";
+import {
+  type Inquiry,
+  shouldWakeReaders,
+  failed,
+  inquiryKey,
+  isRoutine,
+  hasFailed,
+  type OpenInquiry,
+  noteUnknownCommit,
+} from "./inquiry.ts";
 import type { InquiryAnswer } from "./inquiry-answer.ts";
 import { forgetOldest } from "./forget-oldest.ts";
 import { KnownCommits } from "./known-commits.ts";
 import { OpenInquiries } from "./open-inquiries.ts";
 import { repositoryKey } from "./parse-repository.ts";
-import type { Landings } from "./landing.ts";
+import type { Landing, Landings } from "./landing.ts";
 import type { CommitNode, LandedText, PullRequest, RelationOrUnknown, Repository, Unknown } from "./relation.ts";
+import { LateLandings, lookAgain } from "./late-landings.ts";
+import { Refusals } from "./refusals.ts";
 
 /** A branch's head is asked for at most this often for each branch. */
 export const branchHeadMs = 15_000;
@@ -61,6 +72,8 @@ export class KnownGit {
   readonly #openPullRequests = new Map<string, OpenPullRequests>();
   readonly #searches = new Map<string, CommitSearch>();
   readonly #open = new OpenInquiries();
+  readonly #refusals = new Refusals();
+  readonly #late = new LateLandings();
   readonly #revisions: { last: number };
   #revision = 0;
   #canAsk: (host: string) => boolean = () => true;
@@ -107,6 +120,20 @@ export class KnownGit {
     if (known !== undefined) return known;
     const isEmpty = range.base !== "" && this.#commits.get(repositoryKey(repository))?.relation(range) === "behind";
     return isEmpty ? { landings: [], root: range.head } : this.#ask(inquiry, now, awaitsPermission);
+  }
+
+  /** See `Knowledge.lateLanding`. A recent push that an earlier process has found is asked for once more. */
+  lateLanding(
+    { repository, ...wanted }: Omit<Range, "base">,
+    { isRecent, now }: { isRecent: boolean; now: number },
+  ): Landing | null {
+    if (repository === null) return null;
+    const inquiry = { kind: "pullRequests", ...wanted, repository, base: "" } as const;
+    const known = this.#late.of(inquiry, wanted.head);
+    if (known !== undefined || !isRecent) return known ?? null;
+    this.#late.notePush(inquiry, wanted.head);
+    this.#ask(inquiry, now);
+    return null;
   }
 
   /** A merged pull request, by its number. */
@@ -189,13 +216,9 @@ export class KnownGit {
     if (answer.kind === "relation" || answer.kind === "pullRequests") this.learn(inquiry.repository, answer.commits);
     if (open === undefined) return true;
     if (answer.kind === "commitNotKnown") noteUnknownCommit(open, now);
-    else if (answer.kind === "noRepository") noRepository(open, now, answer);
+    else if (answer.kind === "noRepository") this.#refusals.noteRefusal(open, answer, now);
     else if (answer.kind === "unavailable") failed(open, now, answer.retryAtMs);
-    else {
-      this.#keep(inquiry, answer, askedMs);
-      this.#open.close(open);
-      return true;
-    }
+    else return this.#take(open, { answer, askedMs }, now);
     if (isRoutine(inquiry)) open.notBeforeMs = Math.max(open.notBeforeMs, now + limits.askRoutineMs);
     this.#open.pause(open);
     if (inquiry.kind !== "commit" || (answer.kind === "unavailable" && open.failures <= passingFailuresMax))
@@ -206,6 +229,20 @@ export class KnownGit {
     });
     open.calledMs = now;
     return true;
+  }
+
+  #take(open: OpenInquiry, { answer, askedMs }: { answer: InquiryAnswer; askedMs: number }, now: number): boolean {
+    const { inquiry } = open;
+    const wasKnown = this.#ranges.has(inquiryKey(inquiry));
+    this.#keep(inquiry, answer, askedMs);
+    this.#refusals.noteAnswer(inquiry);
+    // The host is back, so the repository's other questions need not sit out their pauses.
+    const isNear = (it: Inquiry) => !isRoutine(it) && repositoryKey(it.repository) === repositoryKey(inquiry.repository);
+    if (hasFailed(open)) this.#open.retryFailed(now, (it) => !it.hopeless && isNear(it.inquiry));
+    const isNews = inquiry.kind === "pullRequests" && answer.kind === "pullRequests" && this.#late.take(inquiry, answer.landings);
+    if (lookAgain(open, answer, now)) this.#open.pause(open);
+    else this.#open.close(open);
+    return isNews || !wasKnown;
   }
 
   #keep(inquiry: Inquiry, answer: InquiryAnswer, askedMs: number): void {

@@ -6,6 +6,8 @@ import { type TagEdits, tagEditsOf } from "./tag-edits.ts";
 export interface Landing {
   /** Its last commit. A later commit contains the landing if it contains this one. */
   readonly commit: string;
+  /** All its commits on the branch, oldest first, if it has more than one. */
+  readonly rebased?: readonly string[] | undefined;
   /** null for a push. */
   readonly pullRequest: PullRequest | null;
   /** Set for a commit of its carrier's own branch. It changes lines, and has no word of its own. */

@@ -1,5 +1,5 @@
 import { limits } from "../limits.ts";
-import { type Inquiry, type OpenInquiry, inquiryKey, isForgotten, isRoutine } from "./inquiry.ts";
+import { type Inquiry, type OpenInquiry, hasFailed, inquiryKey, isOfDetails, isForgotten, isRoutine } from "./inquiry.ts";
 import { ownerKey, repositoryKey } from "./parse-repository.ts";
 
 /** A comparison waits this long for a range to the same commit. A long range must not hold back a pending status. */
@@ -88,8 +88,8 @@ export class OpenInquiries {
     this.#release(open.inquiry);
   }
 
-  retryFailed(now: number): void {
-    for (const open of this.#paused) if (open.hopeless || open.failures > 0) open.notBeforeMs = now;
+  retryFailed(now: number, concerns: (open: OpenInquiry) => boolean = () => true): void {
+    for (const open of this.#paused) if (hasFailed(open) && concerns(open)) open.notBeforeMs = now;
     this.#resume(now);
   }
 
@@ -108,7 +108,7 @@ export class OpenInquiries {
   #release(inquiry: Inquiry): void {
     if (inquiry.kind !== "pullRequests") return;
     for (const open of this.#behindRange.get(headKey(inquiry)) ?? []) {
-      const isUnasked = open.failures === 0 && open.unknownSinceMs === Infinity && !open.hopeless;
+      const isUnasked = !hasFailed(open) && open.unknownSinceMs === Infinity;
       if (!isUnasked || !this.#paused.delete(open)) continue;
       open.notBeforeMs -= rangeAwaitedMs;
       this.#queueOf(open.inquiry).waiting.add(open);
@@ -133,9 +133,9 @@ export class OpenInquiries {
     if (oldest !== undefined) this.close(oldest);
   }
 
-  /** An owner's routine questions have a queue of their own, and go one at a time. */
+  /** An owner's routine questions have a queue of their own, and go one at a time. Questions about details have another. */
   #queueOf(inquiry: Inquiry): OwnerQueue {
-    const owner = `${ownerKey(inquiry.repository)}${isRoutine(inquiry) ? " routine" : ""}`;
+    const owner = `${ownerKey(inquiry.repository)} ${isRoutine(inquiry)} ${isOfDetails(inquiry)}`;
     const inFlightMax = isRoutine(inquiry) ? 1 : limits.ownerQuestionsMax;
     const queue = this.#queues.get(owner) ?? { waiting: new Set(), inFlightMax, inFlight: 0 };
     this.#queues.set(owner, queue);

@@ -18,6 +18,12 @@ export function mayAskFor({ events, when, installation = "" }: Rule, known: Pick
 /** False if the rule refuses the message whatever git history says. The host need not be asked then. */
 export function mayAskWithGit(rule: Rule, message: Message): boolean {
   if (rule.when === null) return rule.events.has(message.event);
-  const { pullRequests: _pullRequests, commitAuthor: _author, commitMessage: _message, ...known } = eventDocument(message);
+  const {
+    pullRequests: _pullRequests,
+    pullRequestsPending: _pending,
+    commitAuthor: _author,
+    commitMessage: _message,
+    ...known
+  } = eventDocument(message);
   return mayAskFor(rule, known);
 }

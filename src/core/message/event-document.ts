@@ -14,7 +14,13 @@ export function eventDocument(message: Message, installation = message.installat
   const sent = sentDocument(message);
   const { repo, annotations = {} } = message.gitRepo;
   const project = projectOf(parseRepository(repo));
-  return { ...sent, installation, gitRepo: { ...sent.gitRepo, project, annotations: openRecord(annotations) } };
+  const pullRequestsPending = message.pullRequestsPending === true;
+  return {
+    ...sent,
+    installation,
+    pullRequestsPending,
+    gitRepo: { ...sent.gitRepo, project, annotations: openRecord(annotations) },
+  };
 }
 
 /**
@@ -87,6 +93,7 @@ export function sentDocument(message: Message): EventData {
       mergeCommit: it.mergeCommit,
       author: it.author ?? "",
     })),
+    ...(message.pullRequestsPending && { pullRequestsPending: true }),
   };
 }
 

@@ -55,9 +55,15 @@ export interface GateTime {
 }
 
 /** All that a history is told again when it changes, although the event stays the same. */
-export function restatedText({ change, gate, versions = [] }: Pick<ForHistory, "change" | "gate" | "versions"> = {}): string {
+export function restatedText({
+  change,
+  gate,
+  versions = [],
+  pullRequestsPending,
+}: Pick<ForHistory, "change" | "gate" | "versions"> & { readonly pullRequestsPending: true | undefined }): string {
   const ofVersions = versions.length === 0 ? [] : [shortHash(JSON.stringify(versions))];
-  return JSON.stringify([change === "some", gate?.state, gate?.healthyForMs, gate?.opensAtMs, ...ofVersions]);
+  const ofPending = pullRequestsPending ? ["pending"] : [];
+  return JSON.stringify([change === "some", gate?.state, gate?.healthyForMs, gate?.opensAtMs, ...ofVersions, ...ofPending]);
 }
 
 /** Each of Fleet's messages once, below the bundle and the clusters that it is about. */

@@ -20,10 +20,12 @@ export function summary(message: Message): string {
   const isSuccess =
     message.event === "GitRepoReady" || message.event === "GitRepoRolledBack" || message.event === "BundleDeployed";
   const recovered = isSuccess && message.endsFailure === true ? "recovered: " : "";
-  return writeSentence(
+  const pending = message.pullRequestsPending === true ? " (pull requests not known yet)" : "";
+  const text = writeSentence(
     { ...sentence, opening: `${subject(message)}: ${recovered}${rewordForHelmOp(message.gitRepo.name, sentence.opening)}` },
-    limits.summaryMax,
+    limits.summaryMax - pending.length,
   );
+  return text + pending;
 }
 
 function subject({ gitRepo, cluster, target }: Message): string {

@@ -1,7 +1,7 @@
 import { type Landing, type LandingsBetween, withCarried } from "../git/landing.ts";
 import { type Place, type Placing, mayConcern, nearest } from "./folders.ts";
 import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts";
-import { type Diff, type LaterChange, diffOf, diffWithout, inDoubt, linesOf, traceAfter, traceOf } from "./trace.ts";
+import { type Diff, type LaterChange, type Trace, diffOf, diffWithout, inDoubt, linesOf, traceAfter, traceOf } from "./trace.ts";
 
 export interface Move extends LandingsBetween {
   readonly to: Moment;
@@ -128,15 +128,11 @@ class Moving {
     }
   }
 
-  /** If a landing has files in the GitRepo's folders, only those count. */
   #entryOf(landing: Landing): Entry {
-    const place = this.#placeOf(landing);
-    const files = landing.files?.filter((it) => place !== "inside" || this.#reading.place(it) === "inside");
     return {
       ...identityOf(landing),
-      ...traceOf(files === undefined ? null : diffOf(files)),
+      ...placedTraceOf(landing, this.#reading.place),
       pullRequest: landing.pullRequest ?? undefined,
-      place,
       cameWith: this.#to.commit,
       state: { ...this.#to, word: "open" },
       version: this.#from.version + 1,
@@ -150,6 +146,13 @@ class Moving {
   #put(entry: Entry): void {
     this.entries.set(idOf(entry), entry);
   }
+}
+
+/** If a landing has files in the GitRepo's folders, only those count. */
+export function placedTraceOf(landing: Landing, placeOf: Placing): Trace & Pick<Entry, "place"> {
+  const place = nearest(landing.files?.map(placeOf) ?? []);
+  const files = landing.files?.filter((it) => place !== "inside" || placeOf(it) === "inside");
+  return { ...traceOf(files === undefined ? null : diffOf(files)), place };
 }
 
 function identityOf({ pullRequest, commit }: Landing): Pick<Entry, "number" | "commit"> {

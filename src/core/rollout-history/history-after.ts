@@ -10,6 +10,7 @@ import { withLastChanges } from "./former-changes.ts";
 import type { KeptHistory } from "./kept-history.ts";
 import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf, withNewestEnded, rolloutsAfter, runningAs, versionsIn } from "./rollouts-after.ts";
+import { withLateMoves } from "./late-moves.ts";
 
 interface Told {
   readonly message: Message;
@@ -23,8 +24,12 @@ export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory 
   const { message, writer } = told;
   const { sequence, createdMs } = message;
   if (kept !== null && isOutdated(kept.last, told)) return null;
-  const history = changed(kept && withLastChanges(kept.history), told);
-  if (history === null || (kept !== null && kept.unkeptMs === undefined && textOf(history) === textOf(kept.history))) return null;
+  const before = kept && withLastChanges(kept.history);
+  const completed = before && withLateMoves(before, message);
+  const history = changed(completed, told);
+  if (history === null) return null;
+  if (kept !== null && kept.unkeptMs === undefined && completed === before && textOf(history) === textOf(kept.history))
+    return null;
   return { history: bounded(history), last: { writer, sequence, createdMs } };
 }
 

@@ -37,7 +37,7 @@ const addressMax = 400;
  */
 export function movesOf(message: Message, older: readonly PastRollout[]): Moves {
   const isSuccess = message.rollout.phase === "ready";
-  const { mergedMs = {}, isCommitIdle } = message.forHistory ?? {};
+  const { isCommitIdle } = message.forHistory ?? {};
   const concerned = landingsIn(message).filter((it) => isCommitIdle !== true || it.mergeCommit !== message.rollout.key.commit);
   const takenAway = concerned.flatMap((it) => {
     const by = takenBy(it, message);
@@ -47,10 +47,14 @@ export function movesOf(message: Message, older: readonly PastRollout[]): Moves 
   const isBrought = (it: NamedPullRequest) =>
     takenBy(it, message) === undefined && (isSuccess || it.state === undefined || isOpen(it.state));
   const brought = concerned.filter((it) => isBrought(it) && it.impact !== "none" && !runs(it, older));
-  return { brought: brought.map((it) => ({ ...past(it), mergedMs: mergedMs[it.mergeCommit] })), takenAway };
+  return { brought: brought.map((it) => asBrought(it, message)), takenAway };
 }
 
-function landingsIn(message: Message): readonly NamedPullRequest[] {
+export function asBrought(landing: PullRequest, { forHistory }: Message): PastPullRequest {
+  return { ...past(landing), mergedMs: forHistory?.mergedMs?.[landing.mergeCommit] };
+}
+
+export function landingsIn(message: Message): readonly NamedPullRequest[] {
   return [...concernedBy(message), ...(message.forHistory?.pushes ?? [])];
 }
 
@@ -59,7 +63,7 @@ export function lastChangeOf(landing: PullRequest): LastChange {
   return { ...(number !== 0 && { number }), commit: mergeCommit, title, author, url };
 }
 
-function takenBy({ state }: NamedPullRequest, { event }: Message): TakenAway["by"] | undefined {
+export function takenBy({ state }: Pick<NamedPullRequest, "state">, { event }: Message): TakenAway["by"] | undefined {
   if (state === undefined) return event === "GitRepoRolledBack" ? "rollback" : undefined;
   if (isOpen(state) || isGreen(state)) return undefined;
   if (state.departure !== undefined)
@@ -86,7 +90,7 @@ export function names(list: readonly Named[], { number, mergeCommit }: Named): b
 }
 
 /** A rollout whose lists are incomplete may have taken it away, so the search ends there. */
-function runs(pullRequest: Named, rollouts: readonly PastRollout[]): boolean {
+export function runs(pullRequest: Named, rollouts: readonly PastRollout[]): boolean {
   for (const it of rollouts) {
     if (it.removedMs !== undefined) return false;
     if (it.deployedMs === undefined) continue;
@@ -101,7 +105,7 @@ function once<Listed extends Named>(list: readonly Listed[]): readonly Listed[] 
   return list.filter((it, index) => !names(list.slice(0, index), it));
 }
 
-function past({ number, title, url, mergeCommit, author }: PullRequest): PastPullRequest {
+export function past({ number, title, url, mergeCommit, author }: PullRequest): PastPullRequest {
   const isSane = author !== undefined && author.length <= addressMax;
   return { number, title, url: url.length <= addressMax ? url : "", mergeCommit, ...(isSane && { author }) };
 }

@@ -142,6 +142,8 @@ export interface PastRollout extends Recognised {
   readonly pushesTakenAway?: readonly (PastPush & Pick<TakenAway, "by">)[] | undefined;
   /** Set if any of these lists may lack some: the git host could not be asked, or there were too many. Older ones may then be gone. */
   readonly mayLackPullRequests?: true | undefined;
+  /** Set beside `mayLackPullRequests` while the git host is still being asked. Its answer completes the lists. */
+  readonly pullRequestsPending?: true | undefined;
   /** Absent if Fleet's objects did not show them. */
   readonly changes?: Changes | undefined;
 }

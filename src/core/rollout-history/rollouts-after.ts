@@ -109,6 +109,7 @@ function withDetails(
     ...(lastChange && { lastChange: lastChangeOf(lastChange) }),
     ...listsOf(isWhole ? moves : joinMoves(movesIn(rollout), moves)),
     mayLackPullRequests: isSuccess ? !isWhole || undefined : mayLackPullRequests,
+    pullRequestsPending: message.pullRequestsPending,
     changes,
   };
 }

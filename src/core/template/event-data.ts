@@ -88,6 +88,12 @@ const pullRequest = z.strictObject({
   author: z.string().describe('The login of the pull request\'s author; "" if unknown'),
 });
 
+const pullRequestsPending = z
+  .boolean()
+  .describe(
+    "True if the git host has not named the pull requests yet. A later GitRepoReady lists them. format: event sends it only if it is true",
+  );
+
 const installation = z.string().describe('The name of the installation that reports (SIGNALMAN_NAME); "" if it has none');
 
 /** The documented event. Templates and CEL read it, and `format: event` sends it as `data`. */
@@ -163,12 +169,14 @@ export const eventDataSchema = z.strictObject({
   pullRequests: z
     .array(pullRequest)
     .describe("The pull requests that came in with the rollout (or went away with a rollback); at most 100"),
+  pullRequestsPending: pullRequestsPending.optional(),
 });
 export type EventData = z.infer<typeof eventDataSchema>;
 
 /** The data that templates and CEL read: the event plus the annotations, which are sent only if a template names them. */
 export const seenDataSchema = eventDataSchema.extend({
   installation,
+  pullRequestsPending,
   gitRepo: eventDataSchema.shape.gitRepo
     .extend({
       project: z

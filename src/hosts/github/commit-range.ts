@@ -7,8 +7,8 @@ import { type Access, parametersOf } from "./access.ts";
 const commitsInPage = 100;
 
 /**
- * The commits in base..head with their parents, oldest first. Keeps the newest `limits.rangeCommitsMax`. If GitHub cannot compare
- * the range (no common ancestor, or too long), returns only the head, so that at least its pull request is found.
+ * The commits in base..head with their parents, oldest first. Keeps the newest `limits.rangeCommitsMax`. Without a common
+ * ancestor, returns only the head, so that at least its pull request is found.
  */
 export async function commitRange(access: Access, base: string, head: string): Promise<readonly ListedCommit[]> {
   const basehead = `${base}...${head}`;
@@ -20,7 +20,7 @@ export async function commitRange(access: Access, base: string, head: string): P
     for (let number = from; number <= pages; number += 1) commits.push(...(await page(access, basehead, number)).commits);
     return commits.slice(-limits.rangeCommitsMax);
   } catch (error) {
-    if (isIncomparable(error)) return [{ sha: head, parents: [], message: "" }];
+    if (hasNoCommonAncestor(error)) return [{ sha: head, parents: [], message: "" }];
     throw error;
   }
 }
@@ -54,10 +54,6 @@ async function page(
   });
   const commits = data.commits.flatMap((it) => nodesOf([it]).map((node) => ({ ...node, message: it.commit.message })));
   return { total: data.total_commits, commits };
-}
-
-function isIncomparable(error: unknown): boolean {
-  return hasNoCommonAncestor(error) || /diff is taking too long/i.test(messageOf(error));
 }
 
 function messageOf(error: unknown): string {

@@ -9,18 +9,20 @@ import { commitRange, hasNoCommonAncestor, nodesOf } from "./commit-range.ts";
 import { gitHubDiff } from "./diff.ts";
 import { routine } from "./paced-fetch.ts";
 import { describe, mergedPullRequest, openPullRequests } from "./pull-requests.ts";
+import { forgetful } from "../shared/commit-by-commit.ts";
 
 /** The last head of each branch, with its ETag: a 304 costs nothing of the rate limit. Bounded by `limits.inquiriesMax`. */
 export type KnownHeads = Map<string, { readonly etag: string; readonly sha: string }>;
 
-export function gitOnGitHub(access: Access, heads: KnownHeads): HostGit {
+export function gitOnGitHub(access: Access, heads: KnownHeads, recall = forgetful): HostGit {
   const { octokit } = access;
   return {
     pullRequestSign: hosts.github.pullRequestSign,
     relation: (base, head) => compare(access, `${base}...${head}`),
     branchHead: (branch, options) => branchHead(access, { branch, ...options }, heads),
     defaultBranch: async () => (await octokit.rest.repos.get(parametersOf(access))).data.default_branch,
-    range: async (base, head) => parentsFirst(await commitRange(access, base, head)),
+    range: async (base, head) => parentsFirst(await recall(`range ${base} ${head}`, () => commitRange(access, base, head))),
+    remembering: (next) => gitOnGitHub(access, heads, next),
     describe: (commits, branch) => describe(access, commits, branch),
     openPullRequests: (branch) => openPullRequests(access, branch),
     mergedPullRequest: (number) => mergedPullRequest(access, number),

@@ -103,7 +103,7 @@ async function requestsByCommit(commits: readonly Commit[], asking: Asking): Pro
   // A promotion can still add to a commit's pull requests, but not once the commit is on the branch that is asked about.
   const recall = isLong || asking.isClosed ? asking.recall : forgetful;
   const { recent, isComplete } = isLong
-    ? await recall(`recent ${branch} ${commits[0]?.sha} ${commits.at(-1)?.sha}`, () => recentFor(commits, host))
+    ? await currentRecentFor(commits, asking)
     : { recent: host.hidesPromotions ? await newest() : [], isComplete: false };
   const shas = new Set(commits.map((it) => it.sha));
   const ending = Map.groupBy(
@@ -125,6 +125,19 @@ async function requestsByCommit(commits: readonly Commit[], asking: Asking): Pro
     requests.set(commit.sha, settled);
   }
   return requests;
+}
+
+/** A list that was remembered lacks the pull requests that the host has named since. Those are on its first page. */
+async function currentRecentFor(
+  commits: readonly Commit[],
+  { host, recall, newest, branch }: Asking,
+): ReturnType<typeof recentFor> {
+  let isRemembered = true;
+  const found = await recall(`recent ${branch} ${commits[0]?.sha} ${commits.at(-1)?.sha}`, () => {
+    isRemembered = false;
+    return recentFor(commits, host);
+  });
+  return isRemembered ? { ...found, recent: [...found.recent, ...(await newest())] } : found;
 }
 
 /** `isComplete`: the list has every pull request that was merged since the oldest of the commits was made. */

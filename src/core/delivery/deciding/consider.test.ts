@@ -19,16 +19,17 @@ function wakes(type: "webhook" | "commitStatus", laterMs: number): number {
   const rule = sampleRule(type);
   const look = (now: number) =>
     consider(state, { rule, rollout: sampleRollout("a", "failed"), memory: "", knowledge: unknown }, now).wakeAtMs;
+  consider(state, { rule, rollout: sampleRollout("first", "ready"), memory: "", knowledge: unknown }, 999_000);
   look(1_000_000);
   return look(1_000_000 + laterMs);
 }
 
-test("a status waits for history without a deadline", () => {
+test("a status waits for the order without a deadline", () => {
   expect(wakes("commitStatus", 1)).toBe(Infinity);
   expect(wakes("commitStatus", maxHoldMs + 1)).toBe(Infinity);
 });
 
-test("a webhook that waits for history goes on after maxHold", () => {
+test("a webhook that waits for the order goes on after maxHold", () => {
   expect(wakes("webhook", 1)).toBe(1_000_000 + maxHoldMs);
 });
 

@@ -2,7 +2,7 @@ import { isFollowed } from "../stream/followed.ts";
 import { admit } from "../../git/admit.ts";
 import { limits } from "../../limits.ts";
 import { asksFor, mayAskFor, mayAskWithGit } from "../../message/asks-for.ts";
-import type { Message } from "../../message/message.ts";
+import type { Fate, Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/pending-from.ts";
 import { isCreatedSince, isMutedFor, type Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
@@ -22,7 +22,7 @@ import { orderOf, stepBack } from "./step-back.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
 import type { Draft, Pass } from "./pass.ts";
-import { isOnHost } from "../../destination/kinds.ts";
+import type { Journal } from "../stream/journal.ts";
 
 /** The pause is also at least this share of the rollout's age: a year is some 600 statuses, leaving room for the outcome. */
 const pendingUpdateShare = 0.02;
@@ -39,7 +39,8 @@ const looseUpdateShare = 0.2;
  * - nothing: the receiver knows, or did not ask. `wakeAtMs`: when to decide again even without a change.
  * - undecided: the rule's `when` could not be evaluated; nothing is sent.
  * - settled: first sight of a settled rollout. It becomes the baseline; nothing is sent.
- * - awaitGit: an answer about git history is missing.
+ * - awaitGit: the order of the commits is not known.
+ * - awaitDetails: the order is known, but pull requests or other details of the message are not.
  * - unconfirmed: the commit is older or rewritten, and Fleet is not known to want it.
  * - say: send the message.
  */
@@ -48,12 +49,20 @@ export type Decision =
   | { readonly kind: "undecided"; readonly message: Message; readonly error: string }
   | { readonly kind: "settled" }
   | { readonly kind: "awaitGit"; readonly wakeAtMs: number }
+  | { readonly kind: "awaitDetails"; readonly wakeAtMs: number }
   | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" }
   | { readonly kind: "say"; readonly message: Message };
 
 type SilenceReason = "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon";
 
 const nothing = (reason: SilenceReason, wakeAtMs = Infinity): Decision => ({ kind: "nothing", reason, wakeAtMs });
+
+const awaitDetails: Decision = { kind: "awaitDetails", wakeAtMs: Infinity };
+
+export interface Deciding extends Pass, Followed, Pick<Draft, "journal" | "gate" | "eachCluster" | "pullRequestsPending"> {
+  /** Where the message's details are read, if that is not where its order is read. */
+  readonly details?: Knowledge;
+}
 
 /** The decision for a rollout that the stream does not follow, or sees for the first time; null for any other. */
 export function silenceAtFirst({ stream, rule, rollout }: Pass, now: number): Decision | null {
@@ -71,15 +80,7 @@ export function silenceAtFirst({ stream, rule, rollout }: Pass, now: number): De
  * rollout. `knowledge` comes from `withGitDeadline`.
  */
 export function decide(
-  {
-    stream,
-    rule,
-    rollout,
-    journal,
-    ledger,
-    isBehind,
-    ...ofHistory
-  }: Pass & Followed & Pick<Draft, "journal" | "gate" | "eachCluster">,
+  { stream, rule, rollout, journal, ledger, isBehind, details, ...others }: Deciding,
   knowledge: KnowledgeWithDeadline,
   now: number,
 ): Decision {
@@ -88,24 +89,24 @@ export function decide(
   const received = withRunningUnreported(receivedBy(stream, rule), { commit, attempt: stream.journal.attempt }, knowledge);
   const positions = possiblePositions(received);
   const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
-  // Only a webhook continues without an answer. Other streams are decided again when the answer comes.
-  const gitDeadlineMs = isOnHost(rule.config) ? Infinity : Math.min(stream.awaitsGitSinceMs, now) + rule.timing.maxHoldMs;
   const relation = orderOf({ rule, rollout, journal }, knowledge);
   const admission = admit({ seen: positions, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
   // Unplaced messages were decided earlier, so they must be queued first.
-  if (admission.kind === "awaitGit" || stream.unplaced.length > 0) return { kind: "awaitGit", wakeAtMs: gitDeadlineMs };
+  if (admission.kind === "awaitGit" || stream.unplaced.length > 0) return { kind: "awaitGit", wakeAtMs: knowledge.deadlineMs };
   if (admission.kind === "unconfirmed") return admission;
   const back = stepBack(received, { ...admission, commit }, { relation });
-  if (back === null) return { kind: "awaitGit", wakeAtMs: gitDeadlineMs };
+  if (back === null) return { kind: "awaitGit", wakeAtMs: knowledge.deadlineMs };
   const news = nextEvent({ stream, received, rule, rollout, journal, ledger }, back, now);
   const isReady = rollout.phase === "ready";
   const all = marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
-  const fates = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
+  const due = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
+  const isBare = others.pullRequestsPending === true;
+  const fates = isBare ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
   const event =
     news ??
     (keepsRollouts
-      ? restatedForHistory({ received, rollout, journal, ledger, ...ofHistory })
+      ? restatedForHistory({ received, rollout, journal, ledger, ...others })
       : restatedEvent(positions, { rule, rollout, fates }));
   if (event === null) return nothing("said");
   if (!mayAskFor(rule, { type: event })) return nothing("notAsked");
@@ -122,13 +123,21 @@ export function decide(
     ledger,
     fates: withEvidence(fates, ledger),
     isRestated,
-    ...ofHistory,
+    ...others,
   };
   const pendingWakeAtMs = pendingDueMs(draft, now);
   if (pendingWakeAtMs > now) return nothing("tooSoon", pendingWakeAtMs);
-  // A success of another commit needs the ledger too.
-  const awaitsLedger = isBehind && (isNaming(draft) || fates.some(({ fate }) => fate === "deployed" || fate === "ran"));
-  return decideDraft(draft, { knowledge, gitDeadlineMs, awaitsLedger }, now);
+  const awaitsLedger = isBehind && !isBare && (isNaming(draft) || fates.some(isSuccess));
+  return decideDraft(draft, { knowledge: details ?? knowledge, awaitsLedger }, now);
+}
+
+/** The success of another commit needs the ledger, which knows whether that commit's lines are still there. */
+function isSuccess({ fate }: Fate): boolean {
+  return fate === "deployed" || fate === "ran";
+}
+
+function hasRunItself({ commit }: Fate, { turns }: Journal): boolean {
+  return turns.some((it) => it.commit === commit && it.outcome === "ran");
 }
 
 /** A ledger may ask for a new commit's range only with its outcome. If it is asked now, its parents save the comparisons. */
@@ -146,20 +155,20 @@ function isNew({ gitRepo }: Rollout, rule: Rule, now: number): boolean {
 /** Composes the message, and runs the checks that need its content. */
 function decideDraft(
   draft: Draft,
-  { knowledge, gitDeadlineMs, awaitsLedger }: { knowledge: Knowledge; gitDeadlineMs: number; awaitsLedger: boolean },
+  { knowledge, awaitsLedger }: { knowledge: Knowledge; awaitsLedger: boolean },
   now: number,
 ): Decision {
   const { stream, received, rule, rollout } = draft;
   const bare = bareMessage(draft, now);
   if (!mayAskWithGit(rule, bare)) return nothing("notAsked");
-  if (awaitsLedger) return { kind: "awaitGit", wakeAtMs: gitDeadlineMs };
+  if (awaitsLedger) return awaitDetails;
   if (isSkipped(draft, bare)) return nothing("notAsked");
   const { preview } = knowledge;
   const complete = traitsOf(rule.config.type).keepsRollouts ? withHistoryDetails : withPullRequests;
   const message: Message | null = preview
     ? { ...bare, pullRequests: [{ ...preview, isPreview: true }] }
     : complete(draft, bare, knowledge);
-  if (message === null) return { kind: "awaitGit", wakeAtMs: gitDeadlineMs };
+  if (message === null) return awaitDetails;
   const answer = asksFor(rule, message);
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
   if (answer.kind === "no") return nothing("notAsked");

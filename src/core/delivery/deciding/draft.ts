@@ -9,6 +9,7 @@ import type { Draft } from "./pass.ts";
 import { withChanges } from "./change/since-last-run.ts";
 import { waitingTimes } from "./waiting.ts";
 import { withPagesOf } from "../../message/commit-urls.ts";
+import { awaitsList } from "../stream/received.ts";
 
 /** The message without the parts that the host must be asked for. */
 export function bareMessage(draft: Draft, now: number): Message {
@@ -16,7 +17,8 @@ export function bareMessage(draft: Draft, now: number): Message {
   const { epoch, relation, base: previousCommit } = admission;
   const { changed, isOwed, isUnchanged } = commitChangeOf(draft);
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
-  const endsFailure = rollout.phase === "ready" && (received.hasOpenFailure || journal.turns.at(-1)?.isRecovery === true);
+  const isRecovery = journal.turns.at(-1)?.isRecovery === true && !awaitsList(received, rollout.key.commit);
+  const endsFailure = rollout.phase === "ready" && (received.hasOpenFailure || isRecovery);
   // GitRepoRolledBack itself reports the fate of the commit that was rolled back.
   const fates = draft.fates.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
   const content = {
@@ -35,6 +37,7 @@ export function bareMessage(draft: Draft, now: number): Message {
     ...withPagesOf(draft.rule, withChanges(composed, draft)),
     ...(isStanding && isOwed && { blamed: [] }),
     ...(endsFailure && { endsFailure }),
+    ...(draft.pullRequestsPending && { pullRequestsPending: true }),
     ...(isUnchanged && { isUnchanged }),
   };
 }

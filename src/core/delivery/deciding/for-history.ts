@@ -24,7 +24,7 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
   const landings = historyLandings(draft, bare, knowledge);
   if (message === null || landings === null) return null;
   // A chart has no pull requests that could be missing.
-  const isGuessed = hasGap(draft) && helmOpNameOf(rollout.gitRepo.name) === null;
+  const isGuessed = (hasGap(draft) || draft.pullRequestsPending === true) && helmOpNameOf(rollout.gitRepo.name) === null;
   const landingsCount = Math.max(concernedBy(message).length, landings.pushes?.length ?? 0);
   const { firstLine: title, author } = reportedText(knowledge.commitText?.(rollout.key.commit) ?? { firstLine: "", author: "" });
   const forHistory: ForHistory = {
@@ -47,7 +47,10 @@ function clustersOf({ rollout, eachCluster }: Pick<Draft, "rollout" | "eachClust
   return eachCluster && placedClusters(eachCluster(), rollout.gitRepo.namespace);
 }
 
-/** The event to send again if the gate's time, the versions, the labels or the clusters have changed, or the commit has turned out to be a change. */
+/**
+ * The event to send again if the gate's time, the versions, the labels or the clusters have changed, the commit has turned out to be
+ * a change, or its pull requests have become known.
+ */
 export function restatedForHistory({
   received: { acknowledged, shownText },
   journal,
@@ -55,12 +58,17 @@ export function restatedForHistory({
   rollout,
   ledger,
   eachCluster,
-}: Pick<Draft, "received" | "journal" | "ledger" | "gate" | "rollout" | "eachCluster">): EventType | null {
+  pullRequestsPending,
+}: Pick<
+  Draft,
+  "pullRequestsPending" | "received" | "journal" | "ledger" | "gate" | "rollout" | "eachCluster"
+>): EventType | null {
   if (acknowledged === null || acknowledged.event === "any") return null;
   // Clusters arrive one by one during a rollout, and flap during a crash loop. Neither may cost a write each time.
   const compared = { deploying: 1, failed: 2, ready: 3 }[rollout.phase];
   const placement = placementTexts(rollout.gitRepo, compared > 1 ? clustersOf({ rollout, eachCluster }) : []).slice(0, compared);
-  const text = restatedText({ change: journal.turns.at(-1)?.change, gate, versions: versionsOf({ rollout, ledger, journal }) });
+  const versions = versionsOf({ rollout, ledger, journal });
+  const text = restatedText({ change: journal.turns.at(-1)?.change, gate, versions, pullRequestsPending });
   if (shownText.startsWith([text, ...placement].join(" "))) return null;
   return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
 }

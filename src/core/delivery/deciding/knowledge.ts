@@ -1,5 +1,5 @@
 import type { LandedText, PullRequest, RelationOf, Unknown } from "../../git/relation.ts";
-import type { Landings } from "../../git/landing.ts";
+import type { Landing, Landings } from "../../git/landing.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Layout } from "../../pull-requests/folders.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -11,6 +11,8 @@ export interface Knowledge {
   /** The landings of base..head; with the base "", of head alone. */
   landings(base: string, head: string): Landings | Unknown;
   pullRequest(number: number): PullRequest | Unknown;
+  /** The pull request's landing that has this commit, if the host named it only after it had called the commit a push. */
+  readonly lateLanding?: (commit: string, options: { readonly isRecent: boolean }) => Landing | null;
   /** null if the text is not known. Records no question. */
   readonly commitText?: (commit: string) => LandedText | null;
   /** Absent if the stream is about the whole repository. */
@@ -24,27 +26,34 @@ export interface Knowledge {
 }
 
 export interface KnowledgeWithDeadline extends Knowledge {
-  /** True once a missing answer was replaced by a guess, because the deadline had passed. */
+  /** When the wait for the order ends, if it has begun or begins now. */
+  readonly deadlineMs: number;
+  /** True once a missing comparison was replaced by a guess, because the deadline had passed. */
   readonly hasGuessed: boolean;
+  /** The next value of `Obstacles.guessed`. */
+  readonly guessed: StreamState["guessed"];
 }
 
-/** After `maxHold`, a webhook stops waiting: it uses Fleet's observed order and no pull requests (docs/reference/guarantees-in-detail.md#order). */
+/** A later commit in the same outage is held only for as long as one question takes, in case that the host is back. */
+const holdAgainMs = 15_000;
+
+/** After `maxHold`, a webhook stops waiting, and uses the order that Fleet showed (docs/reference/guarantees-in-detail.md#order). */
 export function withGitDeadline(
   knowledge: Knowledge,
-  { stream, rule }: { stream: StreamState; rule: Rule },
+  { stream: { guessed, awaitsGitSinceMs }, rule }: { stream: StreamState; rule: Rule },
   now: number,
 ): KnowledgeWithDeadline {
-  if (isOnHost(rule.config) || now - stream.awaitsGitSinceMs < rule.timing.maxHoldMs) return { ...knowledge, hasGuessed: false };
-  const guess = <Answer>(answer: Answer | Unknown): Answer | "unknownEver" => {
-    withDeadline.hasGuessed ||= answer === "unknownYet";
-    return answer === "unknownYet" ? "unknownEver" : answer;
+  const isSameOutage = guessed !== undefined && knowledge.relation(guessed.base, guessed.head) === "unknownYet";
+  const holdMs = isOnHost(rule.config) ? Infinity : Math.min(rule.timing.maxHoldMs, isSameOutage ? holdAgainMs : Infinity);
+  const deadlineMs = Math.min(awaitsGitSinceMs, now) + holdMs;
+  const known = { ...knowledge, deadlineMs, hasGuessed: false, guessed: isSameOutage ? guessed : undefined };
+  if (now - awaitsGitSinceMs < holdMs) return known;
+  known.relation = (base, head) => {
+    const relation = knowledge.relation(base, head);
+    if (relation !== "unknownYet") return relation;
+    known.hasGuessed = true;
+    known.guessed ??= { base, head };
+    return "unknownEver";
   };
-  const withDeadline = {
-    ...knowledge,
-    hasGuessed: false,
-    relation: (base: string, head: string) => guess(knowledge.relation(base, head)),
-    landings: (base: string, head: string) => guess(knowledge.landings(base, head)),
-    pullRequest: (number: number) => guess(knowledge.pullRequest(number)),
-  };
-  return withDeadline;
+  return known;
 }

@@ -5,7 +5,7 @@ import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/r
 import { isLeftOutSuccess } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { unhealthyAfterSuccessMs } from "../../pull-requests/words.ts";
-import { hasNews } from "./change/pull-request-news.ts";
+import { hasLateList, hasNews } from "./change/pull-request-news.ts";
 import type { Draft, Pass } from "./pass.ts";
 import type { StepBack } from "./step-back.ts";
 import { isEditedInPlace, waitingTimes } from "./waiting.ts";
@@ -27,7 +27,8 @@ export function nextEvent(
   if (acknowledged?.event === "GitRepoWaiting" && isEditedInPlace(rule) && stream.lastSentMs < longMs && longMs <= now)
     return "GitRepoWaiting";
   // An outcome is sent again if a pull request has a new word, as after the return of a cluster. A webhook cannot correct one.
-  if (isKnown && (traitsOf(rule.config.type).repeatsMessage || !hasNews({ rule, rollout, ledger, received }))) return null;
+  const isDueAgain = traitsOf(rule.config.type).repeatsMessage ? hasLateList : hasNews;
+  if (isKnown && !isDueAgain({ rule, rollout, ledger, received })) return null;
   if (isKnown) return phase === "ready" ? "GitRepoReady" : "GitRepoFailed";
   if (phase === "deploying") return "GitRepoDeploying";
   if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";

@@ -22,7 +22,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { type Orphaned, beginOrphanhood, endOrphanhood } from "../stream/orphanhood.ts";
 import { postponeGivingUp } from "../stream/front.ts";
-import { stopAwaitingGit, noteConditionError, awaitGit } from "../stream/obstacles.ts";
+import { stopAwaitingDetails, stopAwaitingGit, noteConditionError, awaitGit } from "../stream/obstacles.ts";
 import { finishByRule } from "../stream/attachment.ts";
 import { recordJournal } from "../stream/observed.ts";
 import { withAllRemoved, withoutBundles } from "./change/since-last-run.ts";
@@ -39,6 +39,7 @@ export const orphanKeptMs = 86_400_000;
 export function orphan(state: DeliveryState, { stream, reason, knowledge = nothingKnown }: Left, now: number): void {
   // If the stream resumes, its wait for git history starts again.
   stopAwaitingGit(stream);
+  stopAwaitingDetails(stream);
   if (stream.orphanedFor !== reason) {
     beginOrphanhood(stream, reason, now);
     noteConditionError(stream, "");

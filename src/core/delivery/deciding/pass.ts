@@ -30,6 +30,8 @@ export interface Draft extends Pass {
   readonly fates: readonly Fate[];
   /** True if the event was already reported, and only its text or another commit's fate may have changed. */
   readonly isRestated: boolean;
+  /** Set if the message goes without its pull requests. `ledger` is empty then. */
+  readonly pullRequestsPending?: true;
   /** Only for a history: the gate of its target. */
   readonly gate?: GateTime | undefined;
   /** Only a history asks for the clusters of its target. */

@@ -5,7 +5,7 @@ import { rowOf } from "./rollout-row.ts";
 import { changeAccount } from "../deciding/leftovers.ts";
 import { orphan } from "../deciding/orphan.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import type { Outcome } from "../stream/outcome.ts";
+import type { Outcome, ParkCode } from "../stream/outcome.ts";
 import { dropFront, giveUp, shiftFront, noteTextOutdated } from "../stream/queue.ts";
 import { reportOthersAgain, reportAgain } from "./report-again.ts";
 import { type SeenCommit, withShownStates } from "../stream/journal.ts";
@@ -64,7 +64,7 @@ function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSen
   // Save the first failure and each parking, so that users see them in the Delivery.
   if (stream.lastError === "" || outcome.kind === "park") markUnsaved(state, stream, { isUrgent: false, now });
   if (outcome.kind === "park") {
-    const notBeforeMs = now + (outcome.code === "SecretMissing" ? limits.parkedSecretMs : limits.parkedMs);
+    const notBeforeMs = now + parkedMsOf(outcome.code, stream.front.parkings);
     becomeParked(stream, { parkedFor: outcome.code, parkedCommit: positionOf(send.message).commit, notBeforeMs }, reason);
     dropLeft(stream, send.message);
     if (isLeftover(stream.identity)) changeAccount(state, stream, now);
@@ -75,6 +75,15 @@ function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSen
   awaitRetry(stream, outcome, now);
   dropLeft(stream, send.message);
   return { kind: outcome.kind === "retry" ? "retried" : "unknown", ...send, reason };
+}
+
+/** A server's refusal may pass within seconds, as while a token is replaced. So the first pauses after one are short. */
+const refusedMinMs = 15_000;
+
+function parkedMsOf(code: ParkCode, parkings: number): number {
+  if (code === "SecretMissing") return limits.parkedSecretMs;
+  const mayPass = code === "Unauthorized" || code === "Refused" || code === "NotFound";
+  return mayPass ? Math.min(refusedMinMs * 2 ** parkings, limits.parkedMs) : limits.parkedMs;
 }
 
 /** Counts the outcome for the endpoint that got the request, even if the stream has another address by now. */

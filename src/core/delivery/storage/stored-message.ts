@@ -179,6 +179,7 @@ export const storedMessage = z.looseObject({
   bundle: named.optional(),
   rollout,
   pullRequests: z.array(pullRequest),
+  pullRequestsPending: z.literal(true).optional(),
   alsoConcerned: z.array(pullRequest).optional(),
   ledgerVersion: number.optional(),
   blamed: texts.optional(),

@@ -18,7 +18,7 @@ const triedAgainMs = 3_600_000;
  * - stored: waits until its pause is over and its endpoint has room.
  * - sending: is in flight. `delivered` ends it; `retry` and `unknown` return it to stored. After `unknown`, the host is read before
  *   the next write, and a webhook gets the identical message.
- * - parked: is queued again after a change, after a long pause, or when another commit must be reported.
+ * - parked: is queued again after a change, after a pause, or when another commit must be reported.
  */
 export type FrontPhase = "queued" | "storing" | "stored" | "sending" | "parked";
 
@@ -30,6 +30,8 @@ export interface Front {
   readonly deferredUntilMs: number;
   /** Tries that failed in a row. */
   readonly failures: number;
+  /** How often the stream was parked since it last delivered a message. */
+  readonly parkings: number;
   /** The time when the message was last sent; 0 if never. */
   readonly leftMs: number;
   /** True if a try may have arrived: the destination must read before it writes. */
@@ -47,6 +49,7 @@ export function newFront(): Front {
     notBeforeMs: 0,
     deferredUntilMs: 0,
     failures: 0,
+    parkings: 0,
     leftMs: 0,
     verify: false,
     parkedFor: "",
@@ -92,7 +95,7 @@ export function becomeParked(
   parking: Pick<Front, "parkedFor" | "parkedCommit" | "notBeforeMs">,
   reason: string,
 ): void {
-  changeFront(stream, { phase: "parked", ...parking });
+  changeFront(stream, { phase: "parked", parkings: stream.front.parkings + 1, ...parking });
   change(stream, { lastError: reason });
 }
 
@@ -154,9 +157,9 @@ export function resetFront(stream: Tries): void {
 
 /** A parked stream stays parked: another message about the same commit fixes nothing, and `unpark` must find the stream. */
 export function resetFrontKeepingPause(stream: Tries): void {
-  const { phase, verify, notBeforeMs, failures, parkedFor, parkedCommit } = stream.front;
+  const { phase, verify, notBeforeMs, failures, parkings, parkedFor, parkedCommit } = stream.front;
   const parked = phase === "parked" ? { phase, parkedFor, parkedCommit } : {};
-  startWith(stream, { verify, notBeforeMs, failures, ...parked });
+  startWith(stream, { verify, notBeforeMs, failures, parkings, ...parked });
 }
 
 function startWith(stream: Tries, kept: Partial<Front>): void {

@@ -6,8 +6,12 @@ export interface Obstacles {
   readonly conditionError: string;
   /** The commit that is not admitted because it is behind a reported commit or diverged from it, or "". */
   readonly staleCommit: string;
-  /** The time when the stream began to wait for git history; Infinity if it does not wait. A webhook waits at most `maxHold`. */
+  /** The time when the stream began to wait for the order of commits; Infinity if it does not wait. A webhook waits at most `maxHold`. */
   readonly awaitsGitSinceMs: number;
+  /** The comparison without which a webhook last went on. While it has no answer, the outage that was waited for goes on. */
+  readonly guessed?: { readonly base: string; readonly head: string } | undefined;
+  /** The time since when pull requests or other details are missing, through all later commits; Infinity if none is missing. */
+  readonly awaitsDetailsSinceMs: number;
   /** Set while a report is overdue (core/notification/applying/held-back.ts). It is stored, so that `explain` can show it. */
   readonly heldBack: { readonly cause: string; readonly reason: string; readonly sinceMs: number } | undefined;
 }
@@ -21,6 +25,18 @@ export function awaitGit(stream: Obstacles, now: number): void {
 
 export function stopAwaitingGit(stream: Obstacles): void {
   change(stream, { awaitsGitSinceMs: Infinity });
+}
+
+export function noteGuessed(stream: Obstacles, guessed: Obstacles["guessed"]): void {
+  if (stream.guessed !== guessed) change(stream, { guessed });
+}
+
+export function awaitDetails(stream: Obstacles, now: number): void {
+  change(stream, { awaitsDetailsSinceMs: Math.min(stream.awaitsDetailsSinceMs, now) });
+}
+
+export function stopAwaitingDetails(stream: Obstacles): void {
+  change(stream, { awaitsDetailsSinceMs: Infinity });
 }
 
 export function noteConditionError(stream: Obstacles, conditionError: string): void {

@@ -232,7 +232,8 @@ function reportsTheSame(a: Message, b: Message, rule: Rule): boolean {
   if (!isSameEvent(a, b)) return false;
   if (rule.order === "every") return true;
   if (!isSameValue(a.fates, b.fates)) return false;
-  if (a.ledgerVersion !== b.ledgerVersion && !traitsOf(rule.config.type).repeatsMessage) return false;
+  const hasSameNews = a.ledgerVersion === b.ledgerVersion && a.pullRequestsPending === b.pullRequestsPending;
+  if (!hasSameNews && !traitsOf(rule.config.type).repeatsMessage) return false;
   if (traitsOf(rule.config.type).followsText !== "closely") return true;
   return a.rollout.confirming === b.rollout.confirming && isSameValue(a.rollout.clusters, b.rollout.clusters);
 }

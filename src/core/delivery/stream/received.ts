@@ -2,7 +2,7 @@ import { emptyLedger } from "../../pull-requests/ledger.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { meansDeployed } from "./event-meaning.ts";
-import { isUnderWayShown, shownText } from "./shown-text.ts";
+import { isUnderWayShown, pendingListText, shownText } from "./shown-text.ts";
 import { type ReceiverPosition, positionAfter, isSamePosition, positionOf, possiblePositions } from "./receiver-position.ts";
 import type { Attachment } from "./attachment.ts";
 import { type Change, changeStream } from "./change.ts";
@@ -60,6 +60,11 @@ export function receivedAfter(
  */
 export function receivedBy(stream: Received & { readonly queue: readonly Message[] }, rule: Rule): Received {
   return rule.order === "every" ? stream.queue.reduce<Received>(receivedAfter, stream) : stream;
+}
+
+/** True if a webhook's last message was the success of this commit, and said that its pull requests are not known yet. */
+export function awaitsList({ acknowledged, shownText }: Received, commit: string): boolean {
+  return shownText === pendingListText && acknowledged?.commit === commit;
 }
 
 /** The receiver may get `message` from now on. `position` replaces the possible one of its epoch. */

@@ -6,11 +6,18 @@ import { statusDescription } from "../../message/status-description.ts";
 import type { DestinationConfig } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
 
-/** The text shown beside the event. On a git host, a change of this text alone is reported. "" if the receiver gets events only. */
+/** Stands for the text of a success that a webhook got without its pull requests. */
+export const pendingListText = "pull requests pending";
+
+/** The text shown beside the event. On a git host, a change of this text alone is reported. */
 export function shownText(type: DestinationConfig["type"] | "", message: Message): string {
-  if (traitsOf(type).followsText === "never") return "";
+  const { event, pullRequestsPending } = message;
+  if (traitsOf(type).followsText === "never") return pullRequestsPending && event === "GitRepoReady" ? pendingListText : "";
   if (traitsOf(type).keepsRollouts)
-    return [restatedText(message.forHistory), ...placementTexts(message.gitRepo, message.forHistory?.clusters)].join(" ");
+    return [
+      restatedText({ ...message.forHistory, pullRequestsPending }),
+      ...placementTexts(message.gitRepo, message.forHistory?.clusters),
+    ].join(" ");
   const { state, description } = statusDescription(message);
   return `${state} ${description}`;
 }

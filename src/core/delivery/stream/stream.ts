@@ -108,6 +108,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     conditionError: "",
     staleCommit: "",
     awaitsGitSinceMs: Infinity,
+    awaitsDetailsSinceMs: Infinity,
     heldBack: undefined,
     dropped: 0,
     lastSentMs: 0,

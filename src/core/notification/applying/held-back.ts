@@ -78,15 +78,17 @@ function gitErrorOf(state: CoreState, { identity, rule, repo }: StreamState): st
 
 /** null if the stream has nothing to report, or is meant to be silent. */
 function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null {
-  const { rule, awaitsGitSinceMs, staleCommit, orphanedFor } = stream;
+  const { rule, awaitsGitSinceMs, awaitsDetailsSinceMs, staleCommit, orphanedFor } = stream;
   if (rule === null || rule.suspended || isMuted(stream) || orphanedFor === "moved" || isLeftover(stream.identity)) return null;
   const [message] = stream.queue;
   if (message !== undefined) return waitToSend(state, { stream, rule }, message.createdMs);
   const patienceMs = isOnHost(rule.config) ? Infinity : rule.timing.maxHoldMs;
-  if (awaitsGitSinceMs <= now && now < awaitsGitSinceMs + patienceMs) {
+  // On a git host, the pull requests themselves are owed a report.
+  const sinceMs = Math.min(awaitsGitSinceMs, isOnHost(rule.config) ? awaitsDetailsSinceMs : Infinity);
+  if (sinceMs <= now && now < sinceMs + patienceMs) {
     const error = gitErrorOf(state, stream);
     const reason = `waiting for ${isOnHost(rule.config) ? hostTitleOf(rule.account) : "the git host"}'s commit history${error === undefined ? "" : `; the last error: ${error}`}`;
-    return { cause: "history", reason, sinceMs: awaitsGitSinceMs };
+    return { cause: "history", reason, sinceMs };
   }
   if (staleCommit === "" || orphanedFor !== "") return null;
   const reason = `Fleet shows ${shortSha(staleCommit)}, which does not follow the last reported commit and is not confirmed as a rollback`;

@@ -16,6 +16,8 @@ import { receivedBy } from "../../stream/received.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Pass } from "../pass.ts";
 import { namesPullRequests, signOf } from "./pull-request-news.ts";
+import { limits } from "../../../limits.ts";
+import { namedLate } from "../../../pull-requests/named-late.ts";
 
 export interface Followed {
   readonly ledger: Ledger;
@@ -42,6 +44,7 @@ export function followLedger(following: Following): Followed {
       isBehind: false,
     };
   }
+  ledger = withLateLandings(ledger, following);
   for (const turn of unseenTurns(ledger, journal)) {
     const arrived = turn.commit === ledger.commit ? ledger : movedTo(turn, ledger, following);
     if (arrived === "later") continue;
@@ -50,6 +53,15 @@ export function followLedger(following: Following): Followed {
     ledger = judged.isResumed === true ? resumedAt(turn, judged, following) : judged;
   }
   return { ledger, isBehind: false };
+}
+
+/** A push can be a pull request that the host had not named yet. Only the newest is worth a question after a restart. */
+function withLateLandings(ledger: Ledger, { knowledge, now }: Following): Ledger {
+  return ledger.entries.reduce((named, { number, commit, state }) => {
+    const isRecent = commit === ledger.commit && (state.word === "open" || now - state.ms < limits.commitUnknownForNowMs);
+    const landing = number === 0 && knowledge.lateLanding?.(commit, { isRecent });
+    return landing ? namedLate(named, landing, placing(knowledge.layout)) : named;
+  }, ledger);
 }
 
 /** Begins at the ledger's own commit, or at an earlier one that has proved since to run on every cluster. */

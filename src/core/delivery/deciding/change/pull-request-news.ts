@@ -11,6 +11,7 @@ import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
 import { isWithoutSuccess } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Draft } from "../pass.ts";
+import { awaitsList } from "../../stream/received.ts";
 
 // News is the difference between the ledger and what the receiver was told. These functions put it into a message.
 
@@ -54,6 +55,18 @@ export function hasNews({ rule, rollout, ledger, received }: Pick<Draft, "rule" 
   const { repeatsMessage } = traitsOf(rule.config.type);
   const versionOf = (it: Entry) => (repeatsMessage ? (it.ran?.version ?? 0) : it.version);
   return ledger.entries.some((it) => versionOf(it) > received.toldVersion && it.impact === "own" && it.state.word !== "open");
+}
+
+/** True if a webhook got its success without pull requests, and there are some to list now. */
+export function hasLateList({
+  rule,
+  rollout,
+  ledger,
+  received,
+}: Pick<Draft, "rule" | "rollout" | "ledger" | "received">): boolean {
+  if (rollout.phase !== "ready" || !awaitsList(received, rollout.key.commit)) return false;
+  const isUnlisted = (it: Entry) => isGreen(it.state) && (it.ran?.version ?? 0) > received.toldVersion;
+  return ledger.entries.some((it) => it.number !== 0 && isAskedFor(it, rule) && isUnlisted(it));
 }
 
 /** Adds the pull requests, and the fates of their commits. null: an answer is missing. */

@@ -5,15 +5,17 @@ import { acmeShop as repository, neverAborted } from "../../test/github/destinat
 import { onlyGitHub } from "../../test/github/host-of.ts";
 import { landingsIn, pathsOf } from "../../test/samples/landings-text.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
-import { CommitDiffs } from "./commit-diffs.ts";
 import { GitReader } from "./git-reader.ts";
 import { forgetful } from "./shared/commit-by-commit.ts";
+import { RangeReader, type RangeSource } from "./range-reader.ts";
 
 let github: GitHubUnderTest;
 let reader: GitReader;
+let clock: VirtualClock;
 let commits: string[];
 beforeEach(async () => {
   github = await gitHubUnderTest();
+  clock = new VirtualClock(github.world.now());
   reader = readerWith(github.octokit());
   commits = [];
   for (const name of ["a", "b", "c"]) commits.push(await github.shop.git.commit({ [name]: name }));
@@ -22,24 +24,25 @@ afterEach(() => github.close());
 
 function readerWith(octokit: Octokit): GitReader {
   const clients = { forRepository: async () => octokit, botLogin: async () => "ada" };
-  return new GitReader({ hostOf: onlyGitHub(async () => clients), clock: new VirtualClock(github.world.now()) });
+  return new GitReader({ hostOf: onlyGitHub(async () => clients), clock });
 }
 
 const diffOf = (index: number) => ({ path: `/repos/acme/shop/commits/${commits[index]}` });
 const requestsFor = (index: number) => github.world.requests.filter((it) => it.path === diffOf(index).path).length;
 
-/** The answers to the same question, each as its kind or as the landings' files. */
+/** The answers to the same question, 15 s apart, each as its kind or as the landings' files. */
 async function answers(count: number): Promise<readonly string[]> {
   const found: string[] = [];
   while (found.length < count) {
     const answer = await reader.pullRequests({ repository, base: github.first, head: commits[2]!, branch: "main" }, neverAborted);
     const files = answer.kind === "pullRequests" ? landingsIn(answer).map((it) => pathsOf(it)?.join() ?? "?") : [answer.kind];
     found.push(files.join(" "));
+    clock.moveTo(clock.now() + 15_000);
   }
   return found;
 }
 
-test("after three failures a diff is unreadable, and so are those before it", async () => {
+test("after failing for 30 s a diff is unreadable, and so are those before it", async () => {
   github.world.fault({ kind: "serverError", status: 502, match: diffOf(1) });
   expect(await answers(3)).toEqual(["unavailable", "unavailable", "? ? c"]);
   expect([0, 1, 2].map(requestsFor)).toEqual([0, 3, 1]);
@@ -71,14 +74,32 @@ test("a refused diff does not hold back the landings", async () => {
     if (url.endsWith("/commits/{ref}")) throw Object.assign(new Error("Forbidden"), { status: 403, response: { headers: {} } });
   });
   reader = readerWith(octokit);
-  expect(await answers(1)).toEqual(["? ? ?"]);
+  expect(await answers(3)).toEqual(["noRepository", "noRepository", "? ? ?"]);
 });
 
 test("of over 300 commits, the older ones are not asked for, and are unreadable", async () => {
   const shas = Array.from({ length: 302 }, (_, index) => String(index));
   const asked: string[] = [];
   const git = { diff: async (sha: string) => (asked.push(sha), []) };
-  const files = await new CommitDiffs().of(shas, "", { git, recall: forgetful, triesFor: async () => 1 });
+  const files = await new RangeReader({ git, recall: forgetful } as unknown as RangeSource).filesOf(shas);
   expect(asked.toReversed()).toEqual(shas.slice(2));
   expect(files).toEqual([null, null, ...Array.from({ length: 300 }, () => [])]);
+});
+
+test.each([
+  ["the page with the diff", (page: unknown) => page === 1],
+  ["every comparison", () => true],
+])("a range is found by its parents if %s keeps failing", async (_, fails) => {
+  const octokit = github.octokit();
+  octokit.hook.before("request", ({ url, page }) => {
+    const error = Object.assign(new Error("Sorry, this diff is taking too long"), { status: 422, response: { headers: {} } });
+    if (url.includes("/compare/") && fails(page)) throw error;
+  });
+  reader = readerWith(octokit);
+  expect((await answers(3)).at(-1)).toBe("a b c");
+  // The older commit of a rollback brings nothing, although the walk from it never meets the base.
+  for (let tries = 0; tries < 3; tries += 1) {
+    const back = await reader.pullRequests({ repository, base: commits[2]!, head: commits[0]!, branch: "main" }, neverAborted);
+    expect(back.kind === "pullRequests" ? back.landings : []).toEqual([]);
+  }
 });

@@ -1,0 +1,48 @@
+import { limits } from "../limits.ts";
+import { forgetOldest } from "./forget-oldest.ts";
+import { type Inquiry, type OpenInquiry, isOfDetails } from "./inquiry.ts";
+import { repositoryKey } from "./parse-repository.ts";
+
+const pauseMinMs = 5_000;
+/** An account that may read nothing still writes statuses, and those wait for the order. */
+const firstOrderAwaitedMs = 30_000;
+
+/** Tells a lasting refusal from a passing one. A question that is given up loses its pull requests, so that takes an hour. */
+export class Refusals {
+  /** The repositories about which the host has answered. */
+  readonly #answered = new Map<string, true>();
+  /** By repository and kind: since when a question was refused that was given up. Others of its kind are not waited for again. */
+  readonly #lastingSinceMs = new Map<string, number>();
+
+  noteAnswer(inquiry: Inquiry): void {
+    this.#answered.set(repositoryKey(inquiry.repository), true);
+    this.#lastingSinceMs.delete(kindKeyOf(inquiry));
+    forgetOldest(this.#answered, limits.inquiriesMax);
+  }
+
+  /** Schedules a refused question again. The pauses grow with the age of the refusal, up to an hour. */
+  noteRefusal(open: OpenInquiry, { isForbidden }: Pick<OpenInquiry, "isForbidden">, now: number): void {
+    const key = kindKeyOf(open.inquiry);
+    const patienceMs = this.#patienceMs(open.inquiry, isForbidden === true);
+    open.refusedSinceMs ??= this.#lastingSinceMs.get(key) ?? now;
+    const ageMs = now - open.refusedSinceMs;
+    open.failures = 0;
+    open.isForbidden = isForbidden;
+    open.hopeless = ageMs >= patienceMs;
+    const pauseMaxMs = open.hopeless ? limits.askAgainMs : limits.askRetryMaxMs;
+    open.notBeforeMs = now + (patienceMs === 0 ? pauseMaxMs : Math.min(Math.max(Math.ceil(ageMs / 2), pauseMinMs), pauseMaxMs));
+    if (open.hopeless && patienceMs > 0) this.#lastingSinceMs.set(key, open.refusedSinceMs);
+    forgetOldest(this.#lastingSinceMs, limits.inquiriesMax);
+  }
+
+  /** It is normal that an account cannot see some repositories. A repository that it has seen is expected to come back. */
+  #patienceMs(inquiry: Inquiry, isForbidden: boolean): number {
+    if (this.#answered.has(repositoryKey(inquiry.repository))) return limits.askAgainMs;
+    if (!isForbidden) return 0;
+    return isOfDetails(inquiry) ? limits.askAgainMs : firstOrderAwaitedMs;
+  }
+}
+
+function kindKeyOf({ repository, kind }: Inquiry): string {
+  return `${repositoryKey(repository)} ${kind}`;
+}

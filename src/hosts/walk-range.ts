@@ -1,0 +1,55 @@
+import { parentsFirst } from "../core/git/parents-first.ts";
+import type { HostGit, ListedCommit, Recall } from "../ports/git-host.ts";
+
+/** Each commit costs two questions. */
+export const walkedMax = 200;
+
+interface Source {
+  readonly git: Pick<HostGit, "relation" | "describe">;
+  readonly recall: Recall;
+  /** False for an error that every further request would get too. */
+  readonly mayBeOfPart: (error: unknown) => boolean;
+}
+
+/**
+ * Finds the commits of base..head by their parents, oldest first. If the host cannot compare commits either, only the line of first
+ * parents is found, and only if it leads to `base`. null if it does not.
+ */
+export async function walkRange(
+  { base, head }: { readonly base: string; readonly head: string },
+  { git, recall, mayBeOfPart }: Source,
+): Promise<readonly ListedCommit[] | null> {
+  const found = new Map<string, ListedCommit>();
+  const sides: string[] = [];
+  let canCompare = true;
+  const isInBase = async (sha: string) => {
+    if (sha === base || !canCompare) return sha === base;
+    try {
+      return await recall(`in ${base} ${sha}`, async () => (await git.relation(base, sha)).relation === "behind");
+    } catch (error) {
+      if (!mayBeOfPart(error)) throw error;
+      return (canCompare = false);
+    }
+  };
+  /** Returns the commit before the line; "" after a root. */
+  const walk = async (start: string, { isSide }: { isSide: boolean }) => {
+    let sha = start;
+    while (sha !== "" && found.size < walkedMax && !found.has(sha) && !(await isInBase(sha))) {
+      if (isSide && !canCompare) break;
+      const commit = await recall(`listed ${sha}`, () => listed(git, sha));
+      found.set(sha, commit);
+      sides.push(...commit.parents.slice(1));
+      sha = commit.parents[0] ?? "";
+    }
+    return sha;
+  };
+  if ((await walk(head, { isSide: false })) !== base && !canCompare) return null;
+  for (const side of sides) await walk(side, { isSide: true });
+  return parentsFirst([...found.values()].reverse());
+}
+
+async function listed(git: Source["git"], sha: string): Promise<ListedCommit> {
+  const [commit] = await git.describe([{ sha, parents: [] }], "");
+  if (commit === undefined) throw new Error(`the host does not know the commit ${sha}`);
+  return { sha, parents: commit.parents, message: commit.message };
+}
