@@ -90,6 +90,12 @@ function* steps({ context, gitRepo, writer, commit, report }: JobRun): Process {
   }
   if (cloned.sha !== commit) context.strayClones.push({ gitRepo: gitRepo.name, commit, sha: cloned.sha, ms: agenda.nowMs });
   yield* apply({ context, gitRepo, commit, cloned });
+  // As in the recording beside-gitea/move, a Job that finds no bundle fails only after it has deleted the former ones.
+  if (cloned.tree.size === 0) {
+    yield* fail(context, writer);
+    report.failed("no resource found at the following paths to deploy");
+    return;
+  }
   yield* succeed(context, writer);
   report.done();
 }

@@ -16,6 +16,7 @@ import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 import type { JudgedRule } from "./concern.ts";
 import { previewConcerns } from "./previews.ts";
 import { sourceConcerns } from "./sources.ts";
+import { isRemoval } from "../message/is-removal.ts";
 
 /**
  * Which pull requests does a rollout concern? Always those that its commits merged. A comment can ask for more:
@@ -37,7 +38,8 @@ export function considerConcerned(
   const { rule, rollout, memory, knowledge, gate, eachCluster } = judged;
   if (asksForOriginals(rule)) noteUnknownOriginals(state, judged);
   const own = consider(state.delivery, { rule, rollout, memory, knowledge, gate, eachCluster }, now);
-  if (!asksForPreviews(rule) && sourcesOf(rule).length === 0) return own;
+  // The other streams hear of a removal when the target becomes vacant.
+  if ((!asksForPreviews(rule) && sourcesOf(rule).length === 0) || isRemoval(rollout)) return own;
   const followed = considerFollowed(state, judged, now);
   return {
     wakeAtMs: Math.min(own.wakeAtMs, followed.wakeAtMs),

@@ -83,19 +83,19 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     const judgement = judgements.get(rule.target);
     if (judgement === undefined) throw new Error(`target "${rule.target}" is missing from the rule's target set`);
     wakeAtMs = Math.min(wakeAtMs, judgement.wakeAtMs);
-    const rollout = withoutForeignCommit(memory, judgement.rollout);
-    const isDivided = rule.targets.targets.length > 1;
-    const occupancy = isDivided ? occupancyOf({ rollout, deployments: view.bundleDeployments.size }) : "occupied";
-    if (occupancy === "vacant") orphanEmptyTarget(state, { rule, gitRepo, hasLostObjects: memory.hasLostObjects }, now);
-    if (occupancy !== "occupied") continue;
+    const own = { ...judgement, rollout: withoutForeignCommit(memory, judgement.rollout) };
+    const occupancy = occupancyOf(state, { ...own, rule, division });
+    if (occupancy.kind === "vacant") orphanEmptyTarget(state, { rule, gitRepo, hasLostObjects: memory.hasLostObjects }, now);
+    if (occupancy.kind !== "occupied") continue;
+    const { rollout, eachCluster } = occupancy;
     if (isGrouping(rule)) {
       grouped.push({ rule, rollout });
       continue;
     }
     const { repo, branch, namespace, paths } = gitRepo;
     const knowledge = knowledgeOf(state, { repo, branch, namespace, paths, rule }, now);
-    const ofHistory = { gate: gateTimeFor(state, { rule, rules, rollout }), eachCluster: judgement.eachCluster };
-    const pass = { rule, rollout, memory: kept, knowledge, judgement, view, ...ofHistory };
+    const gate = gateTimeFor(state, { rule, rules, rollout });
+    const pass = { rule, rollout, memory: kept, knowledge, judgement, view, gate, eachCluster };
     const considered =
       healthyForMsOf(rule) > 0 ? decideGate(state, pass, now) : considerConcerned(state, { ...pass, rules, division }, now);
     kept = "";

@@ -1,22 +1,93 @@
+import { isDeliveredOrLeftOut } from "../delivery/stream/journal.ts";
+import { identityOf, streamKey, type StreamState } from "../delivery/stream/stream.ts";
+import { traitsOf } from "../destination/traits.ts";
+import { keyOf } from "../fleet/record-key.ts";
+import type { ClusterRecord } from "../fleet/record.ts";
+import { limits } from "../limits.ts";
+import type { Rule } from "../notification/rule.ts";
+import type { Judgement } from "../rollout/judge.ts";
 import { reasonCodes } from "../rollout/reason-codes.ts";
 import type { Rollout } from "../rollout/rollout.ts";
+import type { Division } from "../rollout/scope.ts";
+import type { CoreState } from "../state/core-state.ts";
 
 /**
  * Whether a GitRepo has anything to report in one target, if a Notification divides its clusters.
  *
- * - occupied: it has clusters there. A GitRepo without any cluster occupies the unnamed target once it has failed or is known to
- *   have none, because that must be reported somewhere.
+ * - occupied: it has clusters there, or a failure has taken its bundles from them. A GitRepo without any such target occupies the
+ *   unnamed one once it has failed or is known to have no cluster, because that must be reported somewhere.
  * - vacant: it has no cluster there, and none is about to come. Its stream ends, and resumes when a cluster comes.
  * - unsettled: no cluster is seen, but Fleet is still working (bundles come and go with a commit). No message is queued or
  *   withdrawn meanwhile.
+ *
+ * If a commit takes the GitRepo off a target, a comment and a history first get that as a success on 0 clusters (`isRemoval`). For
+ * other destinations the target is vacant at once, because their success would read as a deployment.
  */
-export type Occupancy = "occupied" | "vacant" | "unsettled";
+export type Occupancy =
+  | { readonly kind: "occupied"; readonly rollout: Rollout; readonly eachCluster?: Judgement["eachCluster"] }
+  | { readonly kind: "vacant" }
+  | { readonly kind: "unsettled" };
 
-export function occupancyOf({ rollout, deployments }: { rollout: Rollout; deployments: number }): Occupancy {
+interface Occupant extends Pick<Judgement, "rollout" | "eachCluster"> {
+  readonly rule: Rule;
+  readonly division: Division;
+}
+
+export function occupancyOf(state: CoreState, occupant: Occupant): Occupancy {
+  const { rule, division, rollout, eachCluster } = occupant;
   const { clusters, phase, target, waitingFor } = rollout;
-  if (clusters.total > 0) return "occupied";
-  const isSettled =
-    phase === "failed" || waitingFor.every(({ code }) => code === "NoTargets" || reasonCodes[code].work === "proof");
-  if (!isSettled) return "unsettled";
-  return target === "" && deployments === 0 ? "occupied" : "vacant";
+  if (clusters.total > 0 || rule.targets.targets.length === 1) return { kind: "occupied", rollout, eachCluster };
+  const streamIn = (name: string) =>
+    state.delivery.streams.get(streamKey(identityOf({ ...rule, target: name }, rollout.gitRepo, "")));
+  const isKept = (name: string) => phase === "failed" && hasLostBundles(name, streamIn(name), division);
+  if (isKept(target)) return failedOn(lostClusters(target, division), rollout);
+  const reasons = phase === "failed" ? [] : waitingFor.filter(({ code }) => code !== "NoTargets");
+  if (reasons.some(({ code }) => reasonCodes[code].work !== "proof")) return { kind: "unsettled" };
+  if (target === "" && division.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => isKept(it.name)))
+    return { kind: "occupied", rollout, eachCluster };
+  if (phase === "failed" || !owesRemoval(streamIn(target), occupant)) return { kind: "vacant" };
+  // Until the commit is confirmed, its Job may have cloned the next one.
+  if (reasons.length > 0) return { kind: "unsettled" };
+  return { kind: "occupied", rollout: { ...rollout, phase: "ready", confirming: false, waitingFor: [] } };
+}
+
+/** The target's clusters from which the rollout has taken a bundle. A cluster that was deleted is not among them. */
+function lostClusters(target: string, { view, memory, claimOn }: Division): readonly ClusterRecord[] {
+  const places = [...memory.removed.clusters.values()].filter((it) => claimOn(it)?.target === target);
+  return places.flatMap((it) => view.clusterOf(it) ?? []);
+}
+
+/** True if the target was in use until this rollout, and still has a cluster. A restart can lose which clusters had bundles. */
+function hasLostBundles(target: string, stream: StreamState | undefined, division: Division): boolean {
+  const { view, memory, claimOn } = division;
+  if (stream !== undefined && stream.orphanedFor !== "") return false;
+  if (lostClusters(target, division).length > 0) return true;
+  if (stream === undefined || !(memory.isChangedEverywhere || view.bundles.size === 0)) return false;
+  return [...view.clusters()].some(
+    (it) => claimOn({ clusterNamespace: it.namespace, clusterName: it.name, bundleName: "" })?.target === target,
+  );
+}
+
+function failedOn(lost: readonly ClusterRecord[], rollout: Rollout): Occupancy {
+  if (lost.length === 0) return { kind: "occupied", rollout };
+  const failedNames = lost
+    .map((it) => it.displayName)
+    .sort()
+    .slice(0, limits.listedClustersMax);
+  return {
+    kind: "occupied",
+    rollout: { ...rollout, clusters: { ...rollout.clusters, total: lost.length, failed: lost.length, failedNames } },
+    eachCluster: () =>
+      lost.map((it) => ({ name: it.displayName, key: keyOf(it.namespace, it.name), status: "failed", reasons: [] })),
+  };
+}
+
+/** True from the commit that empties the target until the stream has told it, also if other commits come meanwhile. */
+function owesRemoval(stream: StreamState | undefined, { rule, division, rollout }: Occupant): boolean {
+  const { keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
+  if (stream?.orphanedFor !== "" || !(keepsRow || keepsRollouts)) return false;
+  const { runs, lastRun, turns } = stream.journal;
+  if (runs === "" || lastRun?.bundles?.length !== 0)
+    return runs !== rollout.key.commit && hasLostBundles(rollout.target, stream, division);
+  return stream.queue.length > 0 || stream.ledger.commit !== runs || !turns.slice(-1).every(isDeliveredOrLeftOut);
 }

@@ -159,7 +159,9 @@ function isReverted({ content, impact, place }: Entry): boolean {
 }
 
 /** A name that sorts behind the end of a cut list is not known to be back. */
-function hasClusterReturned(then: Moment, { offline: now = { count: 0, names: [] } }: Moment): boolean {
+function hasClusterReturned(then: Moment, { commit, total, offline: now = { count: 0, names: [] } }: Moment): boolean {
+  // If a target fills again without a commit, then no commit had emptied it.
+  if (then.total === 0) return total > 0 && commit === then.commit;
   const mayBeAway = (name: string) =>
     now.names.includes(name) || (now.count > now.names.length && name > (now.names.at(-1) ?? ""));
   return then.offline?.names.some((it) => !mayBeAway(it)) === true;

@@ -11,6 +11,7 @@ import type { KeptHistory } from "./kept-history.ts";
 import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf, withNewestEnded, rolloutsAfter, runningAs, versionsIn } from "./rollouts-after.ts";
 import { withLateMoves } from "./late-moves.ts";
+import { isRemoval } from "../message/is-removal.ts";
 
 interface Told {
   readonly message: Message;
@@ -26,7 +27,7 @@ export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory 
   if (kept !== null && isOutdated(kept.last, told)) return null;
   const before = kept && withLastChanges(kept.history);
   const completed = before && withLateMoves(before, message);
-  const history = changed(completed, told);
+  const history = isRemoval(message.rollout) ? emptied(completed, told) : changed(completed, told);
   if (history === null) return null;
   if (kept !== null && kept.unkeptMs === undefined && completed === before && textOf(history) === textOf(kept.history))
     return null;
@@ -117,6 +118,13 @@ function runningOf(
   const ran = rollouts.find((it) => (it.deployedMs ?? it.removedMs) !== undefined);
   if (ran?.deployedMs === undefined || ran.removedMs !== undefined) return before;
   return runningAs(current.state === "deployed" ? current : ran.deployedMs === before?.sinceMs ? before : ran, ran.deployedMs);
+}
+
+/** A rollout that takes the app off the target is deployed and removed in the same moment. */
+function emptied(before: RolloutHistory | null, told: Told): RolloutHistory | null {
+  if (before?.current.state === "removed") return before;
+  const after = changed(before, told);
+  return after && removed({ ...after, deletedMs: after.rollouts[0]?.deployedMs }, told.message);
 }
 
 function removed(before: RolloutHistory, message: Message): RolloutHistory {

@@ -121,7 +121,10 @@ export interface PastRollout extends Recognised {
   readonly endedMs?: number | undefined;
   /** When it first ran on every cluster. Absent if it never did. It ran until the `deployedMs` of a newer rollout. */
   readonly deployedMs?: number | undefined;
-  /** Set if the GitRepo was deleted while this was the newest rollout. Nothing ran from then until a newer one was deployed. */
+  /**
+   * Set if the GitRepo was deleted while this was the newest rollout. It equals `deployedMs` if this rollout took the app off the
+   * target. Nothing ran from then until a newer one was deployed.
+   */
   readonly removedMs?: number | undefined;
   /** Set if it was running already when the history began. Its times are then those of that first look, and it is no deployment. */
   readonly wasFound?: true | undefined;

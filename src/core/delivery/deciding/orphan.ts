@@ -27,6 +27,7 @@ import { finishByRule } from "../stream/attachment.ts";
 import { recordJournal } from "../stream/observed.ts";
 import { withAllRemoved, withoutBundles } from "./change/since-last-run.ts";
 import { withPagesOf } from "../../message/commit-urls.ts";
+import { isRemovalRow } from "../stream/rows.ts";
 
 /** The streams of a deleted Notification are kept this long, under its name. */
 export const orphanKeptMs = 86_400_000;
@@ -103,6 +104,8 @@ function closingFates({ stream, reason, knowledge }: Required<Left>): readonly F
 function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readonly PullRequest[] | null {
   const { acknowledged, row, rule, ledger } = stream;
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
+  // The pull request that emptied the target was told, and the earlier ones keep their rows.
+  if (isRemovalRow(row)) return [];
   if (row.previewOf !== undefined) return [row.previewOf];
   const shown = ledger.entries.filter((it) => {
     if (hasLeft(it) || it.isLeftOut === true || !isAskedFor(it, rule)) return false;

@@ -12,7 +12,8 @@ import { isPreview, sourceNameIn } from "../stream/followed.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { rowWithWord, withOwnChange } from "./own-row.ts";
-import { headlineOf, rowOf } from "./rollout-row.ts";
+import { headlineOf, keptHeadline, rowOf } from "./rollout-row.ts";
+import { isRemovalRow } from "../stream/rows.ts";
 
 /** These orphans get no row: they have no deployment to show, or another shard reports it. A muted stream keeps its row. */
 const gone: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>(["moved", "unreported", "vacant"]);
@@ -28,7 +29,9 @@ export function commentRows(
   const { number, impact, state: said } = pullRequest;
   const finished = (row: CommentRow | null, of: StreamState, copiedAs?: string): CommentRow[] => {
     const deployedAs = copiedAs ?? sourceNameIn(of.identity.subject);
-    return row === null ? [] : [withLink(withOwnChange({ ...row, ...(deployedAs && { deployedAs }) }, of, number), of)];
+    return row === null
+      ? []
+      : [withLink(asRemoved(withOwnChange({ ...row, ...(deployedAs && { deployedAs }) }, of, number)), of)];
   };
   const siblings = [...state.streamsIn.of(repositoryKeyOf(stream.repo))].filter((it) => sharesComment(it, stream));
   // Each push changes an open pull request, so only the newest commit of its branch counts.
@@ -45,6 +48,11 @@ export function commentRows(
   const latest = { ...rowOf(message), changed: seen.rollout.changed, headline: headlineOf(seen) };
   const own = said === undefined ? latest : rowWithWord({ impact, state: said }, latest, stream.deployedRow);
   return [...finished(own ?? latest, stream, pullRequest.copiedAs), ...others].sort(byName);
+}
+
+function asRemoved(row: CommentRow): CommentRow {
+  const isRemoving = row.state === "deployed" && row.changed && isRemovalRow(row);
+  return isRemoving ? { ...row, state: "removed", headline: keptHeadline(row) } : row;
 }
 
 /** False for a word that the sibling would not write itself. Nothing would correct that row later. */
@@ -71,7 +79,7 @@ function sharesComment(other: StreamState, stream: StreamState): boolean {
     other !== stream &&
     traitsOf(other.destinationType).keepsRow &&
     (isPreview(subject) ? other.identity.subject === subject : !isPreview(other.identity.subject)) &&
-    !gone.has(other.orphanedFor) &&
+    (!gone.has(other.orphanedFor) || (other.orphanedFor === "vacant" && isRemovalRow(other.row))) &&
     areOnOneHost([other.account, stream.account]) &&
     (notification.kind === "Notification" || other.owner === stream.owner) &&
     other.identity.destination === destination &&

@@ -19,6 +19,7 @@ import { positionOf } from "../stream/receiver-position.ts";
 import { recordJournal } from "../stream/observed.ts";
 import { acknowledgeRow } from "../stream/rows.ts";
 import { acknowledgeThread } from "../stream/thread.ts";
+import { isRemoval } from "../../message/is-removal.ts";
 
 /**
  * Applies the outcome of a try to its stream. After a failure the GitRepo is also judged again (`touchAfter` in core/step.ts),
@@ -113,6 +114,8 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
   // A word that came while the message was on its way is still to be told.
   if (stream.queue.length === 0 && stream.ledger.version > (message.ledgerVersion ?? Infinity))
     state.toJudge.add(stream.gitRepoUid);
+  // The stream ends after a removal.
+  if (isRemoval(message.rollout)) state.toJudge.add(stream.gitRepoUid);
   // The next message was made before this one arrived, so it may repeat fates that are settled now.
   if (stream.queue.some((it) => it.fates.length > 0)) state.toJudge.add(stream.gitRepoUid);
 }

@@ -50,7 +50,7 @@ export function headlineOf(message: Message): string | undefined {
 }
 
 /** With `keepResources`, Fleet leaves a bundle's resources running when its GitRepo or target goes. */
-function keptHeadline({ changes }: MessageRollout): string | undefined {
+export function keptHeadline({ changes }: Pick<MessageRollout, "changes">): string | undefined {
   const kept = changes?.removed.filter((it) => it.keepsResources).map((it) => it.name) ?? [];
   if (kept.length === 0) return undefined;
   if (kept.length === changes?.removedCount) return "No longer managed; its resources stay";

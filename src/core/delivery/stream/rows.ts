@@ -22,3 +22,8 @@ export function forgetRows(stream: Rows): void {
 export function adoptRows(stream: Rows, { row, deployedRow }: Rows): void {
   change(stream, { row, deployedRow });
 }
+
+/** True for the row of a commit that took the GitRepo off the target (`isRemoval`). */
+export function isRemovalRow(row: CommentRow | null): boolean {
+  return (row?.state === "deployed" || row?.state === "rolledBack") && row.total === 0;
+}
