@@ -1,7 +1,8 @@
 import type { RepositoryHost } from "../../src/ports/ports.ts";
 import { eachTurn, type Sabotage, sabotage, withTiming } from "./sabotage.ts";
 import { tenantNamespace } from "./tenant-server.ts";
-import { stopAwaitingDetails } from "../../src/core/delivery/stream/obstacles.ts";
+import { changeStream } from "../../src/core/delivery/stream/change.ts";
+import type { CoreState } from "../../src/core/state/core-state.ts";
 
 /** Sabotages of how the product learns and uses git history. */
 export const gitSabotages: Readonly<Record<string, Sabotage>> = {
@@ -34,7 +35,7 @@ export const gitSabotages: Readonly<Record<string, Sabotage>> = {
     notification: withTiming({ maxHold: "1s" }),
   }),
   "details-waited-for": sabotage("an outcome waits until its pull requests are known", {
-    clock: (clock, state) => eachTurn(clock, state, ({ delivery }) => delivery.streams.forEach((it) => stopAwaitingDetails(it))),
+    clock: (clock, state) => eachTurn(clock, state, restartWaits),
   }),
   "head-not-asked": sabotage("Fleet's commit is assumed to be the branch's head on GitHub", { host: agreeing }),
   "tenant-answers-for-all": sabotage("every namespace reads the history that a tenant's server gave", {
@@ -45,6 +46,11 @@ export const gitSabotages: Readonly<Record<string, Sabotage>> = {
     },
   }),
 };
+
+function restartWaits({ delivery }: CoreState): void {
+  for (const stream of delivery.streams.values())
+    if (stream.awaitsDetailsSinceMs !== Infinity) changeStream(stream, { awaitsDetailsSinceMs: Number.MAX_SAFE_INTEGER });
+}
 
 function ancestry(host: RepositoryHost, relation: RepositoryHost["relation"]): RepositoryHost {
   return {

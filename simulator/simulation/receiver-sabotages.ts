@@ -5,7 +5,7 @@ import type { Seams } from "./seams.ts";
 export const receiverSabotages: Readonly<Record<string, Sabotage>> = {
   "receivers-error-believed": sabotage("a receiver's error response counts as delivered", { io: answered(() => 200) }),
   "receivers-error-parked": sabotage("a receiver's temporary error is treated as permanent", {
-    io: answered((status) => (status === 503 ? 400 : status)),
+    io: answered((status) => (status === 503 ? 410 : status)),
   }),
 };
 

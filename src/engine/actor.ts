@@ -34,7 +34,7 @@ export interface ActorPorts {
   readonly signal: AbortSignal;
 }
 
-const notRecorded: InquiryAnswer = { kind: "noRepository", reason: "a recording does not show this" };
+const notRecorded: InquiryAnswer = { kind: "noRepository", reason: "a recording does not show this", isFinal: true };
 
 /**
  * Performs effects, and returns each result as an input for the core. Only reads the core's state. Never rejects, and ends every

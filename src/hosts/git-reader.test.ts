@@ -201,7 +201,7 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(answer.pullRequests).toEqual([]);
   });
 
-  test("are found at the third try if there is no base", async () => {
+  test("are those of the head commit alone if there is no base", async () => {
     const one = await merged("squash");
     const two = await merged("squash");
     expect((await inRange("", two.mergeCommitSha ?? "")).pullRequests.map((it) => it.number)).toEqual([two.number]);
@@ -243,9 +243,12 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(nock.isDone()).toBe(true);
   });
 
-  test("are those of the head commit alone if GitHub cannot compare the range", async () => {
+  test("are found at the third try if GitHub cannot compare the range", async () => {
     const { mergeCommitSha, number } = await merged("squash");
-    github.world.fault({ kind: "compareTooLong" });
+    github.world.fault({
+      kind: "compareTooLong",
+      match: { path: `/repos/acme/shop/compare/${github.first}...${mergeCommitSha}` },
+    });
     const asked = hostWith(github.octokit());
     const ask = () => asked.pullRequests({ repository, base: github.first, head: mergeCommitSha ?? "", branch: "main" }, signal);
     expect([await ask(), await ask(), await ask()].at(-1)).toMatchObject({ landings: [{ pullRequest: { number } }] });

@@ -76,8 +76,7 @@ export class GitReader implements RepositoryHost {
         failureOf: (error) => (signal.aborted ? null : failureOf(error)),
         keepsFailing: (part, forMs) => this.#parts.keepsFailing(`${key} ${part}`, forMs),
       });
-      const { range, describe, filesOf } = reader;
-      const found = await landingsOf({ ...git, range, describe }, { base, head, branch, picks, filesOf });
+      const found = await landingsOf(reader, { base, head, branch, picks, filesOf: reader.filesOf });
       // The part of a host that lists a new commit can be ahead of the part that describes it.
       if (found.commits.length > 0 && found.landings.length === 0) return { kind: "commitNotKnown" };
       return { kind: "pullRequests", ...found, ...(reader.isPartial && { isPartial: true }) };

@@ -6,6 +6,8 @@ import type { CherryPicks, CommitSource } from "./cherry-picks.ts";
 
 // Only this file knows the ways of merging: by a merge commit, a squash, a rebase or a fast-forward, in a stack, or as a copy.
 
+type Source = Pick<CommitSource, "range" | "describe">;
+
 interface Wanted {
   /** "" for the head alone. */
   readonly base: string;
@@ -33,7 +35,7 @@ interface Outline extends Pick<Landing, "commit" | "rebased" | "pullRequest" | "
 }
 
 /** The landings of base..head. */
-export async function landingsOf(git: CommitSource, wanted: Wanted): Promise<Found> {
+export async function landingsOf(git: Source, wanted: Wanted): Promise<Found> {
   const { base, head, branch, picks, filesOf } = wanted;
   const listed = base === "" ? [{ sha: head, parents: [] }] : await git.range(base, head);
   const range = await git.describe(listed, branch);
@@ -75,9 +77,9 @@ class Lines {
   readonly #untaken: Map<string, FoundCommit>;
   /** The pull requests that only moved a branch forwards. They end with the commit of another landing. */
   readonly #promotions: ReadonlySet<number>;
-  readonly #sources: Pick<Wanted, "picks"> & { readonly git: CommitSource };
+  readonly #sources: Pick<Wanted, "picks"> & { readonly git: Source };
 
-  constructor(commits: readonly FoundCommit[], sources: Pick<Wanted, "picks"> & { readonly git: CommitSource }) {
+  constructor(commits: readonly FoundCommit[], sources: Pick<Wanted, "picks"> & { readonly git: Source }) {
     this.#untaken = new Map(commits.map((it) => [it.sha, it]));
     this.#promotions = new Set(commits.flatMap((it) => it.promotions ?? []).map((it) => it.pullRequest.number));
     this.#sources = sources;

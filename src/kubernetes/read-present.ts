@@ -1,5 +1,10 @@
-import { helmOpRecordName } from "../core/fleet/helm-op.ts";
-import { nameOf, numberOf, objectOf, timeMsOf } from "../core/fleet/raw-value.ts";
+import { projectGitRepo } from "../core/fleet/project-git-repo.ts";
+import { projectHelmOp } from "../core/fleet/project-helm-op.ts";
+import type { GitRepoRecord } from "../core/fleet/record.ts";
+import { limits } from "../core/limits.ts";
+import { errorLine } from "../core/message/error-text.ts";
+import { cut } from "../core/template/cut.ts";
+import { numberOf, objectOf, timeMsOf } from "../core/fleet/raw-value.ts";
 import type { FleetCounts, Present } from "../core/rollout-history/questions/present.ts";
 import type { KubernetesClient } from "./client.ts";
 import { nullIfNotFound } from "./kubernetes-error.ts";
@@ -18,19 +23,26 @@ export async function listFleetCounts(
 ): Promise<Present["counts"]> {
   const counts = new Map<string, FleetCounts>();
   const kinds = [
-    { resource: resources.gitRepos, recordName: (name: string) => name },
-    { resource: resources.helmOps, recordName: helmOpRecordName },
-  ];
-  const lists = kinds.map(({ resource, recordName }) => {
+    { resource: resources.gitRepos, kind: "GitRepo" },
+    { resource: resources.helmOps, kind: "HelmOp" },
+  ] as const;
+  const lists = kinds.map(({ resource, kind }) => {
     const onItem = (object: unknown) => {
-      const { metadata, status } = objectOf(object);
-      const { namespace: own, name } = objectOf(metadata);
-      counts.set(`${nameOf(own)}/${recordName(nameOf(name))}`, countsOf(status));
+      const record = (kind === "GitRepo" ? projectGitRepo : projectHelmOp)(objectOf(object));
+      if (record === null) return;
+      const commit = kind === "GitRepo" ? record.commit : undefined;
+      counts.set(`${record.namespace}/${record.name}`, { ...countsOf(objectOf(object)["status"]), ...errorsOf(record), commit });
     };
     return listEach(client, { resource, namespace, onItem }, AbortSignal.any([signal, AbortSignal.timeout(patienceMs)]));
   });
   await Promise.allSettled(lists);
   return counts;
+}
+
+function errorsOf({ gitPolling, stalled, accepted }: GitRepoRecord): Pick<FleetCounts, "pollError" | "applyError"> {
+  const lineOf = (condition: GitRepoRecord["stalled"], status: string) =>
+    condition?.status === status ? cut(errorLine(condition.message), limits.summaryMax) : undefined;
+  return { pollError: lineOf(gitPolling, "False"), applyError: lineOf(stalled, "True") ?? lineOf(accepted, "False") };
 }
 
 function countsOf(status: unknown): FleetCounts {

@@ -178,3 +178,24 @@ test("a Bundle's record has the versions of its files, and not the files", async
     expect(JSON.stringify(fleet)).not.toContain("A shop");
   });
 });
+
+test("the other kinds are listed after the Clusters, so that no error passes before its Cluster's templateValues are known", async () => {
+  const { objects, api } = cluster();
+  write(objects, kinds.cluster, { metadata: { namespace: "default", name: "oslo" }, spec: { templateValues: { pin: "zq7" } } });
+  const labels = { ...labelsOf(""), "fleet.cattle.io/cluster-namespace": "default", "fleet.cattle.io/cluster": "oslo" };
+  const options = { nowMs: startMs, namespace: "default" };
+  const created = objects.create(kinds.bundleDeployment, { metadata: { name: "shop", labels } }, options);
+  const status = { conditions: [{ type: "Deployed", status: "False", message: "zq7 is too short" }] };
+  objects.replace(kinds.bundleDeployment, { ...created, status }, { ...options, subresource: "status" });
+  api.faults.add({
+    fault: { kind: "status", code: 500, reason: "InternalError", message: "no" },
+    when: ({ kind }) => kind?.plural === "clusters",
+    times: 1,
+  });
+  await watching("", async ({ watch, fleet, problems }) => {
+    await expect.poll(() => problems).toHaveLength(1);
+    cluster().clock.moveTo(startMs + 5_000);
+    await watch.synced;
+    expect(JSON.stringify(fleet)).toContain("[withheld] is too short");
+  });
+});

@@ -97,6 +97,27 @@ function shown(name: string, sha: string): string {
 const writesTo = (world: GitHubWorld, name: string) =>
   world.requests.filter((it) => it.method === "POST" && it.path.includes(`/acme/${name}/`)).length;
 
+test("a Secret that a Cluster names is refused with the remedy, and the message waits until it is labelled", async () => {
+  const body = {
+    apiVersion: "fleet.cattle.io/v1alpha1",
+    kind: "Cluster",
+    metadata: { name: "oslo" },
+    spec: { kubeConfigSecret: "keys" },
+  };
+  await stage.client.request("POST", `/apis/fleet.cattle.io/v1alpha1/namespaces/${namespace}/clusters`, { body });
+  await secret("keys", { token: "ada-token" });
+  await gitRepoOnGhes("keys", { kind: "neverReady", message: "no pods" });
+  await notify("keys", [{ name: "status", github: { commitStatus: {}, ...byToken("keys") } }]);
+  await until("it is refused", async () => (await condition("keys", "Delivering")).startsWith("False SecretMissing"));
+  expect(await condition("keys", "Delivering")).toContain(
+    `kubectl label secret keys --namespace ${namespace} signalman.dev/secret=true`,
+  );
+  expect(writesTo(ghes, "keys")).toBe(0);
+  await stage.client.patch(`${secrets}/keys`, { metadata: { labels: { "signalman.dev/secret": "true" } } });
+  await stage.client.patch(`${notifications}/keys`, { spec: { modified: "ignore" } });
+  await until("it is sent", () => writesTo(ghes, "keys") > 0);
+});
+
 test("a GHES with a token: a late Secret is waited for, and a changed token is used, also for the closing status", async () => {
   // The first rollout does not end, because a GitRepo that is deployed at first sight is not reported.
   const push = await gitRepoOnGhes("shop", { kind: "neverReady", message: "no pods" });

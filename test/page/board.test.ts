@@ -9,6 +9,7 @@ import { busyWeeks } from "../samples/busy-weeks.ts";
 import { sampleCommit, sampleHistory, samplePastRollout, samplePullRequest } from "../samples/rollout-history.ts";
 import { startChromium } from "./chromium.ts";
 import { findPoorContrast, findUnnamed } from "./looks.ts";
+import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 
 const prefix = "/api/v1/namespaces/signalman/services/http:signalman-board:80/proxy/";
 const hostile = `<img src=x onerror=alert(1)><script>alert(2)</script> "><b>bold</b> &amp; \u202e${"W".repeat(200)}`;
@@ -227,6 +228,27 @@ describe("the board, in a browser and below a prefix", () => {
     proxyStatus = 0;
     await shows("#currency", "Live");
     expect(await page.getByRole("alert").count()).toBe(0);
+  });
+
+  test("shows no plain green that Fleet contradicts, and says when Fleet cannot read the repository", async () => {
+    const troubles = {
+      "troubled-poll": { conditions: [{ type: "GitPolling", status: "False", message: "authentication required" }] },
+      "troubled-job": {
+        commit: sampleCommit(99),
+        conditions: [{ type: "Stalled", status: "True", message: "no resource found" }],
+      },
+    };
+    const options = { nowMs: 0, namespace: "fleet-default" };
+    for (const [name, status] of Object.entries(troubles)) {
+      writeHistories(objects, [sampleHistory({ gitRepo: name, repo: `https://example.com/acme/${name}` })]);
+      const created = objects.create(kinds.gitRepo, { metadata: { name } }, options);
+      objects.replace(kinds.gitRepo, { ...created, status }, { ...options, subresource: "status" });
+    }
+    await open("?find=troubled");
+    await shows(
+      ".stage",
+      /Not up to date .*behind Fleet.*no resource found.* Deployed .*cannot read the repository.*authentication required/,
+    );
   });
 
   test("says at the top that run is not running", async () => {

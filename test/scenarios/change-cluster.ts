@@ -10,6 +10,7 @@ export function changeCluster(world: SimulatedWorld, [name = "", state = "", sta
   if (state === "offline" || state === "online") {
     if (state === "offline") offline.add(name);
     else offline.delete(name);
+    world.tell(`${name} is ${state}`);
     fleet.setClusterOnline(name, state === "online");
     return;
   }

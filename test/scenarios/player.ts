@@ -16,12 +16,13 @@ import { type Act, durationMs, receivedMark, type Scenario } from "./scenario.ts
 import { settingOf } from "./scenario-setting.ts";
 import { faultAt, ScriptedFaults } from "./scripted-faults.ts";
 import { WrittenAnew } from "./written-anew.ts";
+import { pauseGitRepo } from "../../simulator/simulation/pause-git-repo.ts";
 
 /** How long a scenario continues after its last action. Every grace period, deadline and first retry ends by then. */
 const endingMs = 1_200_000;
 
 /** Plays a scenario; the answer is its text with what the receivers got below each act. */
-export async function playScenario(scenario: Scenario): Promise<string> {
+export async function playScenario(scenario: Scenario, onEnd: (world: SimulatedWorld) => void = () => {}): Promise<string> {
   const player = new Player(scenario);
   const below = new Map<number, readonly string[]>();
   for (const act of scenario.acts) {
@@ -31,7 +32,7 @@ export async function playScenario(scenario: Scenario): Promise<string> {
       throw new Error(`line ${act.line + 1}, "${act.words.join(" ")}": ${(error as Error).message}`, { cause: error });
     }
   }
-  const last = await player.end();
+  const last = await player.end(onEnd);
   const played = scenario.lines.flatMap((line, index) => [line, ...(below.get(index) ?? [])]);
   return `${[...played, ...last].join("\n")}\n`;
 }
@@ -67,9 +68,10 @@ class Player {
     return this.#fresh();
   }
 
-  async end(): Promise<readonly string[]> {
+  async end(onEnd: (world: SimulatedWorld) => void): Promise<readonly string[]> {
     await this.#world.advance(this.#world.nowMs + endingMs);
     for (const { process } of this.#world.shards) process?.engine.stop();
+    onEnd(this.#world);
     return this.#fresh();
   }
 
@@ -111,8 +113,8 @@ class Player {
     where: (numbers) =>
       void this.#printed.push(...this.#histories.whereabouts(numbers).map((it) => receivedMark + this.#commits.named(it))),
     writes: () => void this.#printed.push(`${receivedMark}${this.#histories.takeWrites()} writes for the history`),
-    pause: ([name = ""]) => this.#world.fleet.setPaused(name, true),
-    unpause: ([name = ""]) => this.#world.fleet.setPaused(name, false),
+    pause: ([name = ""]) => pauseGitRepo(this.#world, this.#world.find(name), true),
+    unpause: ([name = ""]) => pauseGitRepo(this.#world, this.#world.find(name), false),
     forcesync: ([name = ""]) => this.#world.fleet.forceSync(name),
     cluster: (words) => changeCluster(this.#world, words),
     crash: () => this.#world.kill("by the scenario"),

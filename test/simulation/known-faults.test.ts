@@ -17,12 +17,26 @@ test.each(Object.keys(knownFaults))("the scenario %s is expected to fail", async
 });
 
 test.each([
-  ["blamed-behind-a-pause", 2_527],
   ["replaced-after-a-shared-failure", 3_555],
   ["contained-in-an-older-commit", 1_798_515_958],
-  ["fix-blamed-while-offline", 1_798_516_430],
 ])("%s is recognised in a random world, and covers no other promise", async (name, seed) => {
   const { world, violations } = await judgeWorld({ seed });
   expect(new Set(violations.map((it) => knownFaultOf(it, world!)))).toEqual(new Set([name]));
   expect(knownFaultOf({ ...violations[0]!, promise: "truth" }, world!)).toBeNull();
 });
+
+test.each(["blamed-behind-a-pause", "fix-blamed-while-offline"])(
+  "%s is recognised in the world of its scenario",
+  async (name) => {
+    const text = readFileSync(join(import.meta.dirname, `../scenarios/known-faults/${name}.txt`), "utf8");
+    const found: (string | null)[] = [];
+    await playScenario(parseScenario(text), (world) => {
+      const { ms, context, sha, description } = world.ledger
+        .of("status")
+        .findLast((it) => / clusters failed/.test(it.description))!;
+      for (const promise of ["blame", "truth"])
+        found.push(knownFaultOf({ promise, ms, text: `${context} ${sha} ${description}` }, world));
+    });
+    expect(found).toEqual([name, null]);
+  },
+);

@@ -91,7 +91,7 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
       {
         outcome: "parked",
         reason: "HOST answered 410. The receiver is permanently gone: remove the destination or change its URL.",
-        againMs: parked,
+        againMs: [hourMs, hourMs + 1_000],
         requests: 2,
       },
     ],

@@ -24,7 +24,7 @@ export function stagesNow(app: App, listedMax: number): readonly StageNow[] {
 
 /** It leaves `rollouts` alone, which are unpacked only when they are read. */
 export function stageNow(stage: Stage): StageNow {
-  const { name, history, state, present, unseenSinceMs, onCluster } = stage;
+  const { name, history, state, present, trouble, unseenSinceMs, onCluster } = stage;
   const { target, gate } = history;
   const { clusters: _stored, ...current } = history.current;
   const running = onCluster === undefined ? history.running : onCluster.runs;
@@ -37,6 +37,7 @@ export function stageNow(stage: Stage): StageNow {
     target,
     state,
     present,
+    trouble,
     unseenSinceMs,
     current: { ...current, ...recognised },
     running: running && running !== history.current ? { ...running, title: titleOf(running, history) } : undefined,

@@ -63,7 +63,7 @@ function boardView({ apps: all, present }: Known, address: Address): BoardView {
 
 function hasWords({ name, stages }: App, words: readonly string[]): boolean {
   const texts = stages.flatMap(({ name: stage, state, history }) => [
-    `${gitRepoOf(history)} ${stage} ${state === "unready" ? "not ready" : state}`,
+    `${gitRepoOf(history)} ${stage} ${state === "unready" ? "not ready" : state === "behind" ? "not up to date" : state}`,
     ...(history.current.versions ?? []).map(versionText),
     ...(history.clusters ?? []).map((it) => it.name),
   ]);

@@ -44,7 +44,7 @@ export interface BoardView {
 
 /** A stage as it is now. */
 export interface StageNow
-  extends Pick<RolloutHistory, "target" | "gate">, Pick<Stage, "name" | "state" | "present" | "unseenSinceMs"> {
+  extends Pick<RolloutHistory, "target" | "gate">, Pick<Stage, "name" | "state" | "present" | "trouble" | "unseenSinceMs"> {
   /** The titles are those of the stage's last change. The stored counts are left out, because they are not the present ones. */
   readonly current: Omit<CurrentCommit, "clusters">;
   readonly running?: RunningCommit | undefined;

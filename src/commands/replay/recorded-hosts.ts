@@ -25,16 +25,22 @@ const pullRequestPaths: Readonly<Record<HostName, string>> = { github: "pull", g
 export function recordedReader({ clock, ...recorded }: Recorded): RepositoryHost {
   const reader = new GitReader({ hostOf: recordedHosts(recorded), clock });
   return {
-    relation: (question, signal) => reader.relation(question, signal),
-    branchHead: (question, signal) => reader.branchHead(question, signal),
-    pullRequests: (question, signal) => reader.pullRequests(question, signal),
-    pullRequest: (question, signal) => reader.pullRequest(question, signal),
+    relation: (question, signal) => reader.relation(question, signal).then(asFinal),
+    branchHead: (question, signal) => reader.branchHead(question, signal).then(asFinal),
+    pullRequests: (question, signal) => reader.pullRequests(question, signal).then(asFinal),
+    pullRequest: (question, signal) => reader.pullRequest(question, signal).then(asFinal),
     // A commit of a source repository may exist although the recording lacks it.
     async commit(question, signal) {
       const answer = await reader.commit(question, signal);
-      return answer.kind === "commitNotKnown" ? { kind: "noRepository", reason: "the commit is not in the recording" } : answer;
+      return answer.kind === "commitNotKnown"
+        ? { kind: "noRepository", reason: "the commit is not in the recording", isFinal: true }
+        : asFinal(answer);
     },
   };
+}
+
+function asFinal<Answer extends { readonly kind: string }>(answer: Answer): Answer {
+  return answer.kind === "noRepository" ? { ...answer, isFinal: true } : answer;
 }
 
 function recordedHosts({ commits, settings, headOf }: Omit<Recorded, "clock">): HostOf {

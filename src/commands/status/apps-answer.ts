@@ -20,7 +20,7 @@ export function appsAnswer(apps: readonly App[], { showsLacking }: { readonly sh
     json: () => ({
       apps: apps.map((app) => ({
         name: app.name,
-        state: worstOf(app.stages.map((it) => (it.state === "unready" ? "deployed" : it.state))),
+        state: worstOf(app.stages.map((it) => (it.state === "unready" || it.state === "behind" ? "deployed" : it.state))),
         stages: app.stages.map(stageJson),
         ...(showsLacking && { lacking: lackingIn(app).map(lackingJson) }),
       })),
@@ -61,7 +61,7 @@ function rowOf(app: App, stage: Stage, view: View): Row {
       AUTHOR: authorText(runs?.lastChange?.author ?? "", view),
       TITLE: runs === undefined ? "" : changeText(runs, history),
     },
-    notes: [...notesOf(history, view), remarkOn(stage)],
+    notes: [...notesOf(history, view), remarkOn(stage), stage.trouble ?? ""],
   };
 }
 
@@ -69,6 +69,7 @@ function rowOf(app: App, stage: Stage, view: View): Row {
 function stateText({ state, history }: Stage, running: string | undefined): string {
   const { commit } = history.current;
   if (state === "unknown") return "not known";
+  if (state === "behind") return "not up to date";
   if (state === "unready") return "not ready now";
   return state === "removed" || commit === running ? state : `${state} ${shortSha(commit)}`;
 }
@@ -125,7 +126,13 @@ function lackingJson({ from, to, changes, versions, isComplete }: Lacking): obje
   return { from: from.name, to: to.name, changes: changes.map(changeJson), versions: differing, isComplete };
 }
 
-function stageJson({ name, history, present, onCluster }: Stage): object {
+/** What Fleet shows now, beside the history. */
+export function presentJson({ present, trouble }: Stage): object {
+  return { present: present ?? null, ...(trouble && { trouble }) };
+}
+
+function stageJson(stage: Stage): object {
+  const { name, history, onCluster } = stage;
   const { repo, branch, current, gate, knownSinceMs } = history;
   const runs = onCluster === undefined ? history.running : onCluster.runs;
   const { state, clusters, cause } = current;
@@ -136,7 +143,7 @@ function stageJson({ name, history, present, onCluster }: Stage): object {
     branch,
     running: runs === undefined ? null : { ...commitJson(runs, history), ...(runs === current && { sinceTime: null }) },
     current: { state, ...commitJson(current, history), clusters, cause },
-    present: present ?? null,
+    ...presentJson(stage),
     ...(onCluster && { remark: onCluster.remark }),
     gate: gate === undefined ? null : { commit: gate.commit, state: gate.state, opensTime: timeJson(gate.opensAtMs) },
     knownSinceTime: timeJson(knownSinceMs),

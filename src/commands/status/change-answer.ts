@@ -1,12 +1,12 @@
 import { shortSha } from "../../core/message/names.ts";
-import type { App } from "../../core/rollout-history/questions/apps.ts";
+import type { App, Stage } from "../../core/rollout-history/questions/apps.ts";
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type AskedChange, appsOfChange, findChanges } from "../../core/rollout-history/questions/find-changes.ts";
 import { type PresenceState, presenceIn } from "../../core/rollout-history/questions/presence.ts";
 import { type Whereabouts, whereaboutsIn } from "../../core/rollout-history/questions/whereabouts.ts";
 import { line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
-import { changeJson, changeName, stageCells } from "./apps-answer.ts";
+import { changeJson, changeName, presentJson, stageCells } from "./apps-answer.ts";
 
 interface Followed {
   readonly change: Change;
@@ -55,10 +55,15 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
       SINCE: agoText(it.sinceMs, view),
       DETAIL: detailOf(it, view),
     },
+    notes: [unreadyText(it.stage), it.stage.trouble ?? ""],
   }));
   const others = `No rollout of this repository's ${otherApps === 1 ? "other app" : `${otherApps} other apps`} names it.\n`;
   const heading = line(`${change.repository} ${changeName(change)} ${change.title}`, view.width);
   return `${heading}${table(rows, view.width)}${otherApps === 0 ? "" : others}`;
+}
+
+function unreadyText({ state, present }: Stage): string {
+  return state === "unready" && present !== undefined ? `not ready now: ${present.ready}/${present.total} clusters` : "";
 }
 
 /** The other states are shown by their names. */
@@ -94,7 +99,7 @@ function detailOf(place: Whereabouts, view: View): string {
     rewritten: [`${commit} is of a history without it`],
     overwritten: [`it failed, and ${commit} runs with other lines in its place`],
     unconfirmed: [`${commit} may lack it: a later change cannot be compared with it`],
-    removed: ["the GitRepo was deleted, or the target has no cluster"],
+    removed: [named("the app was taken off this stage by") || "the GitRepo was deleted, or the target has no cluster"],
     notYet: [runs, now],
     unknown: [doubtOf(place, view)],
   };
@@ -121,5 +126,6 @@ function placeJsonOf(place: Followed["places"][number], view: View): object {
     sinceTime: timeJson(sinceMs),
     commit: rollout?.commit ?? null,
     detail,
+    ...presentJson(stage),
   };
 }

@@ -90,7 +90,7 @@ describe("the counts are Fleet's present ones, or none", () => {
     ["all is well", staged, 6, "", ["deployed 3/3", "deployed 3/3"]],
     ["a crash loop", [sampleHistory()], 5, "l2", ["not ready now 5/6"]],
     ["a crash loop on one target", staged, 5, "c-m-7x", ["deployed 3/3", "not ready now 2/3"]],
-    ["trouble that Fleet shows on no cluster", staged, 5, "", ["deployed", "deployed"]],
+    ["trouble that Fleet shows on no cluster", staged, 5, "", ["not up to date", "not up to date"]],
   ])("%s", async (...[, histories, ready, unready, expected]) => {
     expect(await (await withFleet(histories, ready, unready)).states()).toEqual(expected);
   });

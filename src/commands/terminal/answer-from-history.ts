@@ -55,11 +55,11 @@ async function ask(verb: "status" | "history", call: Call, question: Question): 
       import("../../kubernetes/rollout-histories.ts"),
     ]);
     namespace ||= shownNamespace(settings, client);
-    const showsCounts = verb === "status" && settings.askedPullRequest === null && settings.askedCommit === null;
-    const counting = showsCounts ? listFleetCounts(client, namespace, signal) : nothingPresent.counts;
+    const mayBeCluster = verb === "status" && settings.askedPullRequest === null && settings.askedCommit === null;
+    const counting = verb === "status" ? listFleetCounts(client, namespace, signal) : nothingPresent.counts;
     const all = await listRolloutHistories(client, { namespace }, signal);
     const [counts, { silent, doubt }] = await Promise.all([counting, writersOf(all, { client, now: view.now, signal })]);
-    const found = foundOf(all, { ...asked, cluster: settings.askedCluster, mayBeCluster: showsCounts });
+    const found = foundOf(all, { ...asked, cluster: settings.askedCluster, mayBeCluster });
     if (all.length === 0) say(noHistory(namespace));
     else if (found.named?.length === 0) say(noSuchHistory({ namespace, name: asked.name }, all));
     if (found.named?.length === 0) return 1;

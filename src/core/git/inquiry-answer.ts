@@ -26,5 +26,11 @@ export type InquiryAnswer =
   | { readonly kind: "openPullRequests"; readonly pullRequests: readonly PullRequest[] }
   | { readonly kind: "commit" }
   | { readonly kind: "commitNotKnown" }
-  | { readonly kind: "noRepository"; readonly reason: string; readonly isForbidden?: true }
+  | {
+      readonly kind: "noRepository";
+      readonly reason: string;
+      readonly isForbidden?: true;
+      /** Set by a recording, which never learns more. */
+      readonly isFinal?: true;
+    }
   | { readonly kind: "unavailable"; readonly retryAtMs: number; readonly reason: string };

@@ -2,6 +2,7 @@ import { limits } from "../limits.ts";
 import { forgetOldest } from "./forget-oldest.ts";
 import { type Inquiry, type OpenInquiry, isOfDetails } from "./inquiry.ts";
 import { repositoryKey } from "./parse-repository.ts";
+import type { InquiryAnswer } from "./inquiry-answer.ts";
 
 const pauseMinMs = 5_000;
 /** An account that may read nothing still writes statuses, and those wait for the order. */
@@ -21,9 +22,9 @@ export class Refusals {
   }
 
   /** Schedules a refused question again. The pauses grow with the age of the refusal, up to an hour. */
-  noteRefusal(open: OpenInquiry, { isForbidden }: Pick<OpenInquiry, "isForbidden">, now: number): void {
+  noteRefusal(open: OpenInquiry, { isForbidden, isFinal }: Extract<InquiryAnswer, { kind: "noRepository" }>, now: number): void {
     const key = kindKeyOf(open.inquiry);
-    const patienceMs = this.#patienceMs(open.inquiry, isForbidden === true);
+    const patienceMs = isFinal ? 0 : this.#patienceMs(open.inquiry, isForbidden === true);
     open.refusedSinceMs ??= this.#lastingSinceMs.get(key) ?? now;
     const ageMs = now - open.refusedSinceMs;
     open.failures = 0;

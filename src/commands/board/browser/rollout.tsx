@@ -40,6 +40,7 @@ export function Rollout({ view }: { view: RolloutView }) {
         </nav>
       </div>
       <Remarks view={view} />
+      {view.isCurrent && stage.trouble && <p class="trouble">{stage.trouble}</p>}
       {rollout && <Times rollout={rollout} ranUntilMs={view.ranUntilMs} />}
       {rollout?.failure && (
         <Section id="error" title="Error">

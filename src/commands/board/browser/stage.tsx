@@ -19,7 +19,7 @@ export function Stages({ stages }: { stages: readonly StageNow[] }) {
 }
 
 function Stage({ stage }: { stage: StageNow }) {
-  const { name, state, present, unseenSinceMs, current, running, gate, lacks, remark, app, target } = stage;
+  const { name, state, present, trouble, unseenSinceMs, current, running, gate, lacks, remark, app, target } = stage;
   const { commit, cause } = current;
   const hasEnded = state === "removed" || state === "unknown";
   return (
@@ -36,6 +36,11 @@ function Stage({ stage }: { stage: StageNow }) {
       </p>
       <LastChange stage={stage} />
       {cause !== "" && <p class="cause">{cause}</p>}
+      {trouble && (
+        <p class="cause trouble" title={trouble}>
+          {trouble}
+        </p>
+      )}
       {remark && <p class="soft">{remark}</p>}
       {running !== undefined && running.commit !== commit && (
         <p class="commit soft">

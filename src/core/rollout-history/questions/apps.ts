@@ -1,6 +1,7 @@
 import { helmOpNameOf } from "../../fleet/helm-op.ts";
 import type { CurrentCommit, CurrentState, RolloutHistory, RunningCommit } from "../rollout-history.ts";
-import { type Present, type PresentCounts, nothingPresent, presentCounts } from "./present.ts";
+import { type Present, nothingPresent } from "./present.ts";
+import { type StageInFleet, stageInFleet } from "./stage-in-fleet.ts";
 import { groupedByApp } from "./same-app.ts";
 import { inStageOrder } from "./stage-order.ts";
 
@@ -15,18 +16,16 @@ export interface App {
   readonly state: StageState;
 }
 
-/** "unready": it was deployed, and Fleet now counts a cluster as not ready. That is no verdict: it may be over in a moment. */
-export type StageState = CurrentState | "unready";
+export type StageState = CurrentState | NonNullable<StageInFleet["state"]>;
 
-export interface Stage {
+/** `present` and `trouble` are absent if the reader may not see GitRepos. */
+export interface Stage extends Omit<StageInFleet, "state"> {
   /** Unique in its app. It is "" if the app has only the unnamed target. */
   readonly name: string;
   readonly history: RolloutHistory;
   readonly state: StageState;
   /** See `Placed.step`. */
   readonly step: string;
-  /** Absent if the reader may not see them. */
-  readonly present?: PresentCounts | undefined;
   /** Set if the process that writes its history is not running. Nothing is known of the time after this. */
   readonly unseenSinceMs?: number | undefined;
   /** Set in the answer about one cluster. `state` and `present` are then that cluster's. */
@@ -45,6 +44,7 @@ const worstFirst: readonly StageState[] = [
   "failed",
   "degraded",
   "unready",
+  "behind",
   "waiting",
   "unknown",
   "deploying",
@@ -107,21 +107,18 @@ function appOf({ name, members }: { name: string; members: readonly Member[] }, 
   const nameOf = memberNaming(members);
   const stages = inStageOrder(members).flatMap(({ member, step }) => {
     const own = nameOf(member);
+    const live = member.targets.filter((it) => !hasEnded(it));
     return member.targets.map((history): Stage => {
       const { target, current, lease } = history;
       const writer = silent.find((it) => it.lease === lease);
       const unnamed = own || (member.targets.length === 1 ? "" : "(others)");
-      const isWhole = member.targets.filter((it) => !hasEnded(it)).length === 1 && target === "";
-      const present = hasEnded(history) ? undefined : presentCounts(history, { fleet: counts.get(gitRepoOf(history)), isWhole });
-      // The clusters that the success left out are no news.
-      const leftOut = Math.min(current.clusters.offline, history.clusters?.filter((it) => it.isBehind).length ?? Infinity);
-      const isUnready = current.state === "deployed" && present !== undefined && present.ready + leftOut < present.total;
+      const fleet = hasEnded(history) ? undefined : counts.get(gitRepoOf(history));
       return {
         name: target === "" ? unnamed : own === "" ? target : `${own} (${target})`,
         history,
-        state: isUnready ? "unready" : current.state,
+        state: current.state,
         step,
-        present,
+        ...(fleet && stageInFleet(history, live, fleet)),
         ...(writer !== undefined && !hasEnded(history) && { unseenSinceMs: writer.lastSeenMs ?? current.sinceMs }),
       };
     });

@@ -27,7 +27,8 @@ export function contentsOf(all: readonly App[], asked: string, { counts }: Pick<
     }
     const present = presentCounts({ namespace, clusters: [cluster] }, { fleet: counts.get(gitRepoOf(history)), isWhole: false });
     const isReady = present === undefined ? stage.state === "deployed" : present.ready === 1;
-    const state = current.state !== "deployed" ? current.state : cluster.isBehind ? "waiting" : isReady ? "deployed" : "unready";
+    const isAsStage = current.state !== "deployed" || stage.state === "behind";
+    const state = isAsStage ? stage.state : cluster.isBehind ? "waiting" : isReady ? "deployed" : "unready";
     return [{ ...stage, state, present, onCluster: onCluster(history, cluster) }];
   };
   const apps = all.flatMap((app) => {

@@ -70,9 +70,14 @@ export function presenceIn(history: RolloutHistory, change: Change): Presence | 
 }
 
 /** The state of every change on a stage that is deleted, or whose history is not kept any more; null for any other stage. */
-export function endedPresence({ current, deletedMs }: RolloutHistory): Presence | null {
+export function endedPresence({ current, deletedMs, rollouts }: RolloutHistory): Presence | null {
   if (current.state === "unknown") return { state: "unknown", doubt: "notKept", sinceMs: current.sinceMs };
-  return current.state === "removed" ? { state: "removed", sinceMs: deletedMs ?? current.sinceMs } : null;
+  if (current.state !== "removed") return null;
+  return { state: "removed", sinceMs: deletedMs ?? current.sinceMs, rollout: rollouts.slice(0, 1).find(takesAppOff) };
+}
+
+function takesAppOff({ deployedMs, removedMs }: PastRollout): boolean {
+  return removedMs !== undefined && removedMs === deployedMs;
 }
 
 /** A change that is older than the history is named only by the rollout that takes it away, and that may not have succeeded. */
@@ -117,7 +122,7 @@ function settledPresence(history: RolloutHistory, change: Change, { brings, take
   if (rollout === undefined) return null;
   // A GitRepo that was deleted and created again keeps its rollouts, but not what they had deployed.
   const fromIt = history.rollouts.slice(0, history.rollouts.indexOf(rollout) + 1);
-  if (fromIt.some((it) => it.removedMs !== undefined)) return { state: "unknown", doubt: "createdAgain" };
+  if (fromIt.some((it) => it.removedMs !== undefined && !takesAppOff(it))) return { state: "unknown", doubt: "createdAgain" };
   const later = deployed.slice(0, index);
   // A push that the rollouts list is followed like a pull request. Of any other commit, they do not say what undoes it.
   const isListed =

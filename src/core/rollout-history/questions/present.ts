@@ -10,6 +10,11 @@ export interface PresentCounts {
 export interface FleetCounts extends PresentCounts {
   /** By NAMESPACE/NAME of the cluster: whether all its resources are ready. */
   readonly isReadyOn: ReadonlyMap<string, boolean>;
+  /** Fleet's commit; absent for a HelmOp. */
+  readonly commit?: string | undefined;
+  /** Why Fleet cannot read the repository, and why it cannot apply its commit. Each is absent if it can. */
+  readonly pollError?: string | undefined;
+  readonly applyError?: string | undefined;
 }
 
 /** What a reader learns beside the histories. */
@@ -32,6 +37,7 @@ export function presentCounts(
   const states = (clusters ?? []).map((it) => fleet.isReadyOn.get(it.key ?? `${namespace}/${it.name}`));
   // A cluster can be in trouble without a resource that is, for example if Helm refuses the release.
   const isExplained = [...fleet.isReadyOn.values()].filter((it) => !it).length >= fleet.total - fleet.ready;
+  if (states.length > 0 && fleet.ready === 0) return { ready: 0, total: states.length };
   if (states.length === 0 || states.includes(undefined) || !isExplained) return undefined;
   return { ready: states.filter(Boolean).length, total: states.length };
 }

@@ -1,0 +1,51 @@
+import { shortSha } from "../../message/names.ts";
+import type { RolloutHistory } from "../rollout-history.ts";
+import { type FleetCounts, type PresentCounts, presentCounts } from "./present.ts";
+
+/** How a stage's history stands against what Fleet shows now. */
+export interface StageInFleet {
+  /**
+   * Set in place of a "deployed" that Fleet contradicts. Neither is a verdict: it may be over in a moment.
+   * - unready: Fleet counts one of the stage's clusters as not ready.
+   * - behind: Fleet shows trouble that no history of the GitRepo has, and does not show on which stage.
+   */
+  readonly state?: "unready" | "behind";
+  readonly present?: PresentCounts | undefined;
+  /** One line on what Fleet shows and the history lacks. */
+  readonly trouble?: string | undefined;
+}
+
+/** `live` are the histories of the GitRepo's targets that have not ended, this one included. */
+export function stageInFleet(history: RolloutHistory, live: readonly RolloutHistory[], fleet: FleetCounts): StageInFleet {
+  const { current, target } = history;
+  const present = presentCounts(history, { fleet, isWhole: live.length === 1 && target === "" });
+  const { commit = "", pollError } = fleet;
+  const lines = [
+    pollError === undefined ? "" : `Fleet cannot read the repository, and sees no new commits${pollError && `: ${pollError}`}`,
+    commit === "" || commit === current.commit ? "" : `The history is behind Fleet, which is at ${shortSha(commit)}`,
+  ];
+  const unexplained = current.state === "deployed" ? unexplainedTrouble(fleet, { live, isCounted: present !== undefined }) : "";
+  const found = { present, trouble: [...lines, unexplained].filter(Boolean).join(". ") || undefined };
+  if (unexplained !== "") return { ...found, state: "behind" };
+  const isUnready =
+    current.state === "deployed" && present !== undefined && present.ready + excusedCount(history) < present.total;
+  return isUnready ? { ...found, state: "unready" } : found;
+}
+
+function unexplainedTrouble(
+  { ready, total, commit, pollError, applyError }: FleetCounts,
+  { live, isCounted }: { readonly live: readonly RolloutHistory[]; readonly isCounted: boolean },
+): string {
+  // Fleet repeats the error of a poll as that of the commit.
+  if (applyError !== undefined && pollError === undefined)
+    return `Fleet cannot apply its commit${applyError && `: ${applyError}`}`;
+  if (total === 0) return commit ? "Fleet has this GitRepo on no cluster" : "";
+  const isExplained = isCounted || total - ready <= live.reduce((sum, it) => sum + excusedCount(it), 0);
+  return isExplained ? "" : `Fleet has ${ready}/${total} clusters of this GitRepo ready`;
+}
+
+/** The clusters of which a history does not say that they are ready. */
+function excusedCount({ current: { state, clusters: counts }, clusters }: RolloutHistory): number {
+  if (state !== "deployed") return counts.total;
+  return Math.min(counts.offline, clusters?.filter((it) => it.isBehind).length ?? Infinity);
+}
