@@ -1,10 +1,11 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { RealGitea } from "../gitea/real-gitea.ts";
 import { firstFiles } from "../pull-requests/files.ts";
 import { giteaTeamHost } from "../pull-requests/gitea-team-host.ts";
 import { knownStories } from "../pull-requests/known-stories.ts";
 import { complaintLines } from "../pull-requests/play.ts";
 import { playVirtually } from "../pull-requests/play-virtually.ts";
+import { testHostTrouble } from "../pull-requests/host-trouble.ts";
 
 let gitea: RealGitea;
 beforeAll(async () => {
@@ -15,4 +16,9 @@ afterAll(() => gitea?.stop());
 test.each(Object.entries(knownStories))("every pull request on Gitea is told what the files say: %s", async (name, story) => {
   const played = await playVirtually(story, 1, () => giteaTeamHost(gitea, name, firstFiles));
   expect(complaintLines(played).join("\n")).toBe("");
+});
+
+describe("trouble on Gitea", () => {
+  let count = 0;
+  testHostTrouble("gitea", () => giteaTeamHost(gitea, `troubled-${(count += 1)}`, firstFiles));
 });

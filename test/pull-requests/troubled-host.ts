@@ -1,5 +1,5 @@
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
-import { rememberRanges, simulatedHosts } from "./play-virtually.ts";
+import { type StartHost, rememberRanges } from "./play-virtually.ts";
 import type { Method } from "./story.ts";
 import { Team } from "./team.ts";
 import { VirtualStage } from "./virtual-stage.ts";
@@ -31,9 +31,10 @@ export class TroubledHost {
     this.team = team;
   }
 
-  static async start(name: keyof typeof simulatedHosts): Promise<TroubledHost> {
+  static async start(startHost: StartHost): Promise<TroubledHost> {
     const clock = new VirtualClock(Date.UTC(2026, 10, 23, 12));
-    const host = await simulatedHosts[name](() => clock.now());
+    const host = await startHost(() => clock.now());
+    const { name } = host;
     rememberRanges(host.git);
     const [stage, team] = [new VirtualStage({ clock, host, seed: 1 }), new Team(host)];
     await team.begin({ flow: "trunk", webhookMs: null, unchanged: "skip", rounds: [] });
@@ -63,9 +64,11 @@ export class TroubledHost {
 
   async pass(ms: number): Promise<void> {
     for (let leftMs = ms; leftMs > 0; leftMs -= stepMs) {
+      const before = this.stage.requests;
       await this.stage.pass(stepMs);
       this.elapsedMs += stepMs;
-      for (const shown of await this.#outcomes()) if (!this.shownMs.has(shown)) this.shownMs.set(shown, this.elapsedMs);
+      for (const shown of await this.#outcomes(this.stage.requested.slice(before).join()))
+        if (!this.shownMs.has(shown)) this.shownMs.set(shown, this.elapsedMs);
     }
   }
 
@@ -89,10 +92,11 @@ export class TroubledHost {
     await this.team.host.close();
   }
 
-  async #outcomes(): Promise<readonly string[]> {
+  /** A real host is slow, so only the statuses of the commits in `requested` are read. */
+  async #outcomes(requested: string): Promise<readonly string[]> {
     const shown: string[] = [];
     for (const { commit, number } of this.team.merged) {
-      for (const { state } of (await this.team.host.statuses(commit)).values())
+      for (const { state } of requested.includes(commit) ? (await this.team.host.statuses(commit)).values() : [])
         if (state !== "pending") shown.push(`status #${number} ${state}`);
       for (const name of ["hook", "pager"] as const)
         for (const { type, data } of this.hooks(name)) if (data.commit === commit) shown.push(`${name} #${number} ${type}`);

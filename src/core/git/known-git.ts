@@ -235,10 +235,10 @@ export class KnownGit {
     const { inquiry } = open;
     const wasKnown = this.#ranges.has(inquiryKey(inquiry));
     this.#keep(inquiry, answer, askedMs);
-    this.#refusals.noteAnswer(inquiry);
+    const isFirst = this.#refusals.noteAnswer(inquiry);
     // The host is back, so the repository's other questions need not sit out their pauses.
     const isNear = (it: Inquiry) => !isRoutine(it) && repositoryKey(it.repository) === repositoryKey(inquiry.repository);
-    if (hasFailed(open)) this.#open.retryFailed(now, (it) => !it.hopeless && isNear(it.inquiry));
+    if (isFirst || hasFailed(open)) this.#open.retryFailed(now, (it) => (isFirst || !it.hopeless) && isNear(it.inquiry));
     const isNews = inquiry.kind === "pullRequests" && answer.kind === "pullRequests" && this.#late.take(inquiry, answer.landings);
     if (lookAgain(open, answer, now)) this.#open.pause(open);
     else this.#open.close(open);

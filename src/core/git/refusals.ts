@@ -15,10 +15,13 @@ export class Refusals {
   /** By repository and kind: since when a question was refused that was given up. Others of its kind are not waited for again. */
   readonly #lastingSinceMs = new Map<string, number>();
 
-  noteAnswer(inquiry: Inquiry): void {
+  /** Returns true for the first answer about the repository. */
+  noteAnswer(inquiry: Inquiry): boolean {
+    const isFirst = !this.#answered.has(repositoryKey(inquiry.repository));
     this.#answered.set(repositoryKey(inquiry.repository), true);
     this.#lastingSinceMs.delete(kindKeyOf(inquiry));
     forgetOldest(this.#answered, limits.inquiriesMax);
+    return isFirst;
   }
 
   /** Schedules a refused question again. The pauses grow with the age of the refusal, up to an hour. */

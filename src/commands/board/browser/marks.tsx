@@ -32,7 +32,7 @@ const states = {
   failed: ["Failed", "bad", square, "cross"],
   degraded: ["Degraded", "bad", triangle, "bang"],
   unready: ["Not ready now", "wait", triangle, "bang"],
-  behind: ["Not up to date", "wait", triangle, "bang"],
+  behind: ["Not up to date", "wait", square, "clock"],
   replaced: ["Replaced", "plain", circle, "skip"],
   removed: ["Removed", "plain", circle, "dash"],
   unknown: ["Not known", "plain", square, "dash"],

@@ -57,7 +57,7 @@ const lookalikes = [
 /** The forms that name a resource. */
 const resources = [
   raw`[a-z]{2,62}s${group} "${name}"(?= is forbidden| already exists|: the object has been modified)`,
-  raw`(?:secrets|configmaps|namespaces|serviceaccounts|services) "${name}"(?= not found)`,
+  raw`(?:secrets|configmaps|namespaces|serviceaccounts?|services?) "${name}"(?= not found)`,
   raw`${kind} "${name}"(?= in namespace "| has timed out)`,
   raw`release ${name}(?= failed[:,])|service account ${placedName}(?=: )`,
   raw`(?<=cannot (?:patch|create|update|delete|replace) )"${name}" with kind ${kind}`,
@@ -75,6 +75,7 @@ const resources = [
 const fields = [
   raw`(?<=: )${path}(?= in body )`,
   raw`(?:unknown|duplicate|missing required) field "${path}"(?: in (?:io|com)\.[\w.]{1,253})?`,
+  raw`duplicate entries for key ${subscript}|chart\.metadata\.(?:name|version|apiVersion|type)`,
   raw`ValidationError\(${path}\)`,
   raw`into Go (?:struct field ${path}|value) of type ${goType}`,
   raw`(?<=differs in |differs in [^ ]{1,999}, |differs in [^ ]{1,999}, [^ ]{1,999}, )${path}(?: and \d+ more)?`,
@@ -111,7 +112,7 @@ const causes = [
   raw`(?<= in body )should (?:match '[^\n]{1,300}?'(?=$|, |\])|be one of \[[-\w./ ]{1,500}\])`,
   raw`must match the regular expression '\^[^']{1,100}\$'`,
   raw`of type (?:integer|string|boolean|number|object|array|int32|int64)`,
-  raw`(?:got|expected|want) (?:(?:\[\]|map\[string\])?interface \{\}|float64|int64|int|integer|string|boolean|bool|number|numeric \(int or float\)|object|array|null|map|list)(?=$|[,;\n])`,
+  raw`(?:got|given:|expected|want) (?:(?:\[\]|map\[string\])?interface \{\}|float64|int64|int|integer|string|boolean|bool|number|numeric \(int or float\)|object|array|null|map|list)(?=$|[,;\n])`,
   raw`error code: \d{3}|\(get [a-z]+${group}\)`,
   raw`key "(?:app\.kubernetes\.io/managed-by|meta\.helm\.sh/release-name(?:space)?)"|must be set to "Helm"`,
   raw`conflicts? with "[-\w./]{1,128}"(?: with subresource "[a-z]{1,30}")?(?: using ${version})?(?::\s(?:- )?${rootedPath}(?:\n- ${rootedPath}){0,20})?`,
@@ -134,6 +135,7 @@ const phrases = [
   "YAML parse error|MalformedYAMLError|error converting YAML to JSON|Progress deadline exceeded|does not match pattern",
   "already allocated|failed to allocate|CRDs?|error calling lookup|waiting for dependenc(?:y|ies)",
   "timed out waiting for the condition|context deadline exceeded|connection refused|no endpoints available|i/o timeout",
+  "no such file or directory'?",
 ].join("|");
 
 /** A part of an error that passes as it is. It ends where a word can end. */
@@ -167,8 +169,8 @@ export const knownStart = new RegExp(
     invalidObject,
     raw`(?:${rootedPath}|data|spec|type)(?=: (?:${refusal}))`,
     raw`(?<=: |\n)(?:must|may not|should|cannot|a valid|a lowercase) `,
-    raw`(?<=\n- )at '/`,
-    raw`yaml: line \d|cannot unmarshal \w+ into Go |failed calling webhook|(?:${phrases})\b`,
+    raw`(?<=\n- )at '[/']|(?<=\n {1,9})${rootedPath}: (?:expected |duplicate entries)`,
+    raw`values don't meet the |yaml: (?:line \d|unmarshal errors)|cannot unmarshal \w+ into Go |failed calling webhook|(?:${phrases})\b`,
   ].join("|")})`,
   "y",
 );

@@ -7,7 +7,7 @@ import {
   knownStart,
   withheldMark,
 } from "./known-forms.ts";
-import { knownWords } from "./known-words.ts";
+import { isKnownWord } from "./known-words.ts";
 import { dumpMark } from "./without-dumps.ts";
 import { withoutRefusedNames } from "./without-refused-names.ts";
 
@@ -117,7 +117,7 @@ function matchAt(pattern: RegExp, text: string, index: number): string | undefin
 
 function wordAt(text: string, index: number): string | undefined {
   const found = matchAt(word, text, index);
-  return found !== undefined && knownWords.has(found.toLowerCase()) ? found : undefined;
+  return found !== undefined && isKnownWord(found) ? found : undefined;
 }
 
 /** Reads up to the first unknown part. */
