@@ -112,9 +112,11 @@ test.each([
 });
 
 test("every recorded object gives the same record after it has gone through `record`", async () => {
+  // A recording names no Secret, and a replay reads none.
+  const recordOf = (object: unknown) => ({ ...project(object), kubeconfigSecret: undefined });
   for (const file of globSync(`${recordingsFolder}/**/*.jsonl.gz`)) {
     const { changes } = await readRecording(file);
-    const differing = changes.find(({ object }) => !isDeepStrictEqual(project(recorded(object)), project(object)));
+    const differing = changes.find(({ object }) => !isDeepStrictEqual(recordOf(recorded(object)), recordOf(object)));
     expect(project(differing && recorded(differing.object)), file).toEqual(project(differing?.object));
   }
 });

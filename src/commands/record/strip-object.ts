@@ -20,7 +20,7 @@ const specFields: Readonly<Record<string, string>> = {
   HelmOp: "labels paused pollingInterval correctDrift keepResources",
   Bundle: "paused correctDrift keepResources dependsOn rolloutStrategy targetCustomizationMode forceSyncGeneration",
   BundleDeployment: "deploymentID stagedDeploymentID paused offSchedule waitingForValues ociContents dependsOn correctDrift",
-  Cluster: "paused kubeConfigSecret kubeConfigSecretNamespace",
+  Cluster: "paused",
   ClusterGroup: "selector",
   Job: "backoffLimit",
 };
