@@ -238,7 +238,8 @@ export class KnownGit {
     const isFirst = this.#refusals.noteAnswer(inquiry);
     // The host is back, so the repository's other questions need not sit out their pauses.
     const isNear = (it: Inquiry) => !isRoutine(it) && repositoryKey(it.repository) === repositoryKey(inquiry.repository);
-    if (isFirst || hasFailed(open)) this.#open.retryFailed(now, (it) => (isFirst || !it.hopeless) && isNear(it.inquiry));
+    if (isFirst || hasFailed(open))
+      this.#open.retryFailed(now, (it) => (it.hopeless ? isFirst : hasFailed(open)) && isNear(it.inquiry));
     const isNews = inquiry.kind === "pullRequests" && answer.kind === "pullRequests" && this.#late.take(inquiry, answer.landings);
     if (lookAgain(open, answer, now)) this.#open.pause(open);
     else this.#open.close(open);
