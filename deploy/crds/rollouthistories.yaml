@@ -188,6 +188,10 @@ spec:
                             type: string
                           version:
                             type: string
+                          isSetInValues:
+                            type: boolean
+                            enum:
+                              - true
                     lastChange:
                       description: The newest pull request or push that changed the target.
                       type: object
@@ -207,6 +211,41 @@ spec:
                           type: string
                         url:
                           type: string
+                    groups:
+                      description: Set if the clusters differ in their versions. The last group has all clusters that no other names.
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - versions
+                        properties:
+                          versions:
+                            type: array
+                            items:
+                              type: object
+                              required:
+                                - kind
+                                - name
+                                - version
+                              properties:
+                                kind:
+                                  type: string
+                                  enum:
+                                    - pin
+                                    - chart
+                                    - image
+                                name:
+                                  type: string
+                                version:
+                                  type: string
+                                isSetInValues:
+                                  type: boolean
+                                  enum:
+                                    - true
+                          clusters:
+                            type: array
+                            items:
+                              type: string
                 running:
                   description: The last commit that ran on every cluster.
                   type: object
@@ -243,6 +282,10 @@ spec:
                             type: string
                           version:
                             type: string
+                          isSetInValues:
+                            type: boolean
+                            enum:
+                              - true
                     lastChange:
                       description: The newest pull request or push that changed the target.
                       type: object
@@ -262,6 +305,41 @@ spec:
                           type: string
                         url:
                           type: string
+                    groups:
+                      description: Set if the clusters differ in their versions. The last group has all clusters that no other names.
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - versions
+                        properties:
+                          versions:
+                            type: array
+                            items:
+                              type: object
+                              required:
+                                - kind
+                                - name
+                                - version
+                              properties:
+                                kind:
+                                  type: string
+                                  enum:
+                                    - pin
+                                    - chart
+                                    - image
+                                name:
+                                  type: string
+                                version:
+                                  type: string
+                                isSetInValues:
+                                  type: boolean
+                                  enum:
+                                    - true
+                          clusters:
+                            type: array
+                            items:
+                              type: string
                 gate:
                   description: The time of the target's gate.
                   type: object
@@ -310,6 +388,35 @@ spec:
                       type: number
                       minimum: 0
                       maximum: 8640000000000000
+                stamp:
+                  description: Hashes of what the clusters are to run. They show other content under the same commit.
+                  type: string
+                hasOwnValues:
+                  description: Set if Helm values from git differ between clusters, and so may hide a version.
+                  type: boolean
+                  enum:
+                    - true
+                bundle:
+                  description: The GitRepo's only bundle.
+                  type: object
+                  required:
+                    - name
+                    - shortName
+                  properties:
+                    name:
+                      type: string
+                    shortName:
+                      type: string
+                    releaseName:
+                      type: string
+                    releaseNamespace:
+                      type: string
+                bundleCount:
+                  description: Set if the GitRepo has several bundles.
+                  type: number
+                bundles:
+                  description: The history of each of them, compressed. Absent if they are too many.
+                  type: string
                 rollouts:
                   description: The rollouts, compressed. signalman history prints them, also as JSON.
                   type: string

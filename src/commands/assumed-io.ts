@@ -1,4 +1,5 @@
 import type { HostAccount } from "../core/destination/account.ts";
+import type { PastRollout, RolloutHistory } from "../core/rollout-history/rollout-history.ts";
 import type { DestinationIo } from "../destinations/destination.ts";
 import type { HttpRequest } from "../http/request.ts";
 import { maskedSecret } from "../secrets/masked-secret.ts";
@@ -56,7 +57,7 @@ export function assumedIo({ slots, hosts, settings, account, onRequest }: Assume
   };
 }
 
-/** Keeps each history in a slot. A write is shown with the newest rollout as it reads, in place of the compressed text of all. */
+/** Keeps each history in a slot. A write is shown with its newest rollouts as they read, in place of the compressed text of all. */
 function assumedHistories(slots: SlotMemories, onRequest: AssumedIoOptions["onRequest"]): HistoryStore {
   return {
     update: (place, change) => {
@@ -67,14 +68,31 @@ function assumedHistories(slots: SlotMemories, onRequest: AssumedIoOptions["onRe
         if (kept === null) return;
         known.set(JSON.stringify(kept));
         const object = toHistoryObject(kept);
+        const former = new Map(before?.history.bundles?.map((it) => [it.bundle.name, it]));
+        const bundles = kept.history.bundles?.map((it) => ({ ...it, rollouts: changedRollouts(it, former.get(it.bundle.name)) }));
+        const readable = { rollouts: changedRollouts(kept.history, before?.history), bundles };
         const path = resourcePath(resources.rolloutHistories, before === null ? { namespace: place.namespace } : address);
         onRequest({
           method: before === null ? "POST" : "PUT",
           url: `https://kubernetes.default.svc${path}`,
           headers: { "content-type": "application/json" },
-          body: JSON.stringify({ ...object, spec: { ...object.spec, rollouts: kept.history.rollouts.slice(0, 1) } }),
+          body: JSON.stringify({ ...object, spec: { ...object.spec, ...readable } }),
         });
       });
     },
   };
+}
+
+/** The newest rollout, and the older ones as far as the write changes them. */
+function changedRollouts(
+  { rollouts }: Pick<RolloutHistory, "rollouts">,
+  before?: Pick<RolloutHistory, "rollouts">,
+): readonly PastRollout[] {
+  return rollouts.slice(
+    0,
+    Math.max(
+      0,
+      rollouts.findLastIndex((it) => before?.rollouts.includes(it) !== true),
+    ) + 1,
+  );
 }

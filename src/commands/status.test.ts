@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { askHistory } from "../../test/samples/ask-history.ts";
 import { historyTerminal } from "../../test/samples/history-terminal.ts";
 import {
   sampleCommit,
@@ -7,9 +8,7 @@ import {
   samplePullRequest,
 } from "../../test/samples/rollout-history.ts";
 import { stagedHistories, stagedNowMs } from "../../test/samples/staged-histories.ts";
-import { appsOf } from "../core/rollout-history/questions/apps.ts";
 import { status } from "./status.ts";
-import { appsAnswer } from "./status/apps-answer.ts";
 
 const ofTeam = sampleHistory({
   namespace: "team-a",
@@ -100,7 +99,7 @@ describe("the table of apps and stages", () => {
   test("unpacks no rollouts, so their number does not slow it", () => {
     const packed = everything.map((it) => Object.defineProperty({ ...it }, "rollouts", { get: () => expect.unreachable() }));
     const view = { now: stagedNowMs, offsetAt: () => 0, width: 100, showsNamespaces: true };
-    const { text, json } = appsAnswer(appsOf(packed), { showsLacking: false }, view);
+    const { text, json } = askHistory("status", packed, { view });
     expect([text(), JSON.stringify(json())]).toEqual([expect.stringContaining("blog"), expect.stringContaining("blog")]);
   });
 });

@@ -1,29 +1,45 @@
-import { presentAppsOf } from "../core/rollout-history/questions/apps.ts";
+import { type App, presentAppsOf } from "../core/rollout-history/questions/apps.ts";
+import { bundleAppsOf } from "../core/rollout-history/questions/bundle-apps.ts";
 import { clusterNamesOf, contentsOf } from "../core/rollout-history/questions/on-cluster.ts";
+import type { RolloutHistory } from "../core/rollout-history/rollout-history.ts";
 import { nearest } from "../core/template/suggest.ts";
 import { appsAnswer, clusterAnswer } from "./status/apps-answer.ts";
 import { changeAnswer } from "./status/change-answer.ts";
-import { type Found, answerFromHistory } from "./terminal/answer-from-history.ts";
+import { type Found, type Question, answerFromHistory } from "./terminal/answer-from-history.ts";
 
 /**
- * `status [NS/GITREPO]`: what runs on each stage of each app. With `--cluster`: what runs there. With `--pull-request` or
+ * `status [APP]`: what runs on each stage of each app. With `--cluster`: what runs there. With `--pull-request` or
  * `--commit`: where that change is.
  */
-export const status = answerFromHistory("status", ({ askedPullRequest, askedCommit, askedCluster }, view) => {
+export const statusQuestion: Question = ({ askedPullRequest, askedCommit, askedCluster }, view) => {
   const flags = { "--pull-request": askedPullRequest, "--commit": askedCommit, "--cluster": askedCluster || null };
   const [one, other] = Object.entries(flags).flatMap(([flag, value]) => (value === null ? [] : flag));
   if (other !== undefined) return { code: "SettingConflict", message: `${one} and ${other} are both given. Keep one.` };
   const asked = askedPullRequest ?? askedCommit;
   return ({ all, named, cluster, present }: Found) => {
-    const isNamed = new Set(named ?? all);
-    const apps = presentAppsOf(all, present).filter(({ stages }) => stages.some((it) => isNamed.has(it.history)));
-    if (asked !== null) return changeAnswer(apps, asked, view);
-    if (cluster === "") return appsAnswer(apps, { showsLacking: named !== null }, view);
-    const contents = contentsOf(apps, cluster, present);
-    if (contents.apps.length > 0) return clusterAnswer(cluster, contents, view);
-    const meant = nearest(cluster, clusterNamesOf(apps));
+    const gitRepoApps = presentAppsOf(all, present);
+    const dividesLabelled = asked !== null || named?.some((it) => it.whole !== undefined) === true;
+    const shown = appsWith(named ?? all, bundleAppsOf(gitRepoApps, { dividesLabelled }));
+    const wholes = appsWith(
+      (named ?? all).map((it) => it.whole ?? it),
+      gitRepoApps,
+    );
+    if (asked !== null) return changeAnswer({ shown, wholes }, asked, view);
+    if (cluster === "") return appsAnswer({ shown, wholes }, { showsLacking: named !== null }, view);
+    const { apps, unlistedCount } = contentsOf(shown, cluster, present);
+    if (apps.length > 0)
+      return clusterAnswer({ shown: apps, wholes: contentsOf(wholes, cluster, present).apps }, { cluster, unlistedCount }, view);
+    const meant = nearest(cluster, clusterNamesOf(shown));
     const remedy =
       meant === null ? "Its GitRepos may be in another namespace (use -A), or have no history." : `Did you mean ${meant}?`;
     return `no history names the cluster ${cluster}. ${remedy}`;
   };
-});
+};
+
+export const status = answerFromHistory("status", statusQuestion);
+
+/** The apps that have one of these histories, or a bundle of one. */
+function appsWith(histories: readonly RolloutHistory[], apps: readonly App[]): readonly App[] {
+  const isNamed = new Set<RolloutHistory | undefined>(histories);
+  return apps.filter(({ stages }) => stages.some(({ history }) => isNamed.has(history) || isNamed.has(history.whole)));
+}

@@ -1,10 +1,11 @@
 import { hash } from "node:crypto";
 import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { repositoryKey } from "../core/git/parse-repository.ts";
-import type { PullRequest, Repository } from "../core/git/relation.ts";
+import type { Repository } from "../core/git/relation.ts";
 import { announcementBody } from "../core/message/announcement.ts";
 import { commentMarker, hasCommentMarker } from "../core/message/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
+import type { NamedPullRequest } from "../core/message/message.ts";
 import { concernedBy } from "../core/message/pull-request-view.ts";
 import { renderComment } from "../core/message/comment-template.ts";
 import type { EventType, PullRequestCommentConfig } from "../core/notification/rule.ts";
@@ -67,7 +68,7 @@ const outcomes: ReadonlySet<EventType> = new Set<EventType>(["GitRepoReady", "Gi
 interface Place {
   readonly comments: HostComments;
   readonly repository: Repository;
-  readonly pullRequest: PullRequest;
+  readonly pullRequest: NamedPullRequest;
   readonly attempt: Attempt<PullRequestCommentConfig>;
 }
 
@@ -128,12 +129,17 @@ async function reconcileComment(writing: Writing, io: DestinationIo): Promise<vo
   const { found, told: toldBefore } = await find(writing);
   const told = found !== null && isNews(rows, toldBefore) ? await announce(writing, toldBefore) : toldBefore;
   if (found !== null && (await edit(writing, { ...found, told }, io))) return;
-  const { event } = place.attempt.message;
-  if (!outcomes.has(event) && event !== "GitRepoWaiting") return;
+  if (!isWorthComment(place)) return;
   const content = contentOf(writing, told);
   progress.isWrite = true;
   memory.set(null);
   remember(memory, { id: await place.comments.create(writeOf(place, content.body)), ...content });
+}
+
+/** Any other message only edits a comment that is there. A pull request's own bundles can have an outcome before their GitRepo. */
+function isWorthComment({ attempt: { message, rule }, pullRequest: { impact, state } }: Place): boolean {
+  if (impact === "none" && rule.unchanged === "skip") return false;
+  return outcomes.has(message.event) || message.event === "GitRepoWaiting" || (state !== undefined && state.word !== "open");
 }
 
 /** Comes before the edit, which notes the failure as told. In the other order, a crash between the two would lose it. */

@@ -1,3 +1,5 @@
+import { gunzipSync } from "node:zlib";
+
 // Readers for the cells of packed rollouts. Each throws if a cell has another type.
 
 export type Row = readonly unknown[];
@@ -21,4 +23,13 @@ export function count(value: unknown): number {
 
 export function refuse(): never {
   throw new Error("these are no packed rollouts");
+}
+
+/** "" if the text is no gzip in base64, or unpacks to more than `bytesMax`. */
+export function gunzipped(packed: string, bytesMax: number): string {
+  try {
+    return gunzipSync(Buffer.from(packed, "base64"), { maxOutputLength: bytesMax }).toString();
+  } catch {
+    return "";
+  }
 }

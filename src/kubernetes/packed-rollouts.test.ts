@@ -33,6 +33,8 @@ const whole: Required<PastRollout> = {
   pushesTakenAway: [{ ...push, by: "revert" }],
   lastChange: push,
   isCommitIdle: true,
+  isHeldUp: true,
+  edits: [{ id: "#1", by: "#2", isSuperseded: true }],
   versions: [{ kind: "image", name: "acme/db", version: "2" }],
   mayLackPullRequests: true,
   pullRequestsPending: true,

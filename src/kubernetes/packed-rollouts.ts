@@ -1,7 +1,6 @@
-import { gunzipSync, gzipSync } from "node:zlib";
+import { gzipSync } from "node:zlib";
 import { isSameValue } from "../core/fleet/same-record.ts";
 import { type Version, versionKinds } from "../core/fleet/version.ts";
-import type { BundleChange, Changes } from "../core/message/changes.ts";
 import { rereadSentence, rereadWholeError } from "../core/message/former-errors.ts";
 import {
   type LastChange,
@@ -10,7 +9,8 @@ import {
   type PastRollout,
   outcomes,
 } from "../core/rollout-history/rollout-history.ts";
-import { type Row, count, optional, refuse, row, text } from "./packed-cells.ts";
+import type { BundleChange, Changes } from "../core/rollout/bundle-changes.ts";
+import { type Row, count, gunzipped, optional, refuse, row, text } from "./packed-cells.ts";
 import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
 
 /*
@@ -23,6 +23,10 @@ import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
 const unpackedBytesMax = 4_194_304;
 
 export function packRollouts(rollouts: readonly PastRollout[]): string {
+  return gzipSync(rolloutsAsJson(rollouts)).toString("base64");
+}
+
+export function rolloutsAsJson(rollouts: readonly PastRollout[]): string {
   const stems: string[] = [];
   // An address that has the expected end is stored as the place of its beginning among the stems.
   const address = (url: string, end: string) => {
@@ -61,9 +65,17 @@ export function packRollouts(rollouts: readonly PastRollout[]): string {
     // The last change is nearly always among the rollout's own landings, and is then stored as its place there.
     const place = landingsOf(rollout).findIndex((it) => isSameValue(it, lastChange));
     const last = place === -1 ? lastChange && [...pushRow(lastChange), lastChange.number] : place;
-    return [...row, rare, pushes?.map(pushRow), last, versions?.map((it) => [it.kind, it.name, it.version])];
+    return [...row, rare, pushes?.map(pushRow), last, versions?.map((it) => [it.kind, it.name, it.version, ...flagCell(it)])];
   });
-  return gzipSync(JSON.stringify([stems, rows, true])).toString("base64");
+  return JSON.stringify([stems, rows, true]);
+}
+
+function flagCell({ isSetInValues }: Pick<Version, "isSetInValues">): Row {
+  return isSetInValues === true ? [true] : [];
+}
+
+function flagIn(cells: Row): Pick<Version, "isSetInValues"> {
+  return cells[3] === true ? { isSetInValues: true } : {};
 }
 
 function landingsOf({ pullRequests, pushes = [] }: Pick<PastRollout, "pullRequests" | "pushes">): readonly LastChange[] {
@@ -83,7 +95,7 @@ function changesRow({ addedCount, changedCount, removedCount, added, changed, re
     chartVersion && [chartVersion.before, chartVersion.after],
     sources?.map((it) => [it.name, it.before, it.after]),
     keepsResources,
-    images?.map((it) => [it.name, it.before, it.after]),
+    images?.map((it) => [it.name, it.before, it.after, ...flagCell(it)]),
   ];
   return [addedCount, changedCount, removedCount, added.map(bundleRow), changed.map(bundleRow), removed.map(bundleRow)];
 }
@@ -96,8 +108,11 @@ export interface Unpacked {
 
 /** Returns no rollouts if the text is not one of `packRollouts`, for example after a manual edit. */
 export function unpackRollouts(packed: string): Unpacked {
+  return rolloutsOfJson(gunzipped(packed, unpackedBytesMax));
+}
+
+export function rolloutsOfJson(json: string): Unpacked {
   try {
-    const json = gunzipSync(Buffer.from(packed, "base64"), { maxOutputLength: unpackedBytesMax }).toString();
     const [stems, all, errorsRead] = row(JSON.parse(json));
     const address = (value: unknown, end: string) => (typeof value === "number" ? text(row(stems)[value]) + end : text(value));
     const rollouts = row(all).map((it, index, rows) =>
@@ -169,7 +184,12 @@ function rolloutOf(cells: Row, { olderCommit, address }: Surroundings): PastRoll
 
 function versionOf(value: unknown): Version {
   const cells = row(value);
-  return { kind: versionKinds.find((it) => it === cells[0]) ?? refuse(), name: text(cells[1]), version: text(cells[2]) };
+  return {
+    kind: versionKinds.find((it) => it === cells[0]) ?? refuse(),
+    name: text(cells[1]),
+    version: text(cells[2]),
+    ...flagIn(cells),
+  };
 }
 
 function changesOf(value: unknown): Changes {
@@ -190,7 +210,7 @@ function bundleOf(value: unknown): BundleChange {
   return {
     name: text(cells[0]),
     chartVersion: optional(cells[1], (it) => ({ before: text(row(it)[0]), after: text(row(it)[1]) })),
-    images: optional(cells[4], row)?.map(namedSides),
+    images: optional(cells[4], row)?.map((it) => ({ ...namedSides(it), ...flagIn(row(it)) })),
     sources: optional(cells[2], row)?.map(namedSides),
     keepsResources: cells[3] === true || undefined,
   };

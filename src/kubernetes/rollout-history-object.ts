@@ -4,6 +4,7 @@ import { type KeptHistory, historyName, shownHistory } from "../core/rollout-his
 import { type KubernetesObject, isoSecond } from "./kubernetes-object.ts";
 import { type Unpacked, packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 import { rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
+import { packBundles, unpackBundles } from "./packed-bundles.ts";
 
 /** These three let a list of metadata alone say which histories a shard must look at. */
 export const historyShardLabel = "signalman.dev/shard";
@@ -19,7 +20,7 @@ export const errorsReadAnnotation = "signalman.dev/errors-read";
  * they would make the API server decode, check and send ten times the bytes for each list.
  */
 export function toHistoryObject(kept: KeptHistory, shard = "") {
-  const { namespace, rollouts, isGranted, lease, ...fields } = kept.history;
+  const { namespace, rollouts, bundles, isGranted, lease, ...fields } = kept.history;
   const { last, unkeptMs } = kept;
   const { running, current } = shownHistory(kept);
   const summary = {
@@ -44,7 +45,7 @@ export function toHistoryObject(kept: KeptHistory, shard = "") {
         [errorsReadAnnotation]: "true",
       },
     },
-    spec: { ...fields, summary, last, unkeptMs, rollouts: packRollouts(rollouts) },
+    spec: { ...fields, summary, last, unkeptMs, rollouts: packRollouts(rollouts), bundles: bundles && packBundles(bundles) },
   };
 }
 
@@ -55,7 +56,7 @@ export function toHistoryObject(kept: KeptHistory, shard = "") {
 export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "spec"> & Named): KeptHistory | null {
   const { data } = rolloutHistorySpecSchema.safeParse(spec);
   if (data === undefined) return null;
-  const { rollouts: packed, summary: _summary, last, unkeptMs, ...fields } = data;
+  const { rollouts: packed, bundles, summary: _summary, last, unkeptMs, ...fields } = data;
   let unpacked: Unpacked | undefined;
   const unpack = () => (unpacked ??= unpackRollouts(packed));
   const { current } = fields;
@@ -64,6 +65,7 @@ export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "sp
     ...fields,
     ...(metadata.annotations?.[historyGrantAnnotation] === "true" && { isGranted: true as const }),
     current: current.cause === "" || unpack().errorsRead ? current : { ...current, cause: rereadSentence(current.cause) },
+    ...(bundles !== undefined && { bundles: unpackBundles(bundles) }),
     get rollouts() {
       return unpack().rollouts;
     },

@@ -18,6 +18,18 @@ const recognised = {
     .describe("The newest pull request or push that changed the target."),
 };
 
+const groups = z
+  .array(z.object({ versions: z.array(storedVersion), clusters: z.array(text).optional() }))
+  .optional()
+  .describe("Set if the clusters differ in their versions. The last group has all clusters that no other names.");
+
+export const bundleNamesSchema = z.object({
+  name: text,
+  shortName: text,
+  releaseName: text.optional(),
+  releaseNamespace: text.optional(),
+});
+
 /** The spec of a RolloutHistory. The fields are those of core/rollout-history/rollout-history.ts. */
 export const rolloutHistorySpecSchema = z
   .object({
@@ -51,10 +63,11 @@ export const rolloutHistorySpecSchema = z
         clusters: z.object({ total: z.number(), ready: z.number(), failed: z.number(), offline: z.number() }),
         cause: text,
         ...recognised,
+        groups,
       })
       .describe("Fleet's current commit, even if it changed nothing."),
     running: z
-      .object({ commit: text, title: text, sinceMs: time, ...recognised })
+      .object({ commit: text, title: text, sinceMs: time, ...recognised, groups })
       .optional()
       .describe("The last commit that ran on every cluster."),
     gate: storedGateTime.optional().describe("The time of the target's gate."),
@@ -65,6 +78,11 @@ export const rolloutHistorySpecSchema = z
     last: z
       .object({ writer: text, sequence: z.number(), createdMs: time })
       .describe("The last message that changed the history."),
+    stamp: text.optional().describe("Hashes of what the clusters are to run. They show other content under the same commit."),
+    hasOwnValues: flag.describe("Set if Helm values from git differ between clusters, and so may hide a version."),
+    bundle: bundleNamesSchema.optional().describe("The GitRepo's only bundle."),
+    bundleCount: z.number().optional().describe("Set if the GitRepo has several bundles."),
+    bundles: text.optional().describe("The history of each of them, compressed. Absent if they are too many."),
     rollouts: text.describe("The rollouts, compressed. signalman history prints them, also as JSON."),
   })
   .describe("Times are milliseconds since 1970.");
@@ -101,4 +119,6 @@ export const rareFieldsSchema = z.object({
   mayLackPullRequests: flag,
   pullRequestsPending: flag,
   isCommitIdle: flag,
+  isHeldUp: flag,
+  edits: z.array(z.object({ id: text, by: text, isSuperseded: flag })).optional(),
 });

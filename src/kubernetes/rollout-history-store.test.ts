@@ -3,10 +3,11 @@ import { expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startMs, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
 import { sampleHistory, sampleHistoryObject } from "../../test/samples/rollout-history.ts";
+import { endedHistoryKeptMs } from "../core/rollout-history/bounded.ts";
 import type { KeptHistory } from "../core/rollout-history/kept-history.ts";
 import type { RolloutHistory } from "../core/rollout-history/rollout-history.ts";
 import { listRolloutHistories } from "./rollout-histories.ts";
-import { KubernetesHistoryStore, endedHistoryKeptMs } from "./rollout-history-store.ts";
+import { KubernetesHistoryStore } from "./rollout-history-store.ts";
 
 const cluster = useSimulatedCluster();
 const { signal } = new AbortController();

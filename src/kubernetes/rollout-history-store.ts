@@ -1,3 +1,4 @@
+import { endedHistoryKeptMs } from "../core/rollout-history/bounded.ts";
 import { type HistoryPlace, type KeptHistory, historyName } from "../core/rollout-history/kept-history.ts";
 import type { HistoryStore } from "../ports/ports.ts";
 import type { KubernetesClient } from "./client.ts";
@@ -16,8 +17,6 @@ import {
   toHistoryObject,
 } from "./rollout-history-object.ts";
 
-/** A history outlives its GitRepo, or its destination, by this time. */
-export const endedHistoryKeptMs = 30 * 86_400_000;
 /** Only another writer makes a conflict, and that is rare. After this many the stream's own retry takes over. */
 const triesMax = 3;
 /** Metadata alone is small. */

@@ -132,7 +132,7 @@ function reflectFleetKind(
     ...shared(resource, options),
     after,
     ...(isSharded && shard !== null ? { labelSelector: shard === "" ? `!${shardLabel}` : `${shardLabel}=${shard}` } : {}),
-    project: (object) => project(object, { kind, checkinIntervalMs, fed, versionsOf: versions.of }),
+    project: (object) => project(object, { kind, checkinIntervalMs, fed, contentOf: versions.of }),
     onChange(change) {
       if (change.kind === "put") return report({ kind: "put", record: change.record });
       fed.forget(change.uid);

@@ -1,9 +1,10 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { withShownStates } from "../../src/core/delivery/stream/shown-states.ts";
 import { sampleRollout } from "../samples/rollout.ts";
 import { fatesToReport } from "../../src/core/delivery/deciding/fates.ts";
 import { withTip } from "../../src/core/delivery/deciding/tip.ts";
-import { type SeenCommit, emptyJournal, observe, withShownStates } from "../../src/core/delivery/stream/journal.ts";
+import { type SeenCommit, emptyJournal, observe } from "../../src/core/delivery/stream/journal.ts";
 import { KnownCommits } from "../../src/core/git/known-commits.ts";
 import { visitsAfter } from "../../src/core/git/visits.ts";
 import type { CommitNode } from "../../src/core/git/relation.ts";

@@ -3,10 +3,11 @@ import { expect, test } from "vitest";
 import { restoreLedger, storeLedger, storedLedger } from "../../src/core/delivery/storage/stored-ledger.ts";
 import { type Landing, changedFileOf } from "../../src/core/git/landing.ts";
 import { bounded, tracedEntriesMax, tracedMs } from "../../src/core/pull-requests/bounded.ts";
+import { withCulprits } from "../../src/core/pull-requests/failures.ts";
 import { type Ledger, emptyLedger, isGreen } from "../../src/core/pull-requests/ledger.ts";
 import { moved } from "../../src/core/pull-requests/move.ts";
 import { withImpacts } from "../../src/core/pull-requests/impacts.ts";
-import { afterFailure, afterSuccess, whileUnderWay } from "../../src/core/pull-requests/words.ts";
+import { afterSuccess, whileUnderWay } from "../../src/core/pull-requests/words.ts";
 
 // Pull requests set the same few values again and again, and Fleet jumps between their commits. The truth is in the values.
 
@@ -53,7 +54,7 @@ function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms }:
   };
   const judged = isReady
     ? afterSuccess(placed, { ...to, departureFrom: (commit) => ({ from: commit, how: "rollback" }) }, "#")
-    : afterFailure(placed, { ...to, ...trouble }, "#");
+    : withCulprits(placed, [{ ...to, ...trouble }], "#");
   const restored = restoreLedger(storedLedger.parse(JSON.parse(JSON.stringify(storeLedger(judged)))));
   expect(restored).toEqual({ ...judged, entries: judged.entries.map((it) => ({ ...it, pullRequest: undefined })) });
   return restored;

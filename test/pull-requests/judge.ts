@@ -4,7 +4,7 @@ import { areSame, type GitRepoRecord, type Merged, type Rest } from "./record.ts
 import { changeIn, hasFaultOf } from "./standing.ts";
 import { sharedFolder } from "./story.ts";
 import type { Status } from "./team-host.ts";
-import { green, isAfter, namedIn, says, shown, wordOf } from "./words.ts";
+import { green, isAfter, isChangedSince, namedIn, says, shown, wordOf } from "./words.ts";
 
 /**
  * Holds what Signalman said against the files: a pull request runs in a GitRepo as far as its lines are in the tree that runs
@@ -70,11 +70,11 @@ function* premature(it: Case): Complaints {
   if (exitCode === 0) yield ["false green", "it never ran, but wait exits 0"];
 }
 
-/** "Deployed" is a past fact, which stays while any of its lines runs. */
-function* untrue({ running, hasRun, passesInPart, hasFailed, contentIn, rows, now, request }: Case): Complaints {
+/** "Deployed" is a past fact. Once its lines are gone it says "changed since", and after its exact inverse not even that. */
+function* untrue({ running, hasRun, passesInPart, hasFailed, hasInverse, contentIn, rows, now, request }: Case): Complaints {
   // A stack whose carrier left this part out has changed nothing by it.
   const claims = request.kind === "stacked" && !hasRun ? green.filter((it) => it !== "unchanged") : green;
-  if (running === "gone" || !(hasRun || passesInPart)) {
+  if ((running === "gone" && (hasInverse || !isChangedSince(rows))) || !(hasRun || passesInPart)) {
     const truth = hasFailed && running === "part" ? "it failed, and not all of its lines are left" : "it does not run";
     if (says(rows, ...claims)) yield ["false green", `${truth}, but ${shown(rows)}`];
   } else if (!hasRun && says(rows, "deployed")) yield ["false green", `only a part of it ever ran, but ${shown(rows)}`];
@@ -179,6 +179,7 @@ function* misworded(it: Case): Complaints {
     : !says(rows, ...green, "unconfirmed");
   if (wasFinal && it.hasStayed && isRevised) yield ["wrong word", `its success was a past fact, but ${shown(rows)}`];
   else if (isAfter(rows) && !it.mayHaveFailed) yield ["wrong word", `it never failed, but ${shown(rows)}`];
+  if (isChangedSince(rows) && it.isHealthy && it.wanted === "whole") yield ["wrong word", `it is whole, but ${shown(rows)}`];
   if (says(rows, "other")) yield ["wrong word", `${shown(rows)}, which no row should say here`];
   if (says(rows, "withLaterChanges") && (it.staysDeployed || (it.isHealthy && it.wanted === "whole")))
     yield ["wrong word", `it has run whole, but ${shown(rows)}`];
@@ -192,7 +193,7 @@ function* misnamed({ rows, record, request }: Case): Complaints {
   for (const row of rows) {
     const others = namedIn(row, record.merged)?.filter((it) => it !== request);
     if (others === undefined) continue;
-    if (says([row], "reverted", "replaced")) {
+    if (says([row], "reverted", "replaced") || isChangedSince([row])) {
       // A pushed revert has no number, so the promotion that brought it may stand for it.
       const isPushed = record.merged.some((it) => it.number === 0 && isAbout(it, request));
       // The pull request that carries a stack can drop a part of it, which its own difference does not show.

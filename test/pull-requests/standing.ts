@@ -28,6 +28,8 @@ export interface Standing {
   readonly wasGone: boolean;
   /** Fleet may have seen it in a broken tree. */
   readonly mayHaveFailed: boolean;
+  /** The last change of its lines is one pull request or one commit, which takes them all back and does nothing else here. */
+  readonly hasInverse: boolean;
   /** It adds a line that no cluster can apply. */
   readonly breaks: boolean;
   /** The index of the rest since which it has been wanted, if its arrival changed the files here. Then it must be told. */
@@ -93,6 +95,7 @@ export function standingOf(record: GitRepoRecord, request: Merged): Standing {
     hasStayed: [rests.at(-2)!.wanted, ...now.offered].every(isThere),
     wasGone: wasGoneAt(rests.length - 1),
     mayHaveFailed: offered.some((it) => isIn(it) && isBroken(it.markers)),
+    hasInverse: hasInverse(record, request),
     breaks: isBroken(adds),
     owedSince: request.kind === "revert" && hasChangedNothing ? null : since([request]),
     isOwedAsCopy: since(copies.filter((it) => it.original?.isNamed)) !== null,
@@ -110,6 +113,17 @@ export function hasFaultOf({ markers }: Tree, lines: readonly string[]): boolean
 
 export function laterThan({ merged }: GitRepoRecord, request: Merged): readonly Merged[] {
   return merged.slice(merged.indexOf(request) + 1);
+}
+
+function hasInverse(record: GitRepoRecord, request: Merged): boolean {
+  const { adds, removes } = changeIn(record.app, request);
+  const arrived = laterThan(record, request).filter(
+    (it) => it.kind !== "promote" && record.rests.at(-1)!.wanted.arrived.has(it.name),
+  );
+  const last = arrived.findLast((it) => [...it.adds, ...it.removes].some((line) => [...adds, ...removes].includes(line)));
+  if (last === undefined || (last.number === 0 && last.commits.length > 1)) return false;
+  const other = changeIn(record.app, last);
+  return areSame(new Set(adds), new Set(other.removes)) && areSame(new Set(removes), new Set(other.adds));
 }
 
 function isLeftAlone(record: GitRepoRecord, request: Merged): boolean {

@@ -22,6 +22,7 @@ export const green: readonly Word[] = ["deployed", "withLaterChanges", "unchange
 
 export function wordOf({ words }: Row): Word {
   if (/^⚠️.*failing since/i.test(words)) return "heldUp";
+  if (/^✅ \S+ took its place, and is deployed/.test(words)) return "withLaterChanges";
   // Fleet has left it for a release that is no older, so the manual does not call that a rollback.
   if (words.startsWith("⚠️ No longer deployed: Fleet switched")) return "rolledBack";
   return (Object.keys(openings) as (keyof typeof openings)[]).find((it) => words.startsWith(openings[it])) ?? "other";
@@ -35,10 +36,15 @@ export function isAfter(rows: readonly Row[]): boolean {
   return rows.some(({ words }) => words.startsWith("✅ Deployed, after "));
 }
 
+export function isChangedSince(rows: readonly Row[]): boolean {
+  return rows.some(({ words }) => words.includes("; changed since by "));
+}
+
 /** The merges that a row names after "by" or "after", by number or commit. null if it names none. */
 export function namedIn({ words }: Row, merged: readonly Merged[]): readonly Merged[] | null {
   const [, number, sha] =
-    /^\S+ (?:Reverted by|Replaced by|Held up by|Deployed, after) (?:[#!](\d+)|([\da-f]{7,}))/.exec(words) ?? [];
+    /^\S+ (?:.*; changed since by|Reverted by|Replaced by|Held up by|Deployed, after) (?:[#!](\d+)|([\da-f]{7,}))/.exec(words) ??
+    [];
   if (number !== undefined) return merged.filter((it) => it.number === Number(number));
   return sha === undefined ? null : merged.filter((it) => it.commits.some((commit) => commit.startsWith(sha)));
 }

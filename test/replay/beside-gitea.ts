@@ -4,7 +4,9 @@ import { resolve } from "node:path";
 import { parse } from "yaml";
 import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
+import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
+import { withFiles } from "./with-files.ts";
 
 export interface BesideGitea {
   readonly requests: readonly ReplayedRequest[];
@@ -16,6 +18,8 @@ export interface BesideGitea {
   readonly heads: Readonly<Record<number, Readonly<Record<string, string>>>>;
   /** The webhooks about commits, in order, as "GitRepoReady hook 7c68095 #1 #2". */
   readonly webhooks: readonly string[];
+  /** The histories as they were at a second of the recording; by default at its end. */
+  readonly historiesAt: (second?: number) => readonly RolloutHistory[];
 }
 
 const fileOf = (name: string) => resolve(recordingsFolder, "beside-gitea", name);
@@ -27,7 +31,8 @@ export async function besideGitea(
   name: string,
   ...also: readonly ("audit" | "history" | "targets" | "promotion" | "grace" | "stages" | "slack" | "divided" | "pager")[]
 ): Promise<BesideGitea> {
-  const recording = await readRecording(fileOf(`${name}.jsonl.gz`));
+  const recorded = await readRecording(fileOf(`${name}.jsonl.gz`));
+  const recording = name === "over" ? await withFiles(recorded, fileOf(`${name}.commits.jsonl`)) : recorded;
   const commits = await readCommits(fileOf(`${name}.commits.jsonl`));
   const texts = await Promise.all(["deployments", ...also].map((it) => readFile(notificationFile(it), "utf8")));
   const notifications = texts.map((it): unknown => parse(it));
@@ -40,6 +45,7 @@ export async function besideGitea(
   return {
     requests,
     versions,
+    historiesAt: (second = Infinity) => historiesIn(requests.filter((it) => it.ms <= second * 1_000)),
     rows: Object.fromEntries(Object.entries(versions).map(([number, all]) => [number, all.at(-1) ?? []])),
     heads: Object.fromEntries(heads),
     webhooks: requests.filter((it) => it.destination === "audit" && it.commit !== "").map(webhookLine),
@@ -77,4 +83,25 @@ function lastStatuses(requests: readonly ReplayedRequest[], sha: string): Readon
 function webhookLine({ event, gitRepo, commit, request }: ReplayedRequest): string {
   const { pullRequests = [] } = (request.body as { data: { pullRequests?: readonly { number: number }[] } }).data;
   return [event, gitRepo.split("/")[1], commit.slice(0, 7), ...pullRequests.map((it) => `#${it.number}`)].join(" ");
+}
+
+/** A replayed write shows only the newest rollouts. The older ones are those of the write before it. */
+function historiesIn(requests: readonly ReplayedRequest[]): readonly RolloutHistory[] {
+  const withOlder = <History extends Pick<RolloutHistory, "rollouts">>(now: History, before?: History): History => {
+    const older = before?.rollouts.filter((it) => it.startedMs < now.rollouts.at(-1)!.startedMs) ?? [];
+    return { ...now, rollouts: [...now.rollouts, ...older] };
+  };
+  const histories = new Map<string, RolloutHistory>();
+  for (const { request } of requests.filter((it) => it.destination === "history")) {
+    const { metadata, spec } = request.body as { metadata: { name: string; namespace: string }; spec: RolloutHistory };
+    const before = histories.get(metadata.name);
+    const bundles = spec.bundles?.map((it) =>
+      withOlder(
+        it,
+        before?.bundles?.find(({ bundle }) => bundle.name === it.bundle.name),
+      ),
+    );
+    histories.set(metadata.name, { ...withOlder(spec, before), namespace: metadata.namespace, bundles });
+  }
+  return [...histories.values()];
 }

@@ -5,6 +5,8 @@ export const periods = { "24h": 86_400_000, "7d": 604_800_000, "30d": 2_592_000_
 export interface Address {
   /** NAMESPACE/GITREPO. Without it, the address is that of the board. */
   readonly app?: string;
+  /** With `app`: the name of one of the GitRepo's several Bundles. */
+  readonly bundle?: string | undefined;
   /** With `app`: one rollout. */
   readonly commit?: string;
   readonly target?: string;
@@ -19,7 +21,7 @@ export interface Address {
   readonly page?: string;
 }
 
-const names = ["app", "target", "commit", "started", "period", "cluster", "find", "page"] as const;
+const names = ["app", "bundle", "target", "commit", "started", "period", "cluster", "find", "page"] as const;
 
 export function readAddress(query: URLSearchParams): Address {
   return Object.fromEntries(names.map((name) => [name, query.get(name)?.trim() ?? ""]).filter(([, value]) => value !== ""));

@@ -1,8 +1,8 @@
 import { shortSha } from "../../core/message/names.ts";
-import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
+import type { App, Stage } from "../../core/rollout-history/questions/apps.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import type { Address } from "./address.ts";
-import { addressOf, stageNow } from "./stages-now.ts";
+import { addressOf, appAddressOf, stageNow } from "./stages-now.ts";
 import type { NothingView, RolloutView } from "./views.ts";
 
 /** Statuses link here from every commit, also from one that has no rollout of its own. */
@@ -15,7 +15,7 @@ export function rolloutView({ app, stage }: { app: App; stage: Stage }, address:
       kind: "nothing",
       title: `No rollout of ${shortSha(address.commit ?? "")} is known`,
       text: "The commit changed nothing here, went out with a later one, has not reached Fleet yet, or lies before the history.",
-      link: { text: `All rollouts of ${app.name}`, address: { app: gitRepoOf(history) } },
+      link: { text: `All rollouts of ${app.name}`, address: appAddressOf(history) },
     };
   }
   const { commit, rollout } = found;

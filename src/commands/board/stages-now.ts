@@ -1,6 +1,6 @@
 import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
 import { lackingIn } from "../../core/rollout-history/questions/lacking.ts";
-import { remarkOn } from "../../core/rollout-history/questions/on-cluster.ts";
+import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
 import { titleOf } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import type { Address } from "./address.ts";
@@ -26,21 +26,24 @@ export function stagesNow(app: App, listedMax: number): readonly StageNow[] {
 export function stageNow(stage: Stage): StageNow {
   const { name, history, state, present, trouble, unseenSinceMs, onCluster } = stage;
   const { target, gate } = history;
-  const { clusters: _stored, ...current } = history.current;
+  const { clusters: _stored, groups: _groups, ...current } = withOwnVersions(history.current, stage);
   const running = onCluster === undefined ? history.running : onCluster.runs;
   // A cluster that was left out may have neither the commit's versions nor its change.
   const isLeftOut = onCluster !== undefined && running === undefined && current.state === "deployed";
   const recognised = isLeftOut ? { title: "", versions: undefined, lastChange: undefined } : { title: titleOf(current, history) };
   return {
     name: name || (onCluster ? "" : "all clusters"),
-    app: gitRepoOf(history),
+    ...appAddressOf(history),
     target,
     state,
     present,
     trouble,
     unseenSinceMs,
     current: { ...current, ...recognised },
-    running: running && running !== history.current ? { ...running, title: titleOf(running, history) } : undefined,
+    running:
+      running && running !== history.current
+        ? { ...withOwnVersions(running, stage), groups: undefined, title: titleOf(running, history) }
+        : undefined,
     gate,
     remark: remarkOn(stage) || undefined,
   };
@@ -50,5 +53,9 @@ export function stageNow(stage: Stage): StageNow {
 export function addressOf(history: RolloutHistory, rollout: PastRollout): Address {
   const { commit, startedMs } = rollout;
   const isNewest = history.rollouts.find((it) => it.commit === commit) === rollout;
-  return { app: gitRepoOf(history), target: history.target, commit, ...(!isNewest && { started: String(startedMs) }) };
+  return { ...appAddressOf(history), target: history.target, commit, ...(!isNewest && { started: String(startedMs) }) };
+}
+
+export function appAddressOf(history: RolloutHistory): Pick<StageNow, "app" | "bundle"> {
+  return { app: gitRepoOf(history), ...(history.whole && { bundle: history.bundle?.name }) };
 }

@@ -1,15 +1,16 @@
 import { parseSourceName } from "../../core/fleet/helm-op.ts";
 import { repositoryKeyOf } from "../../core/git/parse-repository.ts";
 import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
+import { bundleAppsOf } from "../../core/rollout-history/questions/bundle-apps.ts";
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
 import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
 import type { Present } from "../../core/rollout-history/questions/present.ts";
-import { numberText, plainTitle, versionText } from "../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, shownOutcome, versionText } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import { type Address, periods } from "./address.ts";
 import { rolloutView } from "./rollout-view.ts";
-import { addressOf, stageNow, stagesNow } from "./stages-now.ts";
+import { addressOf, appAddressOf, stageNow, stagesNow } from "./stages-now.ts";
 import type { AppView, BoardView, ListedRollout, NothingView, View } from "./views.ts";
 
 /** What a stage lacks is read from its rollouts, which take about 10 ms for each app to unpack. */
@@ -21,7 +22,7 @@ const lackingListed = { board: 3, app: 20 };
 const clustersListed = 300;
 
 interface Known {
-  /** Sorted, trouble first. */
+  /** With each GitRepo as a whole, sorted, trouble first. */
   readonly apps: readonly App[];
   readonly present: Present;
   readonly now: number;
@@ -29,10 +30,14 @@ interface Known {
 
 /** The view that an address names. */
 export function viewAt(address: Address, known: Known): View {
-  const { apps, now } = known;
-  if (address.app === undefined) return boardView(known, address);
+  const { now } = known;
+  const shown = bundleAppsOf(known.apps);
+  if (address.app === undefined) return boardView({ ...known, apps: shown }, address);
+  // A commit's status links to its whole GitRepo.
+  const apps = [...shown, ...known.apps];
   const named = parseSourceName(address.app);
-  const isNamed = ({ history }: Stage) => history.namespace === named?.namespace && history.gitRepo === named.name;
+  const isNamed = ({ history }: Stage) =>
+    history.namespace === named?.namespace && history.gitRepo === named.name && appAddressOf(history).bundle === address.bundle;
   const isCalled = (it: App) => address.commit === undefined && it.namespace === named?.namespace && it.name === named.name;
   const app = apps.find((it) => it.stages.some(isNamed)) ?? apps.find(isCalled);
   if (app === undefined) return noApp(address.app, apps);
@@ -40,7 +45,7 @@ export function viewAt(address: Address, known: Known): View {
   const stage = app.stages.find((it) => isNamed(it) && it.history.target === (address.target ?? ""));
   if (stage !== undefined) return rolloutView({ app, stage }, address);
   const target = address.target === undefined ? "the clusters outside of its targets" : `a target named ${address.target}`;
-  const link = { text: `All rollouts of ${app.name}`, address: { app: address.app } };
+  const link = { text: `All rollouts of ${app.name}`, address: { app: address.app, bundle: address.bundle } };
   return { kind: "nothing", title: "This target is not known", text: `${address.app} has no history of ${target}.`, link };
 }
 
@@ -63,7 +68,7 @@ function boardView({ apps: all, present }: Known, address: Address): BoardView {
 
 function hasWords({ name, stages }: App, words: readonly string[]): boolean {
   const texts = stages.flatMap(({ name: stage, state, history }) => [
-    `${gitRepoOf(history)} ${stage} ${state === "unready" ? "not ready" : state === "behind" ? "not up to date" : state}`,
+    `${gitRepoOf(history)} ${appAddressOf(history).bundle ?? ""} ${stage} ${state === "unready" ? "not ready" : state === "behind" ? "not up to date" : state}`,
     ...(history.current.versions ?? []).map(versionText),
     ...(history.clusters ?? []).map((it) => it.name),
   ]);
@@ -95,7 +100,7 @@ function appView(app: App, { period, now }: { period: string; now: number }): Ap
 }
 
 function listed(rollout: PastRollout, history: RolloutHistory): ListedRollout {
-  const { commit, versions, outcome, startedMs, endedMs, deployedMs, removedMs, wasFound, rolledBackFrom } = rollout;
+  const { commit, versions, startedMs, endedMs, deployedMs, removedMs, wasFound, rolledBackFrom } = rollout;
   const { failure: whole, lastChange } = rollout;
   const { author } = lastChange ?? rollout;
   const title = lastChange === undefined ? plainTitle(rollout) : `${numberText(lastChange)} ${plainTitle(lastChange)}`.trim();
@@ -106,7 +111,7 @@ function listed(rollout: PastRollout, history: RolloutHistory): ListedRollout {
     title,
     author,
     versions,
-    outcome,
+    outcome: shownOutcome(rollout),
     ...times,
     wasFound,
     rolledBackFrom,

@@ -6,6 +6,7 @@ import type {
   PastFailure,
   PastRollout,
   RolloutHistory,
+  RolloutOutcome,
   RunningCommit,
 } from "../../core/rollout-history/rollout-history.ts";
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
@@ -52,6 +53,8 @@ export interface StageNow
   readonly remark?: string | undefined;
   /** NAMESPACE/GITREPO. */
   readonly app: string;
+  /** See `Address.bundle`. */
+  readonly bundle?: string | undefined;
   /** What the stage before runs and this one does not: the newest few of `count`. Absent if that is known to be nothing. */
   readonly lacks?: Omit<Lacking, "from" | "to"> & { readonly from: string; readonly count: number };
 }
@@ -77,8 +80,18 @@ export interface AppStage extends StageNow, Pick<RolloutHistory, "branch" | "kno
 
 export interface ListedRollout extends Omit<
   PastRollout,
-  "commitUrl" | "compareUrl" | "failure" | "pullRequests" | "takenAway" | "pushes" | "pushesTakenAway" | "changes" | "lastChange"
+  | "commitUrl"
+  | "compareUrl"
+  | "failure"
+  | "pullRequests"
+  | "takenAway"
+  | "pushes"
+  | "pushesTakenAway"
+  | "changes"
+  | "lastChange"
+  | "outcome"
 > {
+  readonly outcome: RolloutOutcome | "heldUp";
   readonly address: Address;
   readonly failure?: Omit<PastFailure, "error"> | undefined;
 }

@@ -4,19 +4,28 @@ import { type Moment, ranAt } from "../../core/rollout-history/questions/ran-at.
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText, versionsText } from "../terminal/view.ts";
-import { changeOf, placeCellsAmong, rolloutJson } from "./rollouts-answer.ts";
+import { changeOf, rolloutJson } from "./rollouts-answer.ts";
+import { type Listed, placeCellsAmong } from "./with-bundles.ts";
 
 /** What ran on each stage at a time. The first line shows how the time was understood. */
-export function momentAnswer(histories: readonly RolloutHistory[], atMs: number, view: View): Answer {
+export function momentAnswer(asked: Listed, atMs: number, view: View): Answer {
+  const { histories, bundles, appOf } = asked;
   // Today's trouble says nothing about that time, so the apps are sorted by name.
   const apps = appsOf(histories).toSorted((one, other) =>
     `${one.namespace} ${one.name}` < `${other.namespace} ${other.name}` ? -1 : 1,
   );
   const moments = apps.flatMap(({ stages }) => stages.map(({ history }) => ({ history, ...ranAt(history, atMs) })));
-  const placeCells = placeCellsAmong(histories, view);
+  const ofBundles = Map.groupBy(
+    bundles.map((history) => ({ history, ...ranAt(history, atMs) })),
+    (it) => it.history.whole,
+  );
+  // Before its bundles had histories, only the GitRepo's own knows what ran.
+  const rowsOf = (it: (typeof moments)[number]) =>
+    [ofBundles.get(it.history)].find((own) => own?.some(({ state }) => state !== "unknown")) ?? it;
+  const placeCells = placeCellsAmong(asked, view);
   return {
     text: () => {
-      const rows = moments.map(({ history, ...moment }) => {
+      const rows = moments.flatMap(rowsOf).map(({ history, ...moment }) => {
         const { state, ran, underWay } = moment;
         const since =
           ran?.deployedMs === undefined ? "" : `${ran.wasFound === true ? "before " : ""}${timeText(ran.deployedMs, view)}`;
@@ -34,15 +43,22 @@ export function momentAnswer(histories: readonly RolloutHistory[], atMs: number,
     },
     json: () => ({
       time: timeJson(atMs),
-      stages: moments.map(({ history, state, ran, underWay, cause }) => ({
-        ...placeJson(history),
-        state,
-        cause,
-        ran: ran === undefined ? null : rolloutJson(ran),
-        underWay: underWay === undefined ? null : rolloutJson(underWay),
-        knownSinceTime: timeJson(history.knownSinceMs),
-      })),
+      stages: moments.map((it) => {
+        const own = ofBundles.get(it.history)?.map((one) => ({ app: appOf(one.history), ...momentJson(one) }));
+        return { ...momentJson(it), ...(own && { bundles: own }) };
+      }),
     }),
+  };
+}
+
+function momentJson({ history, state, ran, underWay, cause }: Moment & { readonly history: RolloutHistory }): object {
+  return {
+    ...placeJson(history),
+    state,
+    cause,
+    ran: ran === undefined ? null : rolloutJson(ran),
+    underWay: underWay === undefined ? null : rolloutJson(underWay),
+    knownSinceTime: timeJson(history.knownSinceMs),
   };
 }
 

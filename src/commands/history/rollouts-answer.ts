@@ -1,31 +1,37 @@
 import { shortSha } from "../../core/message/names.ts";
 import { gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
-import { numberText, plainTitle } from "../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, shownOutcome } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, table } from "../terminal/table.ts";
 import { type Answer, type View, authorText, placeJson, timeJson, timeText, versionsText } from "../terminal/view.ts";
+import { type Listed, placeCellsAmong } from "./with-bundles.ts";
 
 /** This keeps one long cell from widening every row. `-o wide` shows all. */
 const landingsMax = 3;
 
 /** The rollouts of all these histories in one list, newest first. */
-export function rolloutsAnswer(histories: readonly RolloutHistory[], view: View): Answer {
-  const listed = histories
-    .flatMap((history) => history.rollouts.map((rollout) => ({ history, rollout })))
-    .sort((one, other) => other.rollout.startedMs - one.rollout.startedMs || other.history.targetIndex - one.history.targetIndex);
-  const placeCells = placeCellsAmong(histories, view);
+export function rolloutsAnswer(asked: Listed, view: View): Answer {
+  const { histories, bundles, appOf } = asked;
+  const placeCells = placeCellsAmong(asked, view);
   return {
     text: () => {
-      const rows = listed.map(({ history, rollout }) => ({
+      const rows = withoutRepeats(newestFirst([...histories, ...bundles])).map(({ history, rollout }) => ({
         cells: { STARTED: timeText(rollout.startedMs, view), ...placeCells(history), ...rolloutCells(rollout, view) },
         notes: notesOf(rollout, view),
       }));
       return `${rows.length === 0 ? "" : table(rows, view.width)}${boundsText(histories, view)}`;
     },
     json: () => ({
-      rollouts: listed.map(({ history, rollout }) => ({ ...placeJson(history), ...rolloutJson(rollout) })),
+      rollouts: newestFirst(histories).map(({ history, rollout }) => ({ ...placeJson(history), ...rolloutJson(rollout) })),
+      ...(bundles.length > 0 && {
+        bundleRollouts: newestFirst(bundles).map((it) => ({
+          app: appOf(it.history),
+          ...placeJson(it.history),
+          ...rolloutJson(it.rollout),
+        })),
+      }),
       histories: histories.map((it) => ({
         ...placeJson(it),
         state: it.current.state,
@@ -36,19 +42,23 @@ export function rolloutsAnswer(histories: readonly RolloutHistory[], view: View)
   };
 }
 
+function newestFirst(histories: readonly RolloutHistory[]) {
+  return histories
+    .flatMap((history) => history.rollouts.map((rollout) => ({ history, rollout })))
+    .sort((one, other) => other.rollout.startedMs - one.rollout.startedMs || other.history.targetIndex - one.history.targetIndex);
+}
+
+/** A GitRepo's rollout is listed only if no bundle has it, as with a commit that Fleet could not apply. */
+function withoutRepeats(listed: ReturnType<typeof newestFirst>): ReturnType<typeof newestFirst> {
+  const keyOf = ({ history, rollout }: (typeof listed)[number]) =>
+    `${gitRepoOf(history)} ${history.target} ${rollout.commit} ${rollout.wasFound}`;
+  const ofBundles = new Set(listed.filter((it) => it.history.whole !== undefined).map(keyOf));
+  return listed.filter((it) => it.history.whole !== undefined || !ofBundles.has(keyOf(it)));
+}
+
 function figuresJson(history: RolloutHistory, { now }: View): object {
   const { fromMs, ...figures } = figuresOf(history, now);
   return { fromTime: timeJson(fromMs), ...figures };
-}
-
-/** The columns that tell these histories apart. */
-export function placeCellsAmong(histories: readonly RolloutHistory[], view: View): (history: RolloutHistory) => Row["cells"] {
-  const hasSeveral = new Set(histories.map(gitRepoOf)).size > 1;
-  return ({ namespace, gitRepo, target }) => ({
-    NAMESPACE: view.showsNamespaces ? namespace : "",
-    GITREPO: hasSeveral ? gitRepo : "",
-    TARGET: target,
-  });
 }
 
 function rolloutCells(rollout: PastRollout, view: View): Row["cells"] {
@@ -60,7 +70,7 @@ function rolloutCells(rollout: PastRollout, view: View): Row["cells"] {
   return {
     VERSION: versionsText(rollout, view),
     COMMIT: shortSha(commit),
-    OUTCOME: outcome === "rolledBack" ? "rolled back" : outcome,
+    OUTCOME: outcome === "rolledBack" ? "rolled back" : shownOutcome(rollout) === "heldUp" ? "held up" : outcome,
     TOOK: endedMs === undefined || wasFound === true ? "" : duration(endedMs - startedMs),
     BRINGS: [...shown, ...more, ...(mayLackPullRequests === true ? ["?"] : [])].join(","),
     AUTHOR: authorText(author, view),
@@ -75,7 +85,7 @@ export function changeOf({ lastChange, title, author, isCommitIdle }: PastRollou
 }
 
 function notesOf(
-  { wasFound, rolledBackFrom, takenAway, pushesTakenAway = [], failure, removedMs, deployedMs }: PastRollout,
+  { wasFound, rolledBackFrom, takenAway, pushesTakenAway = [], failure, removedMs, deployedMs, isHeldUp }: PastRollout,
   view: View,
 ): readonly string[] {
   const until = failure?.untilMs === undefined ? "" : ` until ${timeText(failure.untilMs, view)}`;
@@ -87,7 +97,7 @@ function notesOf(
   const doubted = gone.flatMap(({ name, by }) => (by === "doubt" ? name : [])).join(", ");
   return [
     removedMs === undefined ? "" : `removed at ${timeText(removedMs, view)}`,
-    failure === undefined ? "" : `failed${until}: ${failure.cause}`,
+    failure === undefined ? "" : `${isHeldUp ? "waited" : "failed"}${until}: ${failure.cause}`,
     wasFound === true ? "ran already when the history began" : "",
     rolledBackFrom === undefined ? "" : `a rollback from ${shortSha(rolledBackFrom)}`,
     taken === "" ? "" : `${deployedMs === undefined ? "was to take" : "took"} away ${taken}`,
@@ -120,6 +130,7 @@ export function rolloutJson(rollout: PastRollout): object {
     deployedTime: timeJson(rollout.deployedMs),
     removedTime: timeJson(rollout.removedMs),
     wasFound: rollout.wasFound ?? false,
+    ...(rollout.isHeldUp && { isHeldUp: true }),
     rolledBackFrom: rollout.rolledBackFrom ?? null,
     failure:
       failure === undefined

@@ -1,10 +1,11 @@
 import { annotationsOf } from "../../core/fleet/annotations.ts";
 import { FedObjects, hasTemplateValues, isFedBySecret } from "../../core/fleet/errors/error-source.ts";
 import { gitValuesOf } from "../../core/fleet/helm-values.ts";
+import { releaseOf } from "../../core/fleet/project-bundle.ts";
 import { type RawObject, listOf, objectOf } from "../../core/fleet/raw-value.ts";
 import { variantOf } from "../../core/fleet/version.ts";
 import { addressWithoutCredentials } from "../../core/fleet/without-credentials.ts";
-import { versionsOf } from "../../kubernetes/versions/bundle-versions.ts";
+import { contentOf } from "../../kubernetes/versions/bundle-versions.ts";
 import { stripStatus } from "./strip-status.ts";
 
 /** `helm.valuesFrom` in a recording, if a Secret feeds the bundle. The Secret's name is not needed. */
@@ -62,12 +63,14 @@ function reducedSpec(kind: string, spec: RawObject, isFed: boolean): RawObject {
       return { templateValues: hasTemplateValues(spec) ? { values: "not recorded" } : {} };
     case "Bundle": {
       const isOfHelmOp = spec["helmOpOptions"] !== undefined;
-      const helm = { ...(isOfHelmOp && chartOf(spec)), valuesFrom: isFedBySecret(spec) ? fedBySecret : [] };
-      const resources = { count: listOf(spec["resources"]).length, versions: versionsOf({ spec }) };
+      const { releaseName, releaseNamespace: defaultNamespace } = releaseOf(spec);
+      const helm = { ...(isOfHelmOp && chartOf(spec)), releaseName, valuesFrom: isFedBySecret(spec) ? fedBySecret : [] };
+      const resources = { count: listOf(spec["resources"]).length, ...contentOf({ spec }) };
       // Of the values, a replay needs only whether they are from git, and whether targets may have their own.
       const gitValues = gitValuesOf(spec);
       return {
         helm,
+        defaultNamespace,
         ...(isOfHelmOp && { helmOpOptions: {} }),
         resources,
         targets: gitValues === "byTarget" ? targets?.map((it) => ({ ...it, helm: {} })) : targets,

@@ -1,7 +1,7 @@
 import { newCoreState } from "../../core/state/core-state.ts";
 import { anyRepository } from "../../core/notification/resolving/repository-policy.ts";
 import type { Send } from "../../core/delivery/stream/effect.ts";
-import { versionsOf } from "../../kubernetes/versions/bundle-versions.ts";
+import { contentOf } from "../../kubernetes/versions/bundle-versions.ts";
 import { project } from "../../core/fleet/project.ts";
 import { FedObjects } from "../../core/fleet/errors/error-source.ts";
 import { recordKindOf } from "../../core/fleet/helm-op.ts";
@@ -135,7 +135,7 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
 
 /** Skips objects that do not belong to Fleet. Of a DELETED object, only the kind and uid matter. */
 function fleetChanges(change: RecordedChange, fed: FedObjects): FleetChange[] {
-  const record = project(change.object, { fed, versionsOf });
+  const record = project(change.object, { fed, contentOf });
   if (change.type !== "DELETED") return record === null ? [] : [{ kind: "put", record }];
   const { kind, metadata } = (change.object ?? {}) as { kind?: FleetObjectKind; metadata?: { uid?: string } };
   return kind === undefined || metadata?.uid === undefined

@@ -1,35 +1,54 @@
 import { shortSha } from "../../core/message/names.ts";
-import { type App, type Stage, hasEnded, worstOf } from "../../core/rollout-history/questions/apps.ts";
+import { type App, type Stage, gitRepoOf, hasEnded } from "../../core/rollout-history/questions/apps.ts";
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type Lacking, lackingIn } from "../../core/rollout-history/questions/lacking.ts";
-import { type ClusterContents, remarkOn } from "../../core/rollout-history/questions/on-cluster.ts";
+import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
 import { numberText, plainTitle, titleOf, versionText } from "../../core/rollout-history/questions/recognised.ts";
 import type { RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, line, table } from "../terminal/table.ts";
-import { type Answer, type View, agoText, authorText, placeJson, timeJson, versionsText } from "../terminal/view.ts";
+import { type Answer, type View, agoText, authorText, versionsText } from "../terminal/view.ts";
+import { type Apps, appsJson } from "./apps-json.ts";
 
 /** The table of apps and stages. Only `showsLacking` makes it unpack any rollouts, so it stays quick for many apps. */
-export function appsAnswer(apps: readonly App[], { showsLacking }: { readonly showsLacking: boolean }, view: View): Answer {
+export function appsAnswer(apps: Apps, { showsLacking }: { readonly showsLacking: boolean }, view: View): Answer {
+  const { shown } = apps;
   return {
     text: () => {
-      const rows = apps.flatMap((app) => app.stages.map((stage) => rowOf(app, stage, view)));
-      const lacking = showsLacking ? apps.flatMap(lackingIn) : [];
-      return table(rows, view.width) + lacking.map((it) => lackingText(it, view)).join("");
+      const told = new Set<string>();
+      const rows = shown.flatMap((app) => app.stages.map((stage) => rowOf(app, withNewTrouble(stage, told), view)));
+      return (
+        table(rows, view.width) +
+        (showsLacking ? shown.map((app) => lackingOfApp(app, { isAlone: shown.length === 1 }, view)).join("") : "")
+      );
     },
-    json: () => ({
-      apps: apps.map((app) => ({
-        name: app.name,
-        state: worstOf(app.stages.map((it) => (it.state === "unready" || it.state === "behind" ? "deployed" : it.state))),
-        stages: app.stages.map(stageJson),
-        ...(showsLacking && { lacking: lackingIn(app).map(lackingJson) }),
-      })),
-    }),
+    json: () => appsJson(apps, { showsLacking }),
   };
 }
 
+/** All bundles of a GitRepo share its trouble. Only the first of their rows tells it. */
+function withNewTrouble(stage: Stage, told: Set<string>): Stage {
+  const { history, trouble } = stage;
+  const key = `${gitRepoOf(history)} ${trouble}`;
+  if (history.whole === undefined || history.unreadyCause !== undefined) return stage;
+  if (told.has(key)) return { ...stage, trouble: undefined };
+  told.add(key);
+  return stage;
+}
+
+/** Among the many apps of a GitRepo, only those are listed that are known to lack something. */
+function lackingOfApp(app: App, { isAlone }: { readonly isAlone: boolean }, view: View): string {
+  const isCrowded = !isAlone && app.stages.some((it) => it.history.whole !== undefined);
+  const listed = lackingIn(app).filter(({ changes, versions = [] }) => !isCrowded || changes.length + versions.length > 0);
+  return listed.map((it) => lackingText(it, isCrowded ? `${app.name}: ` : "", view)).join("");
+}
+
 /** The same table, with the stages of one cluster. */
-export function clusterAnswer(cluster: string, { apps, unlistedCount }: ClusterContents, view: View): Answer {
+export function clusterAnswer(
+  apps: Apps,
+  { cluster, unlistedCount }: { cluster: string; unlistedCount: number },
+  view: View,
+): Answer {
   const { text, json } = appsAnswer(apps, { showsLacking: false }, view);
   const stages = unlistedCount === 1 ? "1 stage does" : `${unlistedCount} stages do`;
   const more = unlistedCount === 0 ? "" : `There may be more: the history of ${stages} not list all clusters.\n`;
@@ -52,7 +71,7 @@ function rowOf(app: App, stage: Stage, view: View): Row {
   return {
     cells: {
       ...stageCells(app, stage, view),
-      VERSION: versionsText(runs, view),
+      VERSION: versionsText(runs && withOwnVersions(runs, stage), view),
       RUNS: runs === undefined ? (current.state === "removed" ? "nothing" : "not known") : shortSha(runs.commit),
       SINCE: `${sinceMs !== undefined && sinceMs <= knownSinceMs ? "over " : ""}${agoText(sinceMs, view)}`,
       STATE: stateText(stage, runs?.commit),
@@ -61,7 +80,7 @@ function rowOf(app: App, stage: Stage, view: View): Row {
       AUTHOR: authorText(runs?.lastChange?.author ?? "", view),
       TITLE: runs === undefined ? "" : changeText(runs, history),
     },
-    notes: [...notesOf(history, view), remarkOn(stage), stage.trouble ?? ""],
+    notes: [...notesOf(stage, view), remarkOn(stage), stage.trouble ?? ""],
   };
 }
 
@@ -71,16 +90,24 @@ function stateText({ state, history }: Stage, running: string | undefined): stri
   if (state === "unknown") return "not known";
   if (state === "behind") return "not up to date";
   if (state === "unready") return "not ready now";
-  return state === "removed" || commit === running ? state : `${state} ${shortSha(commit)}`;
+  return state === "removed" || commit === running || isOnlyDegraded(history) ? state : `${state} ${shortSha(commit)}`;
 }
 
-function notesOf(history: RolloutHistory, { now }: View): readonly string[] {
+/** The commits that have come since a bundle fell ill are those of its neighbours. */
+function isOnlyDegraded({ current, whole }: RolloutHistory): boolean {
+  return current.state === "degraded" && whole !== undefined;
+}
+
+function notesOf(stage: Stage, { now }: View): readonly string[] {
+  const { history } = stage;
   const { current, running } = history;
   if (current.state === "deployed") return [current.cause];
   const author = current.lastChange?.author ? ` (${current.lastChange.author})` : "";
-  const isNews = !hasEnded(history) && current.commit !== running?.commit;
+  const isNews = !hasEnded(history) && current.commit !== running?.commit && !isOnlyDegraded(history);
   const brought = isNews
-    ? [versionsText(current, { width: Infinity }), changeText(current, history) + author].filter(Boolean).join(", ")
+    ? [versionsText(withOwnVersions(current, stage), { width: Infinity }), changeText(current, history) + author]
+        .filter(Boolean)
+        .join(", ")
     : "";
   const about = current.cause || brought;
   const since = `for ${duration(now - current.sinceMs)}${about === "" ? "" : `: ${about}`}`;
@@ -98,59 +125,24 @@ function gateText({ gate, current }: RolloutHistory, { now }: View): string {
   return gate.state === "pending" && opensAtMs > now ? `${duration(opensAtMs - now)} left` : gate.state;
 }
 
-function lackingText({ from, to, changes, versions, isComplete }: Lacking, { width }: View): string {
+function lackingText({ from, to, changes, versions, isComplete }: Lacking, subject: string, { width }: View): string {
   const items = [
     ...changes.map((it) => `${changeName(it)} ${plainTitle(it)}`),
-    ...(versions ?? []).map(({ version, instead }) => `${versionText(version)} (${to.name} runs ${instead.join(", ")})`),
+    ...(versions ?? []).map(
+      ({ version, instead }) =>
+        `${versionText(version)} (${to.name} ${version.isSetInValues ? "has" : "runs"} ${instead.join(", ")})`,
+    ),
   ];
   if (items.length > 0) {
     const more = isComplete ? "" : "  There may be more, which the history does not show.\n";
-    return `\n${line(`${from.name} has, and ${to.name} lacks:`)}${items.map((it) => `  ${line(it, width - 2)}`).join("")}${more}`;
+    return `\n${line(`${subject}${from.name} has, and ${to.name} lacks:`)}${items.map((it) => `  ${line(it, width - 2)}`).join("")}${more}`;
   }
   if (isComplete)
     return versions === undefined ? "" : `\n${line(`${to.name} runs every version that is known of ${from.name}.`)}`;
-  const why = versions === undefined ? "" : ": they have different sources, and not all their versions are known";
+  const why = versions === undefined ? "" : ": they have different sources or values, and not all their versions are known";
   return `\n${line(`What ${from.name} has and ${to.name} lacks is not known${why}.`)}`;
 }
 
 export function changeName(change: Change): string {
   return change.number === undefined ? shortSha(change.commit) : numberText(change);
-}
-
-export function changeJson({ repository, number, commit, title, url }: Change): object {
-  return { repository, pullRequest: number ?? null, commit, title, url };
-}
-
-function lackingJson({ from, to, changes, versions, isComplete }: Lacking): object {
-  const differing = versions?.map(({ version, instead }) => ({ ...version, instead })) ?? null;
-  return { from: from.name, to: to.name, changes: changes.map(changeJson), versions: differing, isComplete };
-}
-
-/** What Fleet shows now, beside the history. */
-export function presentJson({ present, trouble }: Stage): object {
-  return { present: present ?? null, ...(trouble && { trouble }) };
-}
-
-function stageJson(stage: Stage): object {
-  const { name, history, onCluster } = stage;
-  const { repo, branch, current, gate, knownSinceMs } = history;
-  const runs = onCluster === undefined ? history.running : onCluster.runs;
-  const { state, clusters, cause } = current;
-  return {
-    name,
-    ...placeJson(history),
-    repo,
-    branch,
-    running: runs === undefined ? null : { ...commitJson(runs, history), ...(runs === current && { sinceTime: null }) },
-    current: { state, ...commitJson(current, history), clusters, cause },
-    ...presentJson(stage),
-    ...(onCluster && { remark: onCluster.remark }),
-    gate: gate === undefined ? null : { commit: gate.commit, state: gate.state, opensTime: timeJson(gate.opensAtMs) },
-    knownSinceTime: timeJson(knownSinceMs),
-  };
-}
-
-function commitJson(it: RunningCommit, history: RolloutHistory): object {
-  const { commit, versions = [], lastChange = null, sinceMs } = it;
-  return { commit, title: titleOf(it, history), versions, lastChange, sinceTime: timeJson(sinceMs) };
 }

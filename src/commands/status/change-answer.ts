@@ -1,41 +1,72 @@
 import { shortSha } from "../../core/message/names.ts";
 import type { App, Stage } from "../../core/rollout-history/questions/apps.ts";
+import { bundlesIn } from "../../core/rollout-history/questions/bundle-apps.ts";
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type AskedChange, appsOfChange, findChanges } from "../../core/rollout-history/questions/find-changes.ts";
 import { type PresenceState, presenceIn } from "../../core/rollout-history/questions/presence.ts";
 import { type Whereabouts, whereaboutsIn } from "../../core/rollout-history/questions/whereabouts.ts";
+import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
-import { changeJson, changeName, presentJson, stageCells } from "./apps-answer.ts";
+import { changeName, stageCells } from "./apps-answer.ts";
+import { type Apps, changeJson, presentJson } from "./apps-json.ts";
+
+type Place = Whereabouts & { readonly app: App };
 
 interface Followed {
   readonly change: Change;
-  readonly places: readonly (Whereabouts & { readonly app: App })[];
+  readonly places: readonly Place[];
   /** The number of the repository's apps whose rollouts do not name the change. */
   readonly otherApps: number;
 }
 
 /** Where a pull request or a commit is. If several may be meant, each gets its own table. */
-export function changeAnswer(apps: readonly App[], asked: AskedChange, view: View): Answer {
-  const histories = apps.flatMap(({ stages }) => stages.map((it) => it.history));
-  const appsOf = appsOfChange(apps);
-  const followed = findChanges(histories, asked).map((change): Followed => {
-    const places = appsOf(change).map((app) => whereaboutsIn(app, change).map((it) => ({ ...it, app })));
-    // In a monorepo every app runs the newest commit, so those that it did not change are only counted.
-    const changed = places.filter((ofApp) => ofApp.some((it) => presenceIn(it.stage.history, change) !== null));
-    const shown = changed.length > 0 ? changed : places.filter((it) => it.length > 0);
-    return { change, places: shown.flat(), otherApps: places.length - shown.length };
-  });
+export function changeAnswer({ shown, wholes }: Apps, asked: AskedChange, view: View): Answer {
+  const histories = [...new Set([...wholes, ...shown].flatMap(({ stages }) => stages.map((it) => it.history)))];
+  const [shownOf, wholesOf] = [appsOfChange(shown), appsOfChange(wholes)];
+  const followed = findChanges(histories, asked).map((change) =>
+    follow(change, { shown: shownOf(change), wholes: wholesOf(change) }),
+  );
   const knownSinceMs = histories.reduce((min, it) => Math.min(min, it.knownSinceMs), view.now);
   return {
     text: () => followed.map((it) => followedText(it, view)).join("\n") || notKnownText(asked, timeText(knownSinceMs, view)),
     json: () => ({
       changes: followed.map(({ change, places }) => ({
         ...changeJson(change),
-        stages: places.map((it) => placeJsonOf(it, view)),
+        stages: stagesJson(places, wholes, view),
       })),
     }),
   };
+}
+
+/** In a monorepo every app runs the newest commit, so those that the change left alone are only counted. */
+function follow(change: Change, { shown, wholes }: Apps): Followed {
+  const names = (history: RolloutHistory) => presenceIn(history, change) !== null;
+  const changed = shown.filter(({ stages }) => stages.some((it) => names(it.history)));
+  // Only the GitRepo knows of a commit that Fleet could not apply, and of what came before its bundles had histories.
+  const isOnlyOfWhole = ({ stages }: App) =>
+    stages.some(({ history }) => bundlesIn(history).length > 0 && names(history)) &&
+    !stages.some((it) => bundlesIn(it.history).some(names));
+  const apps = [...changed, ...wholes.filter(isOnlyOfWhole)];
+  const places = (apps.length > 0 ? apps : shown.length === 1 ? shown : wholes).flatMap((app) =>
+    whereaboutsIn(app, change).map((it) => ({ ...it, app })),
+  );
+  const listed = new Set<RolloutHistory | undefined>(places.map((it) => it.stage.history));
+  const others = shown.filter(({ stages }) => stages.every(({ history }) => !listed.has(history) && !listed.has(history.whole)));
+  return { change, places, otherApps: others.length };
+}
+
+/** The states that say the least about a change of several bundles come last. */
+const calmStates: readonly PresenceState[] = ["deploying", "notYet", "unknown", "superseded", "ran", "runs", "unchanged"];
+
+/** One entry for each GitRepo and target. If the change is in several of its bundles, it has the state of the worst. */
+function stagesJson(places: readonly Place[], wholes: readonly App[], view: View): readonly object[] {
+  const names = new Map(wholes.flatMap((app) => app.stages.map((it) => [it.history, { app: app.name, name: it.name }] as const)));
+  return [...Map.groupBy(places, ({ stage: { history } }) => history.whole ?? history)].map(([whole, own]) => {
+    const worst = own.reduce((one, other) => (calmStates.indexOf(other.state) < calmStates.indexOf(one.state) ? other : one));
+    const bundles = worst.stage.history.whole && { bundles: own.map((it) => placeJsonOf(it, view)) };
+    return { ...placeJsonOf(worst, view), ...names.get(whole), ...bundles };
+  });
 }
 
 function notKnownText(asked: AskedChange, since: string): string {
@@ -69,6 +100,7 @@ function unreadyText({ state, present }: Stage): string {
 /** The other states are shown by their names. */
 const stateWords: Readonly<Partial<Record<PresenceState, string>>> = {
   unchanged: "no change",
+  heldUp: "held up",
   rolledBack: "rolled back",
   unconfirmed: "not confirmed",
   notYet: "not yet",
@@ -87,8 +119,10 @@ function detailOf(place: Whereabouts, view: View): string {
   const runs = running === undefined ? "" : `the stage runs ${shortSha(running.commit)}`;
   const details: Readonly<Record<PresenceState, readonly string[]>> = {
     runs: [place.sinceMs === undefined ? `in ${shortSha(running?.commit ?? "")}` : named("came with"), now],
-    degraded: [current.cause],
-    ran: ["a later commit may have undone it", runs],
+    degraded: [current.state === "degraded" ? current.cause : (place.rollout?.failure?.cause ?? "")],
+    ran: [place.by === undefined ? "a later commit may have undone it" : `changed since by ${place.by}`, runs],
+    superseded: [`${place.by} took its place, and was deployed`, runs],
+    heldUp: [named("with"), place.rollout?.failure?.cause ?? current.cause],
     unchanged: [`it changed nothing here`, runs, now],
     leaving: [`${commit} takes it away, and has not reached every cluster`],
     deploying: [named("with"), current.cause],
@@ -98,7 +132,7 @@ function detailOf(place: Whereabouts, view: View): string {
     reverted: [named("with")],
     rewritten: [`${commit} is of a history without it`],
     overwritten: [`it failed, and ${commit} runs with other lines in its place`],
-    unconfirmed: [`${commit} may lack it: a later change cannot be compared with it`],
+    unconfirmed: [`${commit} may lack it: a later change may have removed it, or switched it off`],
     removed: [named("the app was taken off this stage by") || "the GitRepo was deleted, or the target has no cluster"],
     notYet: [runs, now],
     unknown: [doubtOf(place, view)],
@@ -115,7 +149,7 @@ function doubtOf({ doubt, rollout, stage: { history } }: Whereabouts, view: View
   return `it may have come before the history began, at ${timeText(history.knownSinceMs, view)}`;
 }
 
-function placeJsonOf(place: Followed["places"][number], view: View): object {
+function placeJsonOf(place: Place, view: View): object {
   const { app, stage, state, sinceMs, rollout } = place;
   const detail = detailOf(place, view);
   return {

@@ -3,6 +3,7 @@ import { systemClock } from "../../clock/system-clock.ts";
 import { helmOpRecordName, parseSourceName } from "../../core/fleet/helm-op.ts";
 import { historyName } from "../../core/rollout-history/kept-history.ts";
 import { type App, appsOf, gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
+import { bundleAppsOf, bundlesNamed } from "../../core/rollout-history/questions/bundle-apps.ts";
 import { contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
 import { type Present, nothingPresent } from "../../core/rollout-history/questions/present.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
@@ -25,7 +26,7 @@ const pipeWidth = 160;
 export interface Found {
   /** Everything that was read. */
   readonly all: readonly RolloutHistory[];
-  /** The histories of the GitRepo that was named; null if none was. */
+  /** The histories of the GitRepo or the app that was named; null if none was. */
   readonly named: readonly RolloutHistory[] | null;
   /** The cluster that was named; "" if none was. */
   readonly cluster: string;
@@ -85,14 +86,18 @@ function silentJson(silent: readonly SilentWriter[]): object {
 }
 
 /** A name that no GitRepo and no app has may be a cluster's. */
-function foundOf(
+export function foundOf(
   all: readonly RolloutHistory[],
   { name, cluster, mayBeCluster }: { readonly name: string; readonly cluster: string; readonly mayBeCluster: boolean },
 ): Omit<Found, "present"> {
-  const named = name === "" ? null : historiesNamed(name, all);
+  if (name === "") return { all, named: null, cluster };
+  const apps = bundleAppsOf(appsOf(all), { dividesLabelled: true });
+  const wholes = historiesNamed(name, all);
+  const named = [...wholes, ...bundlesNamed(name, apps).filter((it) => !wholes.includes(it.whole ?? it))];
   const isCluster =
-    named?.length === 0 && cluster === "" && mayBeCluster && contentsOf(appsOf(all), name, nothingPresent).apps.length > 0;
-  return isCluster ? { all, named: null, cluster: name } : { all, named, cluster };
+    named.length === 0 && cluster === "" && mayBeCluster && contentsOf(appsOf(all), name, nothingPresent).apps.length > 0;
+  if (isCluster) return { all, named: null, cluster: name };
+  return { all, named: named.length > 0 ? named : bundlesNamed(name, apps, { isLoose: true }), cluster };
 }
 
 function viewOf({ historyOutput, allNamespaces }: Settings, stdout: Writable & { readonly columns?: number }): View {
@@ -138,7 +143,10 @@ function historiesNamed(name: string, all: readonly RolloutHistory[]): readonly 
 }
 
 function noSuchHistory({ namespace, name }: GitRepoName, all: readonly RolloutHistory[]): string {
-  const known = [...all, ...appsOf(all).map((it) => ({ namespace: it.namespace, gitRepo: it.name }))];
+  const known = [
+    ...all,
+    ...[appsOf(all)].flatMap((it) => [...it, ...bundleAppsOf(it)]).map((it) => ({ namespace: it.namespace, gitRepo: it.name })),
+  ];
   const near = nearest(name, new Set(known.map((it) => it.gitRepo)));
   const meant = known.find((it) => it.gitRepo === near);
   const remedy =

@@ -1,3 +1,4 @@
+import { valuesRemark } from "../../core/fleet/values-remark.ts";
 import { versionText } from "../../core/rollout-history/questions/recognised.ts";
 import type { Recognised, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { cut } from "../../core/template/cut.ts";
@@ -37,8 +38,8 @@ export function timeJson(ms: number | undefined): string | null {
   return ms === undefined ? null : new Date(ms).toISOString();
 }
 
-export function placeJson({ namespace, gitRepo, target }: RolloutHistory): object {
-  return { namespace, gitRepo, target };
+export function placeJson({ namespace, gitRepo, target, whole, bundle }: RolloutHistory): object {
+  return { namespace, gitRepo, target, ...(whole && { bundle: bundle?.name }) };
 }
 
 /** These keep one long cell from widening every row. `-o wide` shows all. */
@@ -52,7 +53,11 @@ export function authorText(author: string, { width }: View): string {
 /** As many whole versions as fit, and the number of the others. */
 export function versionsText({ versions = [] }: Recognised = {}, view: Pick<View, "width">): string {
   const width = view.width === Infinity ? Infinity : versionsWidth;
-  const texts = [...new Set(versions.map(versionText))];
-  const shown = texts.filter((_, index) => index === 0 || texts.slice(0, index + 1).join(", ").length <= width);
-  return `${cut(shown.join(", "), width)}${shown.length < texts.length ? ` +${texts.length - shown.length}` : ""}`;
+  const all = [...new Map(versions.map((it) => [versionText(it), it])).values()];
+  // The remark on a tag that is not known to run takes no room from the versions, and is never cut.
+  const texts = all.map((it) => cut(versionText({ ...it, isSetInValues: undefined }), width));
+  const shown = all.flatMap((it, index) =>
+    texts.slice(0, index + 1).join(", ").length <= width ? `${texts[index]}${valuesRemark(it)}` : [],
+  );
+  return `${shown.join(", ")}${shown.length < all.length ? ` +${all.length - shown.length}` : ""}`;
 }

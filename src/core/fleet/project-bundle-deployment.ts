@@ -5,7 +5,7 @@ import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { patchedFields } from "./patched-fields.ts";
 import { readMetadata } from "./metadata.ts";
 import { clusterVersionOf } from "./project-helm-op.ts";
-import { type RawObject, flagOf, listOf, nameOf, objectOf, timeMsOf } from "./raw-value.ts";
+import { type RawObject, flagOf, listOf, nameOf, numberOf, objectOf, timeMsOf } from "./raw-value.ts";
 import type { BundleDeploymentRecord } from "./record.ts";
 import { variantOf } from "./version.ts";
 
@@ -27,6 +27,7 @@ export function projectBundleDeployment(
   const status = objectOf(object["status"]);
   const nonReady = listOf(status["nonReadyStatus"]).map(objectOf);
   const source = deploymentSourceOf(object, isFed);
+  const resourceCount = numberOf(objectOf(status["resourceCounts"])["desiredReady"]);
   return {
     kind: "BundleDeployment",
     uid: metadata.uid,
@@ -63,6 +64,7 @@ export function projectBundleDeployment(
     resourceMessage: nonReadyMessage(nonReady, source) || modifiedMessage(listOf(status["modifiedStatus"]).map(objectOf), source),
     resourceError: nonReady.some(hasFailed),
     shard: metadata.shard,
+    ...(resourceCount > 0 && { resourceCount }),
     ...(nonReady.length > 1 && { otherUnreadyCount: nonReady.length - 1 }),
     ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),
     ...(flagOf(objectOf(spec["options"])["keepResources"]) && { keepsResources: true }),

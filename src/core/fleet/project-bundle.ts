@@ -7,15 +7,16 @@ import { bundleVersionOf } from "./project-helm-op.ts";
 import { type RawObject, flagOf, nameOf, numberOf, objectOf } from "./raw-value.ts";
 import type { BundleRecord } from "./record.ts";
 import { sourceLabelsOf } from "./source-labels.ts";
-import type { BundleVersions } from "./version.ts";
 import { withheldOf } from "./withheld.ts";
 
-export type VersionsOf = (bundle: RawObject) => BundleVersions | undefined;
+/** What a Bundle's files show. */
+export type BundleContent = Pick<BundleRecord, "versions" | "digests">;
+export type ContentOf = (bundle: RawObject) => BundleContent;
 
 /** A Bundle that belongs to a GitRepo or a HelmOp; null for other Bundles, which have no commit. */
 export function projectBundle(
   object: RawObject,
-  { versionsOf, isFed }: { readonly versionsOf?: VersionsOf | undefined; readonly isFed: boolean },
+  { contentOf, isFed }: { readonly contentOf?: ContentOf | undefined; readonly isFed: boolean },
 ): BundleRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
@@ -23,7 +24,7 @@ export function projectBundle(
   if (gitRepoName === "") return null;
   const spec = objectOf(object["spec"]);
   const status = objectOf(object["status"]);
-  const [versions, gitValues] = [versionsOf?.(object), gitValuesOf(spec)];
+  const gitValues = gitValuesOf(spec);
   return {
     kind: "Bundle",
     uid: metadata.uid,
@@ -34,7 +35,8 @@ export function projectBundle(
       ? { commit: nameOf(metadata.labels["fleet.cattle.io/commit"]) }
       : bundleVersionOf(spec)),
     ...sourceLabelsOf(metadata.labels),
-    ...(versions !== undefined && { versions }),
+    ...contentOf?.(object),
+    ...releaseOf(spec),
     ...(gitValues !== undefined && { gitValues }),
     ...(flagOf(spec["keepResources"]) && { keepsResources: true }),
     deleting: metadata.deleting,
@@ -47,4 +49,11 @@ export function projectBundle(
     ready: conditionOf(status, "Ready", sourceOf("bundle", object, isFed)),
     shard: metadata.shard,
   };
+}
+
+export function releaseOf(spec: RawObject): Pick<BundleRecord, "releaseName" | "releaseNamespace"> {
+  const plainName = (value: unknown) => (/^[a-z0-9][a-z0-9.-]{0,62}$/.test(nameOf(value)) ? nameOf(value) : "");
+  const releaseName = plainName(objectOf(spec["helm"])["releaseName"]);
+  const releaseNamespace = plainName(spec["namespace"] || spec["defaultNamespace"]);
+  return { ...(releaseName !== "" && { releaseName }), ...(releaseNamespace !== "" && { releaseNamespace }) };
 }

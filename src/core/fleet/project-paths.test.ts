@@ -4,10 +4,10 @@ import { pathsOf } from "./project-paths.ts";
 test.each([
   [{}, []],
   [{ paths: ["apps/pay", "./apps/pay/", "/apps//cart"] }, ["apps/pay", "apps/cart"]],
-  [{ paths: ["apps/*/prod", "infra/db-[ab]"] }, ["apps", "infra"]],
+  [{ paths: ["apps/*/prod", "infra/db-[ab]"] }, ["apps/*/prod", "infra"]],
   [{ bundles: [{ base: "charts/pay", options: "prod.yaml" }] }, ["charts/pay"]],
   [{ paths: ["apps/pay", "."] }, []],
-  [{ paths: ["*/prod"] }, []],
+  [{ paths: ["*/prod"] }, ["*/prod"]],
   [{ paths: ["apps/../shared"] }, []],
   [{ paths: [7] }, []],
 ])("%j reads the folders %j", (spec, paths) => {

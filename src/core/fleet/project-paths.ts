@@ -1,8 +1,8 @@
 import { type RawObject, listOf, nameOf, objectOf } from "./raw-value.ts";
 
 /**
- * The folders that a GitRepo reads, from `spec.paths` or `spec.bundles`. Empty if it reads the whole repository. A pattern counts
- * as the folder before its first wildcard: `apps/*` is `apps`.
+ * The folders that a GitRepo reads, from `spec.paths` or `spec.bundles`. Empty if it reads the whole repository. A name may have
+ * the wildcard `*`, which also stands for Fleet's other patterns. All folders of a folder count as that one: `apps/*` is `apps`.
  */
 export function pathsOf(spec: RawObject): readonly string[] {
   const bases = listOf(spec["bundles"]).map((it) => objectOf(it)["base"]);
@@ -13,6 +13,28 @@ export function pathsOf(spec: RawObject): readonly string[] {
 function folderOf(path: string): string {
   const names = path.split("/").filter((it) => it !== "" && it !== ".");
   if (names.includes("..")) return "";
-  const wildcard = names.findIndex((it) => /[*?[\\]/.test(it));
-  return (wildcard === -1 ? names : names.slice(0, wildcard)).join("/");
+  const patterns = names.map((it) => (/[?[\\]/.test(it) ? "*" : it.replaceAll(/\*+/g, "*")));
+  return patterns.slice(0, patterns.findLastIndex((it) => it !== "*") + 1).join("/");
+}
+
+/** Returns a test for the folders that are one of `paths`. */
+export function matcherOf(paths: readonly string[]): (folder: string) => boolean {
+  const all = new Set(paths);
+  const patterns = [...all].filter((it) => it.includes("*")).map((it) => it.split("/"));
+  return (folder) => {
+    const names = folder.split("/");
+    const fits = (pattern: readonly string[]) =>
+      pattern.length === names.length && pattern.every((it, index) => matches(it, names[index] ?? ""));
+    return all.has(folder) || patterns.some(fits);
+  };
+}
+
+/** A regular expression could take very long for a pattern with many wildcards. */
+function matches(pattern: string, name: string): boolean {
+  let end = 0;
+  return `/${pattern}/`.split("*").every((part) => {
+    const start = `/${name}/`.indexOf(part, end);
+    end = start + part.length;
+    return start !== -1;
+  });
 }

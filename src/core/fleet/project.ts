@@ -1,6 +1,6 @@
 import { FedObjects } from "./errors/error-source.ts";
 import { projectBundleDeployment } from "./project-bundle-deployment.ts";
-import { type VersionsOf, projectBundle } from "./project-bundle.ts";
+import { type ContentOf, projectBundle } from "./project-bundle.ts";
 import { projectClusterGroup } from "./project-cluster-group.ts";
 import { projectCluster } from "./project-cluster.ts";
 import { projectGitRepo } from "./project-git-repo.ts";
@@ -29,7 +29,7 @@ export interface ProjectOptions {
   /** What the objects before this one have shown. Whoever reads errors keeps one for all kinds. */
   readonly fed?: FedObjects | undefined;
   /** Reads a Bundle's files (kubernetes/versions). Without it, Bundles have no versions. */
-  readonly versionsOf?: VersionsOf | undefined;
+  readonly contentOf?: ContentOf | undefined;
 }
 
 /**

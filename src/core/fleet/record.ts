@@ -101,8 +101,13 @@ export interface BundleRecord {
   readonly awaitsVersion?: true;
   /** See `source-labels.ts`. */
   readonly sourceLabels?: Readonly<Record<string, string>>;
-  /** Absent if its files show none, or nobody has asked (`ProjectOptions.versionsOf`). */
+  /** Absent if its files show none, or nobody has asked (`ProjectOptions.contentOf`). */
   readonly versions?: BundleVersions;
+  /** By `variantOf`: a hash of the files that such clusters read. Absent if all clusters read all files. */
+  readonly digests?: Readonly<Record<string, string>>;
+  /** `helm.releaseName`, and the namespace that fleet.yaml names. Each is absent if it is not set, or is a template. */
+  readonly releaseName?: string;
+  readonly releaseNamespace?: string;
   /** See `gitValuesOf`. */
   readonly gitValues?: GitValues;
   /** `spec.keepResources`: the agents leave its resources on the clusters when it is removed. */
@@ -167,6 +172,8 @@ export interface BundleDeploymentRecord {
   readonly resourceError: boolean;
   /** The entries of `status.nonReadyStatus` beside the one in `resourceMessage`; absent if there are none. */
   readonly otherUnreadyCount?: number;
+  /** The resources of its release; absent until the agent has counted some. */
+  readonly resourceCount?: number;
   readonly shard: string;
 }
 

@@ -11,6 +11,8 @@ export interface Version {
   readonly name: string;
   /** `1.2.0`. An image's digest shows its beginning: `sha256:4f2a91c07be3`, or `1.2.0@sha256:4f2a91c07be3`. */
   readonly version: string;
+  /** Set for a tag that a diff has set in Helm values. The chart may not read that key. */
+  readonly isSetInValues?: true | undefined;
 }
 
 /** A Bundle's versions for each way in which its targets read it, by `variantOf`. */
@@ -33,6 +35,11 @@ export function variantOf({ helm, kustomize, yaml, variant }: RawObject): string
   if (parts.every((it) => !it)) return "";
   // A recording must not have a hash of the password in an address.
   return hash("sha256", parts.map(urlOf).join("\n"), "base64url").slice(0, 8);
+}
+
+/** A recording can give a variant any name, such as "constructor". */
+export function ofVariant<Value>(byVariant: Readonly<Record<string, Value>> | undefined, variant: string): Value | undefined {
+  return byVariant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined;
 }
 
 /** True for what a registry takes as a tag, and Helm as a chart's version. A template or a range is none. */

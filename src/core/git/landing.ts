@@ -1,4 +1,4 @@
-import { hash } from "node:crypto";
+import { shortHash } from "../fleet/short-hash.ts";
 import type { PullRequest } from "./relation.ts";
 import { type TagEdits, tagEditsOf } from "./tag-edits.ts";
 
@@ -43,19 +43,26 @@ export interface ChangedFile {
   readonly oldPath: string;
   /** By the hash of a line: how often it was added (above 0) or removed (below 0). Empty if lines do not show the change. */
   readonly lines: Readonly<Record<string, number>>;
+  /** Where the lines stand, from the top. Absent if that is not known, or there are too many places. */
+  readonly blocks?: readonly Block[] | undefined;
+  /** Set if every changed line names an image or a version. */
+  readonly isBump?: true | undefined;
   /** See `tagEditsOf`. */
   readonly tags?: TagEdits | undefined;
 }
 
+/** Changed lines that stand together. `line` is the number of the first one, in the file as it was before. */
+export interface Block {
+  readonly line: number;
+  readonly removed: number;
+  readonly added: number;
+}
+
+const blocksMax = 50;
+const versionLine = /^[+-][\s"-]{0,80}[\w.]{0,40}(?:image|tag|version|digest)"?:/i;
+
 /** A longer patch is a generated file. It counts as changed as a whole, like a binary one. */
 const linesMax = 5_000;
-
-/** The length of `shortHash`. Lines are compared only within one file, so 24 bits are enough. */
-export const hashLength = 4;
-
-export function shortHash(text: string): string {
-  return hash("sha256", text, "base64url").slice(0, hashLength);
-}
 
 /** Keeps only hashes of a patch, and the images that it names, so that no line of a repository is held in memory or stored. Empty lines do not count. */
 export function changedFileOf(file: { path: string; oldPath: string; patch: string | null }): ChangedFile {
@@ -64,7 +71,33 @@ export function changedFileOf(file: { path: string; oldPath: string; patch: stri
   if (changed.length <= linesMax)
     for (const line of changed) addCount(lines, shortHash(line.slice(1).trimEnd()), line.startsWith("+") ? 1 : -1);
   const tags = mayHoldValues(file) ? tagEditsOf(file.patch) : undefined;
-  return { path: file.path, oldPath: file.oldPath, lines: Object.fromEntries(lines), ...(tags && { tags }) };
+  const blocks = blocksOf(file.patch ?? "");
+  return {
+    path: file.path,
+    oldPath: file.oldPath,
+    lines: Object.fromEntries(lines),
+    ...(blocks.length > 0 && blocks.length <= blocksMax && { blocks }),
+    ...(changed.length > 0 && changed.every((it) => versionLine.test(it)) && { isBump: true }),
+    ...(tags && { tags }),
+  };
+}
+
+function blocksOf(patch: string): readonly Block[] {
+  const blocks: Block[] = [];
+  let line = 0;
+  for (const text of patch.split("\n")) {
+    const [, start, count] = /^@@ -(\d{1,9})(?:,(\d{1,9}))? /.exec(text) ?? [];
+    // A hunk without former lines has the number of the line before it.
+    if (start !== undefined) line = Number(start) + Number(count === "0");
+    if (line === 0) return [];
+    if (text.startsWith("+") || text.startsWith("-")) {
+      const last = blocks.at(-1);
+      const block = (last && last.line + last.removed === line && blocks.pop()) || { line, removed: 0, added: 0 };
+      blocks.push(text.startsWith("+") ? { ...block, added: block.added + 1 } : { ...block, removed: block.removed + 1 });
+    }
+    if (!/^[+@\\]/.test(text)) line += 1;
+  }
+  return blocks;
 }
 
 /** True for fleet.yaml, and for any file that it may name in `valuesFiles`. */

@@ -1,45 +1,14 @@
+import { isSameValue } from "../fleet/same-record.ts";
 import { sourceLabelPrefix } from "../fleet/source-labels.ts";
-import type { Version } from "../fleet/version.ts";
+import { type Version, listedVersions, ofVariant } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
-import type { BundleFacts, TargetBundles } from "../rollout/rollout.ts";
+import type { BeforeAndAfter, BundleChange, Changes } from "../rollout/bundle-changes.ts";
+import type { BundleFacts, TargetBundle } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine } from "../template/one-line.ts";
 
 const listedBundlesMax = 10;
 export const imagesMax = 3;
-
-/**
- * What a rollout does to the bundles of one target, compared with the last time that the target ran well. So it also holds
- * the changes of the commits in between, which failed or were replaced.
- */
-export interface Changes {
-  /** Each list is sorted by name, and has at most `listedBundlesMax` entries. The counts are complete. */
-  readonly added: readonly BundleChange[];
-  readonly changed: readonly BundleChange[];
-  readonly removed: readonly BundleChange[];
-  readonly addedCount: number;
-  readonly changedCount: number;
-  readonly removedCount: number;
-}
-
-/** All its texts are untrusted. */
-export interface BundleChange {
-  readonly name: string;
-  /** Absent if Fleet's objects show no version on either side. */
-  readonly chartVersion?: BeforeAndAfter | undefined;
-  /** The first few images that have another tag, or are new. A name is "" if it is not known. Absent if none is certain. */
-  readonly images?: readonly (BeforeAndAfter & { readonly name: string })[] | undefined;
-  /** Its source labels, without their prefix: at most 3, changed ones first. Absent if it has none. */
-  readonly sources?: readonly (BeforeAndAfter & { readonly name: string })[] | undefined;
-  /** Set for a removed bundle whose resources stay on the clusters (`keepResources`): Fleet only stops managing them. */
-  readonly keepsResources?: true | undefined;
-}
-
-/** The two may be equal. A side is "" if the bundle was not there, or did not show the value. */
-export interface BeforeAndAfter {
-  readonly before: string;
-  readonly after: string;
-}
 
 /** The target as it last ran well, and the names of the bundles that its clusters have got a change of since. */
 export interface Baseline {
@@ -51,7 +20,10 @@ export interface Baseline {
  * Compares a target's bundles with its baseline. Only a commit or a changed GitRepo gives a Bundle another revision. So a cluster
  * that joins or leaves changes no bundle, and neither does a restart that has lost the clusters' ids.
  */
-export function changesSince({ bundles, touched }: Baseline, byName: TargetBundles["byName"]): Changes {
+export function changesSince(
+  { bundles, touched }: Baseline,
+  byName: ReadonlyMap<string, Pick<TargetBundle, "facts" | "isOnTarget">>,
+): Changes {
   const formerNames = new Set(bundles.map((it) => it.name));
   const touchedNames = new Set(touched);
   const added = [...byName.values()].filter((it) => it.isOnTarget && !formerNames.has(it.facts.name));
@@ -91,7 +63,7 @@ function changeOf({ name, before, after }: Sides): BundleChange {
     .map((label) => ({ name: label.slice(sourceLabelPrefix.length), ...sides((it) => it.sourceLabels?.[label]) }))
     .sort((one, other) => Number(one.before === one.after) - Number(other.before === other.after))
     .slice(0, limits.namesInDescriptionMax);
-  const images = imageChanges(before?.versions ?? [], after?.versions ?? []);
+  const images = imageChanges(...versionsThatDiffer(before, after));
   return {
     name,
     ...(chartVersion.before + chartVersion.after !== "" && { chartVersion }),
@@ -99,6 +71,14 @@ function changeOf({ name, before, after }: Sides): BundleChange {
     ...(sources.length > 0 && { sources }),
     ...(after === undefined && before?.keepsResources === true && { keepsResources: true }),
   };
+}
+
+/** One cluster may get the version that another had already. So only the variants that have changed are compared. */
+function versionsThatDiffer(before?: BundleFacts, after?: BundleFacts): [readonly Version[], readonly Version[]] {
+  const of = (facts: BundleFacts | undefined, variant: string) => ofVariant(facts?.byVariant, variant) ?? facts?.versions ?? [];
+  const variants = Object.keys(after?.byVariant ?? before?.byVariant ?? { "": [] });
+  const changed = variants.filter((it) => !isSameValue(of(before, it), of(after, it)));
+  return [listedVersions(changed.flatMap((it) => of(before, it))), listedVersions(changed.flatMap((it) => of(after, it)))];
 }
 
 /** An image that two containers have in different versions shows only those that differ from the other side. */

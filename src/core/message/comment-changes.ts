@@ -1,7 +1,8 @@
+import { valuesRemark } from "../fleet/values-remark.ts";
 import { shortImageName } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
+import type { BeforeAndAfter, BundleChange, Changes } from "../rollout/bundle-changes.ts";
 import { cut } from "../template/cut.ts";
-import type { BeforeAndAfter, BundleChange, Changes } from "./changes.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { nameText } from "./comment-words.ts";
 import { listNames, shortSha } from "./names.ts";
@@ -51,7 +52,9 @@ function removal({ name, keepsResources }: BundleChange): string {
 function versions({ chartVersion, images = [], sources = [] }: BundleChange): string {
   const moves = [
     ...(chartVersion === undefined ? [] : move("chart", chartVersion, (it) => it)),
-    ...images.flatMap((it) => move(`image ${shortImageName(it.name)}`.trimEnd(), it, (tag) => tag)),
+    ...images.flatMap((it) =>
+      move(`image ${shortImageName(it.name)}`.trimEnd(), it, (tag) => tag).map((text) => text + valuesRemark(it)),
+    ),
     ...sources.flatMap((it) => move(it.name, it, shortSha)),
   ];
   return moves.length === 0 ? "" : `: ${moves.join(", ")}`;

@@ -1,6 +1,10 @@
 import type { PullRequest } from "../git/relation.ts";
+import type { EntryState, OwnFailure } from "../pull-requests/ledger.ts";
+import type { Changes } from "../rollout/bundle-changes.ts";
+import type { Failure } from "../rollout/rollout.ts";
 import type { CommentData } from "../template/event-data.ts";
-import type { Changes } from "./changes.ts";
+import type { MessageRollout } from "./message.ts";
+import { listNames } from "./names.ts";
 
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
 export interface CommentRow {
@@ -12,7 +16,7 @@ export interface CommentRow {
   /** Plain text that replaces the words for `state`, such as what the rollout waits for. Untrusted. */
   readonly headline?: string | undefined;
   /** See `Failure.isDrift`. It chooses the words for the state "failed". */
-  readonly isDrift?: true;
+  readonly isDrift?: true | undefined;
   /** The commit that Fleet deployed, or tries to deploy. It contains this pull request. */
   readonly commit: string;
   /** Set if `state` is "rolledBack" or "rewritten": the commit that runs now. */
@@ -21,11 +25,12 @@ export interface CommentRow {
   readonly isSwitched?: true;
   /** Set if the pull request came as a copy, or as a part of an application: the name of that, which needs no escaping. */
   readonly deployedAs?: string | undefined;
-  /** These four are set in the row of one pull request, from its `EntryState`. They are our own words, and never stored. */
+  /** These are set in the row of one pull request, from its `EntryState`. They are our own words, and never stored. */
   readonly sharedWith?: string | undefined;
   readonly by?: string | undefined;
   readonly isUnderWay?: true | undefined;
   readonly hasLaterChanges?: true;
+  readonly remarks?: Pick<EntryState, "isSuperseded" | "changedSince" | "failingBeside">;
   /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */
   readonly owners?: readonly number[] | undefined;
   /** What the rollout does to the bundles. Only `owners` are shown it: to others it is the change of a later commit. */
@@ -46,4 +51,16 @@ export interface CommentRow {
   /** Set in the row of one pull request if the board shows its rollout. Never stored. */
   readonly link?: string;
   readonly updatedMs: number;
+}
+
+/** What a row shows of a rollout's failure. */
+export function failureCells({ clusters: { failed, failedNames }, failure }: MessageRollout): Omit<OwnFailure, "isDrift"> {
+  return { failed, failedNames, failureMessage: failure === null ? "" : failureText(failure) };
+}
+
+/** Fleet's whole message, after the bundle that it is about, or the bundles that a failed Job has uninstalled. */
+function failureText({ clusters: [first], message, uninstalled }: Failure): string {
+  if (uninstalled !== undefined) return `Fleet uninstalled ${listNames(uninstalled, 0)} before this error:\n${message}`;
+  if (first === undefined) return message;
+  return first.bundle === "" || first.message === "" ? first.message : `${first.bundle}: ${first.message}`;
 }

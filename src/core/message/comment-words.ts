@@ -15,6 +15,7 @@ function stateWords(row: CommentRow): string {
   const headline = escapeMarkdown(row.headline ?? "");
   // Escaping would keep "#2" from becoming a link.
   const by = row.by === undefined ? "" : ` by ${row.by}`;
+  const since = row.remarks?.changedSince === undefined ? "" : `; changed since by ${row.remarks.changedSince}`;
   switch (row.state) {
     case "reverted":
       return `↩️ Reverted${by}${row.isUnderWay === true ? ", which does not run everywhere yet" : ""}`;
@@ -23,7 +24,7 @@ function stateWords(row: CommentRow): string {
     case "unconfirmed":
       return "⚠️ Not confirmed";
     case "deployed":
-      return (headline || "Deployed").replace(/^Deployed/, deployedWords(row));
+      return (headline || "Deployed").replace(/^Deployed/, deployedWords(row)) + since;
     case "inProgress":
       return `⏳ ${headline || "In progress"}`;
     case "failed":
@@ -40,9 +41,10 @@ function stateWords(row: CommentRow): string {
   }
 }
 
-function deployedWords({ changed, previewOf, hasLaterChanges, by }: CommentRow): string {
+function deployedWords({ changed, previewOf, hasLaterChanges, by, remarks }: CommentRow): string {
   // A preview runs its pull request, also if the last push changed nothing.
   if (!changed && previewOf === undefined) return "➖ No changes";
+  if (remarks?.isSuperseded === true) return `✅ ${by} took its place, and is deployed`;
   if (hasLaterChanges === true) return "✅ Deployed, with later changes";
   return by === undefined ? "✅ Deployed" : `✅ Deployed, after ${by}`;
 }

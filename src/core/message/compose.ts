@@ -83,7 +83,7 @@ export function reportedPullRequest({ isCopy: _isCopy, ...pullRequest }: PullReq
   return { ...pullRequest, title: cut(pullRequest.title, titleMax) };
 }
 
-function reportedRollout(rollout: Rollout, { event, isOnlySlow = false }: MessageContent): MessageRollout {
+export function reportedRollout(rollout: Rollout, { event, isOnlySlow = false }: Partial<MessageContent> = {}): MessageRollout {
   const { clusters, failure, gitRepos } = rollout;
   const names = (list: readonly string[]) => list.slice(0, limits.namesInDescriptionMax);
   return {

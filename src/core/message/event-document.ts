@@ -1,4 +1,5 @@
 import { parseRepository, projectOf } from "../git/parse-repository.ts";
+import type { BundleChange, Changes } from "../rollout/bundle-changes.ts";
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../template/event-data.ts";
 import type { Message, MessageGitRepo } from "./message.ts";
@@ -6,7 +7,6 @@ import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
 import { mentionsIn } from "./mentions.ts";
 import { streamName } from "./stream-name.ts";
 import { summary } from "./summary.ts";
-import type { BundleChange, Changes } from "./changes.ts";
 import { commitUrls } from "./commit-urls.ts";
 
 /** The data that templates and CEL read (core/template/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
@@ -108,7 +108,12 @@ export function sentChanges({
   const sent = ({ name, chartVersion, images = [], sources = [], keepsResources }: BundleChange) => ({
     name,
     chartVersion: { before: chartVersion?.before ?? "", after: chartVersion?.after ?? "" },
-    images: images.map((it) => ({ name: it.name, before: it.before, after: it.after })),
+    images: images.map((it) => ({
+      name: it.name,
+      before: it.before,
+      after: it.after,
+      ...(it.isSetInValues && { isSetInValues: true }),
+    })),
     sources: sources.map((it) => ({ name: it.name, before: it.before, after: it.after })),
     keepsResources: keepsResources === true,
   });

@@ -1,9 +1,10 @@
+import { shortHash } from "../fleet/short-hash.ts";
 import type { Version } from "../fleet/version.ts";
-import { shortHash } from "../git/landing.ts";
 import type { PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { Entry } from "../pull-requests/ledger.ts";
 import type { Failure } from "../rollout/rollout.ts";
+import type { BundlesReport } from "./bundles-report.ts";
 import { errorBlock } from "./error-text.ts";
 import { listNames } from "./names.ts";
 import type { PlacedCluster } from "./placement.ts";
@@ -40,8 +41,16 @@ export interface ForHistory extends HistoryLandings {
   readonly gate?: GateTime | undefined;
   /** The target's clusters. They are not stored with a waiting message, because they would fill its Delivery. */
   readonly clusters?: readonly PlacedCluster[] | undefined;
+  /** Set by the history itself, if the commit has other files than at its last outcome. */
+  readonly isOtherContent?: true;
+  readonly bundles?: BundlesReport | undefined;
   /** See `GitRepoRecord.paths`. */
   readonly paths?: readonly string[] | undefined;
+}
+
+/** Without the parts that are not stored with a waiting message. */
+export function storedPartOf({ clusters: _clusters, bundles: _bundles, ...stored }: ForHistory): ForHistory {
+  return stored;
 }
 
 export interface GateTime {

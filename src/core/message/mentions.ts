@@ -7,8 +7,8 @@ const mentionsMax = 10;
 /** The authors whom a message may call. `ids`: see `WebhookConfig.mentions`. */
 export function mentionsIn(message: Message, ids: Readonly<Record<string, string>> = {}): TemplateContext["mentions"] {
   const { pullRequests, rollout, blamed } = message;
-  const isOthersFailure = rollout.failure?.standingSinceMs !== undefined && blamed === undefined;
-  if (isOthersFailure || rollout.failure?.isDrift === true) return [];
+  const { listsCulprits = rollout.failure?.standingSinceMs === undefined || blamed !== undefined } = message;
+  if (!listsCulprits || rollout.failure?.isDrift === true) return [];
   const found = new Map<string, string>();
   for (const { author = "" } of pullRequests) {
     const key = author.toLowerCase();

@@ -33,7 +33,10 @@ export function stageLabelsOf({ labels = {} }: Labelled): StageLabels | undefine
 }
 
 /** The clusters of a target, sorted by name. */
-export function placedClusters(verdicts: readonly ClusterVerdict[], namespace: string): readonly PlacedCluster[] {
+export function placedClusters(
+  verdicts: readonly Omit<ClusterVerdict, "reasons">[],
+  namespace: string,
+): readonly PlacedCluster[] {
   return verdicts
     .toSorted((one, other) => ((one.name === other.name ? one.key < other.key : one.name < other.name) ? -1 : 1))
     .slice(0, clustersMax)

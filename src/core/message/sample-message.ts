@@ -1,7 +1,7 @@
 import type { EventType } from "../notification/rule.ts";
+import type { Changes } from "../rollout/bundle-changes.ts";
 import type { ClusterCounts } from "../rollout/rollout.ts";
 import type { Message, MessageRollout } from "./message.ts";
-import type { Changes } from "./changes.ts";
 
 const commit = "4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f";
 const olderCommit = "1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d";

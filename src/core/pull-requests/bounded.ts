@@ -31,7 +31,10 @@ export function bounded(ledger: Ledger, { now, told, keepsTold }: Bounds): Ledge
     if (!isOwed && !isTraced && !isRead && state.offline === undefined) continue;
     if ((counts[number === 0 ? "pushes" : "pullRequests"] += 1) > limits.pullRequestsMax) continue;
     const keepsMarks = (isTraced || isOpen(state)) && (counts.marks += countMarks(entry)) <= ledgerMarksMax;
-    kept.push(keepsMarks ? entry : { ...entry, ...withoutMarks(entry) });
+    const keepsTies = isTraced || isOwed || (entry.bundles?.length ?? 0) <= 1;
+    kept.push(
+      keepsMarks ? entry : { ...entry, ...withoutMarks(entry), ...(!keepsTies && { bundles: undefined, changes: undefined }) },
+    );
   }
   return { ...ledger, entries: kept.reverse() };
 }

@@ -1,3 +1,4 @@
+import { matcherOf } from "../fleet/project-paths.ts";
 import type { ChangedFile } from "../git/landing.ts";
 
 /** Where the apps of a repository lie, as one GitRepo sees them. */
@@ -26,13 +27,13 @@ const undeployed = /^(?:\.|docs\/|[^/]+\.md$|readme[^/]*$)/i;
 /** Returns a function that places a file. A moved file has the nearer of its two places. */
 export function placing(layout: Layout | undefined): Placing {
   if (layout === undefined) return () => "inside";
-  const own = new Set(layout.paths);
+  const isOwn = matcherOf(layout.paths);
   const aroundOwn = new Set(layout.paths.flatMap(withParents));
-  const others = new Set(layout.otherPaths().filter((it) => !aroundOwn.has(it)));
+  const isOthers = matcherOf(layout.otherPaths().filter((it) => !aroundOwn.has(it)));
   const placeOf = (path: string): Place => {
     const folders = withParents(path).slice(0, -1);
-    if (folders.some((it) => own.has(it))) return "inside";
-    if (folders.some((it) => others.has(it))) return "elsewhere";
+    if (folders.some(isOwn)) return "inside";
+    if (folders.some(isOthers)) return "elsewhere";
     return undeployed.test(path) ? "nowhere" : "unclear";
   };
   return ({ path, oldPath }) => nearest([placeOf(path), placeOf(oldPath)]);
@@ -43,12 +44,32 @@ export function nearest(found: readonly Place[]): Place {
   return places.find((it) => found.includes(it)) ?? "unclear";
 }
 
+/** True if files in the `closest` place explain a change so well that those in `place` do not count for it. */
+export function isCleared(place: Place, closest: Place): boolean {
+  return (place === "nowhere" && closest !== place) || (place === "elsewhere" && closest === "inside");
+}
+
 /** False if a file in this place plainly belongs to something else. */
 export function mayConcern(place: Place): boolean {
   return place === "inside" || place === "unclear";
 }
 
+/** Stands for folders that are not known, or too many to keep. No folder has this name. */
+export const anyFolder = "/";
+const foldersMax = 200;
+
+/** The folders of those files that may concern the GitRepo. The root is "". */
+export function foldersOf(files: readonly ChangedFile[] | null, placeOf: Placing): readonly string[] {
+  const paths = files?.filter((it) => mayConcern(placeOf(it))).flatMap((it) => [it.path, it.oldPath]);
+  const folders = new Set(paths?.flatMap((it) => withParents(it).at(-2) ?? (undeployed.test(it) ? [] : "")));
+  return paths === undefined || folders.size > foldersMax ? [anyFolder] : [...folders];
+}
+
+export function isUndeployed(folder: string): boolean {
+  return undeployed.test(`${folder}/`);
+}
+
 /** `a/b` gives `a` and `a/b`. */
-function withParents(path: string): readonly string[] {
+export function withParents(path: string): readonly string[] {
   return path.split("/").map((_, index, names) => names.slice(0, index + 1).join("/"));
 }

@@ -1,4 +1,4 @@
-import { nearest } from "./folders.ts";
+import { isCleared, nearest } from "./folders.ts";
 import { type Entry, type Ledger, isOpen, withEntries } from "./ledger.ts";
 
 export interface ShownChange {
@@ -19,10 +19,8 @@ export function withImpacts(ledger: Ledger, { commit, change, mayHaveComeEarlier
   if (change === "none") return withEntries(ledger, (it) => (it.impact ? it : { ...it, impact: "none" }));
   const suspects = ledger.entries.filter((it) => isNew(it) || (it.impact === "own" && isUnsettled(it)));
   const closest = nearest(suspects.map((it) => it.place));
-  const isCleared = ({ place }: Entry) =>
-    (place === "nowhere" && closest !== place) || (place === "elsewhere" && closest === "inside");
   const placed = withEntries(ledger, (it) =>
-    isNew(it) ? { ...it, impact: isCleared(it) ? "none" : "own", cameWith: commit } : it,
+    isNew(it) ? { ...it, impact: isCleared(it.place, closest) ? "none" : "own", cameWith: commit } : it,
   );
   return placed.lastChange === commit ? placed : { ...placed, lastChange: commit };
 }

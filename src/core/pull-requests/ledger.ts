@@ -1,4 +1,6 @@
 import type { PullRequest } from "../git/relation.ts";
+import type { Changes } from "../rollout/bundle-changes.ts";
+import type { BundleFacts } from "../rollout/rollout.ts";
 import { type Place, mayConcern } from "./folders.ts";
 import type { Trace } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
@@ -8,7 +10,8 @@ import type { ValueTags } from "./value-tags.ts";
  *
  * 1. move.ts brings the ledger to Fleet's commit. The lines of each landing that came or went say what is left of the others.
  * 2. impacts.ts says which of the new landings changed the target, by Fleet's ids and by their files.
- * 3. words.ts gives each entry its word at a success or a failure.
+ * 3. ties.ts says which of the GitRepo's bundles each of them changed.
+ * 4. words.ts gives each entry its word at a success, and failures.ts at a failure.
  *
  * This room knows no kind of destination and no way of merging. A doubt becomes "unconfirmed", and never a further rule.
  */
@@ -30,6 +33,20 @@ export interface Ledger {
   readonly entries: readonly Entry[];
   /** Absent if no bundle of the target has Helm values from git. */
   readonly tags?: ValueTags | undefined;
+  /** The target's bundles before the entries that still have `folders`, sorted by name. Absent if they are not known. */
+  readonly bundles?: readonly SeenBundle[] | undefined;
+}
+
+export interface SeenBundle extends BundleFacts {
+  /** Its digest before its last change, until that change runs. */
+  readonly formerDigest?: string | undefined;
+}
+
+/** A bundle as it was when a change of it was in trouble. It shows later whether the change was mended, or only switched off. */
+export interface TroubledBundle extends Pick<SeenBundle, "name" | "formerDigest"> {
+  readonly cluster: string;
+  /** 0 if it is not known, or the trouble is older than the change. */
+  readonly resourceCount: number;
 }
 
 /** The version 1 stands for the successes that an earlier release has queued, which name no version. */
@@ -45,9 +62,21 @@ export interface Entry extends Trace {
   readonly pullRequest?: PullRequest | undefined;
   /** Set if it came as a cherry-pick: the name of the landing that brought the copy. */
   readonly copiedAs?: string | undefined;
+  /** The name of the landing that brought it from another branch, if that is not `copiedAs`. */
+  readonly carrier?: string | undefined;
   readonly place: Place;
   /** Whether it changed the target. Absent until Fleet has shown that. */
   readonly impact?: "own" | "none" | undefined;
+  /** The folders of its files, for as long as `bundles` may still change. */
+  readonly folders?: readonly string[] | undefined;
+  /** The bundles that it changed on the target. Absent if it counts for all, as in a GitRepo of one bundle. */
+  readonly bundles?: readonly string[] | undefined;
+  /** Set if the change of its bundles may be that of another landing alone. */
+  readonly isShared?: true | undefined;
+  /** What happened to its `bundles`. Only a comment keeps this. */
+  readonly changes?: Changes | undefined;
+  /** Until it has its outcome. */
+  readonly troubled?: readonly TroubledBundle[] | undefined;
   /** Fleet's commit that brought its change. */
   readonly cameWith: string;
   /** Set while Fleet's commit lacks it: the last commit that had it. */
@@ -67,8 +96,8 @@ export interface Entry extends Trace {
  * - failed: its rollout fails · heldUp: the rollout fails for an older cause, or for the files of others.
  * - deployed: the target ran healthy with all its lines. That is a past fact, which later edits do not revise.
  * - changed: the target ran healthy with a part of it, or with newer values.
- * - unconfirmed: a later change may have removed it, and cannot be read.
- * - reverted: none of its lines is left · rolledBack: Fleet has left its commit.
+ * - unconfirmed: a later change may have removed it, or switched it off.
+ * - reverted: a landing is its inverse, or it failed and none of its lines is left · rolledBack: Fleet has left its commit.
  */
 export const words = [
   "open",
@@ -89,12 +118,28 @@ export interface EntryState extends Moment {
   readonly by?: readonly string[] | undefined;
   /** The other landings that the change, or the failure, may belong to. */
   readonly sharedWith?: readonly string[] | undefined;
-  /** Set from a failure until it runs whole. */
+  /** Set from a failure, or from a sign of one, until it runs whole. */
   readonly hasFailed?: true | undefined;
+  /** Only with "changed": set if none of its lines is left, and those of `by` run in their place. */
+  readonly isSuperseded?: true | undefined;
+  /** Only in a comment: the landing that took lines from it after it ran. */
+  readonly changedSince?: string | undefined;
+  /** Only in a comment: other bundles that were failing when it ran. */
+  readonly failingBeside?: { readonly count: number; readonly names: readonly string[] } | undefined;
+  /** Only in a comment: the failure of its own bundle, among several. */
+  readonly failure?: OwnFailure | undefined;
   /** Only with "reverted": set until that has had a success. */
   readonly isUnderWay?: true | undefined;
   /** Only with "rolledBack". */
   readonly departure?: Departure | undefined;
+}
+
+/** As in `CommentRow`. */
+export interface OwnFailure {
+  readonly failed: number;
+  readonly failedNames: readonly string[];
+  readonly failureMessage: string;
+  readonly isDrift?: true | undefined;
 }
 
 /** The target as it was when a word was given. */
@@ -133,6 +178,25 @@ export function mayHaveChanged({ impact, place }: Entry): boolean {
   return impact === undefined ? mayConcern(place) : impact === "own";
 }
 
+/** True if Fleet's ids changed with it, but nothing that the target's clusters read was its own. */
+export function changesNoBundle({ bundles }: Entry): boolean {
+  return bundles?.length === 0;
+}
+
+/** Fleet's ids can call a landing a change that its bundles then show to be none. */
+export function impactOf({ impact, state }: Pick<Entry, "impact" | "state">): Entry["impact"] {
+  return state.word === "unchanged" ? "none" : impact;
+}
+
+export function sharesBundle(one: Entry, other: Entry): boolean {
+  return one.bundles?.some((it) => other.bundles?.includes(it) !== false) ?? !changesNoBundle(other);
+}
+
+/** True if its own files explain the change. */
+export function isCertain({ place, isShared }: Entry): boolean {
+  return place === "inside" && isShared !== true;
+}
+
 /** For people: "#2", or a short SHA. `sign` is the host's character before a number. */
 export function nameOf({ number, commit }: Pick<Entry, "number" | "commit">, sign: string): string {
   return number === 0 ? commit.slice(0, 7) : `${sign}${number}`;
@@ -141,6 +205,11 @@ export function nameOf({ number, commit }: Pick<Entry, "number" | "commit">, sig
 /** Equal for two entries of the same landing. */
 export function idOf(entry: Pick<Entry, "number" | "commit">): string {
   return nameOf(entry, "#");
+}
+
+/** True if a later landing was seen to take lines from the entry, and did not leave this target alone. */
+export function isEdited({ loss, changedBy }: Entry, { entries }: Ledger, sign: string): boolean {
+  return loss !== undefined && !entries.some((it) => impactOf(it) === "none" && nameOf(it, sign) === changedBy);
 }
 
 /** Returns `ledger` itself if `change` returns every entry itself, so that nothing is stored again. */

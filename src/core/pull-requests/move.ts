@@ -1,5 +1,5 @@
 import { type Landing, type LandingsBetween, withCarried } from "../git/landing.ts";
-import { type Place, type Placing, mayConcern, nearest } from "./folders.ts";
+import { type Place, type Placing, foldersOf, mayConcern, nearest } from "./folders.ts";
 import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts";
 import { type Diff, type LaterChange, type Trace, diffOf, diffWithout, inDoubt, linesOf, traceAfter, traceOf } from "./trace.ts";
 
@@ -63,9 +63,9 @@ class Moving {
   }
 
   #applyLines({ lost, between, gained }: Omit<LandingsBetween, "isExact">, name: string): void {
-    for (const landing of lost.toReversed()) this.#apply(landing, { diff: wholeDiff(landing), sign: -1, name });
+    for (const landing of lost.toReversed()) this.#apply(landing, { diff: wholeDiff(landing), sign: -1, name, isNext: false });
     if (between !== undefined) this.#applyLines(between, name);
-    for (const landing of gained) this.#apply(landing, { diff: wholeDiff(landing), sign: 1, name });
+    for (const landing of gained) this.#apply(landing, { diff: wholeDiff(landing), sign: 1, name, isNext: false });
   }
 
   doubtAll(): void {
@@ -82,9 +82,9 @@ class Moving {
     for (const it of carried) this.arrive(it, name);
     const parts = carried.flatMap((it) => wholeDiff(it) ?? []);
     const rest = diff && diffWithout(diff, parts);
-    this.#apply(landing, { diff: rest, sign: 1, name });
+    const restored = this.#apply(landing, { diff: rest, sign: 1, name, isNext: carrier === undefined });
     if (diff !== null && rest !== null) for (const it of withCarried(carried)) this.#bearOut(it, { diff, rest, before });
-    if (!isOfCarrier) this.#enter(landing, carrier);
+    if (!isOfCarrier) this.#enter(landing, { carrier, restoresFailure: restored.some((it) => it.state.hasFailed === true) });
   }
 
   /** A carried change was made on another branch. It counts only as far as its carrier's diff has it. */
@@ -100,9 +100,15 @@ class Moving {
     else this.#put(former);
   }
 
-  /** A landing that returns keeps its word until the next is given. */
-  #enter(landing: Landing, carrier: string | undefined): void {
-    const fresh = { ...this.#entryOf(landing), copiedAs: landing.pullRequest?.isCopy && carrier };
+  /** A landing that returns keeps its word until the next is given. One that restores lines which have failed shares that failure. */
+  #enter(landing: Landing, { carrier, restoresFailure }: { carrier: string | undefined; restoresFailure: boolean }): void {
+    const entry = this.#entryOf(landing, { isCarried: carrier !== undefined });
+    const fresh: Entry = {
+      ...entry,
+      ...(landing.pullRequest?.isCopy ? { copiedAs: carrier } : { carrier }),
+      folders: foldersOf(landing.files, this.#reading.place),
+      ...(restoresFailure && { state: { ...entry.state, hasFailed: true } }),
+    };
     const known = this.entries.get(idOf(fresh));
     this.entries.delete(idOf(fresh));
     // An earlier release has stored only the number of a pull request.
@@ -118,20 +124,37 @@ class Moving {
     );
   }
 
-  #apply(landing: Landing, change: Omit<LaterChange, "mayConcern">): void {
-    const later = { ...change, mayConcern: mayConcern(this.#placeOf(landing)) };
+  /** Returns the entries that it makes whole again. */
+  #apply(landing: Landing, change: Omit<LaterChange, "mayConcern" | "own">): readonly Entry[] {
+    const own = placedTraceOf(landing, this.#reading.place);
+    const later = { ...change, own, mayConcern: mayConcern(own.place) };
+    const restored: Entry[] = [];
     for (const entry of this.entries.values()) {
       const trace = traceAfter(entry, later);
+      if (trace === entry) continue;
+      if (trace.content === "whole" && entry.content !== "whole") restored.push(entry);
       // A change that the other history has too, line for line, has not left.
       const isBack = change.sign === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
-      if (trace !== entry) this.#put({ ...entry, changedBy: undefined, ...trace, ...(isBack && { leftWith: undefined }) });
+      this.#put({ ...entry, changedBy: undefined, loss: undefined, ...trace, ...(isBack && { leftWith: undefined }) });
+    }
+    this.#revertCarried(change.name);
+    return restored;
+  }
+
+  /** The inverse of a promotion, a stack or a backport also reverts what that had carried. */
+  #revertCarried(by: string): void {
+    const reverted = new Set<string | undefined>();
+    for (const entry of [...this.entries.values()].filter((it) => it.content === "undone" && it.changedBy === by).reverse()) {
+      if (entry.loss !== "inverse" && !reverted.has(entry.carrier ?? entry.copiedAs)) continue;
+      reverted.add(nameOf(entry, this.#reading.sign));
+      this.#put({ ...entry, loss: "inverse" });
     }
   }
 
-  #entryOf(landing: Landing): Entry {
+  #entryOf(landing: Landing, origin = { isCarried: true }): Entry {
     return {
       ...identityOf(landing),
-      ...placedTraceOf(landing, this.#reading.place),
+      ...placedTraceOf(landing, this.#reading.place, origin),
       pullRequest: landing.pullRequest ?? undefined,
       cameWith: this.#to.commit,
       state: { ...this.#to, word: "open" },
@@ -149,10 +172,10 @@ class Moving {
 }
 
 /** If a landing has files in the GitRepo's folders, only those count. */
-export function placedTraceOf(landing: Landing, placeOf: Placing): Trace & Pick<Entry, "place"> {
+export function placedTraceOf(landing: Landing, placeOf: Placing, origin = { isCarried: true }): Trace & Pick<Entry, "place"> {
   const place = nearest(landing.files?.map(placeOf) ?? []);
   const files = landing.files?.filter((it) => place !== "inside" || placeOf(it) === "inside");
-  return { ...traceOf(files === undefined ? null : diffOf(files)), place };
+  return { ...traceOf(files === undefined ? null : diffOf(files), origin), place };
 }
 
 function identityOf({ pullRequest, commit }: Landing): Pick<Entry, "number" | "commit"> {

@@ -17,7 +17,13 @@ export function namedLate(ledger: Ledger, landing: Landing, placeOf: Placing): L
   const isUntouched = parts.every((it) => it.content === "whole");
   const named: Entry = {
     ...main,
-    ...(parts.length > 1 && { changedBy: undefined, ...whole, ...(!isNewest && !isUntouched && inDoubt(whole)) }),
+    ...(parts.length > 1 && {
+      changedBy: undefined,
+      loss: undefined,
+      ...tiesOfAll(parts),
+      ...whole,
+      ...(!isNewest && !isUntouched && inDoubt(whole)),
+    }),
     number: pullRequest.number,
     commit,
     pullRequest,
@@ -34,4 +40,10 @@ export function namedLate(ledger: Ledger, landing: Landing, placeOf: Placing): L
 function othersOf(names: readonly string[] | undefined, ownCommits: readonly string[]): readonly string[] | undefined {
   const others = names?.filter((name) => !ownCommits.some((it) => it.startsWith(name)));
   return others?.length === 0 ? undefined : others;
+}
+
+function tiesOfAll(parts: readonly Entry[]): Pick<Entry, "bundles" | "folders" | "changes"> {
+  const union = (lists: readonly (readonly string[] | undefined)[]) =>
+    lists.every((it) => it !== undefined) ? [...new Set(lists.flat())] : undefined;
+  return { bundles: union(parts.map((it) => it.bundles)), folders: union(parts.map((it) => it.folders)), changes: undefined };
 }

@@ -12,7 +12,8 @@ function diff(change: Change) {
 
 function after(trace: Trace, ...later: readonly Change[]): string {
   const left = later.reduce<Trace>(
-    (it, change, index) => traceAfter(it, { diff: diff(change), sign: 1, name: `#${index + 2}`, mayConcern: true }),
+    (it, change, index) =>
+      traceAfter(it, { diff: diff(change), sign: 1, name: `#${index + 2}`, mayConcern: true, own: traceOf(null), isNext: true }),
     trace,
   );
   return `${left.content}${left.changedBy === undefined ? "" : ` by ${left.changedBy}`}`;
@@ -49,6 +50,8 @@ test.each<[string, Change, readonly Change[], string]>([
 
 test("a change without marks stays whole only until something may concern it", () => {
   const trace = withoutMarks(traceOf(diff(bump)));
-  expect(traceAfter(trace, { diff: diff("+more"), sign: 1, name: "#2", mayConcern: false }).content).toBe("whole");
+  expect(
+    traceAfter(trace, { diff: diff("+more"), sign: 1, name: "#2", mayConcern: false, own: traceOf(null), isNext: true }).content,
+  ).toBe("whole");
   expect(after(trace, "+more")).toBe("unknown by #2");
 });

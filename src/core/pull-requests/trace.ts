@@ -1,4 +1,6 @@
-import { type ChangedFile, addCount, hashLength, shortHash } from "../git/landing.ts";
+import { hashLength, shortHash } from "../fleet/short-hash.ts";
+import { type Block, type ChangedFile, addCount } from "../git/landing.ts";
+import { type Blocks, meetingOf, spansOf } from "./spans.ts";
 
 // Is a change still there? Its lines decide. The words of a commit are never read, because most undoing is done by hand.
 
@@ -10,7 +12,19 @@ export interface Trace {
   readonly content: "whole" | "partial" | "undone" | "unknown";
   /** The last landing that took something from it, or the one that undid it: "#14", or a short SHA. */
   readonly changedBy?: string | undefined;
+  /** How `changedBy` took lines from it. Absent if no line was seen to go. */
+  readonly loss?: (typeof losses)[number] | undefined;
+  /** Where its lines stand (spans.ts). Absent if that is not known. */
+  readonly spans?: string | undefined;
 }
+
+/**
+ * - inverse: the later landing takes back all of this one, and does nothing else.
+ * - overwrite: this one only added lines, and other lines stand in their place.
+ * - bump: the later landing only sets newer versions.
+ * - edit: anything else.
+ */
+export const losses = ["inverse", "overwrite", "bump", "edit"] as const;
 
 /** A landing's files, in the terms of marks. */
 export interface Diff {
@@ -22,6 +36,9 @@ export interface Diff {
   readonly reach: readonly string[];
   /** Those whose change lines do not show: binary, too large, moved, or only reordered. */
   readonly opaque: ReadonlySet<string>;
+  readonly blocks: Blocks;
+  /** Those in which it only sets versions. */
+  readonly bumped: ReadonlySet<string>;
 }
 
 /** A line that a change added or removed, or a whole file, which any later change wipes out. `left` begins as `made`. */
@@ -39,14 +56,18 @@ const doubt: Mark = { key: everyFile, made: 1, left: 0 };
 
 export function diffOf(changed: readonly ChangedFile[]): Diff {
   const [lines, files, opaque] = [new Map<string, number>(), new Set<string>(), new Set<string>()];
+  const [blocks, bumped] = [new Map<string, readonly Block[] | null>(), new Set<string>()];
   for (const it of changed) {
     const [file, oldFile] = [shortHash(it.path), shortHash(it.oldPath)];
     const own = Object.entries(it.lines);
     for (const [line, count] of own) addCount(lines, file + line, count);
+    const known = files.has(file) || file !== oldFile ? null : (it.blocks ?? null);
+    blocks.set(file, known).set(oldFile, known);
+    if (it.isBump === true) bumped.add(file);
     files.add(file).add(oldFile);
     if (own.length === 0 || file !== oldFile) opaque.add(file).add(oldFile);
   }
-  return { lines, files, opaque, reach: [...files] };
+  return { lines, files, opaque, blocks, bumped, reach: [...files] };
 }
 
 /** What `diff` does beyond its `parts`. */
@@ -55,11 +76,17 @@ export function diffWithout(diff: Diff, parts: readonly Diff[]): Diff {
   for (const part of parts) for (const [key, count] of part.lines) addCount(lines, key, -count);
   const isOwn = (file: string) => parts.every((it) => !it.files.has(file));
   const reach = [diff, ...parts].flatMap((it) => it.reach);
-  return { lines, files: new Set([...diff.files].filter(isOwn)), opaque: new Set([...diff.opaque].filter(isOwn)), reach };
+  return {
+    ...diff,
+    lines,
+    files: new Set([...diff.files].filter(isOwn)),
+    opaque: new Set([...diff.opaque].filter(isOwn)),
+    reach,
+  };
 }
 
 /** The trace of a change in its own commit. `diff` is null if it is not known. */
-export function traceOf(diff: Diff | null): Trace {
+export function traceOf(diff: Diff | null, { isCarried } = { isCarried: false }): Trace {
   if (diff === null) return withoutMarks({ marks: "", content: "whole" });
   // The hash of the line chooses the sample, so that it comes from all files.
   const byLine = ([one]: [string, number], [other]: [string, number]) =>
@@ -67,7 +94,8 @@ export function traceOf(diff: Diff | null): Trace {
   const sample = [...diff.lines].sort(byLine).slice(0, marksMax);
   const files = [...(diff.lines.size > marksMax ? diff.files : diff.opaque)];
   const wholes = (files.length > marksMax ? [everyFile] : files).map((it) => [it, 1] as const);
-  return { marks: textOf([...sample, ...wholes].map(([key, made]) => ({ key, made, left: made }))), content: "whole" };
+  const marks = textOf([...sample, ...wholes].map(([key, made]) => ({ key, made, left: made })));
+  return { marks, content: "whole", spans: spansOf(diff.blocks, { isFollowed: !isCarried }) };
 }
 
 export interface LaterChange {
@@ -78,34 +106,69 @@ export interface LaterChange {
   readonly name: string;
   /** False if all its files plainly belong to something else. */
   readonly mayConcern: boolean;
+  /** The landing's own trace, which has only its files in the GitRepo. */
+  readonly own: Trace;
+  /** False if the diff's line numbers are those of another branch, or Fleet goes back. */
+  readonly isNext: boolean;
 }
 
 /** Returns `trace` itself if the later change leaves it alone. */
-export function traceAfter(trace: Trace, { diff, sign, name, mayConcern }: LaterChange): Trace {
+export function traceAfter(trace: Trace, later: LaterChange): Trace {
+  const { diff, sign, name, mayConcern } = later;
   if (diff === null) return inDoubt(trace);
   // Most landings are for other files, and must cost little.
   const mayBeHit = (mayConcern && trace.marks.includes(everyFile)) || diff.reach.some((it) => trace.marks.includes(it));
   if (!mayBeHit) return trace;
   const before = marksIn(trace);
-  const countFor = ({ key, left }: Mark) => {
-    const isWiped = key === everyFile ? mayConcern : diff.files.has(key);
+  const { spans, apart, isInPlace, removesLine, replacesLine } = meetingOf(trace.spans, diff.blocks, later.isNext);
+  const isInverse = isInPlace && isInverseOf(before, later);
+  const countFor = (mark: Mark) => {
+    const { key, left } = mark;
+    if (apart.has(fileOf(mark))) return 0;
+    const isWiped = isInverse || (key === everyFile ? mayConcern : diff.files.has(key));
     return isWiped ? -left : sign * (diff.lines.get(key) ?? 0);
   };
-  const isUnreadable = before.some(({ key }) => diff.opaque.has(key.slice(0, hashLength)));
-  if (!isUnreadable && before.every((it) => countFor(it) === 0)) return trace;
+  const taken = trace.content === "undone" ? [] : before.filter((it) => countFor(it) * it.made < 0);
+  // A diff that removes a line here and adds an equal one elsewhere changes no count.
+  const isUnreadable =
+    (removesLine && taken.length === 0) || before.some((it) => diff.opaque.has(fileOf(it)) && !apart.has(fileOf(it)));
+  if (!isUnreadable && !isInverse && before.every((it) => countFor(it) === 0))
+    return spans === trace.spans ? trace : { ...trace, spans };
   const marks = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
-  const hasTaken = trace.content !== "undone" && before.some((it) => countFor(it) * it.made < 0);
-  return traceWith(isUnreadable ? withDoubt(marks) : marks, { ...trace, ...(hasTaken && { changedBy: name }) });
+  const isOverwrite = replacesLine && before.every((it) => it.made > 0) && contentOf(marks) === "undone";
+  const loss = isOverwrite ? "overwrite" : taken.every((it) => diff.bumped.has(fileOf(it))) ? "bump" : "edit";
+  return traceWith(isUnreadable ? withDoubt(marks) : marks, {
+    ...trace,
+    spans,
+    ...(taken.length > 0 && { changedBy: name }),
+    ...((removesLine || taken.some(isLine)) && { changedBy: name, loss }),
+    ...(isInverse && { loss: "inverse" }),
+  });
+}
+
+/** Two large changes that are each other's inverse have the same sample of lines, and the same files. */
+function isInverseOf(marks: readonly Mark[], { own, sign }: LaterChange): boolean {
+  const [mine = [], theirs = []] = [marks, marksIn(own)].map((all) => all.filter((it) => it.key !== everyFile));
+  const isTakenBack = (mark: Mark) => theirs.some((it) => it.key === mark.key && (!isLine(it) || sign * it.made === -mark.made));
+  return mine.some(isLine) && mine.length === theirs.length && mine.every(isTakenBack);
+}
+
+/** True if none of the lines that the change added is left. */
+export function isOverwritten(trace: Trace): boolean {
+  const added = marksIn(trace).filter((it) => isLine(it) && it.made > 0);
+  return added.length > 0 && added.every((it) => it.left <= 0);
 }
 
 /** For a change that something may have touched unseen. */
 export function inDoubt(trace: Trace): Trace {
-  return { ...trace, marks: textOf([doubt]), content: trace.content === "undone" ? "undone" : "unknown" };
+  return { ...trace, spans: undefined, marks: textOf([doubt]), content: trace.content === "undone" ? "undone" : "unknown" };
 }
 
 /** Saves room. What is known stays true until the next landing that may concern it. */
 export function withoutMarks(trace: Trace): Trace {
-  return trace.content === "unknown" ? inDoubt(trace) : { ...trace, marks: textOf([{ key: everyFile, made: 1, left: 1 }]) };
+  return trace.content === "unknown"
+    ? inDoubt(trace)
+    : { ...trace, spans: undefined, marks: textOf([{ key: everyFile, made: 1, left: 1 }]) };
 }
 
 /** The keys of the lines that the change added or removed, with the count of each. */
@@ -119,7 +182,7 @@ export function countMarks({ marks }: Trace): number {
 
 function traceWith(marks: readonly Mark[], before: Trace): Trace {
   const found = contentOf(marks);
-  if (found === "whole") return { marks: textOf(marks), content: found };
+  if (found === "whole") return { marks: textOf(marks), content: found, spans: before.spans };
   if (found === "undone" || before.content === "whole" || before.content === "partial")
     return { ...before, marks: textOf(marks), content: found };
   // A change that was undone must come back as it was. A newer value in its place is not a part of it.
@@ -136,6 +199,10 @@ function contentOf(marks: readonly Mark[]): Trace["content"] {
 
 function withDoubt(marks: readonly Mark[]): readonly Mark[] {
   return [...marks.filter(({ key }) => key !== everyFile), doubt];
+}
+
+function fileOf({ key }: Mark): string {
+  return key.slice(0, hashLength);
 }
 
 function isLine({ key }: Mark): boolean {

@@ -57,7 +57,7 @@ test.each<[string, readonly Step[], string, string]>([
   ["another value changes later", [toTwo, ["e f", [landing(replicas)]]], "web:v2", "web:v2"],
   ["two images", [["c d", [landing(bump(1, 2) + bump(5, 6, "db"))]]], "", "web:v2 db:v6"],
   ["another bundle's file beside a value", [["c d", [landing(bump(1, 2), "db/fleet.yaml"), landing(replicas)]]], "", ""],
-  ["two bumps in one rollout", [["c d", [landing(bump(1, 2)), landing(bump(2, 3))]]], "web:v3", "web:v3"],
+  ["two bumps in one rollout, which may be for two stages", [["c d", [landing(bump(1, 2)), landing(bump(2, 3))]]], "", "web:v3"],
   ["a rollback", [toTwo, ["a b", [], toTwo[1]]], "web:v1", "web:v1"],
   ["a diff that cannot be read", [toTwo, ["e f", [landing(null)]]], "", ""],
   ["an override whose line is removed", [toTwo, ["e f", [landing("-  image:\n-    tag: v2\n")]]], "", ""],

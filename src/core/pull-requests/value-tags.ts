@@ -1,8 +1,9 @@
+import { bundleNameOf } from "../fleet/bundle-name.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import { type Version, isSameVersion, listedVersions, versionsMax } from "../fleet/version.ts";
 import { type ChangedFile, type Landing, type LandingsBetween, mayHoldValues } from "../git/landing.ts";
 import type { TagEdits } from "../git/tag-edits.ts";
-import type { TargetBundle, TargetBundles } from "../rollout/rollout.ts";
+import type { TargetBundle } from "../rollout/rollout.ts";
 import { type Placing, mayConcern } from "./folders.ts";
 
 /*
@@ -37,9 +38,6 @@ export interface PlacedTag extends Version {
   /** The folder of its file if that is a fleet.yaml. */
   readonly folder?: string | undefined;
 }
-
-/** Every stream stores them. */
-const bundlesMax = 30;
 
 const noEdits: Edits = { removed: [], added: [], others: "none" };
 const unclear: Edits = { ...noEdits, others: "unclear" };
@@ -77,14 +75,19 @@ function sum(earlier: Edits, later: Edits): Edits {
   }
   added.push(...later.added);
   const others = new Set([earlier.others, later.others]);
+  // The line that one edit removes may be another stage's than the equal line that an earlier edit added. What is left then counts
+  // only where all clusters have the same values (`isOwn`).
+  if (removed.length < earlier.removed.length + later.removed.length) others.add("harmless");
   if (others.has("unclear") || added.length + removed.length > 2 * versionsMax) return unclear;
   return { removed, added, others: others.has("harmless") ? "harmless" : "none" };
 }
 
 interface Target {
   readonly gitRepo: { readonly name: string };
-  readonly targetBundles?: TargetBundles | undefined;
+  readonly targetBundles?: { readonly byName: ReadonlyMap<string, Valued> } | undefined;
 }
+
+type Valued = Pick<TargetBundle, "facts" | "values">;
 
 /** Every cluster runs the ledger's commit. Returns `tags` itself if nothing has changed. */
 export function tagsAfterSuccess(tags: ValueTags | undefined, target: Target): ValueTags | undefined {
@@ -97,9 +100,10 @@ export function tagsAfterSuccess(tags: ValueTags | undefined, target: Target): V
 export function tagsOn(known: ValueTags | undefined, { gitRepo, targetBundles }: Target): readonly BundleTags[] {
   const bundles = [...(targetBundles?.byName.values() ?? [])].filter((it) => it.values !== undefined);
   bundles.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
-  return bundles.slice(0, bundlesMax).map((bundle) => {
+  const formers = new Map((known?.ran ?? known?.before)?.map((it) => [it.name, it]));
+  return bundles.map((bundle) => {
     const { name } = bundle.facts;
-    const former = (known?.ran ?? known?.before)?.find((it) => it.name === name);
+    const former = formers.get(name);
     const isSettled = known === undefined || known.ran !== undefined;
     const tags = isSettled ? (former?.tags ?? []) : tagsOf(bundle, { former, edits: known.edits, gitRepo: gitRepo.name });
     return { name, optionIds: bundle.values?.optionIds ?? [], tags };
@@ -107,7 +111,7 @@ export function tagsOn(known: ValueTags | undefined, { gitRepo, targetBundles }:
 }
 
 function tagsOf(
-  { facts, values }: TargetBundle,
+  { facts, values }: Valued,
   { former, edits, gitRepo }: { former: BundleTags | undefined; edits: Edits; gitRepo: string },
 ): readonly Version[] {
   const { tags = [], optionIds = [] } = former ?? {};
@@ -122,12 +126,7 @@ function tagsOf(
   if (kept > 0) return untouched;
   const isSole = former !== undefined && edits.others === "none" && listedVersions(edits.added).length === 1;
   const isOwn = ({ folder }: PlacedTag) =>
-    values?.from === "shared" && folder !== undefined && bundleName(gitRepo, folder) === facts.name;
+    values?.from === "shared" && folder !== undefined && bundleNameOf(gitRepo, folder) === facts.name;
   const added = edits.added.filter((it) => isSole || isOwn(it));
   return listedVersions([...added.map(({ folder: _folder, ...it }) => it), ...untouched]);
-}
-
-/** Fleet gives a folder with other characters, or a long one, a name with a hash. That matches no result of this. */
-function bundleName(gitRepo: string, folder: string): string {
-  return folder === "" ? gitRepo : `${gitRepo}-${folder.replaceAll("/", "-")}`;
 }

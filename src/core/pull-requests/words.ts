@@ -1,35 +1,33 @@
+import type { ClusterCounts, TargetBundles } from "../rollout/rollout.ts";
 import {
   type Departure,
   type Entry,
   type EntryState,
   type Ledger,
   type Moment,
+  changesNoBundle,
   hasLeft,
+  isCertain,
+  isEdited,
   isGreen,
   isOpen,
-  mayHaveChanged,
   nameOf,
+  sharesBundle,
   withEntries,
 } from "./ledger.ts";
-
-/** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
-export const unhealthyAfterSuccessMs = 3_600_000;
+import { inDoubt, isOverwritten } from "./trace.ts";
+import { maySwitchOff } from "./trouble.ts";
 
 export interface Success extends Moment {
   /** How Fleet left a commit for this one; undefined if this is no news, because Fleet has gone on since. */
   readonly departureFrom: (commit: string) => Departure | undefined;
-}
-
-export interface Trouble extends Moment {
-  /** Set if the trouble is not the doing of Fleet's commit: when it began. */
-  readonly standingSinceMs: number | undefined;
-  /** The commit that had last changed what fails, if Fleet's objects show it. */
-  readonly causeCommit: string | undefined;
-  /** True if the commit's own change is in what fails, and so may be broken too. */
-  readonly hasOpenChange: boolean;
-  /** True if every cluster runs the commit before, which may count as deployed in a moment. */
-  readonly isOfCommitAlone: boolean;
-  readonly failedNames: readonly string[];
+  /** Absent if Fleet has gone on since. */
+  readonly targetBundles?: TargetBundles | undefined;
+  /** Set if each entry is judged by its own bundles, and not by the whole GitRepo. */
+  readonly isByBundle?: boolean;
+  /** Set if only a part of the GitRepo runs well: a test for the entries that have all their bundles in it. */
+  readonly hasSettled?: ((entry: Entry) => boolean) | undefined;
+  readonly failingBeside?: EntryState["failingBeside"];
 }
 
 type Said = Omit<EntryState, keyof Moment>;
@@ -43,7 +41,8 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
     if (isReverted(entry))
       return word === "reverted" ? entry : said(entry, { ...moment, ...revertedBy(entry), isUnderWay: true }, version);
     // A later change that repeats only some lines of a reverted one is a change of its own.
-    const isWholeAgain = entry.content === "whole" && (word === "changed" || word === "unconfirmed" || word === "reverted");
+    const hadLost = word === "changed" || word === "unconfirmed" || word === "reverted" || entry.state.changedSince !== undefined;
+    const isWholeAgain = entry.content === "whole" && hadLost;
     if (word !== "rolledBack" && !isWholeAgain) return entry;
     const impact = entry.impact === "own" ? entry.impact : undefined;
     return said({ ...entry, impact, cameWith: moment.commit }, { ...moment, word: "open", hasFailed }, version);
@@ -51,10 +50,20 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
 }
 
 /** Every cluster runs the ledger's commit. */
-export function afterSuccess(before: Ledger, { departureFrom, ...moment }: Success, sign: string): Ledger {
-  const ledger = whileUnderWay(before, moment);
+export function afterSuccess(before: Ledger, success: Success, sign: string): Ledger {
+  const { departureFrom, targetBundles, isByBundle = false, hasSettled, failingBeside, ...moment } = success;
+  const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
+  const ledger = withEntries(whileUnderWay(before, moment), (it) => {
+    const isOff =
+      it.content === "whole" && it.place === "inside" && isDue(it) && targetBundles && maySwitchOff(it, targetBundles);
+    return isOff ? { ...it, ...inDoubt(it), troubled: undefined } : it;
+  });
   const version = ledger.version + 1;
   const arriving = ledger.entries.filter((it) => isOpen(it.state) && it.impact === "own" && !hasLeft(it));
+  const momentFor = ({ bundles }: Entry) => {
+    const counts = isByBundle && bundles !== undefined ? targetBundles?.countsOf(bundles) : undefined;
+    return counts === undefined || counts.total === 0 ? moment : momentOf(counts, moment);
+  };
   const wordFor = (entry: Entry): Said | undefined => {
     const { state, leftWith } = entry;
     const { word, hasFailed } = state;
@@ -63,49 +72,37 @@ export function afterSuccess(before: Ledger, { departureFrom, ...moment }: Succe
       return departure && { word: "rolledBack", hasFailed, departure };
     }
     if (word === "reverted") return state.isUnderWay && revertedBy(entry);
-    if (entry.impact !== "own") return word === "unchanged" ? undefined : { word: "unchanged" };
-    if (isOpen(state)) return onceRunning(entry, { arriving, sign });
-    return isGreen(state) && hasClusterReturned(state, moment) ? state : undefined;
+    const isIdle = (entry.impact !== "own" || (isByBundle && changesNoBundle(entry))) && !isUndone(entry);
+    if (isOpen(state)) return isIdle ? { word: "unchanged" } : { ...onceRunning(entry, { arriving, sign }), failingBeside };
+    const wasIncomplete = isGreen(state) && !isIdle && (state.offline !== undefined || state.total === 0);
+    return wasIncomplete && hasClusterReturned(state, momentFor(entry)) ? state : undefined;
   };
   const judged = withEntries(ledger, (entry) => {
-    const next = wordFor(entry);
+    const next = isDue(entry) ? wordFor(entry) : undefined;
     if (next === undefined) return entry;
     const ran = isGreen(next) ? (entry.ran ?? { version, ms: moment.ms }) : undefined;
-    return said({ ...entry, ran }, { ...next, offline: undefined, ...moment }, version);
+    return said({ ...entry, ran }, { ...next, offline: undefined, ...momentFor(entry) }, version);
   });
-  return judged.runs === moment.commit ? judged : { ...judged, runs: moment.commit };
+  return judged.runs === moment.commit || hasSettled !== undefined ? judged : { ...judged, runs: moment.commit };
 }
 
-/** The rollout of the ledger's commit fails. */
-export function afterFailure(before: Ledger, trouble: Trouble, sign: string): Ledger {
-  const { standingSinceMs, causeCommit: _cause, hasOpenChange, isOfCommitAlone, failedNames: _names, ...moment } = trouble;
-  const ledger = whileUnderWay(before, moment);
-  const present = ledger.entries.filter((it) => !hasLeft(it) && (!isOfCommitAlone || it.cameWith === moment.commit));
-  const suspects = present.filter(suspicion(ledger, trouble));
-  // A file outside all apps may be shared. Beside a change in the GitRepo's own folders, it is the less likely cause.
-  const inside = suspects.filter((it) => it.place === "inside");
-  const culprits = inside.length > 0 ? inside : suspects;
-  const wordFor = (entry: Entry): Said | undefined => {
-    const { word, hasFailed } = entry.state;
-    if (word === "failed" || !present.includes(entry)) return undefined;
-    if (culprits.includes(entry)) return { word: "failed", hasFailed: true, sharedWith: namesBeside(entry, culprits, sign) };
-    if (word !== "open") return undefined;
-    if (standingSinceMs !== undefined) return { word: "heldUp", hasFailed: hasOpenChange || hasFailed };
-    return suspects.includes(entry) ? { word: "heldUp", hasFailed, by: namesBeside(entry, culprits, sign) } : undefined;
-  };
-  const version = ledger.version + 1;
+/**
+ * Tells a pull request that ran, once, that a later landing has changed its lines. Its success stays as it was. A newer version is
+ * not worth that: nearly every release is followed by one, and each would cost an edit.
+ */
+export function withLaterEdits(ledger: Ledger, hasSettled: Success["hasSettled"], sign: string): Ledger {
   return withEntries(ledger, (entry) => {
-    const next = wordFor(entry);
-    return next === undefined ? entry : said(entry, { ...moment, ...next }, version);
+    const { state, loss, changedBy, number, version } = entry;
+    const showsDeployed = state.word === "deployed" && state.changedSince === undefined && number !== 0 && version !== 0;
+    const isDue =
+      showsDeployed && loss !== "bump" && !hasLeft(entry) && hasSettled?.(entry) !== false && isEdited(entry, ledger, sign);
+    return isDue ? said(entry, { ...state, changedSince: changedBy }, ledger.version + 1) : entry;
   });
 }
 
-/** A rollout failed while the git host could not be asked, and Fleet has gone on. Nobody is told, but green needs evidence now. */
-export function afterUnseenFailure(ledger: Ledger): Ledger {
-  return withEntries(ledger, (it) => {
-    const isSuspect = it.state.word === "open" && it.impact === "own" && it.state.hasFailed !== true;
-    return isSuspect ? { ...it, state: { ...it.state, hasFailed: true } } : it;
-  });
+export function momentOf(clusters: ClusterCounts, { commit, ms }: Pick<Moment, "commit" | "ms">): Moment {
+  const { ready, total, offline: count, offlineNames: names } = clusters;
+  return { commit, ms, ready, total, ...(count > 0 && { offline: { count, names } }) };
 }
 
 /** The states that entries got with this commit are no news: the receiver has them, or else did not ask for them. */
@@ -116,37 +113,35 @@ export function withoutNews(ledger: Ledger, { commit, isLeftOut }: Pick<Entry, "
   });
 }
 
-/** Returns a test for the entries that may have caused the trouble. */
-function suspicion({ entries, lastChange }: Ledger, trouble: Trouble): (entry: Entry) => boolean {
-  const { commit, standingSinceMs, causeCommit, failedNames } = trouble;
-  const isStanding = standingSinceMs !== undefined;
-  const cause = causeCommit ?? (isStanding ? "" : lastChange);
-  // Changes that first ran together cannot be told apart by what happens afterwards.
-  const ranMs = entries.findLast((it) => it.cameWith === cause && it.impact === "own")?.ran?.ms ?? -Infinity;
-  const isSoon = (standingSinceMs ?? trouble.ms) - ranMs <= unhealthyAfterSuccessMs;
-  return (entry) => {
-    if (!mayHaveChanged(entry)) return false;
-    const { state, cameWith, ran } = entry;
-    const hasRun = isGreen(state) || (state.word === "failed" && ran !== undefined);
-    if (hasRun) return (isSoon && ran?.ms === ranMs) || failedNames.some((it) => state.offline?.names.includes(it));
-    if (!isOpen(state)) return false;
-    if (isStanding) return cameWith === cause;
-    return state.word !== "heldUp" || cameWith === commit;
+interface Arrival {
+  /** The entries whose change runs for the first time, or again after a failure. */
+  readonly arriving: readonly Entry[];
+  readonly sign: string;
+}
+
+function onceRunning(entry: Entry, arrival: Arrival): Said {
+  const { arriving, sign } = arrival;
+  if (entry.content !== "whole") return withLostLines(entry, arrival);
+  const later = entry.state.hasFailed === true ? arriving.slice(arriving.indexOf(entry) + 1) : [];
+  const fixes = later.filter((it) => it.state.word === "open" && sharesBundle(it, entry));
+  const fix = fixes.findLast(isCertain) ?? fixes.at(-1);
+  const together = isCertain(entry) ? [] : arriving.filter((it) => it.cameWith === entry.cameWith && sharesBundle(it, entry));
+  return {
+    word: "deployed",
+    sharedWith: namesBeside(entry, together, sign),
+    by: namesBeside(entry, fix === undefined ? [] : [fix], sign),
   };
 }
 
-const runningWords = { whole: "deployed", partial: "changed", unknown: "unconfirmed", undone: "reverted" } as const;
-
-/** `arriving` are the entries whose change runs for the first time, or again after a failure. */
-function onceRunning(entry: Entry, { arriving, sign }: { arriving: readonly Entry[]; sign: string }): Said {
-  const { content, changedBy, place, state } = entry;
-  const word = runningWords[content];
-  if (word !== "deployed") return { word, hasFailed: state.hasFailed, by: changedBy === undefined ? undefined : [changedBy] };
-  const later = state.hasFailed === true ? arriving.slice(arriving.indexOf(entry) + 1) : [];
-  const fixes = later.filter((it) => it.state.word === "open");
-  const fix = fixes.findLast((it) => it.place === "inside") ?? fixes.at(-1);
-  const together = place === "inside" ? [] : arriving.filter((it) => it.cameWith === entry.cameWith);
-  return { word, sharedWith: namesBeside(entry, together, sign), by: namesBeside(entry, fix === undefined ? [] : [fix], sign) };
+/** Lines that are all gone without any trouble may have been moved or tuned, or may be equal lines of another key. */
+function withLostLines(entry: Entry, { arriving, sign }: Arrival): Said {
+  const { content, changedBy } = entry;
+  const { hasFailed } = entry.state;
+  const by = changedBy === undefined ? undefined : [changedBy];
+  if (content === "unknown" || (content === "undone" && hasFailed !== true)) return { word: "unconfirmed", hasFailed, by };
+  const heir = arriving.reduce((last, it) => (nameOf(it, sign) === last.changedBy && isOverwritten(last) ? it : last), entry);
+  if (hasFailed === true || heir.content !== "whole") return { word: "changed", hasFailed, by };
+  return { word: "changed", by: [nameOf(heir, sign)], isSuperseded: true };
 }
 
 function revertedBy({ changedBy, state }: Entry): Said {
@@ -154,8 +149,14 @@ function revertedBy({ changedBy, state }: Entry): Said {
 }
 
 /** The files of another app say nothing here. */
-function isReverted({ content, impact, place }: Entry): boolean {
+function isUndone({ content, impact, place }: Entry): boolean {
   return content === "undone" && (impact === "own" || place === "inside");
+}
+
+/** Counted lines do not tell an undoing from an edit or a move. They are enough only for a change that has failed. */
+function isReverted(entry: Entry): boolean {
+  const { loss, state } = entry;
+  return isUndone(entry) && (loss === "inverse" || (state.hasFailed === true && loss !== "overwrite"));
 }
 
 /** A name that sorts behind the end of a cut list is not known to be back. */
@@ -168,12 +169,12 @@ function hasClusterReturned(then: Moment, { commit, total, offline: now = { coun
 }
 
 /** A cherry-picked original is no further change: it is the change of its copy. undefined if no name is left. */
-function namesBeside(entry: Entry, others: readonly Entry[], sign: string): readonly string[] | undefined {
+export function namesBeside(entry: Entry, others: readonly Entry[], sign: string): readonly string[] | undefined {
   const names = others.filter((it) => it !== entry && it.copiedAs === undefined).map((it) => nameOf(it, sign));
   const beside = names.filter((it) => it !== entry.copiedAs);
   return beside.length === 0 ? undefined : beside;
 }
 
-function said(entry: Entry, state: EntryState, version: number): Entry {
-  return { ...entry, state, version, isLeftOut: undefined };
+export function said(entry: Entry, state: EntryState, version: number): Entry {
+  return { ...entry, state, version, isLeftOut: undefined, ...(!isOpen(state) && { troubled: undefined }) };
 }

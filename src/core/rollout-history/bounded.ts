@@ -1,4 +1,4 @@
-import type { PastRollout, RolloutHistory } from "./rollout-history.ts";
+import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";
 
 export const rolloutsMax = 100;
 /** The rollouts as JSON. Even if that did not compress, the object would be far below etcd's limit of 1.5 MB. */
@@ -17,10 +17,30 @@ export function bounded(history: RolloutHistory): RolloutHistory {
       return slim;
     })
     .toReversed();
+  return { ...withNewest(history, rolloutsMax), rollouts };
+}
+
+/** A history outlives its GitRepo, its bundle or its destination by this time. */
+export const endedHistoryKeptMs = 30 * 86_400_000;
+
+/** Each bundle keeps the rollout that runs, and those since. The older ones of all bundles share one room, newest first. */
+export function boundedBundles(all: readonly BundleHistory[], now: number): readonly BundleHistory[] {
+  const bundles = all.filter(({ deletedMs = now }) => now - deletedMs < endedHistoryKeptMs);
+  const neededOf = ({ rollouts }: BundleHistory) => Math.max(1, rollouts.findIndex((it) => it.deployedMs !== undefined) + 1);
+  const older = bundles.flatMap((it) => it.rollouts.slice(neededOf(it))).sort((one, other) => other.startedMs - one.startedMs);
+  let bytes = 0;
+  const fitting = new Set(older.filter((it) => (bytes += bytesOf(it)) <= rolloutsBytesMax));
+  return bundles.map((it) =>
+    withNewest(it, Math.min(rolloutsMax, neededOf(it) + it.rollouts.filter((one) => fitting.has(one)).length)),
+  );
+}
+
+function withNewest<History extends Pick<RolloutHistory, "rollouts" | "knownSinceMs">>(history: History, count: number): History {
+  if (history.rollouts.length <= count) return history;
+  const rollouts = history.rollouts.slice(0, count);
   // The rollout that was dropped may have run until the oldest one that is left was deployed.
-  const oldestMs = kept.findLast((it) => it.deployedMs !== undefined)?.deployedMs ?? kept.at(-1)?.startedMs ?? 0;
-  const isTrimmed = kept.length < history.rollouts.length;
-  return { ...history, rollouts, knownSinceMs: isTrimmed ? Math.max(history.knownSinceMs, oldestMs) : history.knownSinceMs };
+  const oldestMs = rollouts.findLast((it) => it.deployedMs !== undefined)?.deployedMs ?? rollouts.at(-1)?.startedMs ?? 0;
+  return { ...history, rollouts, knownSinceMs: Math.max(history.knownSinceMs, oldestMs) };
 }
 
 function withoutDetails(rollout: PastRollout): PastRollout {

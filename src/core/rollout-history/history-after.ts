@@ -1,24 +1,11 @@
-import { followedBranch } from "../fleet/followed-branch.ts";
-import { limits } from "../limits.ts";
-import type { Message } from "../message/message.ts";
-import { stageLabelsOf } from "../message/placement.ts";
-import { progress } from "../message/progress.ts";
-import { writeSentence } from "../message/sentence.ts";
-import type { Rule } from "../notification/rule.ts";
 import { bounded } from "./bounded.ts";
+import { bundlesAfter } from "./bundles-after.ts";
+import { withoutIdleChange } from "./content-after.ts";
 import { withLastChanges } from "./former-changes.ts";
 import type { KeptHistory } from "./kept-history.ts";
-import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
-import { detailsOf, withNewestEnded, rolloutsAfter, runningAs, versionsIn } from "./rollouts-after.ts";
+import type { RolloutHistory } from "./rollout-history.ts";
 import { withLateMoves } from "./late-moves.ts";
-import { isRemoval } from "../message/is-removal.ts";
-
-interface Told {
-  readonly message: Message;
-  readonly rule: Pick<Rule, "target" | "targets" | "isGranted">;
-  /** Differs between any two streams, also of two installations. */
-  readonly writer: string;
-}
+import { type Told, stateAfter } from "./state-after.ts";
 
 /** The history after a message; null if the message changes nothing. So a message that comes twice costs no write. */
 export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory | null {
@@ -27,10 +14,16 @@ export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory 
   if (kept !== null && isOutdated(kept.last, told)) return null;
   const before = kept && withLastChanges(kept.history);
   const completed = before && withLateMoves(before, message);
-  const history = isRemoval(message.rollout) ? emptied(completed, told) : changed(completed, told);
-  if (history === null) return null;
-  if (kept !== null && kept.unkeptMs === undefined && completed === before && textOf(history) === textOf(kept.history))
-    return null;
+  const { whole, hasVariants = false } = message.forHistory?.bundles ?? {};
+  const own = stateAfter(
+    completed,
+    { ...told, message: hasVariants ? withoutIdleChange(message, before, whole) : message },
+    whole,
+  );
+  if (own === null) return null;
+  const history = { ...own, ...bundlesAfter({ before: completed, after: own }, told) };
+  const mayBeSame = completed === before && history.current.commit === before?.current.commit;
+  if (kept !== null && kept.unkeptMs === undefined && mayBeSame && textOf(history) === textOf(kept.history)) return null;
   return { history: bounded(history), last: { writer, sequence, createdMs } };
 }
 
@@ -43,108 +36,14 @@ function isOutdated(last: KeptHistory["last"], { message, writer }: Told): boole
   return message.createdMs <= last.createdMs && message.sequence <= last.sequence;
 }
 
-function changed(before: RolloutHistory | null, { message, rule }: Told): RolloutHistory | null {
-  const { event, gitRepo, rollout, createdMs, isRestated } = message;
-  if (event === "GitRepoRemoved") return before && removed(before, message);
-  const { gate, paths, clusters = before?.clusters } = detailsOf(message);
-  const placement = { labels: stageLabelsOf(gitRepo), isPinned: gitRepo.revision !== "" || undefined, clusters } as const;
-  // The event is old then, and may not be the rollout's phase. Only the gate, the versions and the placement are news.
-  if (isRestated === true && event !== "GitRepoDeploying" && event !== "GitRepoWaiting")
-    return before?.current.commit === rollout.key.commit ? { ...withVersions(before, message), ...placement, gate } : null;
-  const rollouts = rolloutsAfter(before ?? { rollouts: [] }, message);
-  const current = currentOf(message, { before: before?.current, rollouts });
-  return {
-    namespace: gitRepo.namespace,
-    gitRepo: gitRepo.name,
-    target: rule.target,
-    targetIndex: rule.targets.targets.findIndex((it) => it.name === rule.target),
-    repo: gitRepo.repo,
-    branch: followedBranch(gitRepo),
-    paths,
-    ...placement,
-    isGranted: rule.isGranted,
-    // A history whose rollouts cannot be read begins again.
-    knownSinceMs: before !== null && before.rollouts.length > 0 ? before.knownSinceMs : (rollouts[0]?.startedMs ?? createdMs),
-    current,
-    running: runningOf(before?.running, { current, rollouts }),
-    gate,
-    rollouts,
-  };
-}
-
-/** The versions of a commit become known late, for example after an upgrade, and change with a cluster that joins. */
-function withVersions(history: RolloutHistory, message: Message): RolloutHistory {
-  const { current, running, rollouts } = history;
-  const versions = versionsIn(message, current);
-  const revised = <Named extends { readonly commit: string }>(it: Named) =>
-    it.commit === current.commit ? { ...it, versions } : it;
-  return {
-    ...history,
-    current: revised(current),
-    running: running && revised(running),
-    rollouts: rollouts.map((it, index) => (index === 0 ? revised(it) : it)),
-  };
-}
-
-function currentOf(
-  message: Message,
-  { before, rollouts }: { before: CurrentCommit | undefined; rollouts: readonly PastRollout[] },
-): CurrentCommit {
-  const { event, rollout, createdMs } = message;
-  const { commit } = rollout.key;
-  const { total, ready, failed, offline } = rollout.clusters;
-  const isSame = before?.commit === commit;
-  const title = detailsOf(message).title || (isSame ? before.title : (rollouts.find((it) => it.commit === commit)?.title ?? ""));
-  const versions = versionsIn(message, isSame || detailsOf(message).change === "none" ? before : undefined);
-  const known = { commit, title, versions, lastChange: rollouts[0]?.lastChange, clusters: { total, ready, failed, offline } };
-  const { outcome, startedMs = createdMs, deployedMs = createdMs, failure } = rollouts[0] ?? {};
-  if (rollout.phase === "ready") return { ...known, state: "deployed", sinceMs: failure?.untilMs ?? deployedMs, cause: "" };
-  if (rollout.phase === "failed") {
-    const { sinceMs = createdMs, cause = "" } = failure ?? {};
-    return { ...known, state: outcome === "degraded" ? outcome : "failed", sinceMs, cause };
-  }
-  const isWaiting = event === "GitRepoWaiting";
-  // After a crash, a stream may begin a rollout again that has its outcome.
-  if (isSame && before.state !== "removed" && before.state !== "deploying") return before;
-  const sinceMs = outcome === "deploying" ? startedMs : Math.min(rollout.startedMs, createdMs);
-  const cause = isWaiting ? writeSentence(progress(rollout), limits.summaryMax) : "";
-  return { ...known, state: isWaiting ? "waiting" : "deploying", sinceMs, cause };
-}
-
-function runningOf(
-  before: RolloutHistory["running"],
-  { current, rollouts }: Pick<RolloutHistory, "current" | "rollouts">,
-): RolloutHistory["running"] {
-  const ran = rollouts.find((it) => (it.deployedMs ?? it.removedMs) !== undefined);
-  if (ran?.deployedMs === undefined || ran.removedMs !== undefined) return before;
-  return runningAs(current.state === "deployed" ? current : ran.deployedMs === before?.sinceMs ? before : ran, ran.deployedMs);
-}
-
-/** A rollout that takes the app off the target is deployed and removed in the same moment. */
-function emptied(before: RolloutHistory | null, told: Told): RolloutHistory | null {
-  if (before?.current.state === "removed") return before;
-  const after = changed(before, told);
-  return after && removed({ ...after, deletedMs: after.rollouts[0]?.deployedMs }, told.message);
-}
-
-function removed(before: RolloutHistory, message: Message): RolloutHistory {
-  const { deletedMs = message.createdMs } = before;
-  const clusters = { total: 0, ready: 0, failed: 0, offline: 0 };
-  return {
-    ...before,
-    current: { ...before.current, state: "removed", sinceMs: deletedMs, clusters, cause: "" },
-    running: undefined,
-    gate: undefined,
-    deletedMs,
-    rollouts: withNewestEnded(before.rollouts, message).map((it, index) => (index === 0 ? { ...it, removedMs: deletedMs } : it)),
-  };
-}
-
 /** Equal for equal histories, whatever the order of their fields. Only the newest rollouts can have changed without the rest. */
-function textOf({ rollouts, ...fields }: RolloutHistory): string {
+function textOf({ bundles = [], ...history }: RolloutHistory): string {
   const sorted = (_key: string, value: unknown) =>
     typeof value === "object" && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
       : value;
-  return JSON.stringify([fields, rollouts.length, rollouts[0]], sorted);
+  return JSON.stringify(
+    [history, ...bundles].map(({ rollouts, ...fields }) => [fields, rollouts.length, rollouts[0]]),
+    sorted,
+  );
 }

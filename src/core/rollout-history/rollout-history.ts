@@ -1,12 +1,13 @@
 import type { Version } from "../fleet/version.ts";
-import type { Changes } from "../message/changes.ts";
+import type { BundleNames, Content, Edit } from "../message/bundles-report.ts";
 import type { GateTime } from "../message/for-history.ts";
 import type { PlacedCluster, StageLabels } from "../message/placement.ts";
+import type { Changes } from "../rollout/bundle-changes.ts";
 
 export type { GateTime, PlacedCluster, StageLabels, Version };
 
 /** What is known of one GitRepo on one target. Times are milliseconds since 1970. All texts and URLs are untrusted. */
-export interface RolloutHistory {
+export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> {
   readonly namespace: string;
   /**
    * The name of the GitRepo, not that of the Kubernetes object. A HelmOp is `helmop/NAME`: its `repo` is the chart, its `branch`
@@ -42,8 +43,26 @@ export interface RolloutHistory {
   readonly gate?: GateTime | undefined;
   /** When the GitRepo was deleted, or the target lost its last cluster. `current.state` is then "removed". */
   readonly deletedMs?: number | undefined;
-  /** Newest first. A commit that changed nothing has no entry. A commit that comes back has a second one. */
+  /** Newest first. A commit that changed nothing has no entry. One that comes back, or gets other content, has a second one. */
   readonly rollouts: readonly PastRollout[];
+  /** The GitRepo's only bundle. With `whole`, the one that this history is about. */
+  readonly bundle?: BundleNames | undefined;
+  /** Set if the GitRepo has several bundles. */
+  readonly bundleCount?: number | undefined;
+  /** Each of several bundles has a history of its own. Absent if they are too many. */
+  readonly bundles?: readonly BundleHistory[] | undefined;
+  /** Only for readers, in the history of one bundle among several: that of its GitRepo. */
+  readonly whole?: RolloutHistory | undefined;
+  /** Only for one bundle among several: one line on a problem that is no failure yet. */
+  readonly unreadyCause?: string | undefined;
+}
+
+/** What a bundle's history does not share with its GitRepo's. `clusters` is absent if it runs well on all of them. */
+export interface BundleHistory extends Pick<
+  RolloutHistory,
+  "stamp" | "hasOwnValues" | "clusters" | "knownSinceMs" | "current" | "running" | "deletedMs" | "rollouts" | "unreadyCause"
+> {
+  readonly bundle: BundleNames;
 }
 
 /**
@@ -73,7 +92,7 @@ export interface LastChange extends PastPush {
   readonly number?: number | undefined;
 }
 
-export interface CurrentCommit extends Recognised {
+export interface CurrentCommit extends Recognised, Pick<Content, "groups"> {
   readonly commit: string;
   /** The first line of the commit's message. In a monorepo it may be about another app: people are shown `lastChange`. */
   readonly title: string;
@@ -86,7 +105,7 @@ export interface CurrentCommit extends Recognised {
   readonly cause: string;
 }
 
-export interface RunningCommit extends Recognised {
+export interface RunningCommit extends Recognised, Pick<Content, "groups"> {
   readonly commit: string;
   readonly title: string;
   /** When its content began to run on every cluster. A commit that changes nothing does not move it. */
@@ -130,6 +149,10 @@ export interface PastRollout extends Recognised {
   readonly wasFound?: true | undefined;
   /** Set if this rollout is a rollback: the newer commit that it left. */
   readonly rolledBackFrom?: string | undefined;
+  /** Set if it failed only for trouble that was there before it. */
+  readonly isHeldUp?: true | undefined;
+  /** The landings whose lines it changed or restored, without taking them away. */
+  readonly edits?: readonly Edit[] | undefined;
   /** Its last failure. It stays after a recovery. */
   readonly failure?: PastFailure | undefined;
   /**
@@ -184,7 +207,7 @@ export interface PastPush {
 export interface TakenAway extends PastPullRequest {
   /**
    * rewrite: a force-push, or a switch to another branch or tag · overwrite: it failed, and a later change replaced its lines ·
-   * doubt: a later change may have removed it, and cannot be read.
+   * doubt: a later change may have removed it, or switched it off.
    */
   readonly by: "rollback" | "revert" | "rewrite" | "overwrite" | "doubt";
 }

@@ -4,8 +4,10 @@ import { degradedSentence, failureSentence } from "../message/failure-sentence.t
 import { type ForHistory, wholeError } from "../message/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { writeSentence } from "../message/sentence.ts";
+import { withEdits } from "./edits.ts";
 import { type Moves, namesEveryLanding, joinMoves, lastChangeOf, listsOf, movesIn, movesOf, names } from "./moves.ts";
 import type { PastRollout, Recognised, RolloutHistory, RunningCommit } from "./rollout-history.ts";
+import { withCause } from "./with-cause.ts";
 
 type Before = Pick<RolloutHistory, "rollouts" | "running">;
 
@@ -25,7 +27,10 @@ export function rolloutsAfter(before: Before, message: Message): readonly PastRo
   const isDescribed = subject.deployedMs === undefined && (subject.commit === key.commit || phase !== "deploying");
   const described = isDescribed ? withDetails(subject, { message, moves, known }) : subject;
   const ended = withOutcome(described, message);
-  const rollouts = [ended, ...withRolledBack(rest, described)];
+  const blamed = withCause([ended, ...withRolledBack(rest, described)], message, {
+    hadFailed: subject.failure !== undefined && subject.isHeldUp !== true,
+  });
+  const rollouts = isDescribed && phase === "ready" ? withEdits(blamed, message) : blamed;
   const healedMs = (isDescribed ? ended.deployedMs : undefined) ?? message.createdMs;
   return phase === "ready" ? rollouts.map((it) => withFailureOver(it, healedMs)) : rollouts;
 }
@@ -44,7 +49,7 @@ export function versionsIn(message: Message, former: Recognised | undefined): Re
 
 function beginsRollout(message: Message, { newest, moves }: { newest: PastRollout; moves: Moves }): boolean {
   const { event, relation, rollout } = message;
-  if (newest.removedMs !== undefined) return true;
+  if (newest.removedMs !== undefined || detailsOf(message).isOtherContent === true) return true;
   if (newest.commit === rollout.key.commit || event === "GitRepoDegraded") return false;
   const { change } = detailsOf(message);
   // A stream that begins anew has not seen what happened since the newest rollout.

@@ -1,3 +1,4 @@
+import type { BundleRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { findFailure } from "./find-failure.ts";
@@ -9,7 +10,15 @@ import { type Findings, findReasons, reasonOf } from "./find-reasons.ts";
 import type { Reason, Rollout, RolloutPhase } from "./rollout.ts";
 import { type Tally, tallyClusters } from "./tally-clusters.ts";
 import { isWanted, wantsBranchHead } from "./is-wanted.ts";
-import { type Division, type Scope, type JudgingSettings, type Subject, type TargetSettings, wholeClaim } from "./scope.ts";
+import {
+  type Division,
+  type JudgingSettings,
+  type Scope,
+  type Subject,
+  type TargetSettings,
+  dividingByBundle,
+  wholeClaim,
+} from "./scope.ts";
 import { withUnappliedChange } from "./whose-change.ts";
 import { targetBundlesOf } from "./target-bundles.ts";
 
@@ -42,21 +51,36 @@ export function judge({ view, memory, ...standards }: Subject & JudgingSettings,
  * - **ready** when the settle time is over, also after a failure.
  * - **failed** if a problem will not fix itself or has outlasted its grace (find-failure.ts).
  */
-export function judgeTargets({ view, memory, targets, claimOn }: Division, now: number): ReadonlyMap<string, Judgement> {
-  const scopes = targets.map((target) => ({ scope: { view, memory, ...target }, alarm: new Alarm(now) }));
-  const tallied = tallyClusters(scopes, { view, memory, claimOn });
+export function judgeTargets(division: Division, now: number): ReadonlyMap<string, Judgement> {
+  const onlyBundle = dividingByBundle(division);
+  const ofBundles = new Map<BundleRecord, ReturnType<typeof judgeScopes>>();
   return new Map(
-    tallied.map(({ scope, alarm, tally }, index) => {
-      const judgement = judgeScope(scope, tally, alarm);
-      const rollout = { ...judgement.rollout, targetBundles: targetBundlesOf(tally.ofAllScopes[index] ?? [], scope) };
-      return [scope.target, { ...judgement, rollout: withOwnVersion(rollout, tally, { view, claimOn }) }];
+    judgeScopes(division, now).map(({ judgement, ...whole }, index) => {
+      const { scope, alarm, tally } = whole;
+      const judgeAlone = (bundle: BundleRecord) => {
+        if (!ofBundles.has(bundle)) ofBundles.set(bundle, judgeScopes(onlyBundle(bundle), now));
+        const { rollout, wakeAtMs = Infinity } = ofBundles.get(bundle)?.[index]?.judgement ?? {};
+        alarm.passed(wakeAtMs);
+        return rollout;
+      };
+      const { phase } = judgement.rollout;
+      const targetBundles = targetBundlesOf(tally.ofAllScopes[index] ?? [], { ...whole, phase, judgeAlone });
+      const rollout = withOwnVersion({ ...judgement.rollout, targetBundles }, tally, division);
+      return [scope.target, { ...judgement, rollout, wakeAtMs: alarm.nextMs }];
     }),
   );
 }
 
-function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
+function judgeScopes({ view, memory, targets, claimOn }: Division, now: number) {
+  const scopes = targets.map((target) => ({ scope: { view, memory, ...target }, alarm: new Alarm(now) }));
+  return tallyClusters(scopes, { view, memory, claimOn }).map(({ scope, alarm, tally }) => {
+    const findings = findReasons(scope, tally, now);
+    return { scope, alarm, tally, findings, judgement: judgeScope(scope, { tally, findings }, alarm) };
+  });
+}
+
+function judgeScope(scope: Scope, { tally, findings }: { tally: Tally; findings: Findings }, alarm: Alarm): Judgement {
   const { view, memory, timing, target } = scope;
-  const findings = findReasons(scope, tally, alarm.now);
   const found = findFailure(scope, { tally, findings }, alarm);
   // A change that did not mend the failure has had its own grace, and a failure that began later has no change to wait for.
   const isFound = found?.standingSinceMs !== undefined && found.hasOpenChange !== true && found.beganLater !== true;

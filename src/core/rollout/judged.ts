@@ -86,19 +86,25 @@ export function judgeDeployment(
 /**
  * The commit that answers for a BundleDeployment. That is its `changedBy`, except in two cases where the Bundle knows better.
  *
- * A withheld change does not show in the cluster's ids. It came with the last change of the Bundle.
+ * A withheld change does not show in the cluster's ids, and neither does a new `dependsOn`. It came with the last change of the Bundle.
  *
  * If the former Job may have cloned this commit, `carryOver` has passed that Job's changes to it, with the errors that they caused.
  * A Bundle that changes in this rollout shows that the former Job had other content. An error from before the commit is then not
  * its fault.
  */
-function changingCommit({ memory }: Scope, { health, changedBy, staged }: Assignment, bundleName: string): string {
-  const isWithheld = health.code === "ContentNotCurrent" || health.code === "BundlePartitions";
+function changingCommit({ memory }: Scope, assignment: Assignment, bundleName: string): string {
+  const { health, changedBy, staged } = assignment;
   const hasCarriedError = changedBy === memory.key?.commit && staged === "no" && health.errorMs < memory.commitMs;
-  if (!isWithheld && !hasCarriedError) return changedBy;
+  if (!hasFormerIds(assignment) && health.code !== "DependencyWait" && !hasCarriedError) return changedBy;
   const bundle = memory.bundles.get(memory.bundlesByName.get(bundleName)?.uid ?? "");
-  if (isWithheld) return bundle?.changedBy ?? "";
+  if (hasFormerIds(assignment)) return bundle?.changedBy ?? "";
+  if (health.code === "DependencyWait") return bundle?.changedBy || changedBy;
   return bundle === undefined || bundle.staged === "no" ? changedBy : "";
+}
+
+/** True if Fleet withholds the change from the cluster, or may do so. */
+export function hasFormerIds({ health }: Assignment): boolean {
+  return health.code === "ContentNotCurrent" || health.code === "BundlePartitions";
 }
 
 export function isLabelled({ labelledMs }: Judged): boolean {

@@ -1,6 +1,6 @@
 import type { GitValues } from "../fleet/helm-values.ts";
-import type { GitRepoRecord } from "../fleet/record.ts";
-import type { Version } from "../fleet/version.ts";
+import type { BundleRecord, GitRepoRecord } from "../fleet/record.ts";
+import type { BundleVersions, Version } from "../fleet/version.ts";
 import type { ReasonCode } from "./reason-codes.ts";
 
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
@@ -138,11 +138,47 @@ export interface TargetBundles {
   readonly byName: ReadonlyMap<string, TargetBundle>;
   /** True once the objects show all that the commit does. Until then a bundle may be missing, or be the former commit's. */
   readonly isComplete: boolean;
+  /** True once Fleet has written every Bundle of the commit. The clusters may not have them yet. */
+  readonly isWritten: boolean;
+  /** True once that is also confirmed, and has been for the settle time. The Job can then not have cloned a later commit. */
+  readonly isSettled: boolean;
+  /** The bundles that Fleet is still taking off the target. */
+  readonly leaving: ReadonlySet<string>;
+  /** Counts the clusters that have any of these bundles, by these bundles alone. */
+  readonly countsOf: (names: readonly string[]) => ClusterCounts;
+}
+
+/** A sign that a bundle will not run, although its grace or deadline may not be over. */
+export interface BundleTrouble {
+  /** One cluster that shows it, as in `BundleOnCluster.key`; "" for an error of the Bundle itself. */
+  readonly cluster: string;
+  /** True if it began before the rollout's commit. */
+  readonly isStanding: boolean;
+}
+
+export interface BundleOnCluster {
+  readonly name: string;
+  /** NAMESPACE/NAME of Fleet's Cluster. */
+  readonly key: string;
+  readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
+  readonly variant: string;
+  readonly resourceCount: number;
 }
 
 export interface TargetBundle {
   readonly facts: BundleFacts;
+  readonly record: BundleRecord;
   readonly isOnTarget: boolean;
+  /** False while Fleet's objects do not show what each cluster of the target gets of it. */
+  readonly isKnown: boolean;
+  /** Its phase, whatever the GitRepo's other bundles do. */
+  readonly phase: RolloutPhase;
+  /** The verdict on it alone. Set if it is one of several, and some cluster does not run it well. */
+  readonly alone?: Rollout | undefined;
+  readonly trouble?: BundleTrouble | undefined;
+  readonly clusterCount: number;
+  /** The list is made on request, because most passes do not need it. */
+  readonly clusters: () => readonly BundleOnCluster[];
   /** True if a cluster of the target gets a change of it with this rollout. */
   readonly isChanged: boolean;
   /** True if every cluster of the target has applied it as it is now. */
@@ -156,10 +192,14 @@ export interface BundleFacts {
   readonly name: string;
   /** Differs after any change of the Bundle's spec, and if the Bundle is made again. */
   readonly revision: string;
+  /** A hash of the files that the target's clusters read, a colon, and one of their options. Absent while that is not known. */
+  readonly digest?: string | undefined;
   /** The first few, joined by commas, if the target's clusters have different ones. */
   readonly chartVersion?: string | undefined;
   /** Its charts and images on the target. Absent if none is certain. */
   readonly versions?: readonly Version[] | undefined;
+  /** Set if the target's clusters differ in their versions. */
+  readonly byVariant?: BundleVersions | undefined;
   readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
   readonly keepsResources?: true | undefined;
 }

@@ -1,5 +1,5 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
-import type { Place } from "../fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord, Place } from "../fleet/record.ts";
 import type { RolloutMemory } from "./memory.ts";
 import type { Timing } from "./rollout.ts";
 
@@ -47,3 +47,26 @@ export type JudgeTiming = Omit<Timing, "maxHoldMs">;
 
 /** The claim on every cluster if there is only the unnamed target. */
 export const wholeClaim: Claim = { target: "", movedMs: -Infinity, from: "" };
+
+/** Returns a function that shows the GitRepo as if it had only one of its bundles. */
+export function dividingByBundle(division: Division): (bundle: BundleRecord) => Division {
+  const { view, memory } = division;
+  let byBundle: ReadonlyMap<string, readonly (readonly [string, BundleDeploymentRecord])[]> | undefined;
+  return (bundle) => {
+    byBundle ??= Map.groupBy(view.bundleDeployments, ([, it]) => it.bundleName);
+    const bundleDeployments = new Map(byBundle.get(bundle.name));
+    const assignment = memory.bundles.get(bundle.uid);
+    return {
+      ...division,
+      view: { ...view, bundles: new Map([[bundle.uid, bundle]]), bundleDeployments },
+      memory: {
+        ...memory,
+        bundles: new Map(assignment && [[bundle.uid, assignment]]),
+        hasAllDeployments: bundleDeployments.size === bundle.desiredReady,
+        removed: { clusters: new Map(), bundles: new Set() },
+        isChangedEverywhere: false,
+        former: null,
+      },
+    };
+  };
+}

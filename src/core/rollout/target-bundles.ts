@@ -1,98 +1,107 @@
-import { isExact } from "../fleet/helm-op.ts";
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { BundleRecord } from "../fleet/record.ts";
-import { type Version, listedVersions } from "../fleet/version.ts";
-import { limits } from "../limits.ts";
-import { type JudgedDeployment, isLabelled } from "./judged.ts";
-import type { BundleFacts, TargetBundle, TargetBundles } from "./rollout.ts";
+import type { Alarm } from "./alarm.ts";
+import { factsOf } from "./bundle-facts.ts";
+import { troubleOf } from "./bundle-trouble.ts";
+import { countClusters } from "./count-clusters.ts";
+import type { Findings } from "./find-reasons.ts";
+import { type JudgedDeployment, hasFormerIds, isLabelled, okMsOf } from "./judged.ts";
+import { reasonCodes } from "./reason-codes.ts";
+import type { BundleOnCluster, Rollout, RolloutPhase, TargetBundle, TargetBundles } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
+import type { Tally } from "./tally-clusters.ts";
 import { bringsChange } from "./whose-change.ts";
 
-const optionIdLength = 6;
-const optionIdsMax = 8;
-
-/** What the clusters of a target show of one bundle. */
-interface Sum {
-  isChanged: boolean;
-  isApplied: boolean;
-  keepsResources: boolean;
-  readonly chartVersions: Set<string>;
-  readonly variants: Set<string>;
-  readonly stagedIds: Set<string>;
+/** The verdict on a whole target, from which those on its bundles follow. */
+interface Whole {
+  readonly scope: Scope;
+  readonly alarm: Alarm;
+  readonly tally: Tally;
+  readonly findings: Findings;
+  readonly phase: RolloutPhase;
+  /** Judges the target as if the GitRepo had only this bundle. */
+  readonly judgeAlone: (bundle: BundleRecord) => Rollout | undefined;
 }
 
 /** Sums up a target's BundleDeployments by bundle. `judged` has all of them, also those that `maxOffline` leaves out. */
-export function targetBundlesOf(judged: readonly JudgedDeployment[], scope: Scope): TargetBundles {
-  const sums = new Map<string, Sum>();
-  const present = [...scope.view.bundles.values()].filter((it) => !it.deleting);
-  const hasGitValues = present.some((it) => it.gitValues !== undefined);
-  let areLabelled = true;
-  for (const it of judged) {
-    const { deployment, assignment } = it;
-    areLabelled &&= isLabelled(it);
-    if (deployment.deleting) continue;
-    let sum = sums.get(deployment.bundleName);
-    if (sum === undefined) sums.set(deployment.bundleName, (sum = emptySum()));
-    sum.isChanged ||= bringsChange(it, scope);
-    sum.isApplied &&= deployment.appliedDeploymentId === deployment.stagedDeploymentId;
-    sum.keepsResources &&= deployment.keepsResources === true;
-    // A cluster from which Fleet withholds the change still shows the former version.
-    const isWithheld = assignment.health.code === "ContentNotCurrent" || assignment.health.code === "BundlePartitions";
-    if (isWithheld) continue;
-    if (deployment.chartVersion !== undefined) sum.chartVersions.add(deployment.chartVersion);
-    sum.variants.add(deployment.variant ?? "");
-    if (hasGitValues) sum.stagedIds.add(deployment.stagedDeploymentId);
-  }
-  const bundles = present.map((it) => bundleOf(it, sums.get(it.name)));
-  return { byName: new Map(bundles.map((it) => [it.facts.name, it])), isComplete: areLabelled && areAllWritten(scope) };
-}
-
-function emptySum(): Sum {
+export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whole): TargetBundles {
+  const { scope, alarm, findings, phase } = whole;
+  const { view, memory, timing } = scope;
+  const present = [...view.bundles.values()].filter((it) => !it.deleting);
+  const names = new Set(present.map((it) => it.name));
+  const isLeaving = ({ deployment }: JudgedDeployment) => deployment.deleting || !names.has(deployment.bundleName);
+  const byBundle = Map.groupBy(judged, (it) => (isLeaving(it) ? null : it.deployment.bundleName));
+  const isWritten = memory.appliedMs !== Infinity && present.every((it) => memory.bundles.get(it.uid)?.labelledMs !== Infinity);
+  const isConfirmed = isWritten && findings.ofRollout.every((it) => reasonCodes[it.code].part !== "A");
+  // The settle time alone is no reason to judge a GitRepo of one plain bundle again.
+  const mayDiffer = present.length > 1 || present[0]?.digests !== undefined || phase === "failed";
+  const isSettled = phase === "ready" || (isConfirmed && mayDiffer && alarm.passed(findings.confirmedMs + timing.settleMs));
+  const made = phase === "ready" ? null : countsByBundle(whole.tally);
+  const bundles = present.map((record): TargetBundle => {
+    const own = byBundle.get(record.name) ?? [];
+    const isKnown =
+      made === null || (isWritten && (made.get(record.name) ?? 0) === record.desiredReady && isPassedOn(record, own, scope));
+    const isApart = made !== null && present.length > 1 && isWritten;
+    return {
+      ...factsOf(record, own, { isKnown }),
+      ...(isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase }),
+      record,
+      isKnown,
+      isOnTarget: own.length > 0,
+      isChanged: own.some((it) => bringsChange(it, scope)),
+      isApplied: own.length > 0 && own.every((it) => it.deployment.appliedDeploymentId === it.deployment.stagedDeploymentId),
+      trouble: made === null ? undefined : troubleOf(memory.bundles.get(record.uid), own, alarm),
+      clusterCount: own.length,
+      clusters: () => own.map(onCluster),
+    };
+  });
   return {
-    isChanged: false,
-    isApplied: true,
-    keepsResources: true,
-    chartVersions: new Set(),
-    variants: new Set(),
-    stagedIds: new Set(),
+    byName: new Map(bundles.map((it) => [it.facts.name, it])),
+    isComplete: judged.every(isLabelled) && areAllWritten(scope),
+    isWritten,
+    isSettled,
+    leaving: new Set(byBundle.get(null)?.map((it) => it.deployment.bundleName)),
+    countsOf: (some) =>
+      countClusters(
+        some.flatMap((it) => byBundle.get(it) ?? []),
+        new Set(),
+      ),
   };
 }
 
-function bundleOf(bundle: BundleRecord, sum: Sum | undefined): TargetBundle {
-  const { name, uid, generation, sourceLabels, keepsResources, gitValues } = bundle;
-  const { chartVersion, versions } = sum === undefined ? noVersions : versionsOf(bundle, sum);
-  const facts: BundleFacts = {
-    name,
-    revision: `${uid.slice(-6)}/${generation}`,
-    ...(chartVersion !== "" && { chartVersion }),
-    ...(versions.length > 0 && { versions }),
-    ...(sourceLabels !== undefined && { sourceLabels }),
-    ...((keepsResources ?? sum?.keepsResources) === true && { keepsResources: true }),
-  };
-  const values = sum && gitValues && { from: gitValues, optionIds: optionIdsOf(sum) };
-  return {
-    facts,
-    isOnTarget: sum !== undefined,
-    isChanged: sum?.isChanged === true,
-    isApplied: sum?.isApplied === true,
-    ...(values && { values }),
-  };
+/** False if the bundle is known to go to no cluster of the target. */
+export function mayBeOnTarget({ isOnTarget, isKnown }: TargetBundle): boolean {
+  return isOnTarget || !isKnown;
 }
 
-const noVersions = { chartVersion: "", versions: [] };
-
-/** The chart in the Bundle says more than `helm.version`, which may be a range. A Bundle that Fleet keeps in a registry has no files. */
-function versionsOf({ versions }: BundleRecord, sum: Sum): { chartVersion: string; versions: readonly Version[] } {
-  if (versions === undefined && sum.chartVersions.size === 0) return noVersions;
-  const read = [...sum.variants].sort().flatMap((it) => (versions && Object.hasOwn(versions, it) && versions[it]) || []);
-  const charts = new Set(read.filter((it) => it.kind === "chart").map((it) => it.version));
-  const named = [...(charts.size > 0 ? charts : sum.chartVersions)].sort();
-  const asked = charts.size > 0 ? [] : named.filter(isExact).map((version): Version => ({ kind: "chart", name: "", version }));
-  return { chartVersion: named.slice(0, limits.namesInDescriptionMax).join(", "), versions: listedVersions([...asked, ...read]) };
+/** A bundle that every cluster runs lacks only its settle time. Any other gets a whole verdict of its own. */
+function verdictOn(
+  record: BundleRecord,
+  { own, isKnown, isSettled }: { own: readonly JudgedDeployment[]; isKnown: boolean; isSettled: boolean },
+  { scope: { memory, timing }, alarm, judgeAlone }: Whole,
+): Pick<TargetBundle, "phase" | "alone"> {
+  const okMs = Math.max(okMsOf(own), memory.bundles.get(record.uid)?.health.okMs ?? Infinity);
+  if (isKnown && okMs !== Infinity) return { phase: isSettled && alarm.passed(okMs + timing.settleMs) ? "ready" : "deploying" };
+  // Each commit labels every BundleDeployment anew. That alone is not worth a verdict on each bundle.
+  const isOnlyLabelling = !isSettled && own.length > 0 && own.every((it) => it.verdict.status === "ready");
+  const alone = isOnlyLabelling && memory.bundles.get(record.uid)?.health.code === null ? undefined : judgeAlone(record);
+  return { phase: alone?.phase ?? "deploying", alone };
 }
 
-/** A deployment id is the id of the content, a colon, and a hash of the options. */
-function optionIdsOf({ stagedIds }: Sum): readonly string[] {
-  return [...new Set([...stagedIds].map((it) => it.slice(-optionIdLength)))].sort().slice(0, optionIdsMax);
+function isPassedOn({ uid }: BundleRecord, own: readonly JudgedDeployment[], { memory }: Scope): boolean {
+  return memory.bundles.get(uid)?.health.code === null && own.every((it) => isLabelled(it) && !hasFormerIds(it.assignment));
+}
+
+function countsByBundle({ ofAllScopes }: Tally): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const judged of ofAllScopes)
+    for (const { deployment: it } of judged) counts.set(it.bundleName, (counts.get(it.bundleName) ?? 0) + 1);
+  return counts;
+}
+
+function onCluster({ cluster: name, deployment, verdict }: JudgedDeployment): BundleOnCluster {
+  const { variant = "", resourceCount = 0 } = deployment;
+  return { name, key: clusterKeyOf(deployment), status: verdict.status, variant, resourceCount };
 }
 
 /** True once Fleet has written every Bundle of the commit, and made all their BundleDeployments. */

@@ -11,8 +11,17 @@ const bundle = z.strictObject({
     .strictObject(sides("The version"))
     .describe("From the Bundle's Chart.yaml, or else helm.version as it is written; several if the clusters differ"),
   images: z
-    .array(z.strictObject({ name: z.string().describe('The image without its tag; "" if it is not known'), ...sides("Its tag") }))
-    .describe("The first 3 images that are certain to have another tag or digest, or to be new"),
+    .array(
+      z.strictObject({
+        name: z.string().describe('The image without its tag; "" if it is not known'),
+        ...sides("Its tag"),
+        isSetInValues: z
+          .boolean()
+          .optional()
+          .describe("Set if a diff has set the tag in Helm values. The chart may not read that key"),
+      }),
+    )
+    .describe("The first 3 images that have another tag or digest, or are new"),
   sources: z
     .array(z.strictObject({ name: z.string().describe("NAME in source.signalman.dev/NAME"), ...sides("The label's value") }))
     .describe("The bundle's source labels; at most 3, the changed ones first"),

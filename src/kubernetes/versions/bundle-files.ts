@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { posix } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { parseDocument } from "yaml";
@@ -48,6 +49,12 @@ export class BundleFiles {
     return text;
   }
 
+  /** A hash of the file as the Bundle has it. Nothing is unpacked. */
+  hashOf(name: string): string {
+    const { content } = this.#resources.get(name) ?? {};
+    return hash("sha256", typeof content === "string" ? content : "", "base64url");
+  }
+
   /** Parses one document of YAML or JSON. */
   parse(text: string): unknown {
     this.spend(text.length / 50);
@@ -84,5 +91,5 @@ export class BundleFiles {
 
 /** A path as a Bundle names its files. */
 export function pathOf(...parts: readonly unknown[]): string {
-  return posix.join(".", ...parts.map((it) => (typeof it === "string" ? it : "")));
+  return posix.join(".", ...parts.map((it) => (typeof it === "string" ? it : "")), ".");
 }

@@ -2,8 +2,11 @@ import { hash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
+import type { RawObject } from "../../core/fleet/raw-value.ts";
 import { variantOf } from "../../core/fleet/version.ts";
-import { KnownVersions, versionsOf } from "./bundle-versions.ts";
+import { KnownVersions, contentOf } from "./bundle-versions.ts";
+
+const versionsOf = (bundle: RawObject) => contentOf(bundle).versions;
 
 type Files = Readonly<Record<string, string | object>>;
 
@@ -160,6 +163,6 @@ test("a Bundle's files are read once for each generation", () => {
     metadata: { uid: "u", generation },
     spec: specOf({ "a.yaml": deployment(`web:${tag}`) }),
   });
-  const read = [bundle(1, 1), bundle(1, 2), bundle(2, 3)].map((it) => known.of(it)?.[""]?.[0]?.version);
+  const read = [bundle(1, 1), bundle(1, 2), bundle(2, 3)].map((it) => known.of(it).versions?.[""]?.[0]?.version);
   expect(read).toEqual(["1", "1", "3"]);
 });

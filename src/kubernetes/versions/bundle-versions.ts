@@ -1,35 +1,29 @@
 import { hash } from "node:crypto";
 import { posix } from "node:path";
 import { hasOtherValues } from "../../core/fleet/helm-values.ts";
+import type { BundleContent } from "../../core/fleet/project-bundle.ts";
 import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
-import {
-  type BundleVersions,
-  type Version,
-  imageParts,
-  imageVersion,
-  isTag,
-  listedVersions,
-  variantOf,
-} from "../../core/fleet/version.ts";
+import { type Version, imageParts, imageVersion, isTag, listedVersions, variantOf } from "../../core/fleet/version.ts";
 import { BundleFiles, pathOf } from "./bundle-files.ts";
 import { chartImages } from "./chart-images.ts";
 import { type Container, plainContainers } from "./containers.ts";
 import { kustomized } from "./kustomized.ts";
+import { type Variant, digestsOf } from "./variant-digests.ts";
 
 /** The clusters of further variants show no versions. */
 const variantsMax = 20;
 
 /** Reads each Bundle's files only when its spec has changed. Most events are about its status. */
 export class KnownVersions {
-  readonly #byUid = new Map<string, { readonly generation: unknown; readonly versions: BundleVersions | undefined }>();
+  readonly #byUid = new Map<string, { readonly generation: unknown; readonly content: BundleContent }>();
 
-  readonly of = (bundle: RawObject): BundleVersions | undefined => {
+  readonly of = (bundle: RawObject): BundleContent => {
     const { uid, generation } = objectOf(bundle["metadata"]);
     const known = this.#byUid.get(nameOf(uid));
-    if (known !== undefined && known.generation === generation) return known.versions;
-    const versions = versionsOf(bundle);
-    this.#byUid.set(nameOf(uid), { generation, versions });
-    return versions;
+    if (known !== undefined && known.generation === generation) return known.content;
+    const content = contentOf(bundle);
+    this.#byUid.set(nameOf(uid), { generation, content });
+    return content;
   };
 
   forget(uid: string): void {
@@ -37,18 +31,26 @@ export class KnownVersions {
   }
 }
 
-/** The versions that a Bundle is certain to deploy; undefined if there are none. Never throws. */
-export function versionsOf(bundle: RawObject): BundleVersions | undefined {
+/** The versions that a Bundle is certain to deploy, and the digests of its variants. Never throws. */
+export function contentOf(bundle: RawObject): BundleContent {
   const spec = objectOf(bundle["spec"]);
-  const { resources, targets } = spec;
-  const variants = Array.isArray(resources)
-    ? readVariants(spec, { files: new BundleFiles(resources), targets: listOf(targets) })
-    : Object.entries(objectOf(objectOf(resources)["versions"])).map(([key, it]) => [key, recorded(it)] as const);
-  const found = variants.filter(([, versions]) => versions.length > 0).slice(0, variantsMax);
-  return found.length === 0 ? undefined : Object.fromEntries(found);
+  const { resources } = spec;
+  const read = Array.isArray(resources) ? readVariants(spec, resources) : recordedVariants(objectOf(resources));
+  const versions = read.versions.filter(([, it]) => it.length > 0).slice(0, variantsMax);
+  return {
+    ...(versions.length > 0 && { versions: Object.fromEntries(versions) }),
+    ...(read.digests.length > 0 && { digests: Object.fromEntries(read.digests.slice(0, variantsMax)) }),
+  };
 }
 
-/** A recording has the versions in place of the files. */
+/** A recording has the versions and the digests in place of the files. */
+function recordedVariants({ versions, digests }: RawObject) {
+  return {
+    versions: Object.entries(objectOf(versions)).map(([key, it]) => [key, recorded(it)] as const),
+    digests: Object.entries(objectOf(digests)).map(([key, it]) => [key, nameOf(it)] as const),
+  };
+}
+
 function recorded(list: unknown): readonly Version[] {
   const versions = listOf(list)
     .map(objectOf)
@@ -59,12 +61,23 @@ function recorded(list: unknown): readonly Version[] {
   return listedVersions(versions);
 }
 
-function readVariants(spec: RawObject, { files, targets }: { files: BundleFiles; targets: readonly unknown[] }) {
+function readVariants(spec: RawObject, resources: readonly unknown[]) {
+  const [files, targets] = [new BundleFiles(resources), listOf(spec["targets"])];
   const distinct = (all: readonly RawObject[]) => [...new Map(all.map((it) => [variantOf(it), it]))].slice(0, variantsMax);
   // Most targets are alike, and merging each would cost the length of the Bundle's options again.
   const variants = distinct(distinct([{}, ...targets.map(objectOf)]).map(([, target]) => merged(spec, target)));
   const isOverridden = hasOtherValues(spec);
-  return variants.map(([key, options]) => [key, versionsWith(options, { files, isOverridden })] as const);
+  const readers = variants.map(([key, { helm, kustomize, yaml }]): Variant => ({
+    key,
+    chart: chartFolder(objectOf(helm), files),
+    folder: pathOf(objectOf(kustomize)["dir"]),
+    overlays: listOf(objectOf(yaml)["overlays"]).map(nameOf),
+  }));
+  return {
+    versions: readers.map((it) => [it.key, versionsWith(it, { files, isOverridden })] as const),
+    // The versions may have used up what one reading of the files may cost.
+    digests: unlessUncertain(() => digestsOf(readers, new BundleFiles(resources))),
+  };
 }
 
 /** As Fleet merges a target's options into the Bundle's. */
@@ -77,14 +90,15 @@ function merged(base: RawObject, target: RawObject): RawObject {
   };
 }
 
-function versionsWith(options: RawObject, source: { files: BundleFiles; isOverridden: boolean }): readonly Version[] {
+function versionsWith(
+  { chart, folder, overlays }: Variant,
+  source: { files: BundleFiles; isOverridden: boolean },
+): readonly Version[] {
   const { files } = source;
-  const chart = chartFolder(objectOf(options["helm"]), files);
-  const folder = pathOf(objectOf(options["kustomize"])["dir"]);
   const containers = (): readonly Container[] => {
     const ofChart = chart === null ? null : chartImages(chart, source);
     if (files.has(pathOf(folder, "kustomization.yaml"))) return kustomized(folder, ofChart ?? [], files);
-    return ofChart ?? plainContainers(files, listOf(objectOf(options["yaml"])["overlays"]).map(nameOf));
+    return ofChart ?? plainContainers(files, overlays);
   };
   return listedVersions([
     ...unlessUncertain(() => (chart === null ? [] : chartVersion(files.object(pathOf(chart, "Chart.yaml"))))),
@@ -92,7 +106,7 @@ function versionsWith(options: RawObject, source: { files: BundleFiles; isOverri
   ]);
 }
 
-function unlessUncertain(read: () => readonly Version[]): readonly Version[] {
+function unlessUncertain<Found>(read: () => readonly Found[]): readonly Found[] {
   try {
     return read();
   } catch {

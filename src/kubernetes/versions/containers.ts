@@ -39,9 +39,11 @@ export function patched(containers: readonly Container[], patch: string, files: 
     patch,
   );
   if (isOpaque) throw new Error("a patch may change any image");
-  const changes = containersIn(patch, files);
-  files.spend(containers.length * (1 + changes.length / 10));
   const workloads = new Set(containers.map((it) => it.workload));
+  // An overlay's patch is for the file of its name, and need not name that file's only workload.
+  const [only = ""] = workloads.size === 1 ? workloads : [];
+  const changes = containersIn(patch, files).map((it) => (it.workload.endsWith("/") ? { ...it, workload: only } : it));
+  files.spend(containers.length * (1 + changes.length / 10));
   if (changes.some((it) => !workloads.has(it.workload))) throw new Error("a patch names no known workload");
   const isSame = (one: Container) => (other: Container) => one.workload === other.workload && one.name === other.name;
   return [...containers.map((it) => changes.find(isSame(it)) ?? it), ...changes.filter((it) => !containers.some(isSame(it)))];

@@ -10,9 +10,7 @@ export function kustomized(folder: string, given: readonly Container[], files: B
   let foldersLeft = foldersMax;
   const build = (at: string, before: readonly Container[]): readonly Container[] => {
     if ((foldersLeft -= 1) < 0) throw new Error("the kustomization has too many folders");
-    const name = ["kustomization.yaml", "kustomization.yml", "Kustomization"]
-      .map((it) => pathOf(at, it))
-      .find((it) => files.has(it));
+    const name = kustomizationIn(at, files);
     // A remote base is not in the Bundle.
     if (name === undefined) return before;
     const kustomization = files.object(name);
@@ -27,6 +25,10 @@ export function kustomized(folder: string, given: readonly Container[], files: B
     return images.reduce(withImage, changed);
   };
   return build(folder, given);
+}
+
+export function kustomizationIn(folder: string, files: BundleFiles): string | undefined {
+  return ["kustomization.yaml", "kustomization.yml", "Kustomization"].map((it) => pathOf(folder, it)).find((it) => files.has(it));
 }
 
 function patchesOf(kustomization: RawObject, folder: string, files: BundleFiles): readonly string[] {

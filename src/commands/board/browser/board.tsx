@@ -32,10 +32,10 @@ export function Board({ view, address }: { view: BoardView; address: Address }) 
       </div>
       <ul class="apps">
         {apps.map(({ namespace, name, stages }) => (
-          <li class="card app" key={stages[0]?.app}>
+          <li class="card app" key={`${stages[0]?.app} ${stages[0]?.bundle}`}>
             <div class="app-name">
               <h2>
-                <a href={linkTo({ app: stages[0]?.app ?? "" })}>{helmOpNameOf(name) ?? name}</a>
+                <a href={linkTo({ app: stages[0]?.app ?? "", bundle: stages[0]?.bundle })}>{helmOpNameOf(name) ?? name}</a>
               </h2>
               <p class="soft">{namespace}</p>
               {helmOpNameOf(name) !== null && <p class="soft">HelmOp</p>}

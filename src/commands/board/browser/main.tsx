@@ -23,11 +23,11 @@ function Page() {
   // The former view stays until the next has come, so titles and the focus follow the answer and not the address.
   const shown = new URLSearchParams(question.split("?")[1]);
   const [app, commit] = [shown.get("app") ?? "", shown.get("commit") ?? ""];
-  const place = [app, commit, shown.get("target"), shown.get("started"), shown.get("page")].join(" ");
+  const place = [app, shown.get("bundle"), commit, shown.get("target"), shown.get("started"), shown.get("page")].join(" ");
   const isFirst = useRef(true);
   useEffect(() => {
     if (answer === null) return;
-    document.title = [shortSha(commit), app, "Signalman"].filter((it) => it !== "").join(" · ");
+    document.title = [shortSha(commit), shown.get("bundle") ?? app, "Signalman"].filter((it) => it !== "").join(" · ");
     if (!isFirst.current && !(document.activeElement instanceof HTMLInputElement)) {
       main.current?.focus({ preventScroll: true });
       scrollTo(0, 0);

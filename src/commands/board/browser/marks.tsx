@@ -27,6 +27,7 @@ const states = {
   updating: ["Updating", "busy", circle, "arrow"],
   waiting: ["Waiting", "wait", circle, "clock"],
   paused: ["Paused", "wait", circle, "pause"],
+  heldUp: ["Held up", "wait", square, "pause"],
   offline: ["Offline", "wait", triangle, "lowDash"],
   rolledBack: ["Rolled back", "wait", square, "back"],
   failed: ["Failed", "bad", square, "cross"],

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { helmOpNameOf, parseSourceName } from "../../../core/fleet/helm-op.ts";
-import type { BeforeAndAfter, Changes } from "../../../core/message/changes.ts";
-import { numberText, plainTitle } from "../../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, shownOutcome } from "../../../core/rollout-history/questions/recognised.ts";
 import type { PastPullRequest, PastPush, PastRollout } from "../../../core/rollout-history/rollout-history.ts";
+import type { BeforeAndAfter, Changes } from "../../../core/rollout/bundle-changes.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import type { RolloutView } from "../views.ts";
@@ -20,12 +20,13 @@ export function Rollout({ view }: { view: RolloutView }) {
       <div class="heading">
         <div>
           <nav class="soft" aria-label="Path">
-            <a href={linkTo({})}>All apps</a> / <a href={linkTo({ app: stage.app })}>{appName}</a> / {stage.name}
+            <a href={linkTo({})}>All apps</a> / <a href={linkTo({ app: stage.app, bundle: stage.bundle })}>{appName}</a> /{" "}
+            {stage.name}
           </nav>
           <h1>{title || <Sha commit={commit} />}</h1>
           <Versions versions={versions} listedMax={Infinity} />
           <p class="row" id="outcome">
-            <Mark state={rollout?.outcome ?? stage.current.state} />
+            <Mark state={rollout ? shownOutcome(rollout) : stage.current.state} />
             <Outside url={rollout?.commitUrl ?? ""}>
               <Sha commit={commit} />
             </Outside>
@@ -84,7 +85,7 @@ function Remarks({ view: { rollout, stage, commit, newer, older } }: { view: Rol
     left !== undefined && (
       <>
         This is a rollback from{" "}
-        <a href={linkTo({ app: stage.app, target: stage.target, commit: left })}>
+        <a href={linkTo({ app: stage.app, bundle: stage.bundle, target: stage.target, commit: left })}>
           <Sha commit={left} />
         </a>
         .

@@ -19,7 +19,7 @@ export function Stages({ stages }: { stages: readonly StageNow[] }) {
 }
 
 function Stage({ stage }: { stage: StageNow }) {
-  const { name, state, present, trouble, unseenSinceMs, current, running, gate, lacks, remark, app, target } = stage;
+  const { name, state, present, trouble, unseenSinceMs, current, running, gate, lacks, remark, app, bundle, target } = stage;
   const { commit, cause } = current;
   const hasEnded = state === "removed" || state === "unknown";
   return (
@@ -45,7 +45,7 @@ function Stage({ stage }: { stage: StageNow }) {
       {running !== undefined && running.commit !== commit && (
         <p class="commit soft">
           Last deployed:{" "}
-          <a href={linkTo({ app, target, commit: running.commit })} title={running.title}>
+          <a href={linkTo({ app, bundle, target, commit: running.commit })} title={running.title}>
             <code class="sha">{versionsNotIn(running, current) || shortSha(running.commit)}</code>
           </a>
         </p>
@@ -56,9 +56,9 @@ function Stage({ stage }: { stage: StageNow }) {
   );
 }
 
-function LastChange({ stage: { app, target, current } }: { stage: StageNow }) {
+function LastChange({ stage: { app, bundle, target, current } }: { stage: StageNow }) {
   const { commit, title, lastChange, versions = [] } = current;
-  const href = linkTo({ app, target, commit });
+  const href = linkTo({ app, bundle, target, commit });
   // A HelmOp has no change but its version, which the cell shows already.
   if (versions.some((it) => it.version === commit))
     return (
@@ -136,7 +136,7 @@ function Lacks({ lacks: { from, count, changes, versions, isComplete } }: { lack
         ))}
         {versions?.map(({ version, instead }) => (
           <li key={versionText(version)} title={version.name}>
-            <code>{versionText(version)}</code> (runs <code>{instead.join(", ")}</code>)
+            <code>{versionText(version)}</code> ({version.isSetInValues ? "has" : "runs"} <code>{instead.join(", ")}</code>)
           </li>
         ))}
         {moreCount > 0 && <li>and {moreCount} more</li>}

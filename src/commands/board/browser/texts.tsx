@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { valuesRemark } from "../../../core/fleet/values-remark.ts";
 import { shortSha } from "../../../core/message/names.ts";
 import { versionText } from "../../../core/rollout-history/questions/recognised.ts";
 import type { Recognised } from "../../../core/rollout-history/rollout-history.ts";
@@ -36,8 +37,9 @@ export function Versions({ versions = [], listedMax = 4 }: Pick<Recognised, "ver
     <ul class="versions">
       {versions.slice(0, listedMax).map((it) => (
         <li key={`${it.kind} ${it.name} ${it.version}`} title={it.name}>
-          {versionText(it).slice(0, -it.version.length)}
+          {versionText({ ...it, isSetInValues: undefined }).slice(0, -it.version.length)}
           <strong>{it.version}</strong>
+          {valuesRemark(it)}
         </li>
       ))}
       {others.length > 0 && <li title={others.join("\n")}>+{others.length}</li>}

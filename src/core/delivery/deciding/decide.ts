@@ -176,19 +176,31 @@ function decideDraft(
   const isShown = !stream.front.verify && shownText(rule.config.type, message) === received.shownText;
   if (draft.isRestated && isShown && draft.fates.length === 0) return nothing("said");
   // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
-  const { pauseMs, share, ofPullRequestMs } =
-    restating[received.shownText === "" ? "closely" : traitsOf(rule.config.type).followsText];
+  const {
+    pauseMs,
+    share,
+    ofPullRequestMs,
+    ofBundleMs = 0,
+  }: Pauses = restating[received.shownText === "" ? "closely" : traitsOf(rule.config.type).followsText];
   const ofPullRequestsMs = message.pullRequests.length * ofPullRequestMs;
-  const soonestMs = stream.lastSentMs + Math.max(pauseMs, (now - rollout.startedMs) * share, ofPullRequestsMs);
+  const ofBundlesMs = Math.min((rollout.bundles - 1) * ofBundleMs, limits.pendingUpdateMs);
+  const soonestMs = stream.lastSentMs + Math.max(pauseMs, ofBundlesMs, (now - rollout.startedMs) * share, ofPullRequestsMs);
   if (draft.isRestated && soonestMs > now) return nothing("tooSoon", soonestMs);
   return { kind: "say", message };
 }
 
-/** The pause before a text update is the longest of: `pauseMs`, a share of the rollout's age, and a time per pull request. */
+/** The pause before a text update is the longest of: `pauseMs`, a share of the rollout's age, and a time for each pull request or bundle. */
+interface Pauses {
+  readonly pauseMs: number;
+  readonly share: number;
+  readonly ofPullRequestMs: number;
+  readonly ofBundleMs?: number;
+}
+
 const restating = {
   closely: { pauseMs: limits.pendingUpdateMs, share: pendingUpdateShare, ofPullRequestMs: 0 },
   loosely: { pauseMs: looseUpdateMs, share: looseUpdateShare, ofPullRequestMs: commentUpdateMs },
-  rarely: { pauseMs: 0, share: 0, ofPullRequestMs: 0 },
+  rarely: { pauseMs: 0, share: 0, ofPullRequestMs: 0, ofBundleMs: 50 },
   never: { pauseMs: Infinity, share: 0, ofPullRequestMs: 0 },
 } as const;
 

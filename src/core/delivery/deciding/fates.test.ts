@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/samples/rollout.ts";
 import type { RelationOrUnknown } from "../../git/relation.ts";
+import { withStatesInDoubt } from "../stream/shown-states.ts";
 import { fateOf, fatesToReport } from "./fates.ts";
-import { type Journal, type SeenCommit, withStatesInDoubt, observe } from "../stream/journal.ts";
+import { type Journal, type SeenCommit, observe } from "../stream/journal.ts";
 
 const turn = (commit: string, outcome: SeenCommit["outcome"], shows: SeenCommit["shows"]): SeenCommit => ({
   commit,

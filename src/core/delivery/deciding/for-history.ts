@@ -8,6 +8,7 @@ import { concernedBy } from "../../message/pull-request-view.ts";
 import type { EventType } from "../../notification/rule.ts";
 import { cut } from "../../template/cut.ts";
 import { hasGap, historyLandings } from "./change/history-landings.ts";
+import { bundlesText } from "./change/report-bundles.ts";
 import { versionsOf } from "./change/versions.ts";
 import { withPullRequests } from "./draft.ts";
 import type { Knowledge } from "./knowledge.ts";
@@ -48,7 +49,7 @@ function clustersOf({ rollout, eachCluster }: Pick<Draft, "rollout" | "eachClust
 }
 
 /**
- * The event to send again if the gate's time, the versions, the labels or the clusters have changed, the commit has turned out to be
+ * The event to send again if the gate's time, the versions, the labels, the clusters or the bundles have changed, the commit has turned out to be
  * a change, or its pull requests have become known.
  */
 export function restatedForHistory({
@@ -69,6 +70,7 @@ export function restatedForHistory({
   const placement = placementTexts(rollout.gitRepo, compared > 1 ? clustersOf({ rollout, eachCluster }) : []).slice(0, compared);
   const versions = versionsOf({ rollout, ledger, journal });
   const text = restatedText({ change: journal.turns.at(-1)?.change, gate, versions, pullRequestsPending });
-  if (shownText.startsWith([text, ...placement].join(" "))) return null;
+  const ofBundles = bundlesText({ rollout, ledger, journal }) ?? "";
+  if (shownText.startsWith([text, ...placement].join(" ")) && shownText.endsWith(ofBundles)) return null;
   return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
 }

@@ -1,10 +1,10 @@
 import { mayAskFor } from "../../message/asks-for.ts";
 import type { EventType } from "../../notification/rule.ts";
+import { unhealthyAfterSuccessMs } from "../../pull-requests/failures.ts";
 import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
 import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
 import { isLeftOutSuccess } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { unhealthyAfterSuccessMs } from "../../pull-requests/words.ts";
 import { hasLateList, hasNews } from "./change/pull-request-news.ts";
 import type { Draft, Pass } from "./pass.ts";
 import type { StepBack } from "./step-back.ts";
@@ -29,6 +29,7 @@ export function nextEvent(
   // An outcome is sent again if a pull request has a new word, as after the return of a cluster. A webhook cannot correct one.
   const isDueAgain = traitsOf(rule.config.type).repeatsMessage ? hasLateList : hasNews;
   if (isKnown && !isDueAgain({ rule, rollout, ledger, received })) return null;
+  if (isKnown && phase === "deploying") return acknowledged.event === "GitRepoWaiting" ? "GitRepoWaiting" : "GitRepoDeploying";
   if (isKnown) return phase === "ready" ? "GitRepoReady" : "GitRepoFailed";
   if (phase === "deploying") return "GitRepoDeploying";
   if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";

@@ -1,6 +1,7 @@
-import { mayBePending, withShownStates } from "../stream/journal.ts";
+import { mayBePending } from "../stream/journal.ts";
 import { recordJournal } from "../stream/observed.ts";
 import type { ParkCode } from "../stream/outcome.ts";
+import { withShownStates } from "../stream/shown-states.ts";
 import type { StreamState } from "../stream/stream.ts";
 
 /** The repository is missing or closed to us. The other codes are faults of the account, which say nothing about the repository. */

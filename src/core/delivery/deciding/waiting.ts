@@ -3,6 +3,7 @@ import { limits } from "../../limits.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { isLivingMessage } from "../../message/webhook-thread.ts";
 import type { Rule } from "../../notification/rule.ts";
+import { isMissingDependency, missingDependencyMs, slowStartMs } from "../../rollout/bundle-trouble.ts";
 import { reasonCodes } from "../../rollout/reason-codes.ts";
 import type { Reason, Rollout } from "../../rollout/rollout.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
@@ -12,9 +13,6 @@ type Waiting = Pick<Draft, "rule" | "rollout" | "journal">;
 
 /** By this time after `notReadyDeadline`, a rollout that was only slow or broken has its outcome. */
 const longAfterDeadlineMs = 300_000;
-
-/** A rollout is slow at this age. Most Pods have started by then. */
-const slowAgeMs = 120_000;
 
 /** A cause counts once it has lasted this long. A rollout that goes from cluster to cluster has many shorter ones. */
 const causeAgeMs = 60_000;
@@ -33,10 +31,17 @@ export function waitingTimes({ rule, rollout, journal }: Waiting): WaitingTimes 
     return { slowMs: Infinity, longMs: Infinity };
   const longMs = (journal.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + longAfterDeadlineMs;
   return {
-    slowMs: isEditedInPlace(rule) ? Math.max(rollout.startedMs + slowAgeMs, causeSinceMs(rollout) + causeAgeMs) : Infinity,
+    slowMs: isEditedInPlace(rule) ? slowFromMs(rollout) : Infinity,
     // A commit that joins a long wait first gets time to reach the other clusters.
     longMs: Math.max(longMs, rollout.startedMs + limits.pendingUpdateMs),
   };
+}
+
+/** A bundle that depends on one which does not exist is no slow start, and is told sooner. */
+function slowFromMs(rollout: Rollout): number {
+  const { startedMs, waitingFor } = rollout;
+  if (waitingFor.slice(0, 1).some(isMissingDependency)) return Math.max(startedMs, causeSinceMs(rollout)) + missingDependencyMs;
+  return Math.max(startedMs + slowStartMs, causeSinceMs(rollout) + causeAgeMs);
 }
 
 export function isEditedInPlace({ config }: Rule): boolean {

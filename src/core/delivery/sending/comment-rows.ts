@@ -6,7 +6,7 @@ import { byName } from "../../message/comment.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message, NamedPullRequest } from "../../message/message.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
-import type { Entry } from "../../pull-requests/ledger.ts";
+import { type Entry, impactOf } from "../../pull-requests/ledger.ts";
 import { isAskedFor, showsProgress } from "../deciding/change/pull-request-news.ts";
 import { isPreview, sourceNameIn } from "../stream/followed.ts";
 import type { DeliveryState } from "../stream/state.ts";
@@ -44,6 +44,8 @@ export function commentRows(
     const latest = entry !== undefined && isShown(entry, other) ? shownRow(other) : null;
     return entry && latest ? finished(rowWithWord(entry, latest, other.deployedRow), other, entry.copiedAs) : [];
   });
+  // Its row may have shown progress before its bundles proved to be unchanged. That row goes, unless it is the only one.
+  if (impact === "none" && stream.rule?.unchanged === "skip" && others.length > 0) return others.sort(byName);
   const seen = asSeenByPullRequest(pullRequest, message);
   const latest = { ...rowOf(message), changed: seen.rollout.changed, headline: headlineOf(seen) };
   const own = said === undefined ? latest : rowWithWord({ impact, state: said }, latest, stream.deployedRow);
@@ -59,7 +61,7 @@ function asRemoved(row: CommentRow): CommentRow {
 function isShown(entry: Entry, { rule, journal, toldVersion, queue }: StreamState): boolean {
   if (entry.state.word === "open") return showsProgress(entry, rule);
   const isPassedOver = entry.version > toldVersion && queue.length === 0 && journal.turns.at(-1)?.isLeftOut === true;
-  return isAskedFor(entry, rule) && entry.isLeftOut !== true && !isPassedOver;
+  return isAskedFor({ impact: impactOf(entry) }, rule) && entry.isLeftOut !== true && !isPassedOver;
 }
 
 /** The row of an application's pull request names a commit of the application, which the board does not know. */

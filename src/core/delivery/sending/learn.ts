@@ -1,6 +1,7 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryEffect, Note, Send } from "../stream/effect.ts";
+import { withShownStates } from "../stream/shown-states.ts";
 import { rowOf } from "./rollout-row.ts";
 import { changeAccount } from "../deciding/leftovers.ts";
 import { orphan } from "../deciding/orphan.ts";
@@ -8,7 +9,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import type { Outcome, ParkCode } from "../stream/outcome.ts";
 import { dropFront, giveUp, shiftFront, noteTextOutdated } from "../stream/queue.ts";
 import { reportOthersAgain, reportAgain } from "./report-again.ts";
-import { type SeenCommit, withShownStates } from "../stream/journal.ts";
+import type { SeenCommit } from "../stream/journal.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { acknowledge } from "../stream/received.ts";
 import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../stream/state.ts";

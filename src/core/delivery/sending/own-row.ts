@@ -3,7 +3,7 @@ import type { NamedPullRequest } from "../../message/message.ts";
 import { shortSha } from "../../message/names.ts";
 import { offlineText } from "../../message/progress.ts";
 import { namesText } from "../../message/pull-request-view.ts";
-import type { EntryState } from "../../pull-requests/ledger.ts";
+import { type EntryState, type Ledger, hasLeft, impactOf, isOpen, sharesBundle } from "../../pull-requests/ledger.ts";
 import type { StreamState } from "../stream/stream.ts";
 
 // A stream's row is about its newest commit. These functions make it say the word of one pull request.
@@ -14,9 +14,9 @@ type Told = Pick<NamedPullRequest, "impact"> & { readonly state: EntryState };
 export function rowWithWord(told: Told, latest: CommentRow, deployedRow: CommentRow | null): CommentRow | null {
   const { state } = told;
   const { word, commit } = state;
-  const words = { changed: told.impact === "own", sharedWith: namesText(state.sharedWith), by: namesText(state.by) };
+  const words = { changed: impactOf(told) === "own", sharedWith: namesText(state.sharedWith), by: namesText(state.by) };
   if (latest.state === "removed") return latest;
-  if (word !== "open" && word !== "failed" && word !== "heldUp") {
+  if (!isOpen(state) || state.failure !== undefined) {
     const { owners, changes } = [latest, deployedRow].find((it) => (it?.rolledBackTo || it?.commit) === commit) ?? {};
     return { ...closedRow(state, latest), ...words, owners, changes };
   }
@@ -36,9 +36,11 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
 /** An outcome is a past fact, and keeps the commit, the counts and the time that it had. */
 function closedRow(state: EntryState, { gitRepo, target }: CommentRow): CommentRow {
   const { word, commit, ready, total, ms: updatedMs, hasFailed, isUnderWay, departure } = state;
+  const { failure, isSuperseded, changedSince, failingBeside } = state;
   const { count: offline = 0, names: offlineNames = [] } = state.offline ?? {};
   const noFailure = { failed: 0, failedNames: [], failureMessage: "" };
   const row = { gitRepo, target, commit, rolledBackTo: "", ready, total, offline, ...noFailure, changed: true, updatedMs };
+  if (failure !== undefined) return { ...row, state: "failed", ...failure };
   if (departure !== undefined) {
     const left = { ...row, commit: departure.from, rolledBackTo: commit };
     if (departure.how === "rollback") return { ...left, state: "rolledBack" };
@@ -49,17 +51,31 @@ function closedRow(state: EntryState, { gitRepo, target }: CommentRow): CommentR
   return {
     ...row,
     state: "deployed",
+    remarks: { isSuperseded, changedSince, failingBeside },
     ...(word === "changed" && { hasLaterChanges: true }),
     ...(offline > 0 && { headline: `Deployed${offlineText({ clusters: { offline, offlineNames } })}` }),
   };
 }
 
 /** Keeps `changes` only for an owner, and sets `isAlarming`. */
-export function withOwnChange({ changes, ...row }: CommentRow, { rule }: StreamState, number: number): CommentRow {
+export function withOwnChange(whole: CommentRow, { rule, ledger }: StreamState, number: number): CommentRow {
+  const { changes, ...row } = withOwnBundles(whole, ledger, number);
   const { state, isDrift, owners = [] } = row;
   if (!owners.includes(number)) return row;
   const isAnnounced = rule !== null && "announceFailures" in rule.config && rule.config.announceFailures === true;
   const isAlarming = isAnnounced && (state === "rolledBack" || (state === "failed" && isDrift !== true));
   const isBrought = state === "deployed" || state === "inProgress" || state === "failed";
   return { ...row, ...(changes && isBrought && { changes }), ...(isAlarming && { isAlarming }) };
+}
+
+/** Among several bundles, a pull request is shown what happened to its own, and not all that the rollout did. */
+function withOwnBundles(row: CommentRow, { entries }: Ledger, number: number): CommentRow {
+  const entry = entries.find((it) => it.number === number);
+  if (entry?.bundles === undefined || hasLeft(entry)) return row;
+  if (entry.state.word === "heldUp" || (row.state === "failed" && entry.state.failure === undefined))
+    return { ...row, changes: undefined };
+  const together = entries.filter(
+    (it) => it === entry || (it.cameWith === entry.cameWith && it.impact === "own" && sharesBundle(it, entry)),
+  );
+  return { ...row, owners: together.map((it) => it.number), changes: entry.changes };
 }

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { sampleRow } from "../../../../test/samples/comment-row.ts";
 import { sampleRule } from "../../../../test/samples/rollout.ts";
-import type { Changes } from "../../message/changes.ts";
 import type { MessageRollout } from "../../message/message.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
+import { emptyLedger } from "../../pull-requests/ledger.ts";
+import type { Changes } from "../../rollout/bundle-changes.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { stateLabel } from "../../message/comment-words.ts";
 import { withOwnChange } from "./own-row.ts";
@@ -37,7 +38,7 @@ test("a row is alarming only for its owner, and only if its own target asks for 
   const row = sampleRow({ state: "failed", owners: [12] });
   const isAlarming = (number: number, announceFailures?: boolean) => {
     const rule = sampleRule("pullRequestComment", { config: { type: "pullRequestComment", body: "", announceFailures } });
-    return withOwnChange(row, { rule } as StreamState, number).isAlarming === true;
+    return withOwnChange(row, { rule, ledger: emptyLedger } as StreamState, number).isAlarming === true;
   };
   expect([isAlarming(12, true), isAlarming(13, true), isAlarming(12, false), isAlarming(12)]).toEqual([
     true,

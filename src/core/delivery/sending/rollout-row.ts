@@ -1,5 +1,5 @@
 import { limits } from "../../limits.ts";
-import type { CommentRow } from "../../message/comment-row.ts";
+import { type CommentRow, failureCells } from "../../message/comment-row.ts";
 import { waitingOpening } from "../../message/comment-words.ts";
 import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { listNames } from "../../message/names.ts";
@@ -7,7 +7,6 @@ import { offlineText, progress } from "../../message/progress.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
 import { writeSentence } from "../../message/sentence.ts";
 import { standingOpening } from "../../message/standing-failure.ts";
-import type { Failure } from "../../rollout/rollout.ts";
 
 const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
   GitRepoReady: "deployed",
@@ -28,9 +27,7 @@ export function rowOf(message: Message): CommentRow {
     ready: clusters.ready,
     total: clusters.total,
     offline: clusters.offline,
-    failed: clusters.failed,
-    failedNames: clusters.failedNames,
-    failureMessage: failure === null ? "" : failureText(failure),
+    ...failureCells(message.rollout),
     changed,
     updatedMs: message.createdMs,
     ...(headline !== undefined && { headline }),
@@ -85,11 +82,4 @@ function failsElsewhere({ failure, changes }: MessageRollout): boolean {
   // A message lists only a few failures. If they are all of one cluster, further bundles may fail there.
   const mayHideOwn = failure.clusters[limits.namesInDescriptionMax - 1]?.cluster === failure.clusters[0]?.cluster;
   return isWhole && !mayHideOwn && failure.clusters.every((it) => !own.has(it.bundle));
-}
-
-/** Fleet's whole message, after the bundle that it is about, or the bundles that a failed Job has uninstalled. */
-function failureText({ clusters: [first], message, uninstalled }: Failure): string {
-  if (uninstalled !== undefined) return `Fleet uninstalled ${listNames(uninstalled, 0)} before this error:\n${message}`;
-  if (first === undefined) return message;
-  return first.bundle === "" || first.message === "" ? first.message : `${first.bundle}: ${first.message}`;
 }

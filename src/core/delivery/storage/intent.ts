@@ -1,7 +1,8 @@
 import { concernedBy } from "../../message/pull-request-view.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { withStatesInDoubt, openCommits } from "../stream/journal.ts";
+import { openCommits } from "../stream/journal.ts";
+import { withStatesInDoubt } from "../stream/shown-states.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
 import { recordJournal } from "../stream/observed.ts";

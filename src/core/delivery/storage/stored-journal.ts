@@ -3,17 +3,8 @@ import type { Journal, SeenCommit } from "../stream/journal.ts";
 import { packTurns, packVisits, unpackTurns, unpackVisits } from "./packed-journal.ts";
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
 import type { LastRun } from "../stream/last-run.ts";
-import type { BundleFacts } from "../../rollout/rollout.ts";
-import { storedChanges, storedVersion } from "./stored-message.ts";
-
-const bundleFacts = z.object({
-  name: z.string(),
-  revision: z.string(),
-  chartVersion: z.string().optional(),
-  versions: z.array(storedVersion).optional(),
-  sourceLabels: z.record(z.string(), z.string()).optional(),
-  keepsResources: z.literal(true).optional(),
-} satisfies Record<keyof BundleFacts, z.ZodType>);
+import { bundleFacts, packBundles, packedBundles, plainBundlesMax } from "./stored-bundles.ts";
+import { storedChanges } from "./stored-message.ts";
 
 const lastRun = z.object({
   previous: z.string(),
@@ -30,6 +21,7 @@ export const storedJournal = z.object({
       shows: z.string(),
       change: z.string().optional(),
       mayHaveComeEarlier: z.literal(true).optional(),
+      hadTrouble: z.literal(true).optional(),
       isRecovery: z.literal(true).optional(),
       isLeftOut: z.literal(true).optional(),
       isTip: z.literal(true).optional(),
@@ -43,19 +35,35 @@ export const storedJournal = z.object({
   lastRun: lastRun.optional(),
   packedTurns: z.string().optional(),
   packedVisits: z.string().optional(),
+  packedBundles: packedBundles.optional(),
+  /** The places of `lastRun.touched` among the packed bundles. */
+  touchedPlaces: z.array(z.number()).optional(),
 });
 
 /** Every save serializes each stream of a Delivery, and most journals have not changed. */
 const stored = new WeakMap<Journal, unknown>();
 
 export function storeJournal(journal: Journal): unknown {
-  const known = stored.get(journal) ?? { ...journal, ...packTurns(journal), ...packVisits(journal) };
+  const known = stored.get(journal) ?? { ...journal, ...packTurns(journal), ...packVisits(journal), ...packLastRun(journal) };
   stored.set(journal, known);
   return known;
 }
 
-export function restoreJournal({ packedTurns, packedVisits, ...fields }: z.infer<typeof storedJournal>): Journal {
-  const journal = fields as Journal;
+function packLastRun({ lastRun }: Journal): object {
+  const { bundles = [], touched } = lastRun ?? {};
+  if (bundles.length <= plainBundlesMax) return {};
+  const names = new Set(touched);
+  return {
+    lastRun: { ...lastRun, bundles: undefined, touched: touched && [] },
+    packedBundles: packBundles(bundles),
+    touchedPlaces: touched && bundles.flatMap((it, index) => (names.has(it.name) ? index : [])),
+  };
+}
+
+export function restoreJournal(packed: z.infer<typeof storedJournal>): Journal {
+  const { packedTurns, packedVisits, packedBundles: bundles, touchedPlaces, ...fields } = packed;
+  const touched = touchedPlaces?.flatMap((it) => bundles?.[it]?.name ?? []);
+  const journal = { ...fields, ...(bundles && { lastRun: { ...fields.lastRun, bundles, touched } }) } as Journal;
   const { turns, visits } = journal;
   return { ...journal, turns: unpackTurns(packedTurns, turns), ...(visits && { visits: unpackVisits(packedVisits, visits) }) };
 }

@@ -1,15 +1,17 @@
-import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { z } from "zod";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message } from "../../message/message.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { places } from "../../pull-requests/folders.ts";
 import { type Entry, type Ledger, emptyLedger, isGreen, words } from "../../pull-requests/ledger.ts";
-import { inDoubt } from "../../pull-requests/trace.ts";
+import { inDoubt, losses } from "../../pull-requests/trace.ts";
 import type { ValueTags } from "../../pull-requests/value-tags.ts";
+import type { BundleFacts } from "../../rollout/rollout.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { positionOf } from "../stream/receiver-position.ts";
-import { storedEntryState, storedVersion } from "./stored-message.ts";
+import { deflated, inflated } from "./deflated.ts";
+import { differenceTo, packBundles, packedBundles, plainBundlesMax, withDifference } from "./stored-bundles.ts";
+import { storedChanges, storedEntryState, storedVersion } from "./stored-message.ts";
 
 const [text, number] = [z.string(), z.number()];
 
@@ -17,6 +19,14 @@ const [text, number] = [z.string(), z.number()];
 const unusual = z.object({
   content: z.enum(["whole", "partial", "undone", "unknown"]).optional(),
   changedBy: text.optional(),
+  loss: z.enum(losses).optional(),
+  spans: text.optional(),
+  folders: z.array(text).optional(),
+  bundles: z.array(text).optional(),
+  isShared: z.literal(true).optional(),
+  changes: storedChanges.optional(),
+  troubled: z.array(z.object({ name: text, cluster: text, resourceCount: number, formerDigest: text.optional() })).optional(),
+  carrier: text.optional(),
   copiedAs: text.optional(),
   place: z.enum(places).optional(),
   impact: z.enum(["own", "none"]).nullish(),
@@ -46,40 +56,52 @@ export const storedLedger = z.object({
   version: number,
   gapVersion: number.optional(),
   isResumed: z.literal(true).optional(),
-  entries: text.transform(unpacked).pipe(z.array(storedEntry)),
+  entries: text.transform((it) => (it === "" ? [] : inflated(it))).pipe(z.array(storedEntry)),
   tags: valueTags.optional(),
-} satisfies Record<keyof Ledger, z.ZodType>);
+  packedTags: text.transform(inflated).pipe(valueTags).optional(),
+  /** See `differenceTo`. null if they are not known. */
+  bundles: packedBundles.nullish(),
+} satisfies Record<keyof Ledger | "packedTags", z.ZodType>);
 
-/** Ten times the JSON of a full ledger. */
-const unpackedBytesMax = 1_000_000;
+/** Room for the tags of some 1,500 bundles. More are forgotten at a restart. */
+const packedTagsMax = 49_152;
 
 /** Every save serializes each stream of a Delivery, and most ledgers and entries have not changed. */
 const [packedEntries, stored] = [new WeakMap<Ledger["entries"], string>(), new WeakMap<Entry, unknown>()];
 
-export function storeLedger(ledger: Ledger): unknown {
+/** `ran`: the bundles of the stream's last success. */
+export function storeLedger(ledger: Ledger, ran?: readonly BundleFacts[]): unknown {
   const entries = packedEntries.get(ledger.entries) ?? packed(ledger.entries);
   packedEntries.set(ledger.entries, entries);
-  return { ...ledger, entries };
+  const { tags } = ledger;
+  const hasManyTags = tags !== undefined && (tags.ran ?? tags.before).length > plainBundlesMax;
+  const packedTags = hasManyTags && { tags: undefined, packedTags: [deflated(tags)].find((it) => it.length <= packedTagsMax) };
+  return { ...ledger, entries, ...packedTags, bundles: storeBundles(ledger, ran) };
+}
+
+function storeBundles({ bundles, entries }: Ledger, ran: readonly BundleFacts[] | undefined): string | null | undefined {
+  if (bundles === undefined) return ran === undefined || entries.length === 0 ? undefined : null;
+  const isBaseStored = ran === undefined || ran.length <= plainBundlesMax || packBundles(ran) !== undefined;
+  const difference = differenceTo(ran, bundles);
+  return difference.length === 0 ? undefined : (isBaseStored && packBundles(difference)) || null;
 }
 
 /** The entries are two thirds of an old stream, and every write carries them. Deflated, they take less than half of their room. */
 function packed(entries: readonly Entry[]): string {
   if (entries.length === 0) return "";
-  return deflateRawSync(JSON.stringify(entries.map((it) => stored.get(it) ?? storeEntry(it)))).toString("base64");
+  return deflated(entries.map((it) => stored.get(it) ?? storeEntry(it)));
 }
 
-/** null for a text that `packed` has not made. */
-function unpacked(base64: string): unknown {
-  if (base64 === "") return [];
-  try {
-    return JSON.parse(inflateRawSync(Buffer.from(base64, "base64"), { maxOutputLength: unpackedBytesMax }).toString());
-  } catch {
-    return null;
-  }
-}
-
-export function restoreLedger(ledger: z.infer<typeof storedLedger>): Ledger {
-  return { ...ledger, entries: ledger.entries.map(restoreEntry) };
+export function restoreLedger(
+  { packedTags, bundles, ...ledger }: z.infer<typeof storedLedger>,
+  ran?: readonly BundleFacts[],
+): Ledger {
+  return {
+    ...ledger,
+    entries: ledger.entries.map(restoreEntry),
+    ...(packedTags && { tags: packedTags }),
+    ...(bundles !== null && { bundles: withDifference(ran, bundles) }),
+  };
 }
 
 /** Most entries changed the GitRepo's own files, and got their word with their own commit, on every cluster. */

@@ -1,17 +1,16 @@
 import { z } from "zod";
 import { type Version, versionKinds } from "../../fleet/version.ts";
 import type { CommitText } from "../../git/relation.ts";
-import type { BundleChange, Changes } from "../../message/changes.ts";
-import type { CommentRow } from "../../message/comment-row.ts";
-import type { ForHistory, GateTime } from "../../message/for-history.ts";
+import { type ForHistory, type GateTime, storedPartOf } from "../../message/for-history.ts";
 import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { type EntryState, words } from "../../pull-requests/ledger.ts";
+import type { BundleChange, Changes } from "../../rollout/bundle-changes.ts";
 import { eventTypes } from "../../template/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
 
 /** Requires a schema for every field, so none is forgotten. A field that an earlier version did not store must be optional. */
-type Shape<Stored> = Readonly<Record<keyof Stored, z.ZodType>>;
+export type Shape<Stored> = Readonly<Record<keyof Stored, z.ZodType>>;
 
 const text = z.string();
 const number = z.number();
@@ -29,6 +28,10 @@ export const storedEntryState = z.object({
   by: texts.optional(),
   sharedWith: texts.optional(),
   hasFailed: z.literal(true).optional(),
+  isSuperseded: z.literal(true).optional(),
+  changedSince: text.optional(),
+  failingBeside: z.object({ count: number, names: texts }).optional(),
+  failure: z.object({ failed: number, failedNames: texts, failureMessage: text, isDrift: z.literal(true).optional() }).optional(),
   isUnderWay: z.literal(true).optional(),
   departure: z.object({ from: text, how: z.enum(["rollback", "rewrite", "switch"]) }).optional(),
 } satisfies Shape<EntryState>);
@@ -48,23 +51,30 @@ const storedPullRequest = z.looseObject({
 } satisfies Shape<Omit<NamedPullRequest, "isCopy" | "impact"> & { part: string }>);
 
 /** The stored name of `impact` is `part`. */
-const pullRequest = storedPullRequest.transform(({ part, ...it }) => ({ ...it, ...(part && { impact: part }) }));
+export const namedPullRequest = storedPullRequest.transform(({ part, ...it }) => ({ ...it, ...(part && { impact: part }) }));
 const storePullRequest = ({ impact, ...it }: NamedPullRequest) => ({ ...it, part: impact });
 
 /** The lists that a version without a ledger has in place of `alsoConcerned`. */
 const formerLists = z.object({
-  arrivedPullRequests: z.array(pullRequest).optional(),
-  departed: z.object({ commit: text, pullRequests: z.array(pullRequest), isSwitched: z.literal(true).optional() }).optional(),
-  reverts: z.array(z.object({ byName: text, pullRequest: pullRequest.optional() })).optional(),
+  arrivedPullRequests: z.array(namedPullRequest).optional(),
+  departed: z
+    .object({ commit: text, pullRequests: z.array(namedPullRequest), isSwitched: z.literal(true).optional() })
+    .optional(),
+  reverts: z.array(z.object({ byName: text, pullRequest: namedPullRequest.optional() })).optional(),
 });
 
-export const storedVersion = z.object({ kind: z.enum(versionKinds), name: text, version: text } satisfies Shape<Version>);
+export const storedVersion = z.object({
+  kind: z.enum(versionKinds),
+  name: text,
+  version: text,
+  isSetInValues: z.literal(true).optional(),
+} satisfies Shape<Version>);
 
 const bundleChanges = z.array(
   z.object({
     name: text,
     chartVersion: z.object({ before: text, after: text }).optional(),
-    images: z.array(z.object({ name: text, before: text, after: text })).optional(),
+    images: z.array(z.object({ name: text, before: text, after: text, isSetInValues: z.literal(true).optional() })).optional(),
     sources: z.array(z.object({ name: text, before: text, after: text })).optional(),
     keepsResources: z.literal(true).optional(),
   } satisfies Shape<BundleChange>),
@@ -178,11 +188,12 @@ export const storedMessage = z.looseObject({
   cluster: named.optional(),
   bundle: named.optional(),
   rollout,
-  pullRequests: z.array(pullRequest),
+  pullRequests: z.array(namedPullRequest),
   pullRequestsPending: z.literal(true).optional(),
-  alsoConcerned: z.array(pullRequest).optional(),
+  alsoConcerned: z.array(namedPullRequest).optional(),
   ledgerVersion: number.optional(),
   blamed: texts.optional(),
+  listsCulprits: z.boolean().optional(),
   fates: z.array(z.looseObject({ commit: text, fate: text })),
   commitText: z.looseObject({ author: text, firstLine: text } satisfies Shape<CommitText>).optional(),
   forHistory: z
@@ -196,11 +207,11 @@ export const storedMessage = z.looseObject({
       gate: storedGateTime.optional(),
       paths: texts.optional(),
       versions: z.array(storedVersion).optional(),
-      pushes: z.array(pullRequest).optional(),
-      lastChange: pullRequest.optional(),
+      pushes: z.array(namedPullRequest).optional(),
+      lastChange: namedPullRequest.optional(),
       mergedMs: z.record(text, number).optional(),
       isCommitIdle: z.literal(true).optional(),
-    } satisfies Shape<Omit<ForHistory, "clusters">>)
+    } satisfies Shape<Omit<ForHistory, "clusters" | "bundles" | "isOtherContent">>)
     .optional(),
   endedIn: event.optional(),
   unheard: text.optional(),
@@ -218,7 +229,7 @@ export function storeMessage({ runningUnreported, rollout: { confirming, ...roll
     ...message,
     pullRequests: pullRequests.map(storePullRequest),
     alsoConcerned: alsoConcerned?.map(storePullRequest),
-    forHistory: forHistory && { ...forHistory, clusters: undefined, pushes: forHistory.pushes?.map(storePullRequest) },
+    forHistory: forHistory && { ...storedPartOf(forHistory), pushes: forHistory.pushes?.map(storePullRequest) },
     rollout: { ...rollout, holding: confirming },
     unheard: runningUnreported,
   };
@@ -244,27 +255,3 @@ function withFormerLists(stored: Message & { [List in keyof z.infer<typeof forme
   ].map((it) => ({ ...it, impact: it.impact ?? "own" }) as NamedPullRequest);
   return alsoConcerned.length === 0 ? message : { ...message, alsoConcerned };
 }
-
-export const storedRow = z.looseObject({
-  gitRepo: text,
-  target: text,
-  state: z.enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten"]),
-  commit: text,
-  rolledBackTo: text,
-  headline: text.optional(),
-  isDrift: z.literal(true).optional(),
-  isSwitched: z.literal(true).optional(),
-  owners: z.array(number).optional(),
-  changes: storedChanges.optional(),
-  previewOf: pullRequest.optional(),
-  ready: number,
-  total: number,
-  offline: number,
-  failed: number,
-  failedNames: texts,
-  failureMessage: text,
-  changed: z.boolean(),
-  updatedMs: number,
-} satisfies Shape<
-  Omit<CommentRow, "deployedAs" | "sharedWith" | "by" | "isUnderWay" | "hasLaterChanges" | "isAlarming" | "link">
->);

@@ -11,12 +11,13 @@ import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { journalOf, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
 import { rereadErrors } from "./stored-errors.ts";
-import { restoreMessage, storedMessage, storedRow, storeMessage } from "./stored-message.ts";
+import { restoreMessage, storeMessage, storedMessage } from "./stored-message.ts";
 import { untoldPullRequests } from "./intent.ts";
 import { ledgerOf, restoreLedger, storeLedger, storedLedger } from "./stored-ledger.ts";
 import { openCommits } from "../stream/journal.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 import { parseJson } from "../../fleet/raw-value.ts";
+import { storedRow } from "./stored-row.ts";
 
 const storedPosition = z.object({
   epoch: z.number(),
@@ -119,7 +120,7 @@ export function storeStream(stream: StreamState): string {
     shownText: stream.shownText,
     // The stored format has no state "removed". That row is no longer needed anyway.
     row: stream.row?.state === "removed" ? null : stream.row,
-    ledger: isAboutRollouts(stream.identity) ? storeLedger(stream.ledger) : undefined,
+    ledger: isAboutRollouts(stream.identity) ? storeLedger(stream.ledger, stream.journal.lastRun?.bundles) : undefined,
     told: stream.toldVersion || undefined,
     deployedRow: stream.deployedRow,
     thread: stream.thread ?? undefined,
@@ -172,7 +173,7 @@ export function restoreStream(text: string): StreamState | null {
   const mayHaveFailed = stream.runningUnreported === "" && possiblePositions(stream).some((it) => meansFailed(it.event));
   return {
     ...stream,
-    ledger: ledger === undefined ? ledgerOf({ ...stream, missed, touched }) : restoreLedger(ledger),
+    ledger: ledger === undefined ? ledgerOf({ ...stream, missed, touched }) : restoreLedger(ledger, journal.lastRun?.bundles),
     ...(errorsRead !== true && rereadErrors(stream)),
     hasOpenFailure: stream.hasOpenFailure || mayHaveFailed,
     // Loaded intents cover no message: until our first write, a former holder's late write can still remove them.

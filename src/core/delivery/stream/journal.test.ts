@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/samples/rollout.ts";
 import type { RolloutPhase } from "../../rollout/rollout.ts";
-import { type Journal, withStatesInDoubt, emptyJournal, observe, ranBefore, withShownStates } from "./journal.ts";
+import { type Journal, emptyJournal, observe, ranBefore } from "./journal.ts";
+import { withShownStates, withStatesInDoubt } from "./shown-states.ts";
 
 function look(journal: Journal, commit: string, phase: RolloutPhase, seenCommitsMax = 4): Journal {
   const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };

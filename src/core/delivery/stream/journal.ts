@@ -1,5 +1,5 @@
 import type { Visit } from "../../git/visits.ts";
-import type { Fate, Message } from "../../message/message.ts";
+import type { Fate } from "../../message/message.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { looksSettled } from "./event-meaning.ts";
 import { attemptOf } from "./receiver-position.ts";
@@ -33,6 +33,8 @@ export interface SeenCommit {
   readonly change?: "some" | "none" | undefined;
   /** See `Rollout.mayHaveComeEarlier`. */
   readonly mayHaveComeEarlier?: true | undefined;
+  /** Set if a bundle showed trouble of this commit's own (`BundleTrouble`), until the commit runs. */
+  readonly hadTrouble?: true | undefined;
   /** Set if the commit's success ended a failure: its own, or that of an earlier commit. */
   readonly isRecovery?: true | undefined;
   /** Set if the rule did not ask for the commit's outcome. The stream goes on as if it had been sent. */
@@ -64,7 +66,7 @@ export function observe(journal: Journal, rollout: Rollout, { seenCommitsMax, le
   const { commit } = key;
   const before = turns.find((it) => it.commit === commit);
   const isSame = before !== undefined && before === turns.at(-1);
-  const turn = turnAfter(isSame ? before : begunTurn(rollout, turns), rollout, turns);
+  const turn = turnAfter(withTrouble(isSame ? before : begunTurn(rollout, turns), rollout), rollout, turns);
   const isAnother = phase === "ready" && attemptOf(key) !== journal.attempt;
   if (turn === before && !isAnother && turns === journal.turns) return journal;
   const runs = isAnother ? { runs: commit, attempt: attemptOf(key), readyMs: now } : running;
@@ -91,13 +93,18 @@ function begunTurn({ key: { commit }, mayHaveComeEarlier }: Rollout, turns: read
   };
 }
 
+function withTrouble(turn: SeenCommit, { targetBundles }: Rollout): SeenCommit {
+  const bundles = turn.outcome === "open" && turn.hadTrouble !== true ? [...(targetBundles?.byName.values() ?? [])] : [];
+  return bundles.some((it) => it.isChanged && it.trouble?.isStanding === false) ? { ...turn, hadTrouble: true } : turn;
+}
+
 /** Returns `turn` itself if the rollout shows nothing new about it. */
 function turnAfter(turn: SeenCommit, rollout: Rollout, turns: readonly SeenCommit[]): SeenCommit {
   const outcome = outcomeAfter(turn.outcome, outcomes[rollout.phase]);
   const change = turn.change === "some" ? "some" : (changeShownBy(rollout, turns) ?? turn.change);
   if (outcome === turn.outcome) return change === turn.change ? turn : { ...turn, change };
   if (outcome !== "ran") return { ...turn, outcome, change };
-  const { isRecovery: _isRecovery, isLeftOut: _isLeftOut, ...kept } = turn;
+  const { isRecovery: _isRecovery, isLeftOut: _isLeftOut, hadTrouble: _hadTrouble, ...kept } = turn;
   if (!isFailing(turns)) return { ...kept, outcome, change };
   // A commit that mends a broken fleet.yaml may change no cluster, but its author waits for the outcome.
   const sinceFailure = turns.slice(turns.findLastIndex((it) => it.outcome !== "open") + 1);
@@ -198,40 +205,6 @@ function newest(
     if (forgotten.has(it)) return [];
     return index < turns.length - 1 && inherits(index) ? [{ ...it, change: "some" } as const] : [it];
   });
-}
-
-/** The fates that replace an outcome with another one. */
-const turningFates: ReadonlySet<Fate["fate"]> = new Set<Fate["fate"]>(["deployed", "ran", "failed", "rolledBack"]);
-
-/**
- * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
- * that gets another outcome by it. The commit's own "ended" is reset only if the message may leave it pending.
- */
-export function withStatesInDoubt(
-  journal: Journal,
-  commit: string,
-  { fates, mayLeavePending }: Pick<Message, "fates"> & { readonly mayLeavePending: boolean },
-): Journal {
-  const turning = new Set(fates.filter(({ fate }) => turningFates.has(fate)).map((it) => it.commit));
-  const rolledBack = new Set(fates.filter(({ fate }) => fate === "rolledBack").map((it) => it.commit));
-  const turns = journal.turns.map((it): SeenCommit => {
-    if (isOpen(it) && !(it.outcome === "failed" && rolledBack.has(it.commit))) return it;
-    if (it.commit === commit) return mayLeavePending || it.shows !== "ended" ? { ...it, shows: "unknown" } : it;
-    if (!turning.has(it.commit)) return it;
-    // Its own failure is being replaced, so a red mark on it must no longer be taken for that failure.
-    return { ...it, shows: "unknown", outcome: it.outcome === "failed" ? "open" : it.outcome };
-  });
-  return turns.some((it, index) => it !== journal.turns[index]) ? { ...journal, turns } : journal;
-}
-
-/** Records the state that the receiver now shows for each commit in `states`. */
-export function withShownStates(journal: Journal, states: ReadonlyMap<string, SeenCommit["shows"]>): Journal {
-  return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: states.get(it.commit) ?? it.shows })) };
-}
-
-/** Forgets the shown states: the marks no longer apply, or a leftover closes them. */
-export function withoutShownStates(journal: Journal): Journal {
-  return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: "" })) };
 }
 
 /** For a recreated GitRepo: no commit runs, and the last commit must be deployed again. */

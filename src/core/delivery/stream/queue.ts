@@ -1,4 +1,5 @@
 import { isSameValue } from "../../fleet/same-record.ts";
+import { storedPartOf } from "../../message/for-history.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { closeGap } from "./gap.ts";
@@ -265,5 +266,6 @@ function drop(stream: Queuing, index: number): void {
 }
 
 function isOverfull(queue: readonly Message[]): boolean {
-  return queue.length > queuedMessagesMax || Buffer.byteLength(JSON.stringify(queue)) > queuedBytesMax;
+  const stored = queue.map((it) => ({ ...it, forHistory: it.forHistory && storedPartOf(it.forHistory) }));
+  return queue.length > queuedMessagesMax || Buffer.byteLength(JSON.stringify(stored)) > queuedBytesMax;
 }

@@ -17,6 +17,7 @@ export function shownText(type: DestinationConfig["type"] | "", message: Message
     return [
       restatedText({ ...message.forHistory, pullRequestsPending }),
       ...placementTexts(message.gitRepo, message.forHistory?.clusters),
+      message.forHistory?.bundles?.text ?? "",
     ].join(" ");
   const { state, description } = statusDescription(message);
   return `${state} ${description}`;

@@ -2,10 +2,10 @@ import { helmOpNameOf } from "../../fleet/helm-op.ts";
 import type { CurrentCommit, CurrentState, RolloutHistory, RunningCommit } from "../rollout-history.ts";
 import { type Present, nothingPresent } from "./present.ts";
 import { type StageInFleet, stageInFleet } from "./stage-in-fleet.ts";
-import { groupedByApp } from "./same-app.ts";
+import { commonWords, groupedByApp, without, wordsOfBundle } from "./same-app.ts";
 import { inStageOrder } from "./stage-order.ts";
 
-/** What a team calls an app: one GitRepo with its targets, or the GitRepos of its stages (same-app.ts). */
+/** What a team calls an app: a bundle with its targets, or the bundles of its stages (bundle-apps.ts). `appsOf` takes each GitRepo for one bundle. */
 export interface App {
   /** That of its first stage. */
   readonly namespace: string;
@@ -34,6 +34,7 @@ export interface Stage extends Omit<StageInFleet, "state"> {
 
 /** What is known of a stage on one of its clusters. */
 export interface OnCluster {
+  readonly name: string;
   /** Absent if that is not known. During a rollout it is the last commit that reached every cluster. */
   readonly runs: RunningCommit | CurrentCommit | undefined;
   /** How the cluster differs from its stage; "" if it does not. */
@@ -56,6 +57,11 @@ export function worstOf(states: readonly StageState[]): StageState {
   return worstFirst.find((it) => states.includes(it)) ?? "removed";
 }
 
+/** The app with only these stages; none if there are none. */
+export function withStages(app: App, stages: readonly Stage[]): readonly App[] {
+  return stages.length === 0 ? [] : [{ ...app, stages, state: worstOf(stages.map((it) => it.state)) }];
+}
+
 /** Apps in trouble come first, and deleted ones last. Apps of the same state are sorted by namespace and name. */
 export function inTroubleOrder(apps: readonly App[]): readonly App[] {
   return apps.toSorted(
@@ -72,7 +78,7 @@ export function appsOf(histories: readonly RolloutHistory[], present: Present = 
       compare(gitRepoOf(one), gitRepoOf(other)) || one.targetIndex - other.targetIndex || compare(one.target, other.target),
   );
   const members = [...Map.groupBy(sorted, gitRepoOf).values()].map(memberOf);
-  return inTroubleOrder(groupedByApp(members).map((it) => appOf(it, present)));
+  return inTroubleOrder(groupedByApp(members).map((it) => appOf(it, (history, live) => presentOf(history, live, present))));
 }
 
 /** The apps with their stages of today. A history that nobody keeps, beside one that is kept, is that of a former target. */
@@ -93,33 +99,45 @@ export function hasEnded({ current }: RolloutHistory): boolean {
   return current.state === "removed" || current.state === "unknown";
 }
 
-type Member = ReturnType<typeof memberOf>;
+export type Member = ReturnType<typeof memberOf>;
 
 /** A GitRepo with the histories of its targets. One that has ended may show former labels or folders. */
-function memberOf(targets: readonly RolloutHistory[]) {
+export function memberOf(targets: readonly RolloutHistory[]) {
   const shown = targets.reduce((one, other) => (hasEnded(one) && !hasEnded(other) ? other : one));
   const { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels } = shown;
   const hasGate = targets.some((it) => it.gate !== undefined);
-  return { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels, hasGate, targets };
+  return { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels, hasGate, targets, bundle: shown.bundle };
 }
 
-function appOf({ name, members }: { name: string; members: readonly Member[] }, { counts, silent }: Present): App {
+/** What a reader knows of a stage beside its history. */
+export type StagePresent = StageInFleet & Pick<Stage, "unseenSinceMs">;
+
+function presentOf(history: RolloutHistory, live: readonly RolloutHistory[], { counts, silent }: Present): StagePresent {
+  const writer = silent.find((it) => it.lease === history.lease);
+  const fleet = counts.get(gitRepoOf(history));
+  return {
+    ...(fleet && stageInFleet(history, live, fleet)),
+    ...(writer !== undefined && { unseenSinceMs: writer.lastSeenMs ?? history.current.sinceMs }),
+  };
+}
+
+export function appOf(
+  { name, members }: { name: string; members: readonly Member[] },
+  presentOf: (history: RolloutHistory, live: readonly RolloutHistory[]) => StagePresent,
+): App {
   const nameOf = memberNaming(members);
   const stages = inStageOrder(members).flatMap(({ member, step }) => {
     const own = nameOf(member);
     const live = member.targets.filter((it) => !hasEnded(it));
     return member.targets.map((history): Stage => {
-      const { target, current, lease } = history;
-      const writer = silent.find((it) => it.lease === lease);
+      const { target, current } = history;
       const unnamed = own || (member.targets.length === 1 ? "" : "(others)");
-      const fleet = hasEnded(history) ? undefined : counts.get(gitRepoOf(history));
       return {
         name: target === "" ? unnamed : own === "" ? target : `${own} (${target})`,
         history,
         state: current.state,
         step,
-        ...(fleet && stageInFleet(history, live, fleet)),
-        ...(writer !== undefined && !hasEnded(history) && { unseenSinceMs: writer.lastSeenMs ?? current.sinceMs }),
+        ...(!hasEnded(history) && presentOf(history, live)),
       };
     });
   });
@@ -128,11 +146,15 @@ function appOf({ name, members }: { name: string; members: readonly Member[] }, 
 
 /** A GitRepo is named by its label. Among several, else by the shortest name that tells them apart. */
 function memberNaming(members: readonly Member[]): (member: Member) => string {
+  const common = commonWords(members.map(wordsOfBundle));
   const namings = [
     (it: Member) => (members.length === 1 ? "" : (helmOpNameOf(it.gitRepo) ?? it.gitRepo)),
     (it: Member) => it.namespace,
+    gitRepoOf,
+    (it: Member) => without(wordsOfBundle(it), common).join("-") || it.gitRepo,
   ];
-  const naming = namings.find((it) => new Set(members.map(it)).size === members.length) ?? gitRepoOf;
+  const naming =
+    namings.find((it) => new Set(members.map(it)).size === members.length) ?? ((it) => `${it.namespace}/${it.bundle?.name}`);
   const wanted = (it: Member) => it.labels?.stage ?? naming(it);
   const byName = Map.groupBy(members, wanted);
   return (it) =>

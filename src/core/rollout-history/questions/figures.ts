@@ -49,8 +49,8 @@ export function figuresOf({ rollouts, knownSinceMs, deletedMs = Infinity }: Roll
   };
 }
 
-function hasFailed({ failure, outcome }: PastRollout): boolean {
-  return failure !== undefined || outcome === "rolledBack";
+function hasFailed({ failure, outcome, isHeldUp }: PastRollout): boolean {
+  return (failure !== undefined && isHeldUp !== true) || outcome === "rolledBack";
 }
 
 /** The rollouts that brought a change which a later one reverted, each with the time when that revert ran. */

@@ -13,7 +13,7 @@ export interface Lacking {
   readonly to: Stage;
   /** Newest first. */
   readonly changes: readonly Change[];
-  /** Set, and `changes` is empty, if the stages read different folders, repositories or charts. Only versions compare then. */
+  /** Set, and `changes` is empty, if only versions tell the stages apart: they read different sources, or have the same changes. */
   readonly versions?: readonly LackingVersion[] | undefined;
   /** False if there may be more, of which the history cannot tell. */
   readonly isComplete: boolean;
@@ -25,7 +25,14 @@ export interface LackingVersion {
   readonly instead: readonly string[];
 }
 
-const present: ReadonlySet<PresenceState | undefined> = new Set(["runs", "degraded", "ran", "unchanged", "leaving"] as const);
+const present: ReadonlySet<PresenceState | undefined> = new Set([
+  "runs",
+  "degraded",
+  "ran",
+  "superseded",
+  "unchanged",
+  "leaving",
+] as const);
 const inDoubt: ReadonlySet<PresenceState | undefined> = new Set(["unknown", "unconfirmed"] as const);
 
 /**
@@ -41,14 +48,29 @@ export function lackingIn({ stages }: App): readonly Lacking[] {
   const earlier = new Map(lastOfSteps.slice(1).map((it, index) => [it.step, lastOfSteps[index]]));
   return steps.slice(1).map((to, index) => {
     const previous = steps[index] as Stage;
-    const from = gitRepoOf(previous.history) === gitRepoOf(to.history) ? previous : (earlier.get(to.step) ?? previous);
-    return sharesCommits(from.history, to.history) ? lackingBetween(from, to) : lackingVersions(from, to);
+    const from = isSameMember(previous.history, to.history) ? previous : (earlier.get(to.step) ?? previous);
+    return sharesCommits(from.history, to.history) ? withVersions(lackingBetween(from, to)) : lackingVersions(from, to);
   });
+}
+
+function isSameMember(one: RolloutHistory, other: RolloutHistory): boolean {
+  return gitRepoOf(one) === gitRepoOf(other) && one.bundle?.name === other.bundle?.name;
+}
+
+/** One commit can give each stage another version, by an overlay or by values of its own. */
+function withVersions(byCommits: Lacking): Lacking {
+  const { from, to, changes, isComplete } = byCommits;
+  if (changes.length > 0 || from.history.running?.commit !== to.history.running?.commit) return byCommits;
+  const { versions = [], isComplete: areAllKnown } = lackingVersions(from, to);
+  const differing = versions.filter((it) => it.version.kind !== "pin");
+  const mayHide = [from, to].some((it) => it.history.hasOwnValues) && !areAllKnown;
+  return { ...byCommits, ...((differing.length > 0 || mayHide) && { versions: differing }), isComplete: isComplete && !mayHide };
 }
 
 /** A commit means the same on two stages only if they read the same folders of one repository. */
 function sharesCommits(one: RolloutHistory, other: RolloutHistory): boolean {
-  const sourceOf = ({ repo, paths = [] }: RolloutHistory) => JSON.stringify([repositoryKeyOf(repo), paths.toSorted()]);
+  const sourceOf = ({ repo, paths = [], whole, bundle }: RolloutHistory) =>
+    JSON.stringify([repositoryKeyOf(repo), paths.toSorted(), whole && bundle?.shortName]);
   return [one, other].every((it) => helmOpNameOf(it.gitRepo) === null) && sourceOf(one) === sourceOf(other);
 }
 
@@ -62,7 +84,11 @@ function lackingVersions(from: Stage, to: Stage): Lacking {
   const versions = compared.filter(({ version, instead }) => instead.length > 0 && !instead.includes(version.version));
   // Stages that share a chart mostly differ in the tags of their values, which may not be known.
   const wanted = helmOpNameOf(from.history.gitRepo) === null ? "image" : "chart";
-  const isComplete = ahead.some((it) => it.kind === wanted) && compared.every((it) => it.instead.length > 0);
+  const [one, other] = [from, to].map(({ history }) =>
+    history.current.state === "deployed" ? history.stamp?.replace(/^[^:]*/, "") : undefined,
+  );
+  const isEqual = one !== undefined && one === other;
+  const isComplete = isEqual || (ahead.some((it) => it.kind === wanted) && compared.every((it) => it.instead.length > 0));
   return { from, to, changes: [], versions, isComplete };
 }
 

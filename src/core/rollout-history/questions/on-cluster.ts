@@ -1,7 +1,9 @@
+import { type Version, isSameVersion, listedVersions } from "../../fleet/version.ts";
 import { listNames } from "../../message/names.ts";
-import type { PlacedCluster, RolloutHistory } from "../rollout-history.ts";
-import { type App, type OnCluster, type Stage, gitRepoOf, hasEnded, inTroubleOrder, worstOf } from "./apps.ts";
+import type { PlacedCluster, RolloutHistory, RunningCommit } from "../rollout-history.ts";
+import { type App, type OnCluster, type Stage, gitRepoOf, hasEnded, inTroubleOrder, withStages } from "./apps.ts";
 import { type Present, presentCounts } from "./present.ts";
+import { versionText } from "./recognised.ts";
 
 export interface ClusterContents {
   /** The apps, each with only the stages that the cluster has. */
@@ -25,20 +27,19 @@ export function contentsOf(all: readonly App[], asked: string, { counts }: Pick<
       unlistedCount += Number(clusters === undefined || clusters.length < current.clusters.total);
       return [];
     }
-    const present = presentCounts({ namespace, clusters: [cluster] }, { fleet: counts.get(gitRepoOf(history)), isWhole: false });
+    const counted = presentCounts({ namespace, clusters: [cluster] }, { fleet: counts.get(gitRepoOf(history)), isWhole: false });
+    // Fleet does not say which bundle keeps a cluster from being ready.
+    const present = history.whole !== undefined && counted?.ready === 0 ? undefined : counted;
     const isReady = present === undefined ? stage.state === "deployed" : present.ready === 1;
     const isAsStage = current.state !== "deployed" || stage.state === "behind";
     const state = isAsStage ? stage.state : cluster.isBehind ? "waiting" : isReady ? "deployed" : "unready";
-    return [{ ...stage, state, present, onCluster: onCluster(history, cluster) }];
+    return [{ ...stage, state, present, onCluster: { ...onCluster(history, cluster), name: cluster.name } }];
   };
-  const apps = all.flatMap((app) => {
-    const stages = app.stages.flatMap(stageOn);
-    return stages.length === 0 ? [] : [{ ...app, stages, state: worstOf(stages.map((it) => it.state)) }];
-  });
+  const apps = all.flatMap((app) => withStages(app, app.stages.flatMap(stageOn)));
   return { apps: inTroubleOrder(apps), unlistedCount };
 }
 
-function onCluster({ current, running }: RolloutHistory, { name, isBehind }: PlacedCluster): OnCluster {
+function onCluster({ current, running }: RolloutHistory, { name, isBehind }: PlacedCluster): Omit<OnCluster, "name"> {
   if (current.state === "deployed")
     return isBehind
       ? { runs: undefined, remark: `${name} was left out, and may run an older commit` }
@@ -48,10 +49,40 @@ function onCluster({ current, running }: RolloutHistory, { name, isBehind }: Pla
   return isBehind ? { runs: running, remark: "" } : { runs: current, remark: `${name} ran it well when the stage failed` };
 }
 
-/** One line on the clusters that differ from the rest of a stage; "" if none does. */
-export function remarkOn({ onCluster: own, history: { current, clusters = [] } }: Stage): string {
+/** In the answer about one cluster, a commit has only that cluster's versions. */
+export function withOwnVersions<Commit extends RunningCommit>(commit: Commit, { onCluster: cluster }: Stage): Commit {
+  const own = cluster && commit.groups?.find((it) => it.clusters?.includes(cluster.name) !== false);
+  if (own === undefined) return commit;
+  const isOwn = (it: Version) => it.kind === "pin" || it.isSetInValues === true;
+  return { ...commit, versions: listedVersions([...(commit.versions ?? []).filter(isOwn), ...own.versions]), groups: undefined };
+}
+
+/** The clusters of a stage by their versions; empty if all have the same. */
+export function versionGroupsOf({ groups = [] }: Pick<RunningCommit, "groups">, { clusters = [] }: RolloutHistory) {
+  const named = new Set(groups.flatMap((it) => it.clusters ?? []));
+  return groups.map((it) => ({
+    ...it,
+    clusters: it.clusters ?? clusters.map(({ name }) => name).filter((name) => !named.has(name)),
+  }));
+}
+
+/** One line on the clusters that differ from the rest of a stage, and on bundles that have no row; "" if there are none. */
+export function remarkOn({ onCluster: own, history }: Stage): string {
+  const { current, running, clusters = [], bundleCount, bundles } = history;
   const names = current.state === "deployed" ? clusters.filter((it) => it.isBehind).map((it) => it.name) : [];
-  return own?.remark ?? (names.length === 0 ? "" : `left out: ${listNames(names, names.length)}`);
+  const groups = versionGroupsOf(running ?? {}, history).map(({ versions, clusters: some }, _, all) => {
+    const differing = versions.filter(
+      (version) => !all.every((it) => it.versions.some((other) => isSameVersion(version, other))),
+    );
+    return `${differing.map(versionText).join(", ") || "no other known version"} on ${listNames(some, some.length)}`;
+  });
+  const ofClusters =
+    own === undefined ? [...groups, names.length === 0 ? "" : `left out: ${listNames(names, names.length)}`] : [own.remark];
+  const unlisted =
+    bundleCount !== undefined && bundles === undefined
+      ? `its ${bundleCount} bundles are too many to list: divide the GitRepo`
+      : "";
+  return [...ofClusters, unlisted].filter(Boolean).join("; ");
 }
 
 /** The names of the clusters that have a stage, sorted. */

@@ -1,25 +1,30 @@
+import { idOf } from "../../pull-requests/ledger.ts";
+import { editOf } from "../edits.ts";
 import type { PastPullRequest, PastPush, PastRollout, RolloutHistory, TakenAway } from "../rollout-history.ts";
 import { type Change, changeOfPullRequest } from "./change.ts";
 
 /**
  * What became of a change on one stage.
  * - runs: it is on every cluster. "degraded" is the same on a stage that has failed since.
- * - ran: a commit ran, and others followed. The history keeps reverts and force-pushes only for pull requests.
+ * - ran: a later change has edited its lines. Or it is a commit that the rollouts do not list, and others followed.
+ * - superseded: a later change took its place before it ran, and was deployed.
  * - unchanged: the running commit has it, and it changed nothing here.
  * - leaving: it ran, and a rollout that takes it away has begun.
- * - deploying, failed, replaced: it has not reached every cluster.
+ * - deploying, failed, heldUp, replaced: it has not reached every cluster.
  * - rolledBack, reverted, rewritten: it was taken away. "removed" says that of the whole stage.
  * - overwritten: it failed, and a later change replaced its lines.
- * - unconfirmed: a later change may have removed it, and cannot be read.
+ * - unconfirmed: a later change may have removed it, or switched it off.
  */
 export type PresenceState =
   | "runs"
   | "degraded"
   | "ran"
+  | "superseded"
   | "unchanged"
   | "leaving"
   | "deploying"
   | "failed"
+  | "heldUp"
   | "replaced"
   | "rolledBack"
   | "reverted"
@@ -36,6 +41,8 @@ export interface Presence {
   readonly sinceMs?: number | undefined;
   /** The rollout that brought about the state. With "unknown", the one that leaves the doubt. */
   readonly rollout?: PastRollout | undefined;
+  /** With "ran" and "superseded": the landing that changed its lines, if that is known. */
+  readonly by?: string | undefined;
   /** Why it is "unknown". */
   readonly doubt?: "beforeHistory" | "incompleteRollout" | "mayBeCopied" | "createdAgain" | "notKept" | undefined;
 }
@@ -62,8 +69,14 @@ export function presenceIn(history: RolloutHistory, change: Change): Presence | 
     const arrival = { brought: settled.rollout ?? named, change, history };
     const leaving = underWay.find((it) => reading.takes(it) !== undefined || rollsBack(it, arrival));
     if (leaving !== undefined) return { state: "leaving", sinceMs: leaving.startedMs, rollout: leaving };
-    const isIll = settled.state === "runs" && current.state === "degraded";
-    return isIll ? { ...settled, state: "degraded", sinceMs: current.sinceMs } : settled;
+    const edit = editOf(idOf({ number: change.number ?? 0, commit: change.commit }), rollouts);
+    if (edit !== undefined) return { ...settled, state: edit.isSuperseded ? "superseded" : "ran", by: edit.by };
+    const failure = settled.rollout?.failure;
+    if (settled.state !== "runs") return settled;
+    if (current.state === "degraded") return { ...settled, state: "degraded", sinceMs: current.sinceMs };
+    return failure !== undefined && failure.untilMs === undefined
+      ? { ...settled, state: "degraded", sinceMs: failure.sinceMs }
+      : settled;
   }
   if (settled !== null && !(underWay.includes(named) && reading.brings(named))) return settled;
   return reading.brings(named) ? unfinishedPresence(history, named) : unfinishedRemoval(named, underWay);
@@ -102,7 +115,7 @@ export interface Reading {
   readonly takes: (rollout: PastRollout) => Pick<TakenAway, "by"> | undefined;
 }
 
-/** Tests for the rollouts that name a change. A rollout of its very commit brings it, even if the git host named nothing, unless that commit is known to have changed nothing here. */
+/** Tests for the rollouts that name a change. A rollout of its very commit brings it, even if the git host named nothing, unless that commit is known to have changed nothing here, or this is one bundle among several. */
 export function readingOf(history: RolloutHistory, change: Change): Reading {
   const isIt = (it: PastPullRequest) =>
     it.number === change.number &&
@@ -110,7 +123,8 @@ export function readingOf(history: RolloutHistory, change: Change): Reading {
   const isPush = (it: PastPush) => it.commit === change.commit;
   const takes = (rollout: PastRollout) => rollout.takenAway.find(isIt) ?? rollout.pushesTakenAway?.find(isPush);
   const lists = ({ pullRequests, pushes = [] }: PastRollout) => pullRequests.some(isIt) || pushes.some(isPush);
-  const isOfIt = ({ commit, isCommitIdle }: PastRollout) => commit === change.commit && isCommitIdle !== true;
+  const isOfIt = ({ commit, isCommitIdle }: PastRollout) =>
+    commit === change.commit && isCommitIdle !== true && history.whole === undefined;
   return { takes, brings: (it) => (isOfIt(it) || lists(it)) && takes(it) === undefined };
 }
 
@@ -172,7 +186,8 @@ function unfinishedPresence(history: RolloutHistory, rollout: PastRollout): Pres
   if (doubtful !== undefined) return { state: "unknown", doubt: "incompleteRollout", rollout: doubtful };
   const back = later.findLast((it) => it.rolledBackFrom !== undefined);
   if (outcome === "rolledBack") return { state: "rolledBack", sinceMs: back?.deployedMs, rollout: back };
-  if (outcome === "failed") return { state: "failed", sinceMs: failure?.sinceMs ?? endedMs, rollout };
+  if (outcome === "failed")
+    return { state: rollout.isHeldUp ? "heldUp" : "failed", sinceMs: failure?.sinceMs ?? endedMs, rollout };
   if (outcome === "deploying" && current.state !== "deployed") return { state: "deploying", sinceMs: startedMs, rollout };
   return { state: "replaced", sinceMs: endedMs, rollout: later.at(-1) };
 }

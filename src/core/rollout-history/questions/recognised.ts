@@ -1,4 +1,13 @@
-import type { CurrentCommit, LastChange, Recognised, RolloutHistory, Version } from "../rollout-history.ts";
+import { valuesRemark } from "../../fleet/values-remark.ts";
+import type {
+  CurrentCommit,
+  LastChange,
+  PastRollout,
+  Recognised,
+  RolloutHistory,
+  RolloutOutcome,
+  Version,
+} from "../rollout-history.ts";
 
 type Titled = Recognised & Pick<CurrentCommit, "commit" | "title">;
 
@@ -33,5 +42,10 @@ export function shortName({ name }: Pick<Version, "name">): string {
 export function versionText(it: Version): string {
   if (it.kind === "pin") return it.version;
   if (it.kind === "chart") return ["chart", shortName(it), it.version].filter(Boolean).join(" ");
-  return [shortName(it), it.version].filter(Boolean).join(it.version.includes(":") ? "@" : ":");
+  return [shortName(it), it.version].filter(Boolean).join(it.version.includes(":") ? "@" : ":") + valuesRemark(it);
+}
+
+/** The stored outcomes are a closed list, which has no word for a rollout that only met an older failure. */
+export function shownOutcome({ outcome, isHeldUp }: Pick<PastRollout, "outcome" | "isHeldUp">): RolloutOutcome | "heldUp" {
+  return outcome === "failed" && isHeldUp === true ? "heldUp" : outcome;
 }

@@ -7,7 +7,7 @@ import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "./s
 /** A GitRepo or HelmOp, as one of its histories shows it. */
 export type Source = Pick<
   RolloutHistory,
-  "namespace" | "gitRepo" | "repo" | "branch" | "paths" | "isPinned" | "isGranted" | "labels"
+  "namespace" | "gitRepo" | "repo" | "branch" | "paths" | "isPinned" | "isGranted" | "labels" | "bundle"
 >;
 
 /** Anybody can name a repository in a GitRepo. So without a grant for it, a tenant's history is the tenant's alone. Else "". */
@@ -17,6 +17,10 @@ export function ownerOf({ namespace, isGranted }: Pick<Source, "namespace" | "is
 
 export function wordsOfName({ gitRepo }: Source): readonly string[] {
   return wordsOf(helmOpNameOf(gitRepo) ?? gitRepo);
+}
+
+export function wordsOfBundle({ bundle }: Source): readonly string[] {
+  return wordsOf(bundle?.shortName ?? "");
 }
 
 /** Divides GitRepos into apps. One with the label of an app belongs to that app, and so does a guessed app of that name. */
@@ -112,7 +116,7 @@ export function without(words: readonly string[], taken: readonly string[]): rea
 }
 
 /** Groups the items that share a key, also through others. Each group keeps the items' order. */
-function joined<Item>(items: readonly Item[], keysOf: (item: Item) => readonly string[]): Item[][] {
+export function joined<Item>(items: readonly Item[], keysOf: (item: Item) => readonly string[]): Item[][] {
   const parents = items.map((_, index) => index);
   const rootOf = (start: number) => {
     let index = start;

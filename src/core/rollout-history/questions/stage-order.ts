@@ -1,4 +1,4 @@
-import { type Source, commonWords, without, wordsOfName } from "./same-app.ts";
+import { type Source, commonWords, without, wordsOfBundle, wordsOfName } from "./same-app.ts";
 import { stageFolderOf, stageWordIn, unknownPlace, wordsOf } from "./stage-words.ts";
 
 /** A GitRepo of an app. Those with the same `step` get a change side by side, as the regions of production do. */
@@ -15,8 +15,9 @@ export function inStageOrder<Member extends Source & { readonly hasGate: boolean
   members: readonly Member[],
 ): Placed<Member>[] {
   const common = commonWords(members.map(wordsOfName));
+  const ofBundles = commonWords(members.map(wordsOfBundle));
   const guessed = members
-    .map((member) => ({ member, place: guessedPlace(member, { members, common }), order: member.labels?.order }))
+    .map((member) => ({ member, place: guessedPlace(member, { members, common, ofBundles }), order: member.labels?.order }))
     .sort((one, other) => one.place - other.place || Number(other.member.hasGate) - Number(one.member.hasGate));
   const sorted = guessed.filter((it) => it.order === undefined);
   const labelled = guessed.filter((it) => it.order !== undefined).sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
@@ -34,7 +35,10 @@ export function inStageOrder<Member extends Source & { readonly hasGate: boolean
 }
 
 /** Only what differs between the GitRepos can name a stage. So `dev` says nothing in `dev-portal-staging` and `dev-portal`. */
-function guessedPlace(source: Source, { members, common }: { members: readonly Source[]; common: readonly string[] }): number {
+function guessedPlace(
+  source: Source,
+  { members, common, ofBundles }: { members: readonly Source[]; common: readonly string[]; ofBundles: readonly string[] },
+): number {
   const { labels, paths = [], branch, namespace, repo } = source;
   const placeIn = (name: string) => stageWordIn(wordsOf(name))?.place;
   const ownPaths = paths.filter((path) => members.some((it) => it.paths?.includes(path) !== true));
@@ -42,6 +46,7 @@ function guessedPlace(source: Source, { members, common }: { members: readonly S
     placeIn(labels?.stage ?? ""),
     stageWordIn(without(wordsOfName(source), common))?.place,
     ...ownPaths.map((it) => stageFolderOf(it)?.place),
+    stageWordIn(without(wordsOfBundle(source), ofBundles))?.place,
     // A pin such as `v2-dev` changes with each promotion, and the order must not.
     source.isPinned === true || members.every((it) => it.branch === branch) ? undefined : placeIn(branch),
     members.every((it) => it.namespace === namespace) ? undefined : placeIn(namespace),

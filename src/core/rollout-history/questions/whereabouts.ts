@@ -1,7 +1,15 @@
 import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
 import type { App, Stage } from "./apps.ts";
 import type { Change } from "./change.ts";
-import { type Presence, endedPresence, isDeployed, presenceIn, readingOf, rolloutsUnderWay } from "./presence.ts";
+import {
+  type Presence,
+  type PresenceState,
+  endedPresence,
+  isDeployed,
+  presenceIn,
+  readingOf,
+  rolloutsUnderWay,
+} from "./presence.ts";
 
 export interface Whereabouts extends Presence {
   readonly stage: Stage;
@@ -25,6 +33,7 @@ function shownBy(stages: readonly Stage[], change: Change) {
     hasArrived: arrivals.length > 0,
     firstSeenMs: Math.min(...arrivals.map((it) => (it.wasFound === true ? -Infinity : it.startedMs))),
     isPush: arrivals.some((it) => it.pushes?.some(({ commit }) => commit === change.commit)),
+    laterCommits: new Set(stages.flatMap(({ history }) => (isInCurrent(change, history) ? history.current.commit : []))),
     commits: new Set(stages.flatMap(({ history }) => commitsWith(change, history))),
   };
 }
@@ -57,7 +66,7 @@ function presenceAmong(history: RolloutHistory, commits: ReadonlySet<string>, if
 function presenceByOthers(
   history: RolloutHistory,
   change: Change,
-  { hasArrived, firstSeenMs, isPush, commits }: Shown,
+  { hasArrived, firstSeenMs, isPush, commits, laterCommits }: Shown,
 ): Presence {
   const { knownSinceMs, rollouts } = history;
   const ended = endedPresence(history);
@@ -72,15 +81,23 @@ function presenceByOthers(
   if (byCommit !== null) return byCommit;
   if (!isWatched) return { state: "unknown", doubt: "beforeHistory" };
   if (copy !== undefined) return { state: "unknown", doubt: "mayBeCopied", rollout: copy };
-  return incomplete === undefined ? { state: "notYet" } : { state: "unknown", doubt: "incompleteRollout", rollout: incomplete };
+  if (incomplete !== undefined) return { state: "unknown", doubt: "incompleteRollout", rollout: incomplete };
+  return { state: laterCommits.has(history.running?.commit ?? "") ? "unchanged" : "notYet" };
+}
+
+/** True if a change that does not run on the stage is still an ancestor of its commit. */
+function isInCurrent(change: Change, history: RolloutHistory): boolean {
+  const states: readonly (PresenceState | undefined)[] = ["failed", "heldUp", "reverted", "overwritten", "unconfirmed"];
+  const since = history.rollouts.slice(0, history.rollouts.findIndex(readingOf(history, change).brings) + 1);
+  return states.includes(presenceIn(history, change)?.state) && since.every((it) => it.rolledBackFrom === undefined);
 }
 
 /** The commits of a stage that are known to have the change. */
 function commitsWith(change: Change, history: RolloutHistory): readonly string[] {
   const { rollouts, running } = history;
   const bringing = rollouts.filter(readingOf(history, change).brings).map((it) => it.commit);
-  const { state, rollout } = presenceIn(history, change) ?? {};
-  if (rollout === undefined || (state !== "runs" && state !== "degraded")) return bringing;
+  const { state, rollout, by } = presenceIn(history, change) ?? {};
+  if (rollout === undefined || (state !== "runs" && state !== "degraded" && by === undefined)) return bringing;
   const later = rollouts.slice(0, rollouts.indexOf(rollout)).filter(isDeployed);
   return [...bringing, ...later.map((it) => it.commit), ...(running === undefined ? [] : [running.commit])];
 }

@@ -36,11 +36,9 @@ export function commitChangeOf(draft: Draft): CommitChange {
 }
 
 /** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
-export function isSkipped(
-  { rule, received, journal, event, isRestated }: Draft,
-  { rollout, fates, isUnchanged }: Message,
-): boolean {
-  if (rule.unchanged !== "skip" || isRestated) return false;
+export function isSkipped(draft: Draft, { rollout, fates, isUnchanged }: Message): boolean {
+  const { rule, received, journal, event, isRestated } = draft;
+  if (rule.unchanged !== "skip" || isRestated || hasNews(draft)) return false;
   const isOwn = journal.turns.at(-1)?.change === "some";
   if (event === "GitRepoDeploying") return !isOwn;
   if (event === "GitRepoWaiting") return !isOwn && owedChanges(journal.turns, event).length === 0;

@@ -1,20 +1,19 @@
 import { isOnHost } from "../../../destination/kinds.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import type { LandingsBetween } from "../../../git/landing.ts";
-import { isOfSameRef, withReturns } from "../../../git/visits.ts";
 import type { Rule } from "../../../notification/rule.ts";
 import { bounded } from "../../../pull-requests/bounded.ts";
 import { mayConcern, placing } from "../../../pull-requests/folders.ts";
-import { type Departure, type Entry, type Ledger, type Moment } from "../../../pull-requests/ledger.ts";
+import type { Entry, Ledger } from "../../../pull-requests/ledger.ts";
 import { moved } from "../../../pull-requests/move.ts";
 import { withImpacts } from "../../../pull-requests/impacts.ts";
-import { tagsAfterMove, tagsAfterSuccess } from "../../../pull-requests/value-tags.ts";
-import { afterFailure, afterSuccess, afterUnseenFailure, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
-import type { Rollout } from "../../../rollout/rollout.ts";
+import { afterUnseenFailure } from "../../../pull-requests/trouble.ts";
+import { tagsAfterMove } from "../../../pull-requests/value-tags.ts";
+import { afterSuccess, momentOf, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
 import { type Journal, type SeenCommit, hasRun, isDeliveredOrLeftOut } from "../../stream/journal.ts";
 import { receivedBy } from "../../stream/received.ts";
 import type { Knowledge } from "../knowledge.ts";
-import type { Pass } from "../pass.ts";
+import { type Following, judgeEntries } from "./judge-entries.ts";
 import { namesPullRequests, signOf } from "./pull-request-news.ts";
 import { limits } from "../../../limits.ts";
 import { namedLate } from "../../../pull-requests/named-late.ts";
@@ -25,13 +24,6 @@ export interface Followed {
   readonly isBehind: boolean;
 }
 
-interface Following extends Pass {
-  /** Includes the rollout. */
-  readonly journal: Journal;
-  readonly knowledge: Knowledge;
-  readonly now: number;
-}
-
 /** Takes the stream's ledger through the commits of the journal that it has not seen, up to the rollout. */
 export function followLedger(following: Following): Followed {
   const { stream, rule, journal, knowledge } = following;
@@ -40,7 +32,8 @@ export function followLedger(following: Following): Followed {
     // If the rule asks for pull requests one day, they count from the commit that runs then.
     const { runs } = journal;
     return {
-      ledger: ledger.commit === runs ? ledger : { ...ledger, commit: runs, runs, entries: [], tags: undefined },
+      ledger:
+        ledger.commit === runs ? ledger : { ...ledger, commit: runs, runs, entries: [], tags: undefined, bundles: undefined },
       isBehind: false,
     };
   }
@@ -90,12 +83,12 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   const tags = tagsAfterMove(ledger.tags, known, reading.place);
   const next = moved(
     { ...ledger, ...(tags && { tags }) },
-    { ...known, to: momentOf(rollout, { commit: turn.commit, ms: now }) },
+    { ...known, to: momentOf(rollout.clusters, { commit: turn.commit, ms: now }) },
     reading,
   );
   const hasGap = move === "unknownEver" || ledger.commit === "";
   const bounds = { now, told: stream.toldVersion, keepsTold: traitsOf(rule.config.type).keepsRow };
-  return bounded(hasGap ? { ...next, gapVersion: next.version } : next, bounds);
+  return bounded(hasGap ? { ...next, gapVersion: next.version, bundles: undefined } : next, bounds);
 }
 
 function moveBetween(base: string, head: string, knowledge: Knowledge): LandingsBetween | "unknownYet" | "unknownEver" {
@@ -119,40 +112,16 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const { rule, rollout, journal, now } = following;
   const { commit } = turn;
   const isCurrent = turn === journal.turns.at(-1);
-  const moment = momentOf(rollout, { commit, ms: now });
+  const moment = momentOf(rollout.clusters, { commit, ms: now });
   const isFinal = !isCurrent || rollout.phase !== "deploying";
   const ledger = withShownChange(whileUnderWay(arrived, moment), { turn, rule, isFinal });
-  const sign = signOf(rule);
-  if (!isCurrent) {
-    if (turn.outcome !== "ran") return turn.outcome === "failed" && turn.change === "some" ? afterUnseenFailure(ledger) : ledger;
-    const unheard = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
-    const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unheard, sign);
-    // Until a commit is replaced, `when` may still let its success through.
-    return turn.isLeftOut === true && turn.shows !== "ended" ? withoutNews(ran, { commit, isLeftOut: true }) : ran;
-  }
-  const { failure, former, clusters } = rollout;
-  if (failure !== null) {
-    const { standingSinceMs, causeCommit, hasOpenChange = false } = failure;
-    const trouble = {
-      standingSinceMs,
-      causeCommit,
-      hasOpenChange,
-      isOfCommitAlone: former?.hasSettled === false,
-      failedNames: clusters.failedNames,
-    };
-    return afterFailure(ledger, { ...moment, ...trouble }, sign);
-  }
-  if (rollout.phase !== "ready") return whileUnderWay(ledger, moment);
-  const departures = departuresTo(commit, ledger, following);
-  const tags = tagsAfterSuccess(ledger.tags, rollout);
-  return (
-    departures &&
-    afterSuccess(
-      tags === ledger.tags ? ledger : { ...ledger, tags },
-      { ...moment, departureFrom: (from) => departures.get(from) },
-      sign,
-    )
-  );
+  if (isCurrent) return judgeEntries(ledger, following);
+  const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
+  if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger) : ledger;
+  const unheard = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
+  const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unheard, signOf(rule));
+  // Until a commit is replaced, `when` may still let its success through.
+  return turn.isLeftOut === true && turn.shows !== "ended" ? withoutNews(ran, { commit, isLeftOut: true }) : ran;
 }
 
 /** Tells nobody again what the release before the ledger has told. */
@@ -173,23 +142,4 @@ function withShownChange(ledger: Ledger, { turn, rule, isFinal }: { turn: SeenCo
   const isSkipped = ({ impact, place }: Entry) => impact === "none" && !mayConcern(place);
   if (rule.unchanged !== "skip" || !placed.entries.some(isSkipped)) return placed;
   return { ...placed, entries: placed.entries.filter((it) => !isSkipped(it)) };
-}
-
-/** How Fleet came from each commit whose landings it has left. null: an answer is missing. */
-function departuresTo(commit: string, { entries }: Ledger, { journal, knowledge }: Following): Map<string, Departure> | null {
-  const order = withReturns(knowledge.relation, journal.visits);
-  const departures = new Map<string, Departure>();
-  for (const { leftWith: from, state } of entries) {
-    if (from === undefined || state.word === "rolledBack") continue;
-    const relation = order(from, commit);
-    if (relation === "unknownYet") return null;
-    const otherwise = isOfSameRef(journal.visits, from, commit) ? "rewrite" : "switch";
-    departures.set(from, { from, how: relation === "behind" ? "rollback" : otherwise });
-  }
-  return departures;
-}
-
-function momentOf({ clusters }: Rollout, at: Pick<Moment, "commit" | "ms">): Moment {
-  const { ready, total, offline: count, offlineNames: names } = clusters;
-  return { ...at, ready, total, ...(count > 0 && { offline: { count, names } }) };
 }

@@ -6,7 +6,16 @@ import type { Fate, Message, NamedPullRequest } from "../../../message/message.t
 import { fateOfState } from "../../../message/pull-request-view.ts";
 import type { EventType, Rule } from "../../../notification/rule.ts";
 import { mayConcern } from "../../../pull-requests/folders.ts";
-import { type Entry, type Ledger, hasLeft, isGreen, isOpen, mayHaveChanged } from "../../../pull-requests/ledger.ts";
+import {
+  type Entry,
+  type Ledger,
+  changesNoBundle,
+  hasLeft,
+  impactOf,
+  isGreen,
+  isOpen,
+  mayHaveChanged,
+} from "../../../pull-requests/ledger.ts";
 import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
 import { isWithoutSuccess } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
@@ -35,8 +44,18 @@ export function namesPullRequests(rule: Rule): boolean {
 }
 
 /** A history also lists the pull requests of a rollout that has just begun. */
-export function isNaming({ rule, event }: Pick<Draft, "rule" | "event">): boolean {
-  return namesPullRequests(rule) && (namingEvents.includes(event) || traitsOf(rule.config.type).keepsRollouts === true);
+export function isNaming(draft: Draft): boolean {
+  const { rule, event } = draft;
+  return (
+    namesPullRequests(rule) &&
+    (namingEvents.includes(event) || traitsOf(rule.config.type).keepsRollouts === true || hasNews(draft))
+  );
+}
+
+/** A comment and a history give a pull request the outcome of its own bundles. All others give it that of the whole GitRepo. */
+export function followsBundles(rule: Rule): boolean {
+  const { keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
+  return keepsRollouts || (keepsRow && rule.events.has("GitRepoReady"));
 }
 
 export function signOf({ account }: Pick<Rule, "account">): string {
@@ -51,10 +70,17 @@ function showsWords({ config }: Rule): boolean {
 
 /** True if a change of this target has a word that the receiver was not told, and that the rollout's event can bring. */
 export function hasNews({ rule, rollout, ledger, received }: Pick<Draft, "rule" | "rollout" | "ledger" | "received">): boolean {
-  if (rollout.phase === "deploying" || (rollout.phase === "failed" && !showsWords(rule))) return false;
-  const { repeatsMessage } = traitsOf(rule.config.type);
+  const { repeatsMessage, keepsRow } = traitsOf(rule.config.type);
+  if (rollout.phase === "deploying")
+    return keepsRow && ledger.entries.some((it) => it.version > received.toldVersion && hasOwnOutcome(it));
+  if (rollout.phase === "failed" && !showsWords(rule)) return false;
   const versionOf = (it: Entry) => (repeatsMessage ? (it.ran?.version ?? 0) : it.version);
   return ledger.entries.some((it) => versionOf(it) > received.toldVersion && it.impact === "own" && it.state.word !== "open");
+}
+
+/** True if the entry's bundles have an outcome, which need not wait for that of their GitRepo. */
+function hasOwnOutcome({ bundles = [], state }: Entry): boolean {
+  return bundles.length > 0 && (isOpen(state) ? state.failure !== undefined : state.isUnderWay !== true);
 }
 
 /** True if a webhook got its success without pull requests, and there are some to list now. */
@@ -83,6 +109,7 @@ export function withNews(draft: Draft, message: Message, knowledge: Knowledge): 
     pullRequests: repeatsMessage ? pullRequests.map(withoutState) : pullRequests,
     ...(alsoConcerned.length > 0 && { alsoConcerned }),
     ...((meansDeployed(event) || (showsWords(rule) && !(marksCommits && draft.isRestated))) && { ledgerVersion: ledger.version }),
+    ...(repeatsMessage && meansFailed(event) && { listsCulprits: listed.some((it) => it.state.word === "failed") }),
     fates: [...message.fates, ...fates],
   };
 }
@@ -115,20 +142,27 @@ function listedIn(
 ): readonly Entry[] {
   const isShown = showsWords(rule);
   if (event === "GitRepoRolledBack") return entries.filter((it) => it.state.word === "rolledBack" && isNews(it));
-  const present = entries.filter((it) => !hasLeft(it) && (!isShown || isNews(it)));
+  // The message about a neighbour's outcome has acknowledged the entries that were open then, without telling them.
+  const isUntold = ({ bundles, state }: Entry) =>
+    event === "GitRepoWaiting" && bundles !== undefined && rollout.startedMs - state.ms < rule.timing.notReadyDeadlineMs;
+  const present = entries.filter(
+    (it) => !hasLeft(it) && it.state.changedSince === undefined && (!isShown || isNews(it) || isUntold(it)),
+  );
   // A list has each pull request once, also if it fails and recovers later.
   if (event === "GitRepoReady")
     return present.filter((it) => isGreen(it.state) && (isShown || (it.ran?.version ?? 0) > received.toldVersion));
-  if (event === "GitRepoDeploying") return present.filter((it) => isOpen(it.state) && showsProgress(it, rule));
-  if (!meansFailed(event)) return present.filter((it) => it.state.word === "open" && mayHaveChanged(it));
+  if (event === "GitRepoDeploying") return present.filter((it) => !isShown && isOpen(it.state) && showsProgress(it, rule));
+  if (!meansFailed(event)) return present.filter((it) => it.state.word === "open" && mayHaveChanged(it) && !changesNoBundle(it));
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
-  const troubled = present.filter(({ state }) => !isStanding || state.commit === rollout.key.commit);
+  const troubled = present.filter(
+    ({ state, bundles }) => (!isStanding && bundles === undefined) || state.commit === rollout.key.commit,
+  );
   const failed = troubled.filter((it) => it.state.word === "failed");
   return failed.length > 0 ? failed : troubled.filter((it) => it.state.word === "heldUp");
 }
 
 /** Under `unchanged: skip`, a pull request that changed nothing here hears nothing. */
-export function isAskedFor({ impact }: Entry, rule: Rule | null): boolean {
+export function isAskedFor({ impact }: Pick<Entry, "impact">, rule: Rule | null): boolean {
   return impact !== "none" || rule?.unchanged !== "skip";
 }
 
@@ -137,7 +171,7 @@ export function isAskedFor({ impact }: Entry, rule: Rule | null): boolean {
  * Under `unchanged: skip` it then hears nothing more, so it must not have heard of progress.
  */
 export function showsProgress(entry: Entry, rule: Rule | null): boolean {
-  return mayHaveChanged(entry) && (rule?.unchanged !== "skip" || mayConcern(entry.place));
+  return mayHaveChanged(entry) && (rule?.unchanged !== "skip" || (mayConcern(entry.place) && !changesNoBundle(entry)));
 }
 
 /** The pull requests among the entries. null: an answer is missing. */
@@ -148,7 +182,14 @@ export function namedPullRequests(entries: readonly Entry[], knowledge: Knowledg
     if (known === "unknownYet") return [null];
     // A comment needs only the number.
     const details = known === "unknownEver" ? { number, headSha: "", title: "", url: "" } : known;
-    return [{ ...reportedPullRequest({ ...details, mergeCommit: commit }), impact, state, ...(copiedAs && { copiedAs }) }];
+    return [
+      {
+        ...reportedPullRequest({ ...details, mergeCommit: commit }),
+        impact: impactOf({ impact, state }),
+        state,
+        ...(copiedAs && { copiedAs }),
+      },
+    ];
   });
   return found.every((it) => it !== null) ? found : null;
 }

@@ -8,9 +8,6 @@ import type { LastRun } from "../../stream/last-run.ts";
 import type { Draft } from "../pass.ts";
 import { bundlesOnTarget, isShown, withValueTags } from "./versions.ts";
 
-/** The room for a target's bundles in each stream: some 100 with their versions, and 300 without. */
-const bundlesBytesMax = 16_384;
-
 /** Carries `lastRun` from a stream's journal, `before`, into its next one. That is returned itself if it needs no change. */
 export function withLastRun(journal: Journal, { before, rollout }: { before: Journal; rollout: Rollout }): Journal {
   const known = followed(before.lastRun ?? firstSeen(before, rollout), { runs: before.runs, rollout });
@@ -88,11 +85,7 @@ function changesOf({ bundles, touched, changes }: LastRun, rollout: Rollout): La
 function bundlesOf(rollout: Rollout, known: LastRun): readonly BundleFacts[] | undefined {
   if (rollout.targetBundles === undefined) return undefined;
   const bundles = bundlesOnTarget(rollout);
-  if (isSameValue(bundles, known.bundles)) return known.bundles;
-  const fits = (list: readonly BundleFacts[]) => JSON.stringify(list).length <= bundlesBytesMax;
-  if (fits(bundles)) return bundles;
-  const slim = bundles.map(({ versions: _versions, ...it }) => it);
-  return fits(slim) ? slim : undefined;
+  return isSameValue(bundles, known.bundles) ? known.bundles : bundles;
 }
 
 /** A stored value lacks the fields that are undefined, so the fields are compared one by one. */

@@ -1,7 +1,8 @@
 import { helmOpNameOf, isExact } from "../../../fleet/helm-op.ts";
 import { type Version, isSameVersion, isTag, listedVersions } from "../../../fleet/version.ts";
-import { type BundleChange, type Changes, imageChanges, imagesMax } from "../../../message/changes.ts";
+import { imageChanges, imagesMax } from "../../../message/changes.ts";
 import { type BundleTags, tagsOn } from "../../../pull-requests/value-tags.ts";
+import type { BundleChange, Changes } from "../../../rollout/bundle-changes.ts";
 import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
 import { cut } from "../../../template/cut.ts";
 import { oneLine } from "../../../template/one-line.ts";
@@ -20,8 +21,21 @@ export function versionsOf({ rollout, ledger, journal }: Sources & Pick<Draft, "
   // After a new revision or branch, Fleet may write the new content under the name of the commit that runs (fleet-facts §1.5).
   const isRepeat = journal.runs === rollout.key.commit && journal.attempt !== attemptOf(rollout.key);
   if (!isShown(rollout) || (isRepeat && rollout.phase === "deploying")) return undefined;
-  const ofValues = valueTags({ rollout, ledger }).flatMap((it) => it.tags);
+  const ofValues = valueTags({ rollout, ledger }).flatMap((it) => it.tags.map(asSetInValues));
   return listedVersions([...pinOf(rollout), ...ofValues, ...bundlesOnTarget(rollout).flatMap((it) => it.versions ?? [])]);
+}
+
+/** Returns a function that gives the versions of one bundle on the target. */
+export function versionsByBundle(sources: Sources): (facts: BundleFacts) => readonly Version[] {
+  const tags = new Map(valueTags(sources).map((it) => [it.name, it.tags.map(asSetInValues)]));
+  const pin = pinOf(sources.rollout);
+  // All bundles have the GitRepo's pin, so it stands only for one that has no version of its own.
+  return ({ name, versions = [] }) =>
+    [listedVersions([...(tags.get(name) ?? []), ...versions])].find((it) => it.length > 0) ?? pin;
+}
+
+function asSetInValues<Image>(image: Image): Image & Pick<Version, "isSetInValues"> {
+  return { ...image, isSetInValues: true };
 }
 
 /** Sorted by name, because the order of Fleet's objects differs after a restart, and must not cost a write. */
@@ -42,7 +56,7 @@ export function withValueTags(changes: Changes, sources: Sources): Changes {
     const removed = listedVersions(edits?.removed ?? []);
     const isSole = (tag: Version) => removed.filter((it) => it.name === tag.name).length === 1;
     const former = replaced.length > 0 ? replaced : removed.filter(isSole);
-    const images = imageChanges(former, added);
+    const images = imageChanges(former, added).map(asSetInValues);
     return images.length === 0 ? change : { ...change, images: [...images, ...(change.images ?? [])].slice(0, imagesMax) };
   };
   return now.length === 0

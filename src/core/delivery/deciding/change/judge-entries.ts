@@ -1,0 +1,118 @@
+import { traitsOf } from "../../../destination/traits.ts";
+import { isOfSameRef, withReturns } from "../../../git/visits.ts";
+import { limits } from "../../../limits.ts";
+import { changesSince } from "../../../message/changes.ts";
+import { failureCells } from "../../../message/comment-row.ts";
+import { reportedRollout } from "../../../message/compose.ts";
+import { type Trouble, withCulprits, withHeldUp } from "../../../pull-requests/failures.ts";
+import type { Departure, Ledger, Moment } from "../../../pull-requests/ledger.ts";
+import { type Tying, withTies } from "../../../pull-requests/ties.ts";
+import { withTrouble } from "../../../pull-requests/trouble.ts";
+import { tagsAfterSuccess } from "../../../pull-requests/value-tags.ts";
+import { type Success, afterSuccess, momentOf, whileUnderWay, withLaterEdits } from "../../../pull-requests/words.ts";
+import type { Failure, Rollout, TargetBundles } from "../../../rollout/rollout.ts";
+import type { Journal } from "../../stream/journal.ts";
+import type { Knowledge } from "../knowledge.ts";
+import type { Pass } from "../pass.ts";
+import { followsBundles, signOf } from "./pull-request-news.ts";
+import { isShown, withValueTags } from "./versions.ts";
+
+export interface Following extends Pass {
+  /** Includes the rollout. */
+  readonly journal: Journal;
+  readonly knowledge: Knowledge;
+  readonly now: number;
+}
+
+/** Gives the words that follow from the rollout of Fleet's current commit. null: an answer is missing. */
+export function judgeEntries(arrived: Ledger, following: Following): Ledger | null {
+  const { rule, rollout, now } = following;
+  const { targetBundles, failure } = rollout;
+  const moment = momentOf(rollout.clusters, { commit: rollout.key.commit, ms: now });
+  const describe: Tying["describe"] = (names, bundles) => {
+    const now = names.flatMap((it) => targetBundles?.byName.get(it) ?? []);
+    const changes = changesSince({ bundles, touched: names }, new Map(now.map((it) => [it.facts.name, it])));
+    return withValueTags(changes, { rollout, ledger: arrived });
+  };
+  const tied = withTies(whileUnderWay(arrived, moment), {
+    rollout,
+    describe: traitsOf(rule.config.type).keepsRow ? describe : undefined,
+  });
+  const ran = withSuccesses(withTags(tied, rollout), moment, following);
+  if (ran === null || rollout.phase === "ready") return ran;
+  const ofWhole = failure && asTrouble({ ...rollout, failure }, now);
+  const ofBundles = failure !== null || followsBundles(rule) ? bundleTroubles(following) : [];
+  const blamed = withCulprits(ran, ofBundles.length > 0 || ofWhole === null ? ofBundles : [ofWhole], signOf(rule));
+  const held = ofWhole === null ? blamed : withHeldUp(blamed, ofWhole, signOf(rule));
+  return targetBundles?.isWritten === true ? withTrouble(held, targetBundles) : held;
+}
+
+/** A GitRepo whose bundle stays sick has no success. The tags of its other bundles go on all the same. */
+function withTags(ledger: Ledger, rollout: Rollout): Ledger {
+  const { phase, failure, bundles, targetBundles } = rollout;
+  const isBesideFailure = failure?.standingSinceMs !== undefined && bundles > 1 && targetBundles?.isSettled === true;
+  const tags = phase === "ready" || (isBesideFailure && isShown(rollout)) ? tagsAfterSuccess(ledger.tags, rollout) : ledger.tags;
+  return tags === ledger.tags ? ledger : { ...ledger, tags };
+}
+
+/** If the whole GitRepo is about to succeed, its entries wait for that, so that one message tells them all. */
+function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Ledger | null {
+  const { rule, rollout } = following;
+  const { phase, confirming, targetBundles } = rollout;
+  const isByBundle = followsBundles(rule);
+  const part =
+    phase !== "ready" && isByBundle && !confirming && targetBundles?.isSettled === true ? runningPart(targetBundles) : undefined;
+  if (phase !== "ready" && part === undefined) return ledger;
+  const departures = departuresTo(moment.commit, ledger, following);
+  if (departures === null) return null;
+  const success = { ...moment, ...part, targetBundles, isByBundle, departureFrom: (from: string) => departures.get(from) };
+  const ran = afterSuccess(ledger, success, signOf(rule));
+  return isByBundle && traitsOf(rule.config.type).keepsRow ? withLaterEdits(ran, part?.hasSettled, signOf(rule)) : ran;
+}
+
+function runningPart({ byName, leaving }: TargetBundles): Pick<Success, "hasSettled" | "failingBeside"> {
+  const runs = (name: string) => !leaving.has(name) && (byName.get(name)?.phase ?? "ready") === "ready";
+  const failing = [...byName].flatMap(([name, it]) => (it.phase === "failed" ? name : [])).sort();
+  return {
+    hasSettled: ({ impact, folders, bundles }) => impact === "own" && folders === undefined && bundles?.every(runs) === true,
+    failingBeside:
+      failing.length === 0 ? undefined : { count: failing.length, names: failing.slice(0, limits.namesInDescriptionMax) },
+  };
+}
+
+/** Empty for a GitRepo of one bundle, and for a failed Job, which concerns all bundles. */
+function bundleTroubles({ rule, rollout, now }: Following): readonly Trouble[] {
+  return [...(rollout.targetBundles?.byName ?? [])].flatMap(([name, { alone, isChanged }]) => {
+    if (!alone?.failure) return [];
+    const failure = traitsOf(rule.config.type).keepsRow
+      ? { ...failureCells(reportedRollout(alone)), isDrift: alone.failure.isOnlyModified }
+      : undefined;
+    return { ...asTrouble({ ...alone, failure: alone.failure }, now), bundle: { name, isChanged, failure } };
+  });
+}
+
+function asTrouble({ key, failure, former, clusters }: Rollout & { readonly failure: Failure }, now: number): Trouble {
+  const { standingSinceMs, causeCommit, hasOpenChange = false } = failure;
+  return {
+    ...momentOf(clusters, { commit: key.commit, ms: now }),
+    standingSinceMs,
+    causeCommit,
+    hasOpenChange,
+    isOfCommitAlone: former?.hasSettled === false,
+    failedNames: clusters.failedNames,
+  };
+}
+
+/** How Fleet came from each commit whose landings it has left. null: an answer is missing. */
+function departuresTo(commit: string, { entries }: Ledger, { journal, knowledge }: Following): Map<string, Departure> | null {
+  const order = withReturns(knowledge.relation, journal.visits);
+  const departures = new Map<string, Departure>();
+  for (const { leftWith: from, state } of entries) {
+    if (from === undefined || state.word === "rolledBack") continue;
+    const relation = order(from, commit);
+    if (relation === "unknownYet") return null;
+    const otherwise = isOfSameRef(journal.visits, from, commit) ? "rewrite" : "switch";
+    departures.set(from, { from, how: relation === "behind" ? "rollback" : otherwise });
+  }
+  return departures;
+}

@@ -1,0 +1,122 @@
+import { shortNaming } from "../../../fleet/bundle-name.ts";
+import { helmOpNameOf } from "../../../fleet/helm-op.ts";
+import { shortHash } from "../../../fleet/short-hash.ts";
+import { ofVariant } from "../../../fleet/version.ts";
+import type { BundleReport, BundlesReport, Content, Edit } from "../../../message/bundles-report.ts";
+import { reportedRollout } from "../../../message/compose.ts";
+import { wholeError } from "../../../message/for-history.ts";
+import { placedClusters } from "../../../message/placement.ts";
+import { type Entry, idOf, isEdited, isGreen } from "../../../pull-requests/ledger.ts";
+import type { Rollout, TargetBundle } from "../../../rollout/rollout.ts";
+import { mayBeOnTarget } from "../../../rollout/target-bundles.ts";
+import type { Draft } from "../pass.ts";
+import { signOf } from "./pull-request-news.ts";
+import { versionsByBundle } from "./versions.ts";
+
+type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
+
+export function reportBundles(draft: Draft, landings: BundlesReport["landings"]): BundlesReport | undefined {
+  const { rollout, ledger } = draft;
+  const { targetBundles, gitRepo } = rollout;
+  if (targetBundles === undefined || helmOpNameOf(gitRepo.name) !== null) return undefined;
+  const { byName, isWritten, isSettled, leaving } = targetBundles;
+  const bundles = sortedBundles(rollout);
+  const [shortNameOf, versionsOf] = [shortNaming(gitRepo), versionsByBundle(draft)];
+  const each = bundles.map((bundle): BundleReport => {
+    const { facts, record, phase, alone, isKnown, clusterCount } = bundle;
+    const { name, releaseName, releaseNamespace } = record;
+    const isLikeTarget =
+      clusterCount === rollout.clusters.total &&
+      (phase === "deploying" || (alone ?? rollout).clusters.offline === 0) &&
+      phase !== "failed";
+    return {
+      ...contentOf([bundle], draft),
+      names: { name, shortName: shortNameOf(name), releaseName, releaseNamespace },
+      versions: isKnown ? versionsOf(facts) : undefined,
+      rollout: alone
+        ? { ...reportedRollout(alone), phase }
+        : { phase, failure: null, clusters: targetBundles.countsOf([name]), waitingFor: [] },
+      error: wholeError(alone?.failure ?? null),
+      isUnready: isUnready(bundle),
+      clusters: isLikeTarget ? undefined : placedClusters(bundle.clusters(), gitRepo.namespace),
+    };
+  });
+  const count = isWritten ? byName.size : undefined;
+  const whole = contentOf(bundles, draft);
+  const edits = ledger.entries
+    .filter((it) => isGreen(it.state) && (it.content === "whole" || isEdited(it, ledger, signOf(draft.rule))))
+    .map(editOf);
+  return {
+    text: bundlesText(draft),
+    count,
+    isSettled,
+    hasVariants: bundles.some(hasVariants),
+    whole,
+    each,
+    leaving,
+    landings,
+    edits,
+  };
+}
+
+/** See `BundlesReport.text`. A report is worth no message of its own if the rollout's success is near. */
+export function bundlesText({ rollout, journal }: Sources): string | undefined {
+  const { targetBundles, phase, confirming, gitRepo } = rollout;
+  if (targetBundles?.isWritten !== true || confirming || helmOpNameOf(gitRepo.name) !== null) return undefined;
+  const bundles = sortedBundles(rollout);
+  const isSeveral = targetBundles.byName.size > 1;
+  if (phase === "deploying" && !isSeveral && !bundles.some(hasVariants)) return undefined;
+  // After a success, a bundle that is not ready for a moment is no news.
+  const hasRun = journal.turns.at(-1)?.outcome === "ran";
+  const stateOf = (it: TargetBundle) => [hasRun && it.phase === "deploying" ? "ready" : it.phase, isUnready(it), it.clusterCount];
+  return shortHash(JSON.stringify([targetBundles.leaving.size, bundles.map((it) => [stampOf([it]), isSeveral && stateOf(it)])]));
+}
+
+function sortedBundles({ targetBundles }: Rollout): readonly TargetBundle[] {
+  const bundles = [...(targetBundles?.byName.values() ?? [])].filter(mayBeOnTarget);
+  return bundles.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
+}
+
+function hasVariants({ record }: TargetBundle): boolean {
+  return record.digests !== undefined;
+}
+
+function isUnready({ phase, trouble, alone }: TargetBundle): boolean {
+  return phase === "deploying" && (trouble !== undefined || alone?.waitingFor[0]?.code === "Modified");
+}
+
+function contentOf(bundles: readonly TargetBundle[], draft: Sources): Content {
+  const [only] = bundles.length === 1 ? bundles : [];
+  return {
+    stamp: draft.rollout.targetBundles?.isWritten === true ? stampOf(bundles) : undefined,
+    hasOwnValues: bundles.some((it) => it.values?.from === "byTarget") || undefined,
+    groups: only && groupsOf(only),
+  };
+}
+
+/** A bundle that fails may never show its digest. Its revision then stands for that. */
+function stampOf(bundles: readonly TargetBundle[]): string | undefined {
+  if (bundles.some((it) => !it.isKnown && it.phase !== "failed")) return undefined;
+  const stamps = bundles.map(({ facts: { revision, digest = `:${revision}` } }) => `${revision}:${digest}`.split(":"));
+  if (stamps.length === 1) return stamps[0]?.join(":");
+  const hashOf = (index: number) =>
+    stamps.some((it) => it[index] === "") ? "" : shortHash(stamps.map((it) => it[index]).join());
+  return [0, 1, 2].map(hashOf).join(":");
+}
+
+function groupsOf({ facts: { byVariant }, clusters }: TargetBundle): Content["groups"] {
+  if (byVariant === undefined) return undefined;
+  const listed = clusters().toSorted((one, other) => (one.name < other.name ? -1 : 1));
+  const alike = [...Map.groupBy(listed, (it) => JSON.stringify(ofVariant(byVariant, it.variant) ?? [])).values()];
+  return alike
+    .sort((one, other) => one.length - other.length)
+    .map((group, index) => ({
+      versions: ofVariant(byVariant, group[0]?.variant ?? "") ?? [],
+      clusters: index === alike.length - 1 ? undefined : group.map((it) => it.name),
+    }));
+}
+
+function editOf(entry: Entry): Edit {
+  const { isSuperseded, by = [] } = entry.state;
+  return { id: idOf(entry), by: (isSuperseded ? by[0] : entry.changedBy) ?? "", isSuperseded };
+}

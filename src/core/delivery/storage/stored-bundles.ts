@@ -1,0 +1,51 @@
+import * as z from "zod";
+import { isSameValue } from "../../fleet/same-record.ts";
+import type { SeenBundle } from "../../pull-requests/ledger.ts";
+import { deflated, inflated } from "./deflated.ts";
+import { storedVersion } from "./stored-message.ts";
+
+export const bundleFacts = z.object({
+  name: z.string(),
+  revision: z.string(),
+  digest: z.string().optional(),
+  formerDigest: z.string().optional(),
+  byVariant: z.record(z.string(), z.array(storedVersion)).optional(),
+  chartVersion: z.string().optional(),
+  versions: z.array(storedVersion).optional(),
+  sourceLabels: z.record(z.string(), z.string()).optional(),
+  keepsResources: z.literal(true).optional(),
+} satisfies Record<keyof SeenBundle, z.ZodType>);
+
+/** A longer list is packed, in a field that earlier releases pass over. */
+export const plainBundlesMax = 4;
+
+/** Room for some 2,000 bundles with a version each. A stream has two such lists at most, and the API server refuses it at 256 KiB. */
+const packedLengthMax = 65_536;
+
+export const packedBundles = z.string().transform(inflated).pipe(z.array(bundleFacts));
+
+/** Every save serializes each stream of a Delivery, and most lists have not changed. */
+const packed = new WeakMap<readonly SeenBundle[], string | undefined>();
+
+/** A list that is too long loses its versions. undefined if that is not enough. Either shows only in the rollout after a restart. */
+export function packBundles(bundles: readonly SeenBundle[]): string | undefined {
+  const fitting = (list: readonly SeenBundle[]) => [deflated(list)].find((it) => it.length <= packedLengthMax);
+  const slim = ({ versions: _versions, byVariant: _byVariant, ...it }: SeenBundle) => it;
+  if (!packed.has(bundles)) packed.set(bundles, fitting(bundles) ?? fitting(bundles.map(slim)));
+  return packed.get(bundles);
+}
+
+type Bundles = readonly SeenBundle[] | undefined;
+
+/** A ledger's bundles are nearly always those of the last success. Only the others are stored, and one that is gone has no revision. */
+export function differenceTo(base: Bundles, bundles: readonly SeenBundle[]): readonly SeenBundle[] {
+  const [known, names] = [new Map(base?.map((it) => [it.name, it])), new Set(bundles.map((it) => it.name))];
+  const gone = [...known.keys()].filter((it) => !names.has(it)).map((name) => ({ name, revision: "" }));
+  return [...bundles.filter((it) => !isSameValue(it, known.get(it.name))), ...gone];
+}
+
+export function withDifference(base: Bundles, difference: Bundles): Bundles {
+  if (difference === undefined) return base;
+  const all = new Map([...(base ?? []), ...difference].map((it) => [it.name, it]));
+  return [...all.values()].filter((it) => it.revision !== "").sort((one, other) => (one.name < other.name ? -1 : 1));
+}

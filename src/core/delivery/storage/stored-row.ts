@@ -1,0 +1,30 @@
+import * as z from "zod";
+import type { CommentRow } from "../../message/comment-row.ts";
+import { type Shape, namedPullRequest, storedChanges } from "./stored-message.ts";
+
+const [text, number] = [z.string(), z.number()];
+const texts = z.array(text);
+
+export const storedRow = z.looseObject({
+  gitRepo: text,
+  target: text,
+  state: z.enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten"]),
+  commit: text,
+  rolledBackTo: text,
+  headline: text.optional(),
+  isDrift: z.literal(true).optional(),
+  isSwitched: z.literal(true).optional(),
+  owners: z.array(number).optional(),
+  changes: storedChanges.optional(),
+  previewOf: namedPullRequest.optional(),
+  ready: number,
+  total: number,
+  offline: number,
+  failed: number,
+  failedNames: texts,
+  failureMessage: text,
+  changed: z.boolean(),
+  updatedMs: number,
+} satisfies Shape<
+  Omit<CommentRow, "deployedAs" | "sharedWith" | "by" | "isUnderWay" | "hasLaterChanges" | "remarks" | "isAlarming" | "link">
+>);

@@ -1,0 +1,38 @@
+import type { Fate, Message } from "../../message/message.ts";
+import { type Journal, type SeenCommit, isOpen } from "./journal.ts";
+
+// What the receiver shows for each commit of a journal.
+
+/** The fates that replace an outcome with another one. */
+const turningFates: ReadonlySet<Fate["fate"]> = new Set<Fate["fate"]>(["deployed", "ran", "failed", "rolledBack"]);
+
+/**
+ * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
+ * that gets another outcome by it. The commit's own "ended" is reset only if the message may leave it pending.
+ */
+export function withStatesInDoubt(
+  journal: Journal,
+  commit: string,
+  { fates, mayLeavePending }: Pick<Message, "fates"> & { readonly mayLeavePending: boolean },
+): Journal {
+  const turning = new Set(fates.filter(({ fate }) => turningFates.has(fate)).map((it) => it.commit));
+  const rolledBack = new Set(fates.filter(({ fate }) => fate === "rolledBack").map((it) => it.commit));
+  const turns = journal.turns.map((it): SeenCommit => {
+    if (isOpen(it) && !(it.outcome === "failed" && rolledBack.has(it.commit))) return it;
+    if (it.commit === commit) return mayLeavePending || it.shows !== "ended" ? { ...it, shows: "unknown" } : it;
+    if (!turning.has(it.commit)) return it;
+    // Its own failure is being replaced, so a red mark on it must no longer be taken for that failure.
+    return { ...it, shows: "unknown", outcome: it.outcome === "failed" ? "open" : it.outcome };
+  });
+  return turns.some((it, index) => it !== journal.turns[index]) ? { ...journal, turns } : journal;
+}
+
+/** Records the state that the receiver now shows for each commit in `states`. */
+export function withShownStates(journal: Journal, states: ReadonlyMap<string, SeenCommit["shows"]>): Journal {
+  return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: states.get(it.commit) ?? it.shows })) };
+}
+
+/** Forgets the shown states: the marks no longer apply, or a leftover closes them. */
+export function withoutShownStates(journal: Journal): Journal {
+  return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: "" })) };
+}

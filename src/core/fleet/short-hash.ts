@@ -1,0 +1,8 @@
+import { hash } from "node:crypto";
+
+/** The length of `shortHash`. It is compared with few others, such as the lines of one file, so 24 bits are enough. */
+export const hashLength = 4;
+
+export function shortHash(text: string): string {
+  return hash("sha256", text, "base64url").slice(0, hashLength);
+}

@@ -1,0 +1,105 @@
+import {
+  type Entry,
+  type Ledger,
+  type Moment,
+  type OwnFailure,
+  changesNoBundle,
+  hasLeft,
+  isCertain,
+  isGreen,
+  isOpen,
+  mayHaveChanged,
+  withEntries,
+} from "./ledger.ts";
+import { namesBeside, said } from "./words.ts";
+
+/** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
+export const unhealthyAfterSuccessMs = 3_600_000;
+
+export interface Trouble extends Moment {
+  /** Set if the trouble is not the doing of Fleet's commit: when it began. */
+  readonly standingSinceMs: number | undefined;
+  /** The commit that had last changed what fails, if Fleet's objects show it. */
+  readonly causeCommit: string | undefined;
+  /** True if the commit's own change is in what fails, and so may be broken too. */
+  readonly hasOpenChange: boolean;
+  /** True if every cluster runs the commit before, which may count as deployed in a moment. */
+  readonly isOfCommitAlone: boolean;
+  readonly failedNames: readonly string[];
+  /** Set if this is the failure of one bundle among several. `isChanged`: its ids have changed with the commit. */
+  readonly bundle?: { readonly name: string; readonly isChanged: boolean; readonly failure?: OwnFailure | undefined };
+}
+
+/** Finds the entries that have failed. `troubles` has the failure of each bundle that fails, or else that of the whole rollout. */
+export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], sign: string): Ledger {
+  return troubles.reduce((before, trouble) => {
+    const { commit, ms, ready, total, offline, bundle } = trouble;
+    const culprits = culpritsOf(before, trouble);
+    return withEntries(before, (entry) => {
+      const { state, ran } = entry;
+      if (!culprits.includes(entry)) return entry;
+      const failure = bundle?.failure && { ...bundle.failure, isDrift: ran && bundle.failure.isDrift };
+      // A failure that spreads is no news of its own. It goes out with the next update of the rollout's text.
+      const hasSpread = failure !== undefined && failure.failed > (state.failure?.failed ?? Infinity);
+      if (state.word === "failed") return hasSpread ? { ...entry, state: { ...state, ready, total, failure } } : entry;
+      const words = { word: "failed", hasFailed: true, sharedWith: namesBeside(entry, culprits, sign), failure } as const;
+      return said(entry, { commit, ms, ready, total, offline, ...words }, ledger.version + 1);
+    });
+  }, ledger);
+}
+
+/** The rollout of the ledger's commit fails. The entries that are still open after `withCulprits` are held up by that. */
+export function withHeldUp(ledger: Ledger, trouble: Trouble, sign: string): Ledger {
+  const { commit, ms, ready, total, offline, standingSinceMs, hasOpenChange } = trouble;
+  const present = presentIn(ledger, trouble);
+  const culprits = present.filter(
+    ({ state, bundles }) => state.word === "failed" && (bundles === undefined || state.commit === commit),
+  );
+  return withEntries(ledger, (entry) => {
+    const { word, hasFailed } = entry.state;
+    const isStanding = standingSinceMs !== undefined;
+    if (word !== "open" || !present.includes(entry) || !(isStanding || mayHaveChanged(entry))) return entry;
+    const cause = isStanding
+      ? { hasFailed: (hasOpenChange && entry.bundles === undefined) || hasFailed }
+      : { hasFailed, by: namesBeside(entry, culprits, sign) };
+    return said(entry, { commit, ms, ready, total, offline, word: "heldUp", ...cause }, ledger.version + 1);
+  });
+}
+
+function presentIn({ entries }: Ledger, { isOfCommitAlone, commit }: Trouble): readonly Entry[] {
+  return entries.filter((it) => !hasLeft(it) && (!isOfCommitAlone || it.cameWith === commit));
+}
+
+function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
+  const { bundle, commit, standingSinceMs } = trouble;
+  const present = presentIn(ledger, trouble);
+  // Fleet deploys a bundle again for another variant's files, and that can fail too.
+  const isRedeployed = standingSinceMs === undefined && bundle?.isChanged === true;
+  const isTied = ({ bundles }: Entry) => bundle === undefined || bundles?.includes(bundle.name) !== false;
+  const tied = present.filter((it) => isTied(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
+  const lastChange = tied.findLast((it) => it.impact === "own")?.cameWith ?? "";
+  const suspects = tied.filter(suspicion(bundle === undefined ? ledger : { entries: tied, lastChange }, trouble));
+  // A file outside all apps may be shared. Beside a change in the bundle's own folder, it is the less likely cause.
+  const changing = suspects.filter((it) => !changesNoBundle(it));
+  const likeliestFirst = [changing.filter(isCertain), changing.filter((it) => it.place === "inside"), changing];
+  return likeliestFirst.find((it) => it.length > 0) ?? suspects;
+}
+
+/** Returns a test for the entries that may have caused the trouble. */
+function suspicion({ entries, lastChange }: Pick<Ledger, "entries" | "lastChange">, trouble: Trouble): (entry: Entry) => boolean {
+  const { commit, standingSinceMs, causeCommit, failedNames } = trouble;
+  const isStanding = standingSinceMs !== undefined;
+  const cause = causeCommit ?? (isStanding ? "" : lastChange);
+  // Changes that first ran together cannot be told apart by what happens afterwards.
+  const ranMs = entries.findLast((it) => it.cameWith === cause && it.impact === "own")?.ran?.ms ?? -Infinity;
+  const isSoon = (standingSinceMs ?? trouble.ms) - ranMs <= unhealthyAfterSuccessMs;
+  return (entry) => {
+    if (!mayHaveChanged(entry)) return false;
+    const { state, cameWith, ran } = entry;
+    const hasRun = isGreen(state) || (state.word === "failed" && ran !== undefined);
+    if (hasRun) return (isSoon && ran?.ms === ranMs) || failedNames.some((it) => state.offline?.names.includes(it));
+    if (!isOpen(state)) return false;
+    if (isStanding) return cameWith === cause;
+    return state.word !== "heldUp" || cameWith === commit;
+  };
+}

@@ -1,0 +1,81 @@
+import { hashLength } from "../fleet/short-hash.ts";
+import type { Block } from "../git/landing.ts";
+
+// A file can have the same line under several keys. The numbers of a change's lines say whether a later diff means them.
+
+/** By the hash of a file: its changed blocks. null if they are not known, or several commits have changed the file. */
+export type Blocks = ReadonlyMap<string, readonly Block[] | null>;
+
+/** Lines that a change added. The length is 0 where it only removed some. */
+interface Span {
+  readonly file: string;
+  readonly line: number;
+  readonly length: number;
+  /** True while the lines are known to stand there. Otherwise this is where they stood last. */
+  readonly isFollowed: boolean;
+}
+
+/** A change in more places has no spans, and its lines are only counted. */
+const spansMax = 12;
+
+/** The spans of a change in its own commit, as text. The numbers of a diff that was made on another branch cannot be followed. */
+export function spansOf(blocks: Blocks, { isFollowed }: Pick<Span, "isFollowed">): string | undefined {
+  const spans = [...blocks].flatMap(([file, own]) =>
+    (own ?? []).map((it, index, all) => ({ file, line: it.line + growthOf(all.slice(0, index)), length: it.added, isFollowed })),
+  );
+  return spans.length > spansMax ? undefined : textOf(spans);
+}
+
+/** How a later diff lies to the lines of a change. */
+export interface Meeting {
+  readonly spans: string | undefined;
+  /** The files in which the diff is known to leave the change alone. */
+  readonly apart: ReadonlySet<string>;
+  /** False if, in some file, the diff is elsewhere than the change was last known to be. */
+  readonly isInPlace: boolean;
+  /** True if the diff is known to remove a line that the change added. */
+  readonly removesLine: boolean;
+  /** True if the diff puts other lines where the change's lines stood. */
+  readonly replacesLine: boolean;
+}
+
+/** `isNext`: the diff was made against the commit in which the spans are measured. */
+export function meetingOf(text: string | undefined, blocks: Blocks, isNext: boolean): Meeting {
+  const met = spansIn(text).map((span) => {
+    const own = blocks.get(span.file);
+    const end = span.line + span.length;
+    const near = own?.filter((it) => it.line <= end && it.line + it.removed >= span.line);
+    const within = near?.filter((it) => span.length === 0 || (it.line < end && it.line + it.removed > span.line)) ?? [];
+    const isExact = span.isFollowed && isNext && own !== null;
+    const line = span.line + (isExact ? growthOf(own?.filter((it) => it.line < span.line && !within.includes(it)) ?? []) : 0);
+    const moved = own === undefined ? span : { ...span, line, isFollowed: isExact && within.length === 0 };
+    const removing = within.filter((it) => span.length > 0 && it.removed > 0);
+    return { moved, isExact, isFar: near?.length === 0, removing };
+  });
+  const byFile = [...Map.groupBy(met, (it) => it.moved.file)];
+  // A line that was only removed can come back anywhere.
+  const apart = byFile.filter(([, all]) => all.every((it) => it.isExact && it.isFar && it.moved.length > 0));
+  return {
+    spans: textOf(met.map((it) => it.moved)),
+    apart: new Set(apart.map(([file]) => file)),
+    isInPlace: byFile.every(([, all]) => all.some((it) => !it.isFar)),
+    removesLine: met.some((it) => it.isExact && it.removing.length > 0),
+    replacesLine: met.some((it) => it.removing.some((block) => block.added > 0)),
+  };
+}
+
+function growthOf(blocks: readonly Block[]): number {
+  return blocks.reduce((sum, it) => sum + it.added - it.removed, 0);
+}
+
+/** `FILE` and `LINE+LENGTH` for each span, with `~` in place of `+` once it is not followed. */
+function textOf(spans: readonly Span[]): string | undefined {
+  return spans.map((it) => `${it.file}${it.line}${it.isFollowed ? "+" : "~"}${it.length}`).join(" ") || undefined;
+}
+
+function spansIn(text: string | undefined): readonly Span[] {
+  return (text?.split(" ") ?? []).map((word) => {
+    const [line, length] = word.slice(hashLength).split(/[+~]/);
+    return { file: word.slice(0, hashLength), line: Number(line), length: Number(length), isFollowed: word.includes("+") };
+  });
+}

@@ -1,0 +1,126 @@
+import { bundleNameOf } from "../fleet/bundle-name.ts";
+import { isSameValue } from "../fleet/same-record.ts";
+import type { Changes } from "../rollout/bundle-changes.ts";
+import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../rollout/rollout.ts";
+import { mayBeOnTarget } from "../rollout/target-bundles.ts";
+import { type Place, anyFolder, isCleared, isUndeployed, nearest, withParents } from "./folders.ts";
+import { type Entry, type Ledger, type SeenBundle, hasLeft, withEntries } from "./ledger.ts";
+
+// Fleet says which bundles have changed, and git says whose change that was. A lone landing gets every changed bundle. Among
+// several, the names of their folders decide, by the same rule as for a whole GitRepo (impacts.ts).
+
+/** A landing that changes more bundles counts for all. Each stream stores the names. */
+const tiesMax = 200;
+
+export interface Tying {
+  readonly rollout: Rollout;
+  /** Set if the entries are to keep what happened to their bundles. `before` has those that were there. */
+  readonly describe?: ((names: readonly string[], before: readonly BundleFacts[]) => Changes) | undefined;
+}
+
+type Ties = Pick<Entry, "bundles" | "isShared">;
+
+/** Ties the new entries to bundles. That is done again at each look, until Fleet has shown all that the commit does. */
+export function withTies(ledger: Ledger, { rollout, describe }: Tying): Ledger {
+  const { targetBundles, phase } = rollout;
+  if (targetBundles?.isWritten !== true) return ledger;
+  const before = new Map(ledger.bundles?.map((it) => [it.name, it]));
+  const revised = [...targetBundles.byName.values()].filter((it) => it.facts.revision !== before.get(it.facts.name)?.revision);
+  const isFinal = phase === "ready" || (targetBundles.isSettled && (phase === "failed" || revised.every((it) => it.isKnown)));
+  const fresh = ledger.entries.filter((it) => it.folders !== undefined && it.impact !== "none" && !hasLeft(it));
+  const ties = tiesOf(fresh, { rollout, targetBundles, before, revised: ledger.bundles === undefined ? [] : revised });
+  const tied = withEntries(ledger, (entry) => {
+    if (entry.folders === undefined) return entry;
+    const { bundles, isShared } = ties.get(entry) ?? {};
+    const isListed = bundles !== undefined && bundles.length > 0 && ledger.bundles !== undefined && entry.number !== 0;
+    const changes = isListed
+      ? describe?.(
+          bundles,
+          bundles.flatMap((it) => before.get(it) ?? []),
+        )
+      : undefined;
+    if (!isFinal && isSameValue([bundles, isShared, changes], [entry.bundles, entry.isShared, entry.changes])) return entry;
+    return { ...entry, bundles, isShared, changes, ...(isFinal && { folders: undefined }) };
+  });
+  const bundles = isFinal ? seenBundles(targetBundles, before) : ledger.bundles;
+  return isSameValue(bundles, ledger.bundles) ? tied : { ...tied, bundles };
+}
+
+function seenBundles({ byName }: TargetBundles, before: ReadonlyMap<string, SeenBundle>): readonly SeenBundle[] {
+  const seen = [...byName.values()].filter(mayBeOnTarget).map(({ facts, phase }) => {
+    const formerDigest = phase === "ready" ? undefined : formerDigestOf(facts, before.get(facts.name));
+    return formerDigest === undefined ? facts : { ...facts, formerDigest };
+  });
+  return seen.sort((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+/** undefined unless the bundle is known to have left that digest. */
+export function formerDigestOf({ revision, digest }: BundleFacts, seen: SeenBundle | undefined): string | undefined {
+  const former = seen?.revision === revision ? seen.formerDigest : seen?.digest;
+  return digest === undefined || digest === former ? undefined : former;
+}
+
+interface Comparison {
+  readonly rollout: Rollout;
+  readonly targetBundles: TargetBundles;
+  readonly before: ReadonlyMap<string, SeenBundle>;
+  /** The Bundles that Fleet has written anew. A cluster that joins or leaves does not do that, and so changes no bundle. */
+  readonly revised: readonly TargetBundle[];
+}
+
+function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<Entry, Ties> {
+  if (entries.length === 0) return new Map();
+  const { rollout, targetBundles, before, revised } = comparison;
+  const { byName } = targetBundles;
+  const changed = [
+    ...revised.filter((it) => hasChanged(it, before.get(it.facts.name))).map((it) => it.facts.name),
+    ...[...before.keys()].filter((it) => !byName.has(it)),
+  ];
+  const names = new Set([...byName.keys(), ...before.keys()]);
+  const files = entries.map((entry) => ({ entry, ...placesAmong(entry, { gitRepo: rollout.gitRepo.name, names }) }));
+  const closest = new Map(changed.map((name) => [name, nearest(files.map((it) => it.placeIn(name)))]));
+  // The fix of a Job that failed may change no bundle, and its author still waits for the outcome.
+  const mayClear =
+    (changed.length > 0 || revised.some((it) => it.isChanged)) &&
+    entries.every((it) => it.state.hasFailed !== true || it.bundles !== undefined);
+  const tiesFor = ({ entry, named, placeIn }: (typeof files)[number]): Ties => {
+    const own = changed.filter((it) => !isCleared(placeIn(it), closest.get(it) ?? "unclear"));
+    const hasRival = (name: string) => files.some((it) => it.entry.marks !== entry.marks && it.placeIn(name) === "inside");
+    const isOwn = (name: string) => placeIn(name) === "inside" && !(differsByTarget(byName.get(name)) && hasRival(name));
+    const isShared = (entries.length > 1 && own.length > 0 && !own.some(isOwn)) || undefined;
+    if (own.length === 0 && mayClear) return { bundles: [] };
+    return { bundles: names.size === 1 || own.length > tiesMax ? undefined : own.length > 0 ? own : named, isShared };
+  };
+  return new Map(files.map((it) => [it.entry, tiesFor(it)]));
+}
+
+/** The ids also show a change that was taken back meanwhile. Where clusters read different files, they show too much. */
+function hasChanged(bundle: TargetBundle, before: SeenBundle | undefined): boolean {
+  const { facts, record, isChanged } = bundle;
+  if (before === undefined) return mayBeOnTarget(bundle);
+  return facts.digest === undefined || facts.digest !== before.digest || (isChanged && record.digests === undefined);
+}
+
+/** True if a file of the bundle may be meant for other clusters only. */
+function differsByTarget(bundle: TargetBundle | undefined): boolean {
+  return bundle?.record.digests !== undefined || bundle?.record.gitValues === "byTarget";
+}
+
+/** Where an entry's files lie for each bundle. `named`: the bundles that have its files, if each file is in one. */
+function placesAmong({ folders = [], place }: Entry, { gitRepo, names }: { gitRepo: string; names: ReadonlySet<string> }) {
+  // A bundle also has the files of the bundles below it.
+  const holdersOf = (folder: string) =>
+    (folder === anyFolder ? [] : ["", ...withParents(folder)])
+      .map((it) => bundleNameOf(gitRepo, it))
+      .filter((it) => names.has(it));
+  const holders = folders.flatMap((folder) => [holdersOf(folder)].filter((it) => it.length > 0 || !isUndeployed(folder)));
+  const inside = new Set(holders.flat());
+  const around = new Set(holders.map((it) => (it.length === 0 ? "" : `${it.at(-1)}-`)));
+  const placeIn = (name: string): Place => {
+    if (names.size === 1) return place;
+    if (inside.has(name)) return "inside";
+    if ([...around].some((it) => name.startsWith(it))) return "unclear";
+    return holders.length > 0 || place === "elsewhere" ? "elsewhere" : "nowhere";
+  };
+  return { placeIn, named: inside.size === 0 || around.has("") ? undefined : [...inside] };
+}

@@ -1,0 +1,55 @@
+import type { TargetBundle, TargetBundles } from "../rollout/rollout.ts";
+import { type Entry, type Ledger, type TroubledBundle, hasLeft, isOpen, withEntries } from "./ledger.ts";
+import { formerDigestOf } from "./ties.ts";
+
+// A change that was in trouble needs evidence to turn green: its lines must be there, and must not have been switched off.
+
+/** Of a change that breaks more bundles, only these are watched. */
+const troubledMax = 10;
+
+/** Notes the trouble of each bundle on the entries that wait for it. Nobody is told. */
+export function withTrouble(ledger: Ledger, { byName }: TargetBundles): Ledger {
+  const troubled = [...byName.values()].filter((it) => it.trouble !== undefined);
+  if (troubled.length === 0) return ledger;
+  const noteOf = (bundle: TargetBundle): TroubledBundle => {
+    const { facts, trouble: { cluster = "", isStanding = false } = {} } = bundle;
+    const formerDigest = formerDigestOf(
+      facts,
+      ledger.bundles?.find((it) => it.name === facts.name),
+    );
+    return { name: facts.name, cluster, resourceCount: isStanding ? 0 : (resourcesOn(cluster, bundle) ?? 0), formerDigest };
+  };
+  return withEntries(ledger, (entry) => {
+    const { state, bundles, impact, troubled: noted = [] } = entry;
+    if (!isOpen(state) || impact !== "own" || hasLeft(entry)) return entry;
+    const isOwn = (it: TargetBundle) =>
+      bundles?.includes(it.facts.name) ?? (byName.size === 1 || it.trouble?.isStanding === false);
+    const found = troubled.filter((it) => isOwn(it) && noted.every(({ name }) => name !== it.facts.name));
+    const added = found.slice(0, troubledMax - noted.length).map(noteOf);
+    return added.length === 0 ? entry : { ...entry, troubled: [...noted, ...added], state: { ...state, hasFailed: true } };
+  });
+}
+
+/** True if a bundle that was in trouble with the change is gone, has lost resources, or is as it was before. */
+export function maySwitchOff({ troubled = [] }: Entry, { byName }: TargetBundles): boolean {
+  return troubled.some(({ name, cluster, resourceCount, formerDigest }) => {
+    const bundle = byName.get(name);
+    if (bundle?.isOnTarget !== true) return true;
+    return (
+      (resourcesOn(cluster, bundle) ?? Infinity) < resourceCount ||
+      (formerDigest !== undefined && bundle.facts.digest === formerDigest)
+    );
+  });
+}
+
+function resourcesOn(cluster: string, bundle: TargetBundle): number | undefined {
+  return bundle.clusters().find((it) => it.key === cluster)?.resourceCount;
+}
+
+/** A rollout was in trouble while the git host could not be asked, and Fleet has gone on. Nobody is told, but green needs evidence now. */
+export function afterUnseenFailure(ledger: Ledger): Ledger {
+  return withEntries(ledger, (it) => {
+    const isSuspect = it.state.word === "open" && it.impact === "own" && it.bundles === undefined && it.state.hasFailed !== true;
+    return isSuspect ? { ...it, state: { ...it.state, hasFailed: true } } : it;
+  });
+}

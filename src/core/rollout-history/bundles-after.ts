@@ -1,0 +1,132 @@
+import { limits } from "../limits.ts";
+import type { BundleNames, BundleReport, Content } from "../message/bundles-report.ts";
+import type { ForHistory } from "../message/for-history.ts";
+import type { Message } from "../message/message.ts";
+import { progress } from "../message/progress.ts";
+import { writeSentence } from "../message/sentence.ts";
+import { boundedBundles } from "./bounded.ts";
+import { historyOfBundle } from "./bundle-history.ts";
+import { messageAbout } from "./bundle-message.ts";
+import { differenceOf, hasOwnFailure, isRepeat } from "./content-after.ts";
+import { withLateMoves } from "./late-moves.ts";
+import { movesIn } from "./moves.ts";
+import type { BundleHistory, RolloutHistory } from "./rollout-history.ts";
+import { detailsOf } from "./rollouts-after.ts";
+import { type Told, stateAfter } from "./state-after.ts";
+
+// Each of several bundles has a history of its own. It is told what the GitRepo's would be told, if that had only this bundle.
+
+/** A GitRepo with more bundles is shown as one app. */
+export const bundlesMax = 3_000;
+
+interface Whole {
+  readonly before: RolloutHistory | null;
+  readonly after: RolloutHistory;
+}
+
+export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bundle" | "bundleCount" | "bundles"> {
+  const { bundle, bundleCount, bundles } = whole.before ?? {};
+  const { message } = told;
+  const report = message.forHistory?.bundles;
+  const reported = new Set([...(report?.each.map((it) => it.names.name) ?? []), ...(report?.leaving ?? [])]);
+  const isGone = (it: BundleHistory) => !reported.has(it.bundle.name) && it.deletedMs === undefined;
+  const after = (own: BundleHistory, news: Message) =>
+    bundleAfter(own, { whole, told: { ...told, message: news }, names: own.bundle });
+  if (report?.count === undefined) {
+    // A GitRepo that is deleted takes its bundles along. So does a Job that fails after it has deleted some.
+    const takesAlong = message.event === "GitRepoRemoved" || (report !== undefined && message.rollout.phase === "failed");
+    return { bundle, bundleCount, bundles: bundles?.flatMap((it) => (takesAlong && isGone(it) ? after(it, message) : it)) };
+  }
+  const { count, each, isSettled } = report;
+  if (count < 2) return { bundle: each[0]?.names, bundleCount: undefined, bundles: undefined };
+  if (count > bundlesMax) return { bundle: undefined, bundleCount: count, bundles: undefined };
+  // A GitRepo's only bundle keeps its past when a second one comes.
+  const known = new Map(
+    (bundles ?? (whole.before && bundle ? [ownPartOf(whole.before, bundle)] : [])).map((it) => [it.bundle.name, it]),
+  );
+  const isFirstLook = known.size === 0;
+  const present = each.flatMap((it) => {
+    const own = known.get(it.names.name);
+    known.delete(it.names.name);
+    return reportedAfter(own, it, { whole, told, isFirstLook });
+  });
+  const others = [...known.values()].flatMap((it) =>
+    isSettled && isGone(it) ? after(it, messageAbout(removalOf(it, message), { message, own: it, change: "some" })) : it,
+  );
+  return { bundle: undefined, bundleCount: count, bundles: boundedBundles([...present, ...others], message.createdMs) };
+}
+
+function reportedAfter(
+  own: BundleHistory | undefined,
+  report: BundleReport,
+  { whole, told, isFirstLook }: { whole: Whole; told: Told; isFirstLook: boolean },
+): readonly BundleHistory[] {
+  const { names, rollout, isUnready, clusters } = report;
+  const change = own === undefined && isFirstLook ? changeAtFirstLook(report, told.message) : changeOf(report, own, told.message);
+  const message = messageAbout(report, { message: told.message, own, change });
+  const isOpen = own === undefined ? rollout.clusters.total > 0 : ["deploying", "waiting"].includes(own.current.state);
+  // Every commit makes every bundle wait for Fleet. That is no rollout of one which it leaves alone.
+  const isLeftAlone = rollout.phase === "deploying" && change !== "some" && !isOpen;
+  const unreadyCause = isUnready ? writeSentence(progress(message.rollout), limits.summaryMax) : undefined;
+  if (isLeftAlone) return own === undefined ? [] : [{ ...own, unreadyCause }];
+  const found = own === undefined && change !== "some" ? withFormerChange(message, names.name, whole.before) : message;
+  return bundleAfter(own, { whole, told: { ...told, message: found }, names }, report).map((it) => ({
+    ...it,
+    clusters,
+    unreadyCause,
+  }));
+}
+
+function bundleAfter(
+  own: BundleHistory | undefined,
+  { whole, told, names }: { whole: Whole; told: Told; names: BundleNames },
+  content?: Content,
+): readonly BundleHistory[] {
+  const after = stateAfter(
+    own === undefined ? null : withLateMoves(historyOfBundle(own, whole.after), told.message),
+    told,
+    content,
+  );
+  const kept = after === null ? own : { ...ownPartOf(after, names), clusters: own?.clusters };
+  return kept === undefined ? [] : [kept];
+}
+
+function ownPartOf(history: RolloutHistory, bundle: BundleNames): BundleHistory {
+  const { stamp, hasOwnValues, knownSinceMs, current, running, deletedMs, rollouts } = history;
+  return { bundle, stamp, hasOwnValues, knownSinceMs, current, running, deletedMs, rollouts };
+}
+
+/** undefined while Fleet has not shown it. Other content under the same commit is found by `withOtherContent`. */
+function changeOf({ stamp, rollout }: BundleReport, own: BundleHistory | undefined, message: Message): ForHistory["change"] {
+  if (stamp === undefined) return undefined;
+  if (own?.stamp === undefined || own.deletedMs !== undefined) return "some";
+  if (isRepeat(message, own)) return "none";
+  const isRevised = stamp.split(":")[0] !== own.stamp.split(":")[0];
+  return differenceOf(own.stamp, stamp) !== "none" || (isRevised && hasOwnFailure(rollout)) ? "some" : "none";
+}
+
+/** There is no stamp to compare with yet. */
+function changeAtFirstLook({ names }: BundleReport, { forHistory, isRestated, relation }: Message): ForHistory["change"] {
+  const isTied = forHistory?.bundles?.landings.some((it) => it.bundles?.includes(names.name));
+  return isTied === true && isRestated !== true && relation !== "first" ? "some" : "none";
+}
+
+/** Takes a found bundle's last change from its GitRepo's rollouts, as far back as they list all bundles that they changed. */
+function withFormerChange(message: Message, name: string, whole: RolloutHistory | null): Message {
+  for (const rollout of whole?.rollouts ?? []) {
+    const { added = [], changed = [], addedCount = Infinity, changedCount = 0 } = rollout.changes ?? {};
+    const [lastChange, ...others] = movesIn(rollout).brought;
+    const isNamed = [...added, ...changed].some((it) => it.name === name);
+    const isSure = isNamed && others.length === 0 && rollout.mayLackPullRequests !== true && rollout.deployedMs !== undefined;
+    if (isSure)
+      return { ...message, forHistory: { ...detailsOf(message), lastChange: lastChange && { ...lastChange, headSha: "" } } };
+    if (isNamed || added.length + changed.length < addedCount + changedCount) break;
+  }
+  return message;
+}
+
+function removalOf({ bundle }: BundleHistory, { rollout }: Message): BundleReport {
+  const clusters = { ...rollout.clusters, total: 0, ready: 0, failed: 0, offline: 0 };
+  const ready = { phase: "ready", failure: null, clusters, waitingFor: [] } as const;
+  return { names: bundle, versions: [], rollout: ready, error: "", isUnready: false, clusters: undefined };
+}

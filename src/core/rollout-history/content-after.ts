@@ -1,0 +1,77 @@
+import type { Content } from "../message/bundles-report.ts";
+import type { Message, MessageRollout } from "../message/message.ts";
+import type { RolloutHistory } from "./rollout-history.ts";
+import { detailsOf } from "./rollouts-after.ts";
+
+// A commit does not always say whether the content is new. A forced update fetches another chart under the same commit, and
+// another stage's overlay gives new ids to the same files. The stamps of the bundles tell.
+
+/** How two stamps differ. Only a commit or a changed GitRepo gives another revision; a cluster that joins does not. */
+export function differenceOf(before: string, after: string): "none" | "options" | "files" {
+  const [one, other] = [before.split(":"), after.split(":")];
+  if (one[0] === other[0]) return "none";
+  if (one[1] !== other[1] && one[1] !== "" && other[1] !== "") return "files";
+  return one[2] === other[2] ? "none" : "options";
+}
+
+/** True if the message is about a commit that has had its outcome. */
+export function isRepeat({ rollout }: Message, { current }: Pick<RolloutHistory, "current">): boolean {
+  return current.commit === rollout.key.commit && current.state !== "deploying" && current.state !== "waiting";
+}
+
+export function hasOwnFailure({ failure }: Pick<MessageRollout, "failure">): boolean {
+  return failure !== null && failure.standingSinceMs === undefined;
+}
+
+/** Takes the change out of a message whose clusters read the same files as before. While that is not known, it waits. */
+export function withoutIdleChange(message: Message, before: RolloutHistory | null, { stamp }: Content = {}): Message {
+  const { rollout } = message;
+  if (before?.stamp === undefined || before.rollouts[0]?.commit === rollout.key.commit || hasOwnFailure(rollout)) return message;
+  if (stamp === undefined ? rollout.phase !== "deploying" : differenceOf(before.stamp, stamp) !== "none") return message;
+  const change = stamp === undefined ? undefined : "none";
+  return {
+    ...message,
+    rollout: { ...rollout, changed: false, changes: undefined },
+    forHistory: { ...detailsOf(message), change },
+  };
+}
+
+/** Makes other files under the same commit a rollout of their own. */
+export function withOtherContent(message: Message, before: RolloutHistory, { stamp }: Content): Message {
+  const { rollout } = message;
+  if (stamp === undefined || rollout.phase === "deploying" || !isRepeat(message, before)) return message;
+  if (differenceOf(before.stamp ?? stamp, stamp) !== "files") return message;
+  const { isRestated: _isRestated, ...news } = message;
+  return {
+    ...news,
+    event: rollout.phase === "ready" ? "GitRepoReady" : "GitRepoFailed",
+    rolledBackFrom: "",
+    rollout: { ...rollout, changes: undefined },
+    forHistory: { ...detailsOf(message), isOtherContent: true },
+  };
+}
+
+interface Step {
+  readonly before: RolloutHistory | null;
+  readonly message: Message;
+  readonly content: Content;
+}
+
+/** Notes the content that the next message is compared with, and which clusters have which versions. */
+export function withContent(after: RolloutHistory, { before, message, content }: Step): RolloutHistory {
+  const { current, running, rollouts } = after;
+  const isBegun = rollouts.length !== before?.rollouts.length;
+  // Until its outcome, a commit that has no rollout may still turn out to be a change.
+  const counts = content.stamp !== undefined && (message.rollout.phase !== "deploying" || rollouts[0]?.outcome === "deploying");
+  const known = counts
+    ? content
+    : { hasOwnValues: before?.hasOwnValues, ...(!isBegun && { stamp: before.stamp, groups: before.current.groups }) };
+  const { stamp, hasOwnValues, groups } = known;
+  return {
+    ...after,
+    stamp,
+    hasOwnValues,
+    current: { ...current, groups },
+    running: running && { ...running, groups: current.state === "deployed" ? groups : before?.running?.groups },
+  };
+}

@@ -1,0 +1,32 @@
+import type { Message } from "../message/message.ts";
+import { shortSha } from "../message/names.ts";
+import { numberText } from "./questions/recognised.ts";
+import type { PastRollout } from "./rollout-history.ts";
+
+/**
+ * Gives a failure that is older than the newest rollout to the rollout that caused it, as the comments do. The newest is then only
+ * held up, unless it `hadFailed` itself.
+ */
+export function withCause(
+  rollouts: readonly PastRollout[],
+  { rollout }: Message,
+  { hadFailed }: { readonly hadFailed: boolean },
+): readonly PastRollout[] {
+  const [newest, ...older] = rollouts;
+  if (rollout.failure === null || newest?.failure === undefined || newest.deployedMs !== undefined || hadFailed) return rollouts;
+  const { standingSinceMs: sinceMs = Infinity, causeCommit } = rollout.failure;
+  if (sinceMs >= newest.startedMs || causeCommit === newest.commit) return [{ ...newest, isHeldUp: undefined }, ...older];
+  const { failure } = newest;
+  const culprit = older.find((it) => it.commit === causeCommit && it.outcome !== "rolledBack");
+  const failed = (it: PastRollout): PastRollout =>
+    it !== culprit || (it.failure !== undefined && it.failure.untilMs === undefined)
+      ? it
+      : {
+          ...it,
+          outcome: it.deployedMs === undefined ? "failed" : "degraded",
+          failure: { ...failure, sinceMs: Math.max(sinceMs, it.deployedMs ?? 0) },
+        };
+  const name = culprit && ((culprit.lastChange && numberText(culprit.lastChange)) || shortSha(culprit.commit));
+  const cause = name === undefined ? failure.cause : `Held up by ${name}: ${failure.cause}`;
+  return [{ ...newest, isHeldUp: true, failure: { ...failure, cause } }, ...older.map(failed)];
+}

@@ -1,0 +1,66 @@
+import { gzipSync } from "node:zlib";
+import * as z from "zod";
+import type { PlacedCluster } from "../core/message/placement.ts";
+import type { BundleHistory, PastRollout } from "../core/rollout-history/rollout-history.ts";
+import { gunzipped } from "./packed-cells.ts";
+import { rolloutsAsJson, rolloutsOfJson } from "./packed-rollouts.ts";
+import { bundleNamesSchema, rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
+
+/*
+ * The text of `spec.bundles` is the JSON `[clusters, bundles]`, compressed with gzip, in base64. A bundle names its clusters by their
+ * places in the first list. Its rollouts are the JSON of packed-rollouts.ts as a text, which is parsed only when they are read.
+ */
+
+/** With the rest of a history, this stays below etcd's limit of 1.5 MB. 1,500 bundles take about a quarter of it. */
+const packedLengthMax = 700_000;
+const unpackedBytesMax = 16_777_216;
+
+const { shape } = rolloutHistorySpecSchema;
+const packedSchema = z.tuple([
+  shape.clusters.unwrap(),
+  z.array(
+    rolloutHistorySpecSchema
+      .pick({
+        stamp: true,
+        hasOwnValues: true,
+        knownSinceMs: true,
+        current: true,
+        running: true,
+        deletedMs: true,
+        rollouts: true,
+      })
+      .extend({ bundle: bundleNamesSchema, clusters: z.array(z.number()).optional(), unreadyCause: z.string().optional() }),
+  ),
+]);
+
+/** undefined if they do not fit. Readers then say that the bundles are not listed. */
+export function packBundles(bundles: readonly BundleHistory[]): string | undefined {
+  const places = new Map<string, number>();
+  const placeOf = (cluster: PlacedCluster) => {
+    const json = JSON.stringify(cluster);
+    return places.get(json) ?? places.set(json, places.size).size - 1;
+  };
+  const rows = bundles.map((it) => ({ ...it, clusters: it.clusters?.map(placeOf), rollouts: rolloutsAsJson(it.rollouts) }));
+  const json = Buffer.from(`[[${[...places.keys()].join()}],${JSON.stringify(rows)}]`);
+  const packed = gzipSync(json).toString("base64");
+  return json.length <= unpackedBytesMax && packed.length <= packedLengthMax ? packed : undefined;
+}
+
+/** undefined if the text is not one of `packBundles`, for example after a manual edit. */
+export function unpackBundles(packed: string): readonly BundleHistory[] | undefined {
+  try {
+    const [clusters, rows] = packedSchema.parse(JSON.parse(gunzipped(packed, unpackedBytesMax)));
+    return rows.map(({ rollouts: json, ...fields }) => {
+      let rollouts: readonly PastRollout[] | undefined;
+      return {
+        ...fields,
+        clusters: fields.clusters?.flatMap((it) => clusters[it] ?? []),
+        get rollouts() {
+          return (rollouts ??= rolloutsOfJson(json).rollouts);
+        },
+      };
+    });
+  } catch {
+    return undefined;
+  }
+}
