@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import { hasRealServer } from "./api-server.ts";
 import type { Figure, FigureResult } from "./figure.ts";
 import { aged } from "./figures/aged.ts";
+import { manyBundles, mostBundles } from "./figures/bundles.ts";
 import { burst, largeBurst } from "./figures/burst.ts";
 import { deadReceiver } from "./figures/dead-receiver.ts";
 import { latency } from "./figures/latency.ts";
@@ -33,6 +34,8 @@ const figures: readonly Figure[] = [
   monorepo,
   aged,
   history,
+  manyBundles,
+  mostBundles,
   scale,
   growth,
   start,

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { workload } from "../simulator/world/fleet-tree-of-files.ts";
 
 /** One GitRepo with one bundle, and the clusters that it goes to. */
 export interface Rollout {
@@ -6,6 +7,8 @@ export interface Rollout {
   readonly commit: string;
   readonly repo: string;
   readonly clusters: readonly string[];
+  /** For one of several bundles: its folder below `a`, and the tag that is all of its content. */
+  readonly part?: { readonly folder: string; readonly tag: string };
 }
 
 /** The progress of one cluster's agent with a bundle. */
@@ -96,17 +99,20 @@ export function job({ gitRepo: name, commit }: Rollout, { uid, generation }: { u
   };
 }
 
-export function bundle({ gitRepo: repoName, commit, clusters }: Rollout) {
+export function bundle({ gitRepo: repoName, commit, clusters, part }: Rollout) {
   const count = clusters.length;
+  const files = part && {
+    resources: [{ name: "main.yaml", content: workload("main", `registry.example.com/${part.folder}:${part.tag}`) }],
+  };
   return {
     apiVersion,
     kind: "Bundle",
     metadata: {
-      name: `${repoName}-a`,
+      name: bundleNameOf(repoName, part),
       namespace: workspace,
       labels: { "fleet.cattle.io/commit": commit, "fleet.cattle.io/repo-name": repoName },
     },
-    spec: { defaultNamespace: repoName, targets: [{ name: "all", clusterSelector: {} }] },
+    spec: { ...files, defaultNamespace: repoName, targets: [{ name: "all", clusterSelector: {} }] },
     status: {
       conditions: [condition("Ready")],
       display: { readyClusters: `${count}/${count}` },
@@ -120,18 +126,21 @@ export function bundle({ gitRepo: repoName, commit, clusters }: Rollout) {
 }
 
 /** An agent's report on a bundle. Stage `modified`: the bundle would be ready, but a live resource was changed. */
-export function bundleDeployment({ gitRepo: repoName, commit }: Rollout, cluster: string, stage: Stage) {
-  const content = `s-${createHash("sha256").update(`${repoName} ${commit}`).digest("hex").slice(0, 61)}`;
+export function bundleDeployment({ gitRepo: repoName, commit, part }: Rollout, cluster: string, stage: Stage) {
+  const content = `s-${createHash("sha256")
+    .update(`${repoName} ${part ? JSON.stringify(part) : commit}`)
+    .digest("hex")
+    .slice(0, 61)}`;
   const id = `${content}:${createHash("sha256").update(repoName).digest("hex")}`;
   const options = { defaultNamespace: repoName, helm: {} };
   return {
     apiVersion,
     kind: "BundleDeployment",
     metadata: {
-      name: `${repoName}-a`,
+      name: bundleNameOf(repoName, part),
       namespace: namespaceOf(cluster),
       labels: {
-        "fleet.cattle.io/bundle-name": `${repoName}-a`,
+        "fleet.cattle.io/bundle-name": bundleNameOf(repoName, part),
         "fleet.cattle.io/bundle-namespace": workspace,
         "fleet.cattle.io/cluster": cluster,
         "fleet.cattle.io/cluster-namespace": workspace,
@@ -196,4 +205,8 @@ export function notification(destinations: readonly unknown[], modified: "failur
 
 function condition(type: string) {
   return { type, status: "True", lastUpdateTime: time };
+}
+
+function bundleNameOf(repoName: string, part: Rollout["part"]): string {
+  return part === undefined ? `${repoName}-a` : `${repoName}-a-${part.folder}`;
 }

@@ -20,7 +20,7 @@ import {
   workspace,
 } from "./rollout-objects.ts";
 import { startProductOn } from "./world.ts";
-import { accepted, create, createNamespace, pathOf } from "./write-objects.ts";
+import { accepted, create, createNamespace, pathOf, pinTo } from "./write-objects.ts";
 
 export interface Scale {
   readonly gitRepos: number;
@@ -50,7 +50,7 @@ const withinMs = 280_000;
  */
 const jsonParts = new Map<string, readonly string[]>();
 
-interface Stand {
+export interface Stand {
   readonly api: FloodServer;
   readonly github: GitHubWorld;
   readonly gitHubUrl: string;
@@ -118,7 +118,7 @@ export function measureScaleFloor(scale: Scale): Promise<{ listMs: number; event
   });
 }
 
-async function withStand<T>(work: (stand: Stand) => Promise<T>): Promise<T> {
+export async function withStand<T>(work: (stand: Stand) => Promise<T>): Promise<T> {
   const api = await startFloodServer();
   const github = createGitHubWorld({ now: () => Date.now() });
   const face = await startGitHubApi(github);
@@ -163,14 +163,8 @@ async function prepare({ api: { client }, github, receiver }: Stand, rollouts: r
 async function moveOn({ api: { client }, github }: Stand, from: readonly Rollout[], to: readonly Rollout[]): Promise<void> {
   for (const [index, rollout] of to.entries()) {
     await push(github, rollout, [from[index]?.commit ?? ""]);
-    const object = gitRepo(rollout);
-    const { commit } = rollout;
-    const { body } = accepted(await client.patch(pathOf(object), { spec: { revision: commit } }));
-    const { metadata } = body as { metadata: { uid: string; generation: number } };
-    const status = { commit, pollingCommit: commit, observedGeneration: metadata.generation };
-    accepted(await client.patch(`${pathOf(object)}/status`, { status }));
-    await create(client, job(rollout, metadata));
-    accepted(await client.patch(pathOf(bundle(rollout)), { metadata: { labels: { "fleet.cattle.io/commit": commit } } }));
+    await pinTo(client, rollout);
+    accepted(await client.patch(pathOf(bundle(rollout)), { metadata: bundle(rollout).metadata }));
   }
 }
 
@@ -180,7 +174,7 @@ async function push(github: GitHubWorld, { gitRepo: name, commit }: Rollout, par
   await history.setBranch("main", commit);
 }
 
-function showReady(api: FloodServer, rollouts: readonly Rollout[]): void {
+export function showReady(api: FloodServer, rollouts: readonly Rollout[]): void {
   const clusters = rollouts[0]?.clusters ?? [];
   api.show(rollouts.length * clusters.length, (place) => objectAt(rollouts, place, "ready"));
 }
@@ -198,11 +192,11 @@ async function flood(api: FloodServer, rollouts: readonly Rollout[], changesEach
   return changes;
 }
 
-function objectAt(rollouts: readonly Rollout[], place: number, stage: Stage): string {
+export function objectAt(rollouts: readonly Rollout[], place: number, stage: Stage): string {
   const clusters = rollouts[0]?.clusters ?? [];
   const rollout = rollouts[Math.floor(place / clusters.length)];
   if (rollout === undefined) throw new Error(`there is no BundleDeployment ${place}`);
-  const key = `${rollout.commit} ${stage}`;
+  const key = `${rollout.commit} ${rollout.part?.folder} ${stage}`;
   const parts = jsonParts.get(key) ?? JSON.stringify(bundleDeployment(rollout, "CLUSTER", stage)).split("CLUSTER");
   jsonParts.set(key, parts);
   return parts.join(clusters[place % clusters.length]);

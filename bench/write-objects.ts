@@ -72,3 +72,13 @@ export async function inParallel<T>(items: readonly T[], work: (item: T) => Prom
   };
   await Promise.all(Array.from({ length: atOnce }, worker));
 }
+
+/** Pins the GitRepo to the rollout's commit, and completes its Job. */
+export async function pinTo(client: ApiClient, rollout: Rollout): Promise<void> {
+  const { commit } = rollout;
+  const { body } = accepted(await client.patch(pathOf(gitRepo(rollout)), { spec: { revision: commit } }));
+  const { metadata } = body as { metadata: { uid: string; generation: number } };
+  const status = { commit, pollingCommit: commit, observedGeneration: metadata.generation };
+  accepted(await client.patch(`${pathOf(gitRepo(rollout))}/status`, { status }));
+  await create(client, job(rollout, metadata));
+}

@@ -1,5 +1,6 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
+import { playBundles } from "../test/bundles/play-bundles.ts";
 import { RealGitea } from "../test/gitea/real-gitea.ts";
 import { drawStory } from "../test/pull-requests/draw-story.ts";
 import { firstFiles } from "../test/pull-requests/files.ts";
@@ -23,6 +24,7 @@ Plays random git histories, and holds what pull requests are told against the fi
   --runs N      so many histories (default 20)
   --seed S      of the first one; the next have S+1, S+2, … (default: another one each time)
   --story NAME  plays a fixed story in their place; "all" plays each
+  --bundles     plays one GitRepo of several bundles in their place, with repeated lines and slow starts
   --host NAME   github or gitlab, which are simulated, or gitea, which is real (default github)
   --known       fails only for findings that show none of the faults in test/pull-requests/known-faults.ts
   --shrink      leaves out the acts that a finding does not need
@@ -36,6 +38,7 @@ function readOptions() {
       seed: { type: "string", default: String(randomInt(1_000_000)) },
       host: { type: "string", default: "github" },
       story: { type: "string" },
+      bundles: { type: "boolean", default: false },
       known: { type: "boolean", default: false },
       trace: { type: "boolean", default: false },
       shrink: { type: "boolean", default: false },
@@ -97,6 +100,20 @@ async function judgeAll(options: Options, startHost: StartHost): Promise<number>
   return news.length;
 }
 
+async function judgeBundleStories({ seed: first, runs }: Options): Promise<number> {
+  let failed = 0;
+  for (let seed = first; seed < first + runs; seed += 1) {
+    const { story, findings } = await playBundles(seed);
+    if (findings.length === 0) continue;
+    failed += 1;
+    console.log(
+      [`npm run judge -- --bundles --runs 1 --seed ${seed}`, ...story, ...findings.map((it) => `✗ ${it}`)].join("\n  "),
+    );
+  }
+  console.log(`${runs} histories from seed ${first}, ${failed} with a finding`);
+  return Math.min(1, failed);
+}
+
 async function main(): Promise<number> {
   let options;
   try {
@@ -109,6 +126,7 @@ async function main(): Promise<number> {
     console.log(usage);
     return 0;
   }
+  if (options.bundles) return await judgeBundleStories(options);
   const gitea = options.host === "gitea" ? await RealGitea.start() : null;
   const simulated = options.host === "gitlab" ? simulatedHosts.gitlab : simulatedHosts.github;
   try {

@@ -1,16 +1,12 @@
-import { execFile, spawn } from "node:child_process";
-import { resolve } from "node:path";
-import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
-import { promisify } from "node:util";
 import { until } from "../../test/e2e/until.ts";
 import { atMost, type Figure } from "../figure.ts";
 import { fullHistory } from "../full-history.ts";
-import { bundle, bundleDeployment, gitRepo, job, notification, type Rollout, shaOf, workspace } from "../rollout-objects.ts";
+import { firstView, status } from "../readers.ts";
+import { type Rollout, bundle, bundleDeployment, notification, shaOf, workspace } from "../rollout-objects.ts";
 import { withWorld, type World } from "../world.ts";
-import { accepted, create, createRollouts, inParallel, pathOf, writeStatus } from "../write-objects.ts";
+import { accepted, create, createRollouts, inParallel, pathOf, pinTo, writeStatus } from "../write-objects.ts";
 
-const program = resolve(import.meta.dirname, "../../bin/signalman");
 const group = `/apis/signalman.dev/v1alpha1/namespaces/${workspace}`;
 /** Longer than the product delays a write that is not urgent. */
 const quietMs = 1_500;
@@ -57,24 +53,6 @@ export const history: Figure = {
   },
 };
 
-function status(args: readonly string[]): Promise<unknown> {
-  return promisify(execFile)(program, ["status", ...args], { maxBuffer: Infinity, timeout: 120_000 });
-}
-
-async function firstView(args: readonly string[]): Promise<void> {
-  const board = spawn(program, ["board", "--port=0", ...args], { stdio: ["ignore", "pipe", "inherit"] });
-  try {
-    const signal = AbortSignal.timeout(120_000);
-    const { value: line } = await createInterface({ input: board.stdout, signal })[Symbol.asyncIterator]().next();
-    if (line === undefined) throw new Error("the board did not start");
-    const address = new URL("view.json", /http:\S+/.exec(line)?.[0]);
-    const hasView = async () => ((await (await fetch(address, { signal })).json()) as { view: unknown }).view !== null;
-    await until("the board has a view", hasView);
-  } finally {
-    board.kill();
-  }
-}
-
 /** Rollouts come one at a time, so that none shares a write of a Delivery with another. */
 async function writesOfRollouts(world: World, count: number): Promise<number> {
   const { client } = world.api;
@@ -116,12 +94,7 @@ interface Counted {
 
 /** Does what Fleet does for a new commit, up to the agent's part. */
 async function begin({ api: { client } }: World, rollout: Rollout): Promise<void> {
-  const { commit } = rollout;
-  const { body } = accepted(await client.patch(pathOf(gitRepo(rollout)), { spec: { revision: commit } }));
-  const { metadata } = body as { metadata: { uid: string; generation: number } };
-  const status = { commit, pollingCommit: commit, observedGeneration: metadata.generation };
-  accepted(await client.patch(`${pathOf(gitRepo(rollout))}/status`, { status }));
-  await create(client, job(rollout, metadata));
+  await pinTo(client, rollout);
   accepted(await client.patch(pathOf(bundle(rollout)), { metadata: bundle(rollout).metadata }));
   const { status: _status, ...deployment } = bundleDeployment(rollout, "c0", "staged");
   accepted(await client.patch(pathOf(deployment), deployment));

@@ -1,4 +1,4 @@
-import { project } from "../../src/core/fleet/project.ts";
+import { type ProjectOptions, project } from "../../src/core/fleet/project.ts";
 import type { RecordChange, FleetKind } from "../../src/core/fleet/record.ts";
 import { isSameValue } from "../../src/core/fleet/same-record.ts";
 import { timestamp } from "../world/fleet-model.ts";
@@ -22,6 +22,8 @@ export class WatchedObjects implements FleetObjects {
   readonly #nowMs: () => number;
   readonly #uidPrefix: string;
   #counter = 0;
+  /** Most worlds have no files in their Bundles, and leave `contentOf` out. */
+  projectOptions: ProjectOptions = {};
 
   /** Each uid begins with `uidPrefix`, so that one process can watch two sets of objects. */
   constructor(nowMs: () => number, uidPrefix = "u") {
@@ -37,7 +39,7 @@ export class WatchedObjects implements FleetObjects {
   /** Lists all watched objects in their current state. */
   list(): readonly RecordChange[] {
     return [...this.#objects.values()].flatMap((object): RecordChange[] => {
-      const record = project(object);
+      const record = project(object, this.projectOptions);
       return record === null ? [] : [{ kind: "put", record }];
     });
   }
@@ -106,7 +108,7 @@ export class WatchedObjects implements FleetObjects {
     this.#counter += 1;
     const written = { ...object, metadata: { ...metadata, resourceVersion: String(this.#counter) } };
     this.#objects.set(key, written);
-    const record = project(written);
+    const record = project(written, this.projectOptions);
     if (record !== null) this.#tell(object.kind, { kind: "put", record });
     return written;
   }

@@ -11,6 +11,7 @@ import {
   type ClusterState,
   type FleetContext,
 } from "./fleet-model.ts";
+import type { FleetTimings } from "./fleet-timings.ts";
 import type { LiveContent } from "./live-contents.ts";
 
 /**
@@ -56,7 +57,8 @@ export function* agentPass(context: FleetContext, deployment: BundleDeploymentSt
       cluster.live.set(key, live);
       yield timings.agentReport;
       if (cluster.isOnline) report(context, deployment, { deploymentID, live });
-      if (outcome.kind === "crashesSoon") crashLater(context, deployment, live);
+      if (outcome.kind === "crashesSoon") turnLater(context, deployment, { applied: live, span: timings.crash });
+      if (outcome.kind === "startsSlowly") turnLater(context, deployment, { applied: live, span: slowStart });
     }
     if (deployment.spec.deploymentID === deploymentID) return;
   }
@@ -73,7 +75,7 @@ function notReadyBefore({ bundles }: FleetContext, { bundle, cluster }: BundleDe
 }
 
 function isHealthy(outcome: string): boolean {
-  return outcome !== "neverReady" && outcome !== "unhealthyLate";
+  return outcome !== "neverReady" && outcome !== "unhealthyLate" && outcome !== "startsSlowly";
 }
 
 /** Reports the result of Helm's work. Some health problems are seen only later (fleet-facts §1.2, W8). */
@@ -97,13 +99,19 @@ function report(
   if (isLate) noticeLater(context, deployment);
 }
 
-/** Makes the workload crash later, but only if the agent is online. Otherwise the crash could not be observed. */
-function crashLater(context: FleetContext, deployment: BundleDeploymentState, applied: LiveContent): void {
+const slowStart: FleetTimings["crash"] = [40_000, 100_000];
+
+/** Makes the workload crash or start later, but only if the agent is online. Otherwise that could not be observed. */
+function turnLater(
+  context: FleetContext,
+  deployment: BundleDeploymentState,
+  { applied, span }: { applied: LiveContent; span: FleetTimings["crash"] },
+): void {
   const { cluster, bundle } = deployment;
   const key = liveKey(bundle.gitRepo, bundle.path);
-  context.agenda.after(context.timings.crash, () => {
+  context.agenda.after(span, () => {
     if (!cluster.isOnline || deployment.isGone || cluster.live.get(key) !== applied) return;
-    cluster.live.set(key, { ...applied, isHealthy: false });
+    cluster.live.set(key, { ...applied, isHealthy: !applied.isHealthy });
     noticeLater(context, deployment);
   });
 }

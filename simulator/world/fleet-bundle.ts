@@ -213,7 +213,7 @@ function bundleSpec(
     ...(bundle.rollout === null ? {} : { rolloutStrategy: writtenStrategy(bundle.rollout) }),
     targetCustomizationMode: "FirstMatch",
     targetRestrictions: targets,
-    targets: [...bundle.options.map(({ matchLabels }) => ({ clusterSelector: { matchLabels } })), ...targets],
+    targets: [...bundle.options.map(({ matchLabels }) => ({ clusterSelector: { matchLabels }, helm: {} })), ...targets],
     // The values themselves are in a Secret.
     ...(bundle.options.length === 0 ? {} : { valuesHash: sha256(JSON.stringify(bundle.options)) }),
   };

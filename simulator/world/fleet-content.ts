@@ -11,6 +11,8 @@ export type BundleOutcome =
   | { readonly kind: "neverReady"; readonly message: string }
   /** Like `neverReady`, but the first report is healthy, as for custom resources without conditions (fleet-facts §1.2, W8). */
   | { readonly kind: "unhealthyLate"; readonly message: string }
+  /** Like `neverReady`, until its Pods have started. */
+  | { readonly kind: "startsSlowly"; readonly message: string }
   /** It becomes healthy, and its containers fail permanently some time later. */
   | { readonly kind: "crashesSoon"; readonly message: string };
 

@@ -231,7 +231,9 @@ function takes({ clusterName, matchLabels }: FleetTarget, { name, labels }: Clus
 /** The bundles of a commit that lie in the GitRepo's folders. */
 export function inPaths(tree: FleetTree, { paths }: GitRepoSpec): FleetTree {
   if (paths === undefined) return tree;
-  return new Map([...tree].filter(([path]) => paths.some((it) => path === it || path.startsWith(`${it}/`))));
+  const isBelow = (names: readonly string[]) => (top: string) =>
+    top.split("/").every((it, index) => (it === "*" ? index < names.length : it === names[index]));
+  return new Map([...tree].filter(([path]) => paths.some(isBelow(path.split("/")))));
 }
 
 /** True if the cluster runs every bundle of the tree, unmodified and healthy, and no other bundle of the GitRepo. */

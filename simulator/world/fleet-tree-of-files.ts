@@ -10,15 +10,20 @@ const ok: BundleOutcome = { kind: "ok" };
  * - a `fleet.yaml` with an opened and never closed bracket: the Job fails;
  * - `kind: Nothing`, which no cluster knows: every cluster's apply fails;
  * - `selector: changed`, an immutable field: every apply fails with an error that no retry fixes;
- * - `image: nowhere/…`, which cannot be pulled: it is applied, and never becomes ready.
+ * - `image: nowhere/…`, which cannot be pulled: it is applied, and never becomes ready;
+ * - `image: slow/…`, which is no mistake: its Pods take about a minute to start.
+ *
+ * With `showsManifests`, a Bundle has its files as one text, so that their images can be read. Otherwise it has their hash.
  */
-export function treeOfFiles(files: ReadonlyMap<string, string>): FleetTree {
+export function treeOfFiles(files: ReadonlyMap<string, string>, { showsManifests = false } = {}): FleetTree {
   const tree = new Map<string, BundleContent>();
   for (const path of files.keys()) {
     if (!path.endsWith("/fleet.yaml")) continue;
     const folder = path.slice(0, -"/fleet.yaml".length);
     const own = [...files].filter(([name]) => name.startsWith(`${folder}/`)).sort(([one], [other]) => (one < other ? -1 : 1));
-    const manifest = sha256(JSON.stringify(own));
+    const manifest = showsManifests
+      ? own.map(([name, text]) => `# ${name}\n${text}`).join("\n---\n")
+      : sha256(JSON.stringify(own));
     tree.set(folder, {
       manifest,
       ...labelsOf(files.get(path) ?? ""),
@@ -48,5 +53,12 @@ function outcomeOf(fleetYaml: string, manifests: string): BundleOutcome {
   if (/^\s*selector: changed$/m.test(manifests))
     return { kind: "applyFails", message: 'Deployment.apps "web" is invalid: spec.selector: field is immutable' };
   if (/^\s*image: nowhere\//m.test(manifests)) return { kind: "neverReady", message: "Replicas: 0/1" };
+  if (/^\s*image: slow\//m.test(manifests)) return { kind: "startsSlowly", message: "Replicas: 0/1" };
   return ok;
+}
+
+/** A Deployment with one container. */
+export function workload(name: string, image: string): string {
+  const pod = `    spec:\n      containers:\n        - name: ${name}\n          image: ${image}\n`;
+  return `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  template:\n${pod}`;
 }

@@ -11,7 +11,7 @@ import { bundleNamesSchema, rolloutHistorySpecSchema } from "./rollout-history-s
  * places in the first list. Its rollouts are the JSON of packed-rollouts.ts as a text, which is parsed only when they are read.
  */
 
-/** With the rest of a history, this stays below etcd's limit of 1.5 MB. 1,500 bundles take about a quarter of it. */
+/** With the rest of a history, this stays below etcd's limit of 1.5 MB. 1,500 bundles without a past take a seventh of it. */
 const packedLengthMax = 700_000;
 const unpackedBytesMax = 16_777_216;
 

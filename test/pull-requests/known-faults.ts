@@ -1,4 +1,4 @@
-import { backportedFix, bump, change, nextRelease, promote, revert, trunk } from "./acts.ts";
+import { bump, change, promote, revert, trunk } from "./acts.ts";
 import { type Case, caseOf } from "./case.ts";
 import { below } from "./files.ts";
 import { type Finding, headingOf } from "./judge.ts";
@@ -28,32 +28,6 @@ const droppingForPay: Act = {
 };
 
 export const knownFaults: Readonly<Record<string, KnownFault>> = {
-  // After a squashed promotion, git no longer knows that production has a change. So the next promotion does not bring its revert.
-  "revert-lost-in-a-squashed-promotion": {
-    story: {
-      ...trunk,
-      flow: "promotion",
-      rounds: [
-        [change("one", "cart", "squash"), promote("first", "squash")],
-        [revert("one", "hand", "squash"), change("two", "cart", "squash"), promote("second", "squash")],
-      ],
-    },
-    finding: /^false green: /,
-    appliesTo: (it) => it.request.kind === "revert" && isPromotedBySquash(it) && it.wanted === "gone",
-  },
-  // A revert brings back an image that has failed, and a bump overwrites it at once. It is "Deployed, with later changes".
-  "broken-again-and-overwritten": {
-    story: {
-      ...trunk,
-      rounds: [
-        [bump("broken-pay", "pay", "squash")],
-        [bump("fix", "pay", "squash")],
-        [revert("fix", "hand", "squash"), bump("next", "pay", "squash")],
-      ],
-    },
-    finding: /^false green: /,
-    appliesTo: (it) => it.request.kind === "revert" && it.breaks && hasNeverBeenRed(it) && says(it.rows, "withLaterChanges"),
-  },
   // A broken change is reverted and restored before the revert has run. The one that restored it is not called "Failed".
   "broken-again-without-blame": {
     story: {
@@ -147,14 +121,7 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     finding: /^(revert: .* a part of it is left|silence: .* no GitRepoReady has listed it|false red: .*"Reverted by )/,
     appliesTo: (it) => it.wanted === "part" && !hasAddedLine(it) && isUndoneLater(it) && says(it.rows, "reverted"),
   },
-  // The judge is wrong here. A cherry-pick ran whole, and then the pin moves to a branch that has a part of its lines from the
-  // original. "Deployed" stays in that case, but standing.ts counts a part only where the pick's own commit has arrived.
-  "backport-left-in-part": {
-    story: { ...trunk, flow: "release", rounds: [backportedFix, [revert("fix", "hand, in part", "squash"), ...nextRelease(2)]] },
-    finding: /^false green: .* it does not run, but its row says "✅ Deployed"$/,
-    appliesTo: (it) => it.request.kind === "pick" && it.hasRun && !it.hasArrived && hasAddedLine(it),
-  },
-  // The judge is wrong here too. Any app may read a shared file, but judge.ts allows that only where its commit has arrived.
+  // The judge is wrong here. Any app may read a shared file, but judge.ts allows that only where its commit has arrived.
   "shared-file-in-a-squashed-promotion": {
     story: {
       ...trunk,
@@ -190,10 +157,6 @@ function isUndoneLater({ record, request }: Case): boolean {
   const undoes = ({ adds, removes }: Merged) =>
     request.adds.every((it) => removes.includes(it)) && request.removes.every((it) => adds.includes(it));
   return laterThan(record, request).some(undoes);
-}
-
-function hasNeverBeenRed({ record, request }: Case): boolean {
-  return record.rests.every((it) => !says(it.said.get(request.name)?.rows ?? [], "failed", "replaced"));
 }
 
 /** A later promotion has arrived, but without its commit. */

@@ -1,4 +1,4 @@
-import { bump, change, mend, nextRelease, promote, release, revert, second, stack, trunk } from "./acts.ts";
+import { backportedFix, bump, change, mend, nextRelease, promote, release, revert, second, stack, trunk } from "./acts.ts";
 import type { Story } from "./story.ts";
 
 /** Short stories that are played on every host, also on the real Gitea. Each has shown a fault. */
@@ -128,6 +128,30 @@ export const furtherStories: Readonly<Record<string, Story>> = {
       [change("manual", "docs", "squash"), bump("broken-cart", "cart", "push"), change("values", "values", "merge")],
       [change("one", "pay", "squash"), bump("sound", "cart", "push")],
     ],
+  },
+  // After a squashed promotion, git no longer knows that production has a change. So the next promotion does not bring its revert.
+  "revert-lost-in-a-squashed-promotion": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [
+      [change("one", "cart", "squash"), promote("first", "squash")],
+      [revert("one", "hand", "squash"), change("two", "cart", "squash"), promote("second", "squash")],
+    ],
+  },
+  // A revert brings back an image that has failed, and a bump overwrites it at once.
+  "broken-again-and-overwritten": {
+    ...trunk,
+    rounds: [
+      [bump("broken-pay", "pay", "squash")],
+      [bump("fix", "pay", "squash")],
+      [revert("fix", "hand", "squash"), bump("next", "pay", "squash")],
+    ],
+  },
+  // A cherry-pick ran whole, and then the pin moves to a branch that has a part of its lines from the original.
+  "backport-left-in-part": {
+    ...trunk,
+    flow: "release",
+    rounds: [backportedFix, [revert("fix", "hand, in part", "squash"), ...nextRelease(2)]],
   },
   // The pin goes forward past a release, back to it, and forward again to a release that ran.
   "jumping-pin": {

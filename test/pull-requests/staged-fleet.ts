@@ -8,14 +8,16 @@ export const clusters = ["c1", "c2"] as const;
 /** Stands for `disablePolling`: the simulated Fleet then polls only when a GitRepo is created or changed, as the real one does. */
 export const neverMs = 86_400_000;
 
+type Served = Pick<Team, "host" | "heads" | "tags" | "trees">;
+
 /** A Fleet that fetches from teams, and remembers each commit whose files a cluster ran. */
 export class StagedFleet extends Fleet {
-  readonly #teams: Map<string, Team>;
+  readonly #teams: Map<string, Served>;
   readonly #ran = new Map<string, Set<string>>();
   #revision = "";
 
   constructor({ objects, ...options }: Omit<FleetOptions, "git">) {
-    const teams = new Map<string, Team>();
+    const teams = new Map<string, Served>();
     const git: FleetOptions["git"] = {
       head: (url, branch) => teams.get(url)?.heads.get(branch) ?? null,
       tag: (url, name) => teams.get(url)?.tags.get(name) ?? null,
@@ -26,7 +28,7 @@ export class StagedFleet extends Fleet {
     for (const name of clusters) this.addCluster({ name });
   }
 
-  serve(team: Team): void {
+  serve(team: Served): void {
     this.#teams.set(team.host.url, team);
   }
 

@@ -34,6 +34,10 @@ export class KeptHistories {
     }),
   };
 
+  get all(): readonly RolloutHistory[] {
+    return [...this.#objects.keys()].map((name) => this.#read(name)!.history);
+  }
+
   /** Each history, and below it its rollouts. Times count from `startMs`. */
   lines(startMs: number): readonly string[] {
     const time = (ms: number) => {
@@ -48,7 +52,7 @@ export class KeptHistories {
 
   /** What `status --pull-request` says about each stage, and what `status` says that a stage lacks. */
   whereabouts(numbers: readonly string[]): readonly string[] {
-    const histories = [...this.#objects.keys()].map((name) => this.#read(name)!.history);
+    const histories = this.all;
     const apps = appsOf(histories);
     const places = numbers.map((number) => {
       const changes = findChanges(histories, { number: Number(number), repository: "" });

@@ -26,6 +26,14 @@ export function moved(ledger: Ledger, move: Move, reading: Reading): Ledger {
 /** For a landing that ran before the ledger began. Nobody was told so, and nobody is told now. */
 const ranBefore = { impact: "own", cameWith: "", ran: { version: 0, ms: 0 }, version: 0, isLeftOut: true } as const;
 
+/** A landing that carries others. `rest` is what its diff does beyond theirs, and `restored` are the entries that this makes whole. */
+interface Carrying {
+  readonly diff: Diff;
+  readonly rest: Diff;
+  readonly before: ReadonlyMap<string, Entry>;
+  readonly restored: readonly Entry[];
+}
+
 /** The entries during one move. */
 class Moving {
   /** By `idOf`, oldest first. */
@@ -83,19 +91,27 @@ class Moving {
     const parts = carried.flatMap((it) => wholeDiff(it) ?? []);
     const rest = diff && diffWithout(diff, parts);
     const restored = this.#apply(landing, { diff: rest, sign: 1, name, isNext: carrier === undefined });
-    if (diff !== null && rest !== null) for (const it of withCarried(carried)) this.#bearOut(it, { diff, rest, before });
-    if (!isOfCarrier) this.#enter(landing, { carrier, restoresFailure: restored.some((it) => it.state.hasFailed === true) });
+    if (diff !== null && rest !== null)
+      for (const it of withCarried(carried)) this.#bearOut(it, { diff, rest, before, restored });
+    if (!isOfCarrier)
+      this.#enter(landing, {
+        carrier,
+        restoresFailure: restored.some(({ state }) => state.hasFailed === true && state.word !== "rolledBack"),
+      });
   }
 
   /** A carried change was made on another branch. It counts only as far as its carrier's diff has it. */
-  #bearOut(carried: Landing, { diff, rest, before }: { diff: Diff; rest: Diff; before: ReadonlyMap<string, Entry> }): void {
+  #bearOut(carried: Landing, { diff, rest, before, restored }: Carrying): void {
     const id = idOf(identityOf(carried));
     const [entry, former] = [this.entries.get(id), before.get(id)];
     if (entry === undefined || entry.state.word === "deployed") return;
     const lines = linesOf(entry);
     const isMissing = entry.content === "whole" && lines.some(({ key, made }) => made > 0 && !diff.lines.has(key));
     if (!isMissing && lines.every(({ key }) => !rest.lines.has(key))) return;
-    if (lines.some(({ key }) => diff.lines.has(key))) this.#put({ ...entry, ...inDoubt({ ...entry, content: "unknown" }) });
+    // After a squashed promotion, git leaves out the revert of what that had brought. Its author must not take it for deployed.
+    const isLeftBehind = restored.some((it) => it.changedBy === nameOf(entry, this.#reading.sign));
+    if (isLeftBehind || lines.some(({ key }) => diff.lines.has(key)))
+      this.#put({ ...entry, ...inDoubt({ ...entry, content: "unknown" }) });
     else if (former === undefined) this.entries.delete(id);
     else this.#put(former);
   }

@@ -6,7 +6,7 @@ import type { Block } from "../git/landing.ts";
 /** By the hash of a file: its changed blocks. null if they are not known, or several commits have changed the file. */
 export type Blocks = ReadonlyMap<string, readonly Block[] | null>;
 
-/** Lines that a change added. The length is 0 where it only removed some. */
+/** Lines that a change added, or those that have taken their place. The length is 0 where lines were only removed. */
 interface Span {
   readonly file: string;
   readonly line: number;
@@ -33,7 +33,7 @@ export interface Meeting {
   readonly apart: ReadonlySet<string>;
   /** False if, in some file, the diff is elsewhere than the change was last known to be. */
   readonly isInPlace: boolean;
-  /** True if the diff is known to remove a line that the change added. */
+  /** True if the diff is known to remove a line of the spans. */
   readonly removesLine: boolean;
   /** True if the diff puts other lines where the change's lines stood. */
   readonly replacesLine: boolean;
@@ -47,8 +47,7 @@ export function meetingOf(text: string | undefined, blocks: Blocks, isNext: bool
     const near = own?.filter((it) => it.line <= end && it.line + it.removed >= span.line);
     const within = near?.filter((it) => span.length === 0 || (it.line < end && it.line + it.removed > span.line)) ?? [];
     const isExact = span.isFollowed && isNext && own !== null;
-    const line = span.line + (isExact ? growthOf(own?.filter((it) => it.line < span.line && !within.includes(it)) ?? []) : 0);
-    const moved = own === undefined ? span : { ...span, line, isFollowed: isExact && within.length === 0 };
+    const moved = own === undefined ? span : isExact ? followed(span, { own, within }) : { ...span, isFollowed: false };
     const removing = within.filter((it) => span.length > 0 && it.removed > 0);
     return { moved, isExact, isFar: near?.length === 0, removing };
   });
@@ -62,6 +61,14 @@ export function meetingOf(text: string | undefined, blocks: Blocks, isNext: bool
     removesLine: met.some((it) => it.isExact && it.removing.length > 0),
     replacesLine: met.some((it) => it.removing.some((block) => block.added > 0)),
   };
+}
+
+/** `own` are all blocks of the span's file. The span grows around those `within` it. */
+function followed(span: Span, { own, within }: { own: readonly Block[]; within: readonly Block[] }): Span {
+  const start = Math.min(span.line, ...within.map((it) => it.line));
+  const end = Math.max(span.line + span.length, ...within.map((it) => it.line + it.removed));
+  const above = own.filter((it) => it.line <= span.line && !within.includes(it));
+  return { ...span, line: start + growthOf(above), length: end - start + growthOf(within) };
 }
 
 function growthOf(blocks: readonly Block[]): number {

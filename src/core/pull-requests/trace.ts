@@ -120,7 +120,10 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
   const mayBeHit = (mayConcern && trace.marks.includes(everyFile)) || diff.reach.some((it) => trace.marks.includes(it));
   if (!mayBeHit) return trace;
   const before = marksIn(trace);
-  const { spans, apart, isInPlace, removesLine, replacesLine } = meetingOf(trace.spans, diff.blocks, later.isNext);
+  const { spans, apart, isInPlace, ...meeting } = meetingOf(trace.spans, diff.blocks, later.isNext);
+  // Equal lines in another place do not bring a change back.
+  if (trace.content === "undone" && trace.loss !== undefined && !isInPlace) return { ...trace, spans };
+  const removesLine = meeting.removesLine && trace.content === "whole";
   const isInverse = isInPlace && isInverseOf(before, later);
   const countFor = (mark: Mark) => {
     const { key, left } = mark;
@@ -135,7 +138,7 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
   if (!isUnreadable && !isInverse && before.every((it) => countFor(it) === 0))
     return spans === trace.spans ? trace : { ...trace, spans };
   const marks = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
-  const isOverwrite = replacesLine && before.every((it) => it.made > 0) && contentOf(marks) === "undone";
+  const isOverwrite = meeting.replacesLine && before.every((it) => it.made > 0) && contentOf(marks) === "undone";
   const loss = isOverwrite ? "overwrite" : taken.every((it) => diff.bumped.has(fileOf(it))) ? "bump" : "edit";
   return traceWith(isUnreadable ? withDoubt(marks) : marks, {
     ...trace,

@@ -1,5 +1,5 @@
 import type { TargetBundle, TargetBundles } from "../rollout/rollout.ts";
-import { type Entry, type Ledger, type TroubledBundle, hasLeft, isOpen, withEntries } from "./ledger.ts";
+import { type Entry, type Ledger, type TroubledBundle, hasLeft, isOpen, nameOf, withEntries } from "./ledger.ts";
 import { formerDigestOf } from "./ties.ts";
 
 // A change that was in trouble needs evidence to turn green: its lines must be there, and must not have been switched off.
@@ -8,7 +8,7 @@ import { formerDigestOf } from "./ties.ts";
 const troubledMax = 10;
 
 /** Notes the trouble of each bundle on the entries that wait for it. Nobody is told. */
-export function withTrouble(ledger: Ledger, { byName }: TargetBundles): Ledger {
+export function withTrouble(ledger: Ledger, { byName }: TargetBundles, sign: string): Ledger {
   const troubled = [...byName.values()].filter((it) => it.trouble !== undefined);
   if (troubled.length === 0) return ledger;
   const noteOf = (bundle: TargetBundle): TroubledBundle => {
@@ -25,7 +25,11 @@ export function withTrouble(ledger: Ledger, { byName }: TargetBundles): Ledger {
     const isOwn = (it: TargetBundle) =>
       bundles?.includes(it.facts.name) ?? (byName.size === 1 || it.trouble?.isStanding === false);
     const found = troubled.filter((it) => isOwn(it) && noted.every(({ name }) => name !== it.facts.name));
-    const added = found.slice(0, troubledMax - noted.length).map(noteOf);
+    // A revert is meant to make a bundle what it was.
+    const isRevert = () => ledger.entries.some((it) => it.loss === "inverse" && it.changedBy === nameOf(entry, sign));
+    const added = found
+      .slice(0, troubledMax - noted.length)
+      .map((it) => ({ ...noteOf(it), ...(isRevert() && { formerDigest: undefined }) }));
     return added.length === 0 ? entry : { ...entry, troubled: [...noted, ...added], state: { ...state, hasFailed: true } };
   });
 }

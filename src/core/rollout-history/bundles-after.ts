@@ -40,10 +40,7 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
   const { count, each, isSettled } = report;
   if (count < 2) return { bundle: each[0]?.names, bundleCount: undefined, bundles: undefined };
   if (count > bundlesMax) return { bundle: undefined, bundleCount: count, bundles: undefined };
-  // A GitRepo's only bundle keeps its past when a second one comes.
-  const known = new Map(
-    (bundles ?? (whole.before && bundle ? [ownPartOf(whole.before, bundle)] : [])).map((it) => [it.bundle.name, it]),
-  );
+  const known = new Map((bundles ?? onlyBundleOf(whole.before)).map((it) => [it.bundle.name, it]));
   const isFirstLook = known.size === 0;
   const present = each.flatMap((it) => {
     const own = known.get(it.names.name);
@@ -89,6 +86,15 @@ function bundleAfter(
   );
   const kept = after === null ? own : { ...ownPartOf(after, names), clusters: own?.clusters };
   return kept === undefined ? [] : [kept];
+}
+
+/** A GitRepo's only bundle keeps its past when a second one comes. The rollout that is under way may be the newcomer's alone. */
+function onlyBundleOf(history: RolloutHistory | null): readonly BundleHistory[] {
+  if (history?.bundle === undefined) return [];
+  const own = ownPartOf(history, history.bundle);
+  const { current, running, rollouts } = own;
+  if (running === undefined || rollouts[0]?.outcome !== "deploying" || rollouts[1]?.deployedMs === undefined) return [own];
+  return [{ ...own, current: { ...current, ...running, state: "deployed" }, rollouts: rollouts.slice(1) }];
 }
 
 function ownPartOf(history: RolloutHistory, bundle: BundleNames): BundleHistory {

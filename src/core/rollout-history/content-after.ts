@@ -60,13 +60,12 @@ interface Step {
 /** Notes the content that the next message is compared with, and which clusters have which versions. */
 export function withContent(after: RolloutHistory, { before, message, content }: Step): RolloutHistory {
   const { current, running, rollouts } = after;
-  const isBegun = rollouts.length !== before?.rollouts.length;
+  const hasOutcome = message.rollout.phase !== "deploying";
   // Until its outcome, a commit that has no rollout may still turn out to be a change.
-  const counts = content.stamp !== undefined && (message.rollout.phase !== "deploying" || rollouts[0]?.outcome === "deploying");
-  const known = counts
+  const counts = hasOutcome || (content.stamp !== undefined && rollouts[0]?.outcome === "deploying");
+  const { stamp, hasOwnValues, groups } = counts
     ? content
-    : { hasOwnValues: before?.hasOwnValues, ...(!isBegun && { stamp: before.stamp, groups: before.current.groups }) };
-  const { stamp, hasOwnValues, groups } = known;
+    : { ...before?.current, stamp: before?.stamp, hasOwnValues: before?.hasOwnValues };
   return {
     ...after,
     stamp,

@@ -44,7 +44,7 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   const ofBundles = failure !== null || followsBundles(rule) ? bundleTroubles(following) : [];
   const blamed = withCulprits(ran, ofBundles.length > 0 || ofWhole === null ? ofBundles : [ofWhole], signOf(rule));
   const held = ofWhole === null ? blamed : withHeldUp(blamed, ofWhole, signOf(rule));
-  return targetBundles?.isWritten === true ? withTrouble(held, targetBundles) : held;
+  return targetBundles?.isWritten === true ? withTrouble(held, targetBundles, signOf(rule)) : held;
 }
 
 /** A GitRepo whose bundle stays sick has no success. The tags of its other bundles go on all the same. */

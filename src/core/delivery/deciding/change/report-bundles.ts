@@ -6,7 +6,7 @@ import type { BundleReport, BundlesReport, Content, Edit } from "../../../messag
 import { reportedRollout } from "../../../message/compose.ts";
 import { wholeError } from "../../../message/for-history.ts";
 import { placedClusters } from "../../../message/placement.ts";
-import { type Entry, idOf, isEdited, isGreen } from "../../../pull-requests/ledger.ts";
+import { type Entry, idOf, isEdited, isGreen, isOpen } from "../../../pull-requests/ledger.ts";
 import type { Rollout, TargetBundle } from "../../../rollout/rollout.ts";
 import { mayBeOnTarget } from "../../../rollout/target-bundles.ts";
 import type { Draft } from "../pass.ts";
@@ -44,7 +44,9 @@ export function reportBundles(draft: Draft, landings: BundlesReport["landings"])
   const count = isWritten ? byName.size : undefined;
   const whole = contentOf(bundles, draft);
   const edits = ledger.entries
-    .filter((it) => isGreen(it.state) && (it.content === "whole" || isEdited(it, ledger, signOf(draft.rule))))
+    .filter(
+      (it) => (isGreen(it.state) || isOpen(it.state)) && (it.content === "whole" || isEdited(it, ledger, signOf(draft.rule))),
+    )
     .map(editOf);
   return {
     text: bundlesText(draft),

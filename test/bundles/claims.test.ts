@@ -1,0 +1,86 @@
+import { expect, test } from "vitest";
+import { columnsOf } from "../samples/ask-history.ts";
+import { bundles, type Estate, startEstate } from "./estate.ts";
+
+const image = (reference: string) => bundles({ "apps/web": reference });
+const settings = (ingress: boolean, metrics: boolean, top = "") => ({
+  "apps/web/settings.yaml": `${top}ingress:\n  enabled: ${ingress}\n  host: a\nmetrics:\n  enabled: ${metrics}\n`,
+});
+const files = { ...image("acme/web:1"), ...settings(false, false) };
+const saidTo = (it: Estate, pullRequest: number) => [...it.rows(pullRequest), ...columnsOf(it.status({ pullRequest }), "STATE")];
+const figuresOf = (it: Estate) => (it.history().json() as { histories: { figures: object }[] }).histories[0]!.figures;
+
+test("a setting that is tuned has run, is no failed change, and runs again when its value returns", async () => {
+  await using it = await startEstate({ files });
+  await it.merge("Add", settings(false, false, "pool: 40\n"));
+  await it.merge("Raise", settings(false, false, "pool: 60\n"));
+  expect(saidTo(it, 1)).toEqual(["✅ Deployed; changed since by #2", "ran"]);
+  expect(figuresOf(it)).toMatchObject({ failures: 0 });
+  await it.merge("Lower", settings(false, false, "pool: 40\n"));
+  expect([saidTo(it, 1), saidTo(it, 2)]).toEqual([
+    ["✅ Deployed", "runs"],
+    ["↩️ Reverted by #3", "reverted"],
+  ]);
+});
+
+test("the next release costs no edit of the comment, and one that overtakes takes its place", async () => {
+  await using it = await startEstate({ files });
+  await it.merge("Two", image("acme/web:2"));
+  const { sha } = await it.merge("Three", image("slow/web:3"), 30_000);
+  await it.merge("Four", image("acme/web:4"));
+  expect([saidTo(it, 1), saidTo(it, 2)]).toEqual([
+    ["✅ Deployed", "ran"],
+    ["✅ #3 took its place, and is deployed", "superseded"],
+  ]);
+  expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "success" }]);
+});
+
+test("trouble before red is remembered over a restart", async () => {
+  await using it = await startEstate({ files });
+  const { sha } = await it.merge("Wrong", image("nowhere/web:2"), 170_000);
+  await it.merge("Right", image("acme/web:3"), 0);
+  await it.stage.restart();
+  expect(it.rows(1)).toEqual(["↪️ Replaced by #2"]);
+  expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "failure" }]);
+});
+
+test("a line counts where it stands, also after lines above it have come", async () => {
+  await using it = await startEstate({ files: { ...files, ...settings(false, true) } });
+  await it.merge("Ingress on", settings(true, true));
+  await it.merge("Metrics off", settings(true, false));
+  await it.merge("Three lines", settings(true, false, "a: 1\nb: 2\nc: 3\n"));
+  expect(saidTo(it, 1)).toEqual(["✅ Deployed", "runs"]);
+  await it.merge("Ingress off", settings(false, false, "a: 1\nb: 2\nc: 3\n"));
+  await it.merge("Metrics on", settings(false, true, "a: 1\nb: 2\nc: 3\n"));
+  expect([it.rows(1), it.rows(2)]).toEqual([["↩️ Reverted by #4"], ["↩️ Reverted by #5"]]);
+});
+
+test("equal lines in one poll are told apart", async () => {
+  await using it = await startEstate({ files });
+  await it.merge("Ingress on", settings(true, false), 0);
+  await it.merge("Metrics on", settings(true, true), 0);
+  await it.merge("Ingress off", settings(false, true));
+  expect([it.rows(1), it.rows(2)]).toEqual([["↩️ Reverted by #3"], ["✅ Deployed"]]);
+});
+
+const tag = (stage: string, version: string) => ({
+  [`apps/web/${stage}.yaml`]: `image:\n  repository: acme/shop\n  tag: ${version}\n`,
+});
+const staged = { files: { "apps/web/fleet.yaml": "{}\n", ...tag("staging", "2.0.0"), ...tag("prod", "1.0.0") }, hasStages: true };
+
+test("a stage lacks a version at an equal commit, and a tag from a diff is marked", async () => {
+  await using it = await startEstate(staged);
+  expect(it.status({ name: "house" }).text()).toContain("What staging has and prod lacks is not known");
+  await it.merge("Promote", tag("prod", "2.0.0"));
+  await it.merge("Try", tag("staging", "3.0.0"));
+  expect(it.status({ name: "house" }).text()).toContain("prod lacks:\n  shop:3.0.0 (set in values) (prod has 2.0.0)");
+  expect(it.comment(2)).toContain("image shop `2.0.0` → `3.0.0` (set in values)");
+});
+
+test("the tags of two stages in one poll are shown for neither", async () => {
+  await using it = await startEstate(staged);
+  await it.merge("Promote", tag("prod", "2.0.0"), 0);
+  await it.merge("Try", tag("staging", "3.0.0"));
+  expect(it.status().text() + it.comment(1) + it.comment(2)).not.toContain("3.0.0");
+  expect(it.rows(2)).toEqual(["staging", "prod"].map((stage) => `${stage} ✅ Deployed (in one rollout with #1)`));
+});

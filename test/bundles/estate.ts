@@ -1,0 +1,131 @@
+import { startGitHubApi } from "../../simulator/faces/github-api.ts";
+import { tableRows } from "../../simulator/world/comment-table.ts";
+import type { FleetTree } from "../../simulator/world/fleet-content.ts";
+import { treeOfFiles, workload } from "../../simulator/world/fleet-tree-of-files.ts";
+import type { Files } from "../../simulator/world/git-repository.ts";
+import { createGitHubWorld } from "../../simulator/world/github.ts";
+import { VirtualClock } from "../../src/clock/virtual-clock.ts";
+import { gitHubTeamHost, gitHubToken } from "../pull-requests/github-team-host.ts";
+import { rememberRanges } from "../pull-requests/play-virtually.ts";
+import { VirtualStage } from "../pull-requests/virtual-stage.ts";
+import { type Asked, askHistory } from "../samples/ask-history.ts";
+
+export interface EstateOptions {
+  readonly files: Files;
+  /** Default: "house" for the folder `apps`. One without a cluster goes to c1 and c2. */
+  readonly gitRepos?: readonly { name: string; paths?: readonly string[]; cluster?: string; branch?: string }[];
+  /** Reports c1 as the target staging, and c2 as prod. A bundle's staging.yaml and prod.yaml are then their Helm values. */
+  readonly hasStages?: boolean;
+  readonly seed?: number;
+}
+
+/** The files of one bundle for each folder, with that image. */
+export function bundles(images: Readonly<Record<string, string>>): Files {
+  const files = Object.entries(images).flatMap(([folder, image]) => [
+    [`${folder}/fleet.yaml`, "{}\n"],
+    [`${folder}/main.yaml`, workload("main", image)],
+  ]);
+  return Object.fromEntries(files) as Files;
+}
+
+export type Estate = Awaited<ReturnType<typeof startEstate>>;
+
+const stages = { c1: "staging", c2: "prod" };
+
+/** A repository of many bundles on a simulated GitHub, with Fleet and Signalman under a virtual clock, as the README installs it. */
+export async function startEstate({
+  files,
+  gitRepos = [{ name: "house", paths: ["apps"] }],
+  hasStages = false,
+  seed = 1,
+}: EstateOptions) {
+  const clock = new VirtualClock(Date.UTC(2026, 10, 23, 12));
+  const world = createGitHubWorld({ now: () => clock.now() });
+  world.addToken(gitHubToken, "signalman-bot");
+  const face = await startGitHubApi(world, { validate: false });
+  const host = await gitHubTeamHost({ world, apiUrl: face.url }, "house", files);
+  const repository = world.repository(host.fullName);
+  rememberRanges(host.git);
+  const stage = new VirtualStage({ clock, host, seed });
+  const [heads, trees] = [new Map<string, string>(), new Map<string, FleetTree>()];
+  /** Shows Fleet the head of main. `fetched` stands for what Fleet's Job downloads, and git does not have. */
+  const publish = async (fetched: Files = {}) => {
+    const sha = host.git.head("main")!;
+    trees.set(sha, treeOf(new Map([...(await host.git.files(sha)), ...(Object.entries(fetched) as [string, string][])])));
+    heads.set("main", sha);
+    return sha;
+  };
+  const first = await publish();
+  await host.git.createBranch("production", first);
+  heads.set("production", first);
+  stage.fleet.serve({ host, heads, trees, tags: new Map() });
+  for (const [cluster, name] of Object.entries(stages)) stage.fleet.setClusterLabels(cluster, { stage: name });
+  for (const { cluster, ...it } of gitRepos) {
+    const targets = cluster === undefined ? {} : { targets: [{ name: cluster, clusterName: cluster, matchLabels: {} }] };
+    stage.fleet.addGitRepo({ repo: host.url, branch: "main", ...it, ...targets });
+  }
+  await stage.rest();
+  await stage.notify("team", specOf(stage.receiverUrl, hasStages));
+  const comment = (number: number) =>
+    world
+      .comments(host.fullName, number)
+      .map((it) => it.body)
+      .join("\n");
+  return {
+    stage,
+    host,
+    first,
+    publish,
+    comment,
+    now: () => clock.now(),
+    /** Squashes a pull request, and lets time pass. The author of #1 is author1. */
+    async merge(title: string, changed: Files, passMs = 60_000) {
+      const { number } = await repository.openPullRequest({ title, author: `author${trees.size}` }, changed);
+      await repository.mergePullRequest(number, "squash");
+      const sha = await publish();
+      if (passMs > 0) await stage.pass(passMs);
+      return { number, sha };
+    },
+    /** The states in a pull request's comment, each after its place if there can be several. */
+    rows: (number: number) =>
+      tableRows(comment(number)).map((it) =>
+        [gitRepos.length > 1 && it.gitRepo.split("/")[1], it.target, it.state].filter(Boolean).join(" "),
+      ),
+    status: (asked?: Asked) => askHistory("status", stage.histories.all, asked),
+    history: (asked?: Asked) => askHistory("history", stage.histories.all, asked),
+    async [Symbol.asyncDispose]() {
+      stage.stop();
+      await Promise.all([face.close(), world.close()]);
+    },
+  };
+}
+
+/** Fleet leaves files of values out of the content. */
+function treeOf(files: ReadonlyMap<string, string>): FleetTree {
+  const content = new Map([...files].filter(([path]) => !/\/(?:staging|prod)\.yaml$/.test(path)));
+  return new Map(
+    [...treeOfFiles(content, { showsManifests: true })].map(([folder, bundle]) => {
+      const options = Object.values(stages).flatMap((stage) => {
+        const values = files.get(`${folder}/${stage}.yaml`);
+        return values === undefined ? [] : { matchLabels: { stage }, values, outcome: { kind: "ok" } as const };
+      });
+      return [folder, { ...bundle, options }];
+    }),
+  );
+}
+
+function specOf(url: string, hasStages: boolean): object {
+  const body = '{"text": "{{type}}{{#each pullRequests}} #{{number}}{{/each}}{{#each mentions}} @{{login}}{{/each}}"}';
+  const mentions = { author1: "U1", author2: "U2", author3: "U3" };
+  const events = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded"];
+  const targets = Object.values(stages).map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } }));
+  return {
+    destinations: [
+      { name: "status", unchanged: "skip", github: { commitStatus: {} } },
+      { name: "comment", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
+      { name: "chat", unchanged: "skip", events, webhook: { url, format: "template", body, mentions } },
+      { name: "history", history: {} },
+    ],
+    ...(hasStages && { targets }),
+  };
+}

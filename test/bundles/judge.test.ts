@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { judgeBundles, type Rested, valuesOf } from "./judge.ts";
+import { playBundles } from "./play-bundles.ts";
+
+test.each([1, 2, 3, 10, 27, 36])("npm run judge -- --bundles --runs 1 --seed %i", async (seed) => {
+  expect((await playBundles(seed)).findings).toEqual([]);
+});
+
+const tree = (ingress: boolean, metrics: boolean) =>
+  valuesOf(new Map([["apps/cart/values.yaml", `ingress: { enabled: ${ingress} }\nmetrics: { enabled: ${metrics} }`]]));
+
+// In one poll, #1 turns the ingress on, #2 the metrics, and #3 the ingress off again.
+const trees = [tree(false, false), tree(true, false), tree(true, true), tree(false, true)];
+const right = ["↩️ Reverted by #3", "✅ Deployed", "✅ Deployed"];
+const rested = (rows: readonly string[]): Rested => ({
+  merges: [1, 2, 3].map((number) => ({ number, ms: 0, before: trees[number - 1]!, after: trees[number]! })),
+  runs: [{ app: "cart", values: trees[3]!, isHealthy: true, fromMs: 1, untilMs: 2 }],
+  modified: new Set(),
+  rowOf: (number) => rows[number - 1]!,
+  placesOf: (number) => [number === 1 ? "cart | reverted" : "cart | runs"],
+  apps: [],
+});
+
+test.each([
+  [1, "✅ Deployed", "false green"],
+  [2, "↩️ Reverted by #3", "none of its keys"],
+  [2, "✅ Deployed; changed since by #3", "none of its keys"],
+  [2, "❌ Failed", "blame"],
+  [2, "", "false red"],
+])("the judge objects if #%i reads %j", (number, row, finding) => {
+  expect(judgeBundles(rested(right))).toEqual([]);
+  expect(judgeBundles(rested(right.with(number - 1, row))).join()).toContain(finding);
+});

@@ -1,0 +1,140 @@
+import { parseAllDocuments } from "yaml";
+
+// Holds what Signalman says of several bundles against parsed YAML, and against what the simulated clusters ran. It counts no lines,
+// and imports nothing from the product.
+
+/** By `app/file/key/key`: the value. */
+export type Values = ReadonlyMap<string, unknown>;
+
+export function valuesOf(files: ReadonlyMap<string, string>): Values {
+  const flat = (path: string, value: unknown): [string, unknown][] =>
+    value instanceof Object ? Object.entries(value).flatMap(([key, it]) => flat(`${path}/${key}`, it)) : [[path, value]];
+  return new Map([...files].flatMap(([path, text]) => flat(path.slice("apps/".length), parseAllDocuments(text)[0]?.toJS())));
+}
+
+/** What all clusters ran of one app, from the time at which that was first seen. */
+export interface Run {
+  readonly app: string;
+  readonly values: Values;
+  readonly isHealthy: boolean;
+  readonly fromMs: number;
+  untilMs: number;
+}
+
+export interface Merge {
+  readonly number: number;
+  readonly ms: number;
+  readonly before: Values;
+  readonly after: Values;
+}
+
+/** The moment at which everything has come to rest. */
+export interface Rested {
+  readonly merges: readonly Merge[];
+  readonly runs: readonly Run[];
+  /** The apps that somebody has changed by hand at some time. */
+  readonly modified: ReadonlySet<string>;
+  /** "" if it has no comment. */
+  readonly rowOf: (number: number) => string;
+  /** `app | state`, from `status --pull-request`. */
+  readonly placesOf: (number: number) => readonly string[];
+  /** `app | version | state | title`, from `status`. */
+  readonly apps: readonly string[];
+}
+
+const appOf = (key: string) => key.split("/")[0]!;
+export const keysOf = ({ before, after }: Merge) =>
+  [...new Set([...before.keys(), ...after.keys()])].filter((it) => before.get(it) !== after.get(it));
+const agree = (keys: readonly string[], one: Values, other: Values) => keys.every((it) => one.get(it) === other.get(it));
+const isFault = (value: unknown) => /^nowhere\/|^Nothing$/.test(String(value));
+const isBroken = (app: string, values: Values) => [...values].some(([key, it]) => appOf(key) === app && isFault(it));
+
+export function judgeBundles(rested: Rested): readonly string[] {
+  const ofMerges = rested.merges.flatMap((merge) => {
+    const it = caseOf(merge, rested);
+    return [...overclaimed(it), ...misnamed(it), ...denied(it)].map((text) => `#${merge.number} "${it.row}": ${text}`);
+  });
+  return [...ofMerges, ...misshown(rested)];
+}
+
+function caseOf(merge: Merge, rested: Rested) {
+  const { merges, runs, modified } = rested;
+  const [keys, head] = [keysOf(merge), merges.at(-1)!.after];
+  const apps = [...new Set(keys.map(appOf))];
+  const isIn = (run: Run) =>
+    agree(
+      keys.filter((it) => appOf(it) === run.app),
+      run.values,
+      merge.after,
+    );
+  const own = runs.filter((it) => apps.includes(it.app) && it.untilMs >= merge.ms && isIn(it));
+  const later = merges.slice(merges.indexOf(merge) + 1);
+  const ranIn = (app: string) => own.some((it) => it.app === app && it.isHealthy);
+  return {
+    ...rested,
+    ...merge,
+    keys,
+    apps,
+    later,
+    ranIn,
+    row: rested.rowOf(merge.number),
+    lost: keys.filter((it) => head.get(it) !== merge.after.get(it)),
+    hasRun: apps.every(ranIn),
+    isWell: apps.every((it) => !isBroken(it, head) && !modified.has(it)),
+    mayHaveFailed: apps.some((app) => modified.has(app) || [merge, ...later].some((it) => isBroken(app, it.after))),
+    // Its comment warns after two minutes. The rest is for Fleet's report.
+    wasInTrouble: own.some((it) => !it.isHealthy && it.untilMs - it.fromMs > 140_000),
+  };
+}
+
+type Case = ReturnType<typeof caseOf>;
+
+function* overclaimed(it: Case): Iterable<string> {
+  const { row, hasRun, lost, isWell } = it;
+  const claimsRun = /^✅ Deployed(?!, with later)/.test(row);
+  if (claimsRun && !hasRun) yield "false green: it never ran";
+  if (row.startsWith("✅") && !hasRun && it.wasInTrouble) yield "false green: it was in trouble, and never ran";
+  if (claimsRun && isWell && !row.includes("changed since") && lost.some((key) => !key.endsWith("/image")))
+    yield "its values are gone";
+  for (const [app = "", state] of it.placesOf(it.number).map((place) => place.split(" | "))) {
+    if (state === "runs" && (!it.ranIn(app) || (isWell && lost.some((key) => appOf(key) === app))))
+      yield `false green: status says that it runs in ${app}`;
+    if (state === "failed" && !it.mayHaveFailed) yield `blame: status says that it failed in ${app}`;
+  }
+}
+
+function* misnamed({ row, later, keys, before, mayHaveFailed }: Case): Iterable<string> {
+  const [, number] = /(?:Reverted by|Replaced by|changed since by|^✅) #(\d+)/.exec(row) ?? [];
+  if (number === undefined) return;
+  const other = later.find((it) => it.number === Number(number));
+  if (other === undefined || !keysOf(other).some((it) => keys.includes(it))) yield "that one changed none of its keys";
+  else if (row.includes("Reverted") && !agree(keys, other.after, before)) yield "its keys did not go back";
+  else if (row.includes("Reverted") && !mayHaveFailed && keysOf(other).length !== keys.length) yield "that is no exact inverse";
+}
+
+function* denied(it: Case): Iterable<string> {
+  const { row, later, keys, after, isWell, mayHaveFailed } = it;
+  if (/Failed|Replaced|[fF]ailing|Held up/.test(row) && !mayHaveFailed) yield "blame: only its neighbours were in trouble";
+  if (isWell && /⏳|Failed|[fF]ailing|Held up|not run everywhere/.test(row)) yield "silence: its bundles are at rest";
+  const touches = (other: Merge) => keysOf(other).some((key) => keys.includes(key));
+  // A change that takes back one of the same poll changes no cluster.
+  if (later.some(touches) || it.merges.some((other) => other.number < it.number && it.ms - other.ms < 20_000 && touches(other)))
+    return;
+  if (isWell && !row.startsWith("✅ Deployed")) yield "false red: it runs, and nobody has touched its keys";
+  if (isWell && !it.apps.every((app) => it.placesOf(it.number).includes(`${app} | runs`)))
+    yield `status does not say that it runs: ${it.placesOf(it.number).join()}`;
+  if (keys.some((key) => isFault(after.get(key))) && !/Failed|[fF]ailing/.test(row)) yield "silence: it broke its bundle";
+}
+
+function* misshown({ apps, merges, modified }: Rested): Iterable<string> {
+  const head = merges.at(-1)!.after;
+  for (const [key, image] of [...head].filter(([it]) => it.endsWith("/image") && !modified.has(appOf(it)))) {
+    const line = apps.find((it) => it.startsWith(`${appOf(key)} | `)) ?? `no ${appOf(key)}`;
+    const [, version, state, title = ""] = line.split(" | ");
+    const named = merges.find((it) => title.startsWith(`#${it.number} `));
+    const isRight = isBroken(appOf(key), head)
+      ? state?.startsWith("failed")
+      : state === "deployed" && String(image).endsWith(`/${version}`);
+    if (!isRight || (named && !keysOf(named).some((it) => appOf(it) === appOf(key)))) yield `status shows ${line}`;
+  }
+}
