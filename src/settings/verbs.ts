@@ -32,14 +32,14 @@ export const verbTexts = {
       "With --notifications, shows what is sent for the GitRepo, and by which Notification.",
   },
   status: {
-    operands: "[NAMESPACE/GITREPO]",
+    operands: "[APP | NAMESPACE/GITREPO]",
     does:
       "Shows what runs where, and since when, as a table of apps and stages. With --pull-request or --commit, shows where " +
       "that change is, and where not yet. Reads the history that a Notification keeps.",
   },
   history: {
-    operands: "[NAMESPACE/GITREPO]",
-    does: "Lists the rollouts of a GitRepo, or of all, newest first. With --at, shows what ran at that time.",
+    operands: "[APP | NAMESPACE/GITREPO]",
+    does: "Lists the rollouts of an app or a GitRepo, or of all, newest first. With --at, shows what ran at that time.",
   },
   board: {
     operands: "",

@@ -78,7 +78,10 @@ function caseOf(merge: Merge, rested: Rested) {
     later,
     ranIn,
     row: rested.rowOf(merge.number),
-    lost: keys.filter((it) => head.get(it) !== merge.after.get(it)),
+    // The manual says that a key which a change removed is only seen to return with its former value.
+    lost: keys.filter((it) =>
+      merge.after.has(it) ? head.get(it) !== merge.after.get(it) : head.get(it) === merge.before.get(it),
+    ),
     hasRun: apps.every(ranIn),
     isWell: apps.every((it) => !isBroken(it, head) && !modified.has(it)),
     mayHaveFailed: apps.some((app) => modified.has(app) || [merge, ...later].some((it) => isBroken(app, it.after))),

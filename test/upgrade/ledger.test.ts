@@ -72,3 +72,19 @@ test("a waiting message still tells the pull requests that it reverts", () => {
   const [message] = restoreStream(JSON.stringify({ ...before, queue }))!.queue;
   expect(concernedBy(message!).at(-1)).toMatchObject({ number: 999, state: { word: "reverted", by: ["#2"] } });
 });
+
+test.each(["6f65138", "200a25b"])(
+  "the outcomes that %s has told are no news, also of changes that have lost lines since",
+  (commit) => {
+    const lines = readFileSync(join(import.meta.dirname, `stored/0.1.0-${commit}.jsonl`), "utf8")
+      .trimEnd()
+      .split("\n");
+    const streams = lines
+      .map((it) => restoreStream(it)!)
+      .filter((it) => it.destinationType === "pullRequestComment" && it.acknowledged?.event === "GitRepoReady")
+      .filter(({ ledger, acknowledged, toldVersion }) => ledger.commit === acknowledged?.commit && ledger.version <= toldVersion)
+      .filter(({ ledger }) => ledger.entries.length > 0 && ledger.entries.every((it) => it.state.offline === undefined));
+    expect(streams.some(({ ledger }) => ledger.entries.some((it) => it.content !== "whole"))).toBe(true);
+    for (const stream of streams) expect(firstOutcome({ before: {}, stream }, "ready").isNews).toBe(false);
+  },
+);

@@ -148,10 +148,14 @@ class Moving {
     for (const entry of this.entries.values()) {
       const trace = traceAfter(entry, later);
       if (trace === entry) continue;
-      if (trace.content === "whole" && entry.content !== "whole") restored.push(entry);
+      const isRestored = trace.content === "whole" && entry.content !== "whole";
+      if (isRestored) restored.push(entry);
+      // One that was undone before it changed any bundle changes those that this landing does.
+      const isUntied = isRestored && entry.ran === undefined && entry.folders === undefined && !entry.bundles?.length;
+      const ties = isUntied && { folders: foldersOf(landing.files, this.#reading.place), bundles: undefined };
       // A change that the other history has too, line for line, has not left.
       const isBack = change.sign === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
-      this.#put({ ...entry, changedBy: undefined, loss: undefined, ...trace, ...(isBack && { leftWith: undefined }) });
+      this.#put({ ...entry, changedBy: undefined, loss: undefined, ...trace, ...ties, ...(isBack && { leftWith: undefined }) });
     }
     this.#revertCarried(change.name);
     return restored;

@@ -35,6 +35,8 @@ export interface Meeting {
   readonly isInPlace: boolean;
   /** True if the diff is known to remove a line of the spans. */
   readonly removesLine: boolean;
+  /** True if the diff is known to put lines where the change only removed some. */
+  readonly fillsGap: boolean;
   /** True if the diff puts other lines where the change's lines stood. */
   readonly replacesLine: boolean;
 }
@@ -49,7 +51,13 @@ export function meetingOf(text: string | undefined, blocks: Blocks, isNext: bool
     const isExact = span.isFollowed && isNext && own !== null;
     const moved = own === undefined ? span : isExact ? followed(span, { own, within }) : { ...span, isFollowed: false };
     const removing = within.filter((it) => span.length > 0 && it.removed > 0);
-    return { moved, isExact, isFar: near?.length === 0, removing };
+    return {
+      moved,
+      isExact,
+      isFar: near?.length === 0,
+      removing,
+      isFilled: span.length === 0 && within.some((it) => it.added > it.removed),
+    };
   });
   const byFile = [...Map.groupBy(met, (it) => it.moved.file)];
   // A line that was only removed can come back anywhere.
@@ -59,6 +67,7 @@ export function meetingOf(text: string | undefined, blocks: Blocks, isNext: bool
     apart: new Set(apart.map(([file]) => file)),
     isInPlace: byFile.every(([, all]) => all.some((it) => !it.isFar)),
     removesLine: met.some((it) => it.isExact && it.removing.length > 0),
+    fillsGap: met.some((it) => it.isExact && it.isFilled),
     replacesLine: met.some((it) => it.removing.some((block) => block.added > 0)),
   };
 }

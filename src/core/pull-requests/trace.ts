@@ -132,9 +132,9 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
     return isWiped ? -left : sign * (diff.lines.get(key) ?? 0);
   };
   const taken = trace.content === "undone" ? [] : before.filter((it) => countFor(it) * it.made < 0);
-  // A diff that removes a line here and adds an equal one elsewhere changes no count.
-  const isUnreadable =
-    (removesLine && taken.length === 0) || before.some((it) => diff.opaque.has(fileOf(it)) && !apart.has(fileOf(it)));
+  // No count changes if a diff moves an equal line elsewhere, or sets a removed key to another value.
+  const isUncounted = (removesLine || (meeting.fillsGap && trace.content === "whole")) && taken.length === 0;
+  const isUnreadable = isUncounted || before.some((it) => diff.opaque.has(fileOf(it)) && !apart.has(fileOf(it)));
   if (!isUnreadable && !isInverse && before.every((it) => countFor(it) === 0))
     return spans === trace.spans ? trace : { ...trace, spans };
   const marks = before.map((it) => ({ ...it, left: it.left + countFor(it) }));

@@ -67,7 +67,7 @@ function eventOf(
 
 /** While another bundle fails, each message has all words since the GitRepo's last success. The bundle has had the older ones. */
 function landingsOf(name: string, { message, own, change }: Surroundings): BundlesReport["landings"] {
-  const { bundles, mayLackPullRequests } = detailsOf(message);
+  const { bundles } = detailsOf(message);
   const rollouts = own?.rollouts ?? [];
   const ranMs = rollouts.find((it) => it.deployedMs !== undefined)?.deployedMs ?? 0;
   const isChanging =
@@ -77,7 +77,7 @@ function landingsOf(name: string, { message, own, change }: Surroundings): Bundl
     if (it.bundles !== undefined) return it.bundles.includes(name);
     if (takenBy(it, message) !== undefined) return rollouts.some((rollout) => names(movesIn(rollout).brought, it));
     // At first sight every bundle is new, and the newest landing has not brought them all.
-    return isChanging && (mayLackPullRequests !== true || ranMs > 0);
+    return isChanging && (change === "some" || ranMs > 0);
   });
 }
 

@@ -42,6 +42,8 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
   if (count > bundlesMax) return { bundle: undefined, bundleCount: count, bundles: undefined };
   const known = new Map((bundles ?? onlyBundleOf(whole.before)).map((it) => [it.bundle.name, it]));
   const isFirstLook = known.size === 0;
+  // After an upgrade, bundles that have run for months wait for the settle time. That is no rollout of theirs.
+  if (isFirstLook && !isSettled && whole.before?.running !== undefined) return {};
   const present = each.flatMap((it) => {
     const own = known.get(it.names.name);
     known.delete(it.names.name);

@@ -24,7 +24,7 @@ export function rolloutsAfter(before: Before, message: Message): readonly PastRo
   const rest = isBegun ? withNewestEnded(known.rollouts, message) : older;
   const { phase, key } = message.rollout;
   // A newer commit that has no outcome may yet turn out to be a rollout of its own.
-  const isDescribed = subject.deployedMs === undefined && (subject.commit === key.commit || phase !== "deploying");
+  const isDescribed = (isBegun || subject.deployedMs === undefined) && (subject.commit === key.commit || phase !== "deploying");
   const described = isDescribed ? withDetails(subject, { message, moves, known }) : subject;
   const ended = withOutcome(described, message);
   const blamed = withCause([ended, ...withRolledBack(rest, described)], message, {
