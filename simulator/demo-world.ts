@@ -5,7 +5,7 @@ import { Fleet } from "./world/fleet.ts";
 import type { FleetGit, FleetTree } from "./world/fleet-content.ts";
 import { fleetObjectsIn } from "./world/fleet-objects.ts";
 import { fastTimings, type FleetTimings } from "./world/fleet-timings.ts";
-import { treeOfFiles } from "./world/fleet-tree-of-files.ts";
+import { treeOfFiles, workload } from "./world/fleet-tree-of-files.ts";
 import type { Files } from "./world/git-repository.ts";
 import { createGitHubWorld, type GitHubWorld } from "./world/github.ts";
 import type { GitHubRepository } from "./world/github-repository.ts";
@@ -37,10 +37,16 @@ export const demoNames = {
   clusters: ["berlin", "lisbon", "tokyo"],
 } as const;
 
+/** The common layout: one GitRepo, and a folder for each app. */
 const firstFiles: Files = {
   "README.md": "# shop\n",
   "web/fleet.yaml": "defaultNamespace: shop\n",
   "web/prices.yaml": "kind: ConfigMap\ndata: { prices: none }\n",
+  "web/deployment.yaml": workload("web", "ghcr.io/acme/web:2.4.0"),
+  "cart/fleet.yaml": "defaultNamespace: shop\n",
+  "cart/deployment.yaml": workload("cart", "ghcr.io/acme/cart:1.7.2"),
+  "search/fleet.yaml": "defaultNamespace: shop\n",
+  "search/deployment.yaml": workload("search", "ghcr.io/acme/search:5.5.0"),
 };
 
 /**
@@ -247,7 +253,7 @@ class LearntGit implements FleetGit {
   }
 
   async learn(sha: string): Promise<void> {
-    this.#trees.set(sha, treeOfFiles(await this.#repository.git.files(sha)));
+    this.#trees.set(sha, treeOfFiles(await this.#repository.git.files(sha), { showsManifests: true }));
     this.look();
   }
 

@@ -1,4 +1,5 @@
 import { demoNames, type DemoWorld } from "../demo-world.ts";
+import { workload } from "../world/fleet-tree-of-files.ts";
 import {
   expectClusters,
   expectComment,
@@ -54,7 +55,7 @@ export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | n
 function deployments(known: Known): readonly StoryStep[] {
   return [
     {
-      title: "A GitRepo is added; Fleet deploys the branch's head to three clusters",
+      title: "A GitRepo is added; Fleet deploys its apps web, cart and search to three clusters",
       act: async (world) => {
         known.first = world.repository.git.head(world.repository.defaultBranch) ?? "";
         const { gitRepo: name, repo } = demoNames;
@@ -65,12 +66,15 @@ function deployments(known: Known): readonly StoryStep[] {
     {
       title: "A pull request is merged",
       act: async (world) => {
-        known.pullRequest = await world.mergeChange("Show prices", prices("{ tea: 3 }"));
+        known.pullRequest = await world.mergeChange("Show prices", {
+          ...prices("{ tea: 3 }"),
+          "web/deployment.yaml": workload("web", "ghcr.io/acme/web:2.4.1"),
+        });
         const { number, sha, headSha } = known.pullRequest;
         return [
           expectStatus(sha, "success", everywhere),
           expectStatus(headSha, "success", /./),
-          expectComment(number, /✅ Deployed/),
+          expectComment(number, /✅ Deployed.*changes `shop-web`: image web `2.4.0` → `2.4.1`/s),
           expectEvent("GitRepoReady", sha),
         ];
       },
