@@ -1,5 +1,6 @@
 import type { Answer } from "../../src/commands/terminal/view.ts";
 import { type Asked, askHistory } from "../samples/ask-history.ts";
+import { platformHistory } from "../samples/bundled-histories.ts";
 import { busyWeeks, sampleFleetCounts } from "../samples/busy-weeks.ts";
 import { stagedHistories, stagedNowMs } from "../samples/staged-histories.ts";
 
@@ -11,6 +12,8 @@ const shown = (call: string, answer: Answer) => `$ bin/signalman ${call}\n${answ
 
 /** Calls of `status` and `history`, each with what it prints for the sample histories. */
 export const terminalExamples = {
+  bundles: () => shown("status", askHistory("status", [platformHistory], { view })),
+  changeOfBundle: () => shown("status --pull-request 11", askHistory("status", [platformHistory], { pullRequest: 11, view })),
   whatRunsWhere: () => shown("status --pull-request 59", status({ pullRequest: 59 })),
   appsAndStages: () => shown("status", status({})),
   lackingChanges: () => shown("status website", status({ name: "website" })),
