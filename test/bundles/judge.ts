@@ -86,7 +86,7 @@ function caseOf(merge: Merge, rested: Rested) {
     isWell: apps.every((it) => !isBroken(it, head) && !modified.has(it)),
     mayHaveFailed: apps.some((app) => modified.has(app) || [merge, ...later].some((it) => isBroken(app, it.after))),
     // Its comment warns after two minutes. The rest is for Fleet's report.
-    wasInTrouble: own.some((it) => !it.isHealthy && it.untilMs - it.fromMs > 140_000),
+    wasInTrouble: own.some((it) => !ranIn(it.app) && it.untilMs - it.fromMs > 140_000),
   };
 }
 

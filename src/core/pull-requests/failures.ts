@@ -9,6 +9,7 @@ import {
   isGreen,
   isOpen,
   mayHaveChanged,
+  sharesBundle,
   withEntries,
 } from "./ledger.ts";
 import { namesBeside, said } from "./words.ts";
@@ -48,21 +49,40 @@ export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], sign:
   }, ledger);
 }
 
-/** The rollout of the ledger's commit fails. The entries that are still open after `withCulprits` are held up by that. */
-export function withHeldUp(ledger: Ledger, trouble: Trouble, sign: string): Ledger {
-  const { commit, ms, ready, total, offline, standingSinceMs, hasOpenChange } = trouble;
-  const present = presentIn(ledger, trouble);
-  const culprits = present.filter(
-    ({ state, bundles }) => state.word === "failed" && (bundles === undefined || state.commit === commit),
+/**
+ * The rollout of the ledger's commit fails. The entries that are still open after `withCulprits` are held up by that.
+ * If `ofBundles` has the failure of each bundle, an entry is held up only by one of its own.
+ */
+export function withHeldUp(
+  ledger: Ledger,
+  { ofWhole, ofBundles }: { readonly ofWhole: Trouble; readonly ofBundles: readonly Trouble[] },
+  sign: string,
+): Ledger {
+  const present = presentIn(ledger, ofWhole);
+  const failed = present.filter(
+    ({ state, bundles }) => state.word === "failed" && (bundles === undefined || state.commit === ofWhole.commit),
   );
   return withEntries(ledger, (entry) => {
-    const { word, hasFailed } = entry.state;
+    const { state, bundles } = entry;
+    const isApart = ofBundles.length > 0 && bundles !== undefined;
+    const trouble = isApart ? ofBundles.find((it) => bundles.includes(it.bundle?.name ?? "")) : ofWhole;
+    if (trouble === undefined || state.word !== "open" || !present.includes(entry)) return entry;
+    const { commit, ms, ready, total, offline, standingSinceMs, hasOpenChange, bundle } = trouble;
     const isStanding = standingSinceMs !== undefined;
-    if (word !== "open" || !present.includes(entry) || !(isStanding || mayHaveChanged(entry))) return entry;
+    if (!isStanding && !mayHaveChanged(entry)) return entry;
     const cause = isStanding
-      ? { hasFailed: (hasOpenChange && entry.bundles === undefined) || hasFailed }
-      : { hasFailed, by: namesBeside(entry, culprits, sign) };
-    return said(entry, { commit, ms, ready, total, offline, word: "heldUp", ...cause }, ledger.version + 1);
+      ? { hasFailed: (hasOpenChange && bundles === undefined) || state.hasFailed }
+      : {
+          hasFailed: state.hasFailed,
+          by: namesBeside(
+            entry,
+            failed.filter((it) => !isApart || sharesBundle(it, entry)),
+            sign,
+          ),
+        };
+    // If only one bundle fails, the rollout's own text is about that one.
+    const failure = ofBundles.length > 1 ? bundle?.failure && { ...bundle.failure, isDrift: undefined } : undefined;
+    return said(entry, { commit, ms, ready, total, offline, word: "heldUp", ...cause, failure }, ledger.version + 1);
   });
 }
 

@@ -72,8 +72,9 @@ function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<
   if (entries.length === 0) return new Map();
   const { rollout, targetBundles, before, revised } = comparison;
   const { byName } = targetBundles;
+  const earlier = new Set(entries.flatMap((it) => (it.cameWith === rollout.key.commit ? [] : (it.bundles ?? []))));
   const changed = [
-    ...revised.filter((it) => hasChanged(it, before.get(it.facts.name))).map((it) => it.facts.name),
+    ...revised.filter((it) => hasChanged(it, before.get(it.facts.name), earlier)).map((it) => it.facts.name),
     ...[...before.keys()].filter((it) => !byName.has(it)),
   ];
   const names = new Set([...byName.keys(), ...before.keys()]);
@@ -94,9 +95,13 @@ function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<
   return new Map(files.map((it) => [it.entry, tiesFor(it)]));
 }
 
-/** The ids also show a change that was taken back meanwhile. Where clusters read different files, they show too much. */
-function hasChanged(bundle: TargetBundle, before: SeenBundle | undefined): boolean {
-  const { facts, record, isChanged } = bundle;
+/**
+ * The ids also show a change that was taken back meanwhile. `earlier` has the bundles for which they did so at former commits.
+ * Where clusters read different files, the ids show too much.
+ */
+function hasChanged(bundle: TargetBundle, before: SeenBundle | undefined, earlier: ReadonlySet<string>): boolean {
+  const { facts, record } = bundle;
+  const isChanged = bundle.isChanged || earlier.has(facts.name);
   if (before === undefined) return mayBeOnTarget(bundle);
   return facts.digest === undefined || facts.digest !== before.digest || (isChanged && record.digests === undefined);
 }

@@ -21,7 +21,7 @@ export interface Trace {
 /**
  * - inverse: the later landing takes back all of this one, and does nothing else.
  * - overwrite: this one only added lines, and other lines stand in their place.
- * - bump: the later landing only sets newer versions.
+ * - bump: later landings have only set newer versions.
  * - edit: anything else.
  */
 export const losses = ["inverse", "overwrite", "bump", "edit"] as const;
@@ -139,7 +139,8 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
     return spans === trace.spans ? trace : { ...trace, spans };
   const marks = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
   const isOverwrite = meeting.replacesLine && before.every((it) => it.made > 0) && contentOf(marks) === "undone";
-  const loss = isOverwrite ? "overwrite" : taken.every((it) => diff.bumped.has(fileOf(it))) ? "bump" : "edit";
+  const isBump = trace.loss !== "edit" && taken.length > 0 && taken.every((it) => diff.bumped.has(fileOf(it)));
+  const loss = isOverwrite ? "overwrite" : isBump ? "bump" : "edit";
   return traceWith(isUnreadable ? withDoubt(marks) : marks, {
     ...trace,
     spans,

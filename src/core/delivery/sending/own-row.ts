@@ -40,7 +40,8 @@ function closedRow(state: EntryState, { gitRepo, target }: CommentRow): CommentR
   const { count: offline = 0, names: offlineNames = [] } = state.offline ?? {};
   const noFailure = { failed: 0, failedNames: [], failureMessage: "" };
   const row = { gitRepo, target, commit, rolledBackTo: "", ready, total, offline, ...noFailure, changed: true, updatedMs };
-  if (failure !== undefined) return { ...row, state: "failed", ...failure };
+  if (failure !== undefined)
+    return { ...row, state: "failed", ...failure, ...(word === "heldUp" && { headline: "Failing since before this commit" }) };
   if (departure !== undefined) {
     const left = { ...row, commit: departure.from, rolledBackTo: commit };
     if (departure.how === "rollback") return { ...left, state: "rolledBack" };

@@ -43,7 +43,8 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   const ofWhole = failure && asTrouble({ ...rollout, failure }, now);
   const ofBundles = failure !== null || followsBundles(rule) ? bundleTroubles(following) : [];
   const blamed = withCulprits(ran, ofBundles.length > 0 || ofWhole === null ? ofBundles : [ofWhole], signOf(rule));
-  const held = ofWhole === null ? blamed : withHeldUp(blamed, ofWhole, signOf(rule));
+  const held =
+    ofWhole === null ? blamed : withHeldUp(blamed, { ofWhole, ofBundles: followsBundles(rule) ? ofBundles : [] }, signOf(rule));
   return targetBundles?.isWritten === true ? withTrouble(held, targetBundles, signOf(rule)) : held;
 }
 
