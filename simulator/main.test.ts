@@ -79,7 +79,7 @@ test("Fleet deploys a GitRepo that a client creates, follows a push and a change
     body: { apiVersion: "fleet.cattle.io/v1alpha1", kind: "GitRepo", metadata, spec },
   });
   expect(created.code).toBe(201);
-  await expect.poll(shown).toBe(`${printed(/main is (\w+)/)} True 1/1`);
+  await expect.poll(shown).toBe(`${printed(/main is (\w+)/)} True 3/3`);
 
   const clone = join(directory, "shop");
   await git(["clone", "--quiet", printed(/acme\/shop: (\S+)/), clone]);
@@ -87,10 +87,10 @@ test("Fleet deploys a GitRepo that a client creates, follows a push and a change
   await git(["-C", clone, "commit", "--quiet", "--all", "--message", "Some prices"]);
   await git(["-C", clone, "push", "--quiet"]);
   const sha = await git(["-C", clone, "rev-parse", "HEAD"]);
-  await expect.poll(shown).toBe(`${sha} True 1/1`);
+  await expect.poll(shown).toBe(`${sha} True 3/3`);
 
   await kubernetes!.patch(`${gitRepos}/pay`, { spec: { targets: [{ name: "all", clusterSelector: {} }] } });
-  await expect.poll(shown).toBe(`${sha} True 3/3`);
+  await expect.poll(shown).toBe(`${sha} True 9/9`);
   const after = await gitRepo();
   expect(after).toMatchObject({ metadata: { generation: 2, annotations: { who: "ada" } }, spec: { keepResources: true } });
 

@@ -50,7 +50,10 @@ function namesFailedAncestor({ sha, description }: Status, { repositories }: Sim
   return ancestors.some((it) => description === `${it.slice(0, 7)}, which contains this commit, failed`);
 }
 
-function isReplacedAfterSharedFailure({ text }: Violation, { ledger }: SimulatedWorld): boolean {
-  const failed = ledger.of("comment").filter((it) => it.body.includes("Failed (in one rollout with "));
-  return failed.some((it) => text.startsWith(`#${it.number} says "↪️ Replaced by `));
+/** The pull request had not been told a success when a broken commit came on top of it. */
+function isReplacedAfterSharedFailure({ text }: Violation, { ledger, repositories }: SimulatedWorld): boolean {
+  const commits = repositories.flatMap((it) => [...it.commits]);
+  const [sha = "", merge] = commits.find(([, it]) => text.startsWith(`#${it.pullRequest?.number} says "↪️ Replaced by `)) ?? [];
+  const hasRun = ledger.of("comment").some((it) => it.number === merge?.pullRequest?.number && it.body.includes("✅"));
+  return !hasRun && commits.some(([, it]) => !it.isGood && it.contains.has(sha));
 }

@@ -79,9 +79,16 @@ test("after each success, every word agrees with the values that run", () => {
         // A change whose values an older commit has too can be there without its own commit.
         const hasTwin = history.slice(0, number).some((values) => keys.every((key) => values[key] === history[number]![key]));
         if (hasTwin && is !== undefined && walk.some((it) => it.place % history.length < number)) continue;
+        const isTakenBack =
+          at === number + 1 &&
+          Number(before.commit) < at &&
+          was?.word !== "rolledBack" &&
+          history[at]!.join() === history[number - 1]!.join();
         if (number > at) expect(is?.word ?? "rolledBack").toBe("rolledBack");
         else if (isLike(number)) expect(is?.word).toBe("deployed");
-        else if (isLike(number - 1) || was?.word === "reverted") expect(is?.word).toBe("reverted");
+        else if (isLike(number - 1) && isTakenBack) expect(is?.word).toBe("reverted");
+        else if (was?.word === "reverted" || (isLike(number - 1) && was?.word !== "deployed"))
+          expect(isGreen(is!) && was?.word !== "changed").toBe(false);
         else if (was?.word === "failed") expect(is?.word !== "deployed" && !isGreen(is!)).toBe(true);
         else if (was?.word !== "deployed") expect(["changed", "reverted", "unconfirmed"]).toContain(is?.word);
       }

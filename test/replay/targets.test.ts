@@ -119,8 +119,8 @@ describe("two bundles, one of which fails on d2 (recording 14), with d1 in dev a
         "fleet/fleet-default/s14 (dev): 80397a5 success Deployed with 646406e to 1/1 clusters",
         "fleet/fleet-default/s14 (prod): ae29b96 success Deployed to 1/1 clusters",
         "fleet/fleet-default/s14 (dev): ae29b96 success Deployed to 1/1 clusters",
-        "fleet/fleet-default/s14 (prod): 80397a5 success Deployed with ae29b96 to 1/1 clusters",
-        "fleet/fleet-default/s14 (prod): 646406e success Deployed with ae29b96 to 1/1 clusters",
+        "fleet/fleet-default/s14 (prod): 80397a5 failure Failed, and replaced by 646406e",
+        "fleet/fleet-default/s14 (prod): 646406e failure Failed, and replaced by ae29b96",
       ]
     `);
     const early = told.find((it) => it.target === "dev");
@@ -155,8 +155,8 @@ describe("two bundles, one of which fails on d2 (recording 14), with d1 in dev a
         "646406e error No longer reported",
         "ae29b96 pending 1/1 clusters ready, confirming",
         "ae29b96 success Deployed to 1/1 clusters",
-        "80397a5 success Deployed with ae29b96 to 1/1 clusters",
-        "646406e success Deployed with ae29b96 to 1/1 clusters",
+        "80397a5 failure Failed, and replaced by 646406e",
+        "646406e failure Failed, and replaced by ae29b96",
       ]
     `);
   });

@@ -82,12 +82,12 @@ test("web: a chart in git and a tag in fleet.yaml show in the history and in the
     {
       "cells": [
         "web deployed: chart shop 1.0.0",
-        "web deployed: chart shop 1.1.0, shop:2, Release 1.1.0",
-        "web failed: chart shop 1.2.0, shop:nope, Release 1.2.0 (runs chart shop 1.1.0, shop:2, Release 1.1.0)",
+        "web deployed: chart shop 1.1.0, shop:2 (set in values), Release 1.1.0",
+        "web failed: chart shop 1.2.0, shop:nope (set in values), Release 1.2.0 (runs chart shop 1.1.0, shop:2 (set in values), Release 1.1.0)",
       ],
       "items": [
-        "- changes \`web-app\`: chart \`1.0.0\` → \`1.1.0\`, image shop \`1\` → \`2\`",
-        "- changes \`web-app\`: chart \`1.1.0\` → \`1.2.0\`, image shop \`2\` → \`nope\`",
+        "- changes \`web-app\`: chart \`1.0.0\` → \`1.1.0\`, image shop \`1\` → \`2\` (set in values)",
+        "- changes \`web-app\`: chart \`1.1.0\` → \`1.2.0\`, image shop \`2\` → \`nope\` (set in values)",
       ],
     }
   `);

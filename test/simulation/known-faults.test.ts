@@ -16,16 +16,13 @@ test.each(Object.keys(knownFaults))("the scenario %s is expected to fail", async
   await expect(played).toMatchFileSnapshot(file);
 });
 
-test.each([
-  ["replaced-after-a-shared-failure", 3_555],
-  ["contained-in-an-older-commit", 1_798_515_958],
-])("%s is recognised in a random world, and covers no other promise", async (name, seed) => {
-  const { world, violations } = await judgeWorld({ seed });
-  expect(new Set(violations.map((it) => knownFaultOf(it, world!)))).toEqual(new Set([name]));
+test("replaced-after-a-shared-failure is recognised in a random world, and covers no other promise", async () => {
+  const { world, violations } = await judgeWorld({ seed: 3_555 });
+  expect(new Set(violations.map((it) => knownFaultOf(it, world!)))).toEqual(new Set(["replaced-after-a-shared-failure"]));
   expect(knownFaultOf({ ...violations[0]!, promise: "truth" }, world!)).toBeNull();
 });
 
-test.each(["blamed-behind-a-pause", "fix-blamed-while-offline"])(
+test.each(["blamed-behind-a-pause", "fix-blamed-while-offline", "contained-in-an-older-commit"])(
   "%s is recognised in the world of its scenario",
   async (name) => {
     const text = readFileSync(join(import.meta.dirname, `../scenarios/known-faults/${name}.txt`), "utf8");
@@ -33,8 +30,8 @@ test.each(["blamed-behind-a-pause", "fix-blamed-while-offline"])(
     await playScenario(parseScenario(text), (world) => {
       const { ms, context, sha, description } = world.ledger
         .of("status")
-        .findLast((it) => / clusters failed/.test(it.description))!;
-      for (const promise of ["blame", "truth"])
+        .findLast((it) => /( clusters|this commit,) failed/.test(it.description))!;
+      for (const promise of [knownFaults[name]!.promise, "truth"])
         found.push(knownFaultOf({ promise, ms, text: `${context} ${sha} ${description}` }, world));
     });
     expect(found).toEqual([name, null]);

@@ -1,7 +1,18 @@
 import { type Landing, type LandingsBetween, withCarried } from "../git/landing.ts";
 import { type Place, type Placing, foldersOf, mayConcern, nearest } from "./folders.ts";
 import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts";
-import { type Diff, type LaterChange, type Trace, diffOf, diffWithout, inDoubt, linesOf, traceAfter, traceOf } from "./trace.ts";
+import {
+  type Diff,
+  type LaterChange,
+  type Trace,
+  diffOf,
+  diffWithout,
+  hasFile,
+  inDoubt,
+  linesOf,
+  traceAfter,
+  traceOf,
+} from "./trace.ts";
 
 export interface Move extends LandingsBetween {
   readonly to: Moment;
@@ -26,12 +37,11 @@ export function moved(ledger: Ledger, move: Move, reading: Reading): Ledger {
 /** For a landing that ran before the ledger began. Nobody was told so, and nobody is told now. */
 const ranBefore = { impact: "own", cameWith: "", ran: { version: 0, ms: 0 }, version: 0, isLeftOut: true } as const;
 
-/** A landing that carries others. `rest` is what its diff does beyond theirs, and `restored` are the entries that this makes whole. */
+/** A landing that carries others. `rest` is what its diff does beyond theirs. */
 interface Carrying {
   readonly diff: Diff;
   readonly rest: Diff;
   readonly before: ReadonlyMap<string, Entry>;
-  readonly restored: readonly Entry[];
 }
 
 /** The entries during one move. */
@@ -91,8 +101,7 @@ class Moving {
     const parts = carried.flatMap((it) => wholeDiff(it) ?? []);
     const rest = diff && diffWithout(diff, parts);
     const restored = this.#apply(landing, { diff: rest, sign: 1, name, isNext: carrier === undefined });
-    if (diff !== null && rest !== null)
-      for (const it of withCarried(carried)) this.#bearOut(it, { diff, rest, before, restored });
+    if (diff !== null && rest !== null) for (const it of withCarried(carried)) this.#bearOut(it, { diff, rest, before });
     if (!isOfCarrier)
       this.#enter(landing, {
         carrier,
@@ -101,19 +110,28 @@ class Moving {
   }
 
   /** A carried change was made on another branch. It counts only as far as its carrier's diff has it. */
-  #bearOut(carried: Landing, { diff, rest, before, restored }: Carrying): void {
+  #bearOut(carried: Landing, { diff, rest, before }: Carrying): void {
     const id = idOf(identityOf(carried));
     const [entry, former] = [this.entries.get(id), before.get(id)];
     if (entry === undefined || entry.state.word === "deployed") return;
     const lines = linesOf(entry);
     const isMissing = entry.content === "whole" && lines.some(({ key, made }) => made > 0 && !diff.lines.has(key));
-    if (!isMissing && lines.every(({ key }) => !rest.lines.has(key))) return;
     // After a squashed promotion, git leaves out the revert of what that had brought. Its author must not take it for deployed.
-    const isLeftBehind = restored.some((it) => it.changedBy === nameOf(entry, this.#reading.sign));
+    const isLeftBehind = lines.every(({ key }) => !diff.lines.has(key)) && this.#opposesWhole(entry, before);
+    if (!isMissing && !isLeftBehind && lines.every(({ key }) => !rest.lines.has(key))) return;
     if (isLeftBehind || lines.some(({ key }) => diff.lines.has(key)))
       this.#put({ ...entry, ...inDoubt({ ...entry, content: "unknown" }) });
     else if (former === undefined) this.entries.delete(id);
     else this.#put(former);
+  }
+
+  /** True if `entry` takes back a line of one of the `older` entries, which is whole all the same. */
+  #opposesWhole(entry: Entry, older: Carrying["before"]): boolean {
+    const made = new Map(linesOf(entry).map((it) => [it.key, it.made]));
+    const whole = [...this.entries].filter(([id, it]) => older.has(id) && it.content === "whole");
+    // If a carried landing has undone it again, nothing is missing.
+    const isStanding = entry.content === "whole" || entry.changedBy === entry.carrier;
+    return isStanding && whole.some(([, it]) => linesOf(it).some((line) => line.made * (made.get(line.key) ?? 0) < 0));
   }
 
   /** A landing that returns keeps its word until the next is given. One that restores lines which have failed shares that failure. */
@@ -150,9 +168,10 @@ class Moving {
       if (trace === entry) continue;
       const isRestored = trace.content === "whole" && entry.content !== "whole";
       if (isRestored) restored.push(entry);
-      // One that was undone before it changed any bundle changes those that this landing does.
+      // One that was undone before it changed any bundle is tied anew, by the files that this landing restores.
       const isUntied = isRestored && entry.ran === undefined && entry.folders === undefined && !entry.bundles?.length;
-      const ties = isUntied && { folders: foldersOf(landing.files, this.#reading.place), bundles: undefined };
+      const files = landing.files?.filter((it) => isUntied && hasFile(entry, it.path)) ?? null;
+      const ties = isUntied && { folders: foldersOf(files, this.#reading.place), bundles: undefined };
       // A change that the other history has too, line for line, has not left.
       const isBack = change.sign === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
       this.#put({ ...entry, changedBy: undefined, loss: undefined, ...trace, ...ties, ...(isBack && { leftWith: undefined }) });

@@ -39,6 +39,8 @@ export interface Diff {
   readonly blocks: Blocks;
   /** Those in which it only sets versions. */
   readonly bumped: ReadonlySet<string>;
+  /** True if it removes more lines than `lines` shows, because it adds equal ones. */
+  readonly movesLines: boolean;
 }
 
 /** A line that a change added or removed, or a whole file, which any later change wipes out. `left` begins as `made`. */
@@ -67,7 +69,12 @@ export function diffOf(changed: readonly ChangedFile[]): Diff {
     files.add(file).add(oldFile);
     if (own.length === 0 || file !== oldFile) opaque.add(file).add(oldFile);
   }
-  return { lines, files, opaque, blocks, bumped, reach: [...files] };
+  return { lines, files, opaque, blocks, bumped, reach: [...files], movesLines: changed.some(movesLines) };
+}
+
+function movesLines({ lines, blocks = [] }: ChangedFile): boolean {
+  const counted = Object.values(lines).reduce((sum, count) => sum - Math.min(count, 0), 0);
+  return blocks.reduce((sum, it) => sum + it.removed, 0) > counted;
 }
 
 /** What `diff` does beyond its `parts`. */
@@ -123,8 +130,9 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
   const { spans, apart, isInPlace, ...meeting } = meetingOf(trace.spans, diff.blocks, later.isNext);
   // Equal lines in another place do not bring a change back.
   if (trace.content === "undone" && trace.loss !== undefined && !isInPlace) return { ...trace, spans };
-  const removesLine = meeting.removesLine && trace.content === "whole";
-  const isInverse = isInPlace && isInverseOf(before, later);
+  // A promotion can list a change that is here already. The revert that it carries too then takes back only that copy.
+  const hasCopy = !later.isNext && before.every((it) => it.left / it.made > 1);
+  const isInverse = isInPlace && !hasCopy && isInverseOf(before, later);
   const countFor = (mark: Mark) => {
     const { key, left } = mark;
     if (apart.has(fileOf(mark))) return 0;
@@ -132,6 +140,8 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
     return isWiped ? -left : sign * (diff.lines.get(key) ?? 0);
   };
   const taken = trace.content === "undone" ? [] : before.filter((it) => countFor(it) * it.made < 0);
+  // A span also has the lines that others have put between the change's own.
+  const removesLine = meeting.removesLine && trace.content === "whole" && (taken.length > 0 || diff.movesLines);
   // No count changes if a diff moves an equal line elsewhere, or sets a removed key to another value.
   const isUncounted = (removesLine || (meeting.fillsGap && trace.content === "whole")) && taken.length === 0;
   const isUnreadable = isUncounted || before.some((it) => diff.opaque.has(fileOf(it)) && !apart.has(fileOf(it)));
@@ -178,6 +188,10 @@ export function withoutMarks(trace: Trace): Trace {
 /** The keys of the lines that the change added or removed, with the count of each. */
 export function linesOf(trace: Trace): readonly Pick<Mark, "key" | "made">[] {
   return marksIn(trace).filter(isLine);
+}
+
+export function hasFile(trace: Trace, path: string): boolean {
+  return marksIn(trace).some((it) => fileOf(it) === shortHash(path));
 }
 
 export function countMarks({ marks }: Trace): number {
