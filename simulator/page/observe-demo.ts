@@ -79,12 +79,13 @@ function fleet(world: DemoWorld): FleetView {
 }
 
 function cluster(world: DemoWorld, name: string): ClusterView {
-  const live = pinnedTo(world) === null ? [] : [...world.fleet.runs(name, demoNames.gitRepo).values()];
+  const live = pinnedTo(world) === null ? undefined : world.fleet.runs(name, demoNames.gitRepo);
   return {
     name,
     isOnline: world.fleet.isOnline(name),
-    runs: live[0]?.sha ?? "",
-    isWhole: live.every(({ isHealthy, isWhole }) => isHealthy && isWhole),
+    // Every act of the demo changes this app. The others stay at the first commit.
+    runs: live?.get("web")?.sha ?? "",
+    isWhole: [...(live?.values() ?? [])].every(({ isHealthy, isWhole }) => isHealthy && isWhole),
   };
 }
 
