@@ -18,11 +18,11 @@ export function fieldRows(schema: z.ZodType, path: string): string[][] {
   }
   if (inner instanceof z.ZodRecord) return [[`\`${path}\``, "map of strings", schema.description ?? ""]];
   const type = inner instanceof z.ZodEnum ? inner.options.map((it) => `\`${it}\``).join(", ") : scalarType(inner);
-  return [[`\`${path}\``, type, schema.description ?? ""]];
+  return [[`\`${path}\``, type, schema.description ?? inner.description ?? ""]];
 }
 
 function unwrapped(schema: z.ZodType): z.ZodType {
-  return schema instanceof z.ZodNullable ? (schema.unwrap() as z.ZodType) : schema;
+  return schema instanceof z.ZodNullable || schema instanceof z.ZodOptional ? (schema.unwrap() as z.ZodType) : schema;
 }
 
 function scalarType(schema: z.ZodType): string {
