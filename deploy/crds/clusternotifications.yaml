@@ -548,7 +548,7 @@ spec:
                             properties:
                               body:
                                 description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                  are escaped. Default: a table of the rows, and the errors."
+                                  are escaped. Default: the verdict, the errors and a table of the rows."
                                 type: string
                                 pattern: \S
                                 minLength: 1
@@ -804,7 +804,7 @@ spec:
                             properties:
                               body:
                                 description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                  are escaped. Default: a table of the rows, and the errors."
+                                  are escaped. Default: the verdict, the errors and a table of the rows."
                                 type: string
                                 pattern: \S
                                 minLength: 1
@@ -985,7 +985,7 @@ spec:
                             properties:
                               body:
                                 description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                  are escaped. Default: a table of the rows, and the errors."
+                                  are escaped. Default: the verdict, the errors and a table of the rows."
                                 type: string
                                 pattern: \S
                                 minLength: 1
@@ -2092,7 +2092,7 @@ spec:
                                   properties:
                                     body:
                                       description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                        are escaped. Default: a table of the rows, and the errors."
+                                        are escaped. Default: the verdict, the errors and a table of the rows."
                                       type: string
                                       pattern: \S
                                       minLength: 1
@@ -2348,7 +2348,7 @@ spec:
                                   properties:
                                     body:
                                       description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                        are escaped. Default: a table of the rows, and the errors."
+                                        are escaped. Default: the verdict, the errors and a table of the rows."
                                       type: string
                                       pattern: \S
                                       minLength: 1
@@ -2529,7 +2529,7 @@ spec:
                                   properties:
                                     body:
                                       description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                        are escaped. Default: a table of the rows, and the errors."
+                                        are escaped. Default: the verdict, the errors and a table of the rows."
                                       type: string
                                       pattern: \S
                                       minLength: 1

@@ -421,7 +421,7 @@ spec:
                             properties:
                               body:
                                 description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                  are escaped. Default: a table of the rows, and the errors."
+                                  are escaped. Default: the verdict, the errors and a table of the rows."
                                 type: string
                                 pattern: \S
                                 minLength: 1
@@ -656,7 +656,7 @@ spec:
                             properties:
                               body:
                                 description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                  are escaped. Default: a table of the rows, and the errors."
+                                  are escaped. Default: the verdict, the errors and a table of the rows."
                                 type: string
                                 pattern: \S
                                 minLength: 1
@@ -823,7 +823,7 @@ spec:
                             properties:
                               body:
                                 description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                  are escaped. Default: a table of the rows, and the errors."
+                                  are escaped. Default: the verdict, the errors and a table of the rows."
                                 type: string
                                 pattern: \S
                                 minLength: 1
@@ -1773,7 +1773,7 @@ spec:
                                   properties:
                                     body:
                                       description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                        are escaped. Default: a table of the rows, and the errors."
+                                        are escaped. Default: the verdict, the errors and a table of the rows."
                                       type: string
                                       pattern: \S
                                       minLength: 1
@@ -2008,7 +2008,7 @@ spec:
                                   properties:
                                     body:
                                       description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                        are escaped. Default: a table of the rows, and the errors."
+                                        are escaped. Default: the verdict, the errors and a table of the rows."
                                       type: string
                                       pattern: \S
                                       minLength: 1
@@ -2175,7 +2175,7 @@ spec:
                                   properties:
                                     body:
                                       description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                        are escaped. Default: a table of the rows, and the errors."
+                                        are escaped. Default: the verdict, the errors and a table of the rows."
                                       type: string
                                       pattern: \S
                                       minLength: 1

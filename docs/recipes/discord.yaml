@@ -21,6 +21,6 @@ spec:
         format: template
         body: |
           {
-            "content": "{{#if installation}}{{discord installation}}: {{/if}}{{discord summary}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
+            "content": "**{{discord brief.headline}}**{{#if brief.cause}}\n{{discord brief.cause}}{{/if}}{{#each brief.links}}\n[{{discord title}}](<{{url}}>) {{discord byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
             "allowed_mentions": { "parse": []{{#if mentions}}, "users": [{{#each mentions}}{{json id}}{{#unless @last}}, {{/unless}}{{/each}}]{{/if}} }
           }

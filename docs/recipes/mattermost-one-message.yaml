@@ -23,7 +23,7 @@ spec:
         body: |
           {
             "channel_id": "YOUR-CHANNEL-ID",
-            "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}{{#if compareUrl}} · [Compare]({{compareUrl}}){{/if}}"
+            "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}"
           }
         remember:
           id: answer.id
@@ -35,11 +35,11 @@ spec:
             - method: PUT
               path: "{{remembered.id}}/patch"
               body: |
-                { "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}{{#if compareUrl}} · [Compare]({{compareUrl}}){{/if}}" }
+                { "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}" }
             - when: rollout.failure != null
               body: |
                 {
                   "channel_id": "{{remembered.channel}}",
                   "root_id": "{{remembered.id}}",
-                  "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}"
+                  "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}"
                 }

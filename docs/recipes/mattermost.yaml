@@ -16,4 +16,4 @@ spec:
           YOUR-LOGIN: your.name
         format: template
         body: |
-          { "username": "Fleet", "text": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}" }
+          { "username": "Fleet", "text": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}" }

@@ -24,11 +24,12 @@ spec:
         body: |
           {
             "channel": "#deploys",
-            "text": "Fleet: {{type}}",
-            "blocks": [
-              {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
-              {{#if rollout.failure}}{{#if mentions}},
+            "text": "{{slack brief.text}}", "mrkdwn": false, "unfurl_links": false,
+            "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
+              {"type": "text", "text": "{{brief.headline}}", "style": {"bold": true} }
+              {{#if brief.cause}}, {"type": "text", "text": "\n{{brief.cause}}"}{{/if}}
+              {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
+            ]}]}{{#if rollout.failure}}{{#if mentions}},
               {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
-              {{/if}}{{/if}}
-            ]
+            {{/if}}{{/if}}]
           }

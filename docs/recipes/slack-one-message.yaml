@@ -1,7 +1,7 @@
 # Slack: one message for each commit, edited as the rollout goes on. An edit notifies nobody, so a failure is also a reply
 # that is shown in the channel.
 # The Secret "slack" has a bot's token (xoxb-…, with the scope chat:write) under the key "token". Invite the bot to the channel.
-# plain_text blocks stop text from commits and errors from becoming mentions, links or markup.
+# "text" is what a notification shows. In a rich_text block, titles and errors cannot become mentions or markup.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:
@@ -25,16 +25,14 @@ spec:
         body: |
           {
             "channel": "#deploys",
-            "text": "Fleet: {{type}}",
-            "blocks": [
-              {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
-              {{#if rollout.failure}}{{#if mentions}},
+            "text": "{{slack brief.text}}", "mrkdwn": false, "unfurl_links": false,
+            "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
+              {"type": "text", "text": "{{brief.headline}}", "style": {"bold": true} }
+              {{#if brief.cause}}, {"type": "text", "text": "\n{{brief.cause}}"}{{/if}}
+              {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
+            ]}]}{{#if rollout.failure}}{{#if mentions}},
               {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
-              {{/if}}{{/if}}
-              {{#if compareUrl}},
-              {"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [{"type": "link", "url": "{{compareUrl}}", "text": "Compare"}]}]}
-              {{/if}}
-            ]
+            {{/if}}{{/if}}]
           }
         # An edit needs the channel's id, not its name.
         remember:
@@ -51,16 +49,14 @@ spec:
                 {
                   "channel": "{{remembered.channel}}",
                   "ts": "{{remembered.ts}}",
-                  "text": "Fleet: {{type}}",
-                  "blocks": [
-                    {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
-                    {{#if rollout.failure}}{{#if mentions}},
+                  "text": "{{slack brief.text}}",
+                  "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
+                    {"type": "text", "text": "{{brief.headline}}", "style": {"bold": true} }
+                    {{#if brief.cause}}, {"type": "text", "text": "\n{{brief.cause}}"}{{/if}}
+                    {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
+                  ]}]}{{#if rollout.failure}}{{#if mentions}},
                     {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
-                    {{/if}}{{/if}}
-                    {{#if compareUrl}},
-                    {"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [{"type": "link", "url": "{{compareUrl}}", "text": "Compare"}]}]}
-                    {{/if}}
-                  ]
+                  {{/if}}{{/if}}]
                 }
             - when: rollout.failure != null
               body: |
@@ -68,11 +64,12 @@ spec:
                   "channel": "{{remembered.channel}}",
                   "thread_ts": "{{remembered.ts}}",
                   "reply_broadcast": true,
-                  "text": "Fleet: {{type}}",
-                  "blocks": [
-                    {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
-                    {{#if rollout.failure}}{{#if mentions}},
+                  "text": "{{slack brief.text}}", "mrkdwn": false, "unfurl_links": false,
+                  "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
+                    {"type": "text", "text": "{{brief.headline}}", "style": {"bold": true} }
+                    {{#if brief.cause}}, {"type": "text", "text": "\n{{brief.cause}}"}{{/if}}
+                    {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
+                  ]}]}{{#if rollout.failure}}{{#if mentions}},
                     {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
-                    {{/if}}{{/if}}
-                  ]
+                  {{/if}}{{/if}}]
                 }

@@ -1,5 +1,5 @@
 # Slack: an incoming webhook. The Secret "slack" has the webhook URL under the key "url".
-# plain_text blocks stop text from commits and errors from becoming mentions, links or markup.
+# "text" is what a notification shows. In a rich_text block, titles and errors cannot become mentions or markup.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:
@@ -17,11 +17,12 @@ spec:
         format: template
         body: |
           {
-            "text": "Fleet: {{type}}",
-            "blocks": [
-              { "type": "section", "text": { "type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}" } }
-              {{#if rollout.failure}}{{#if mentions}},
+            "text": "{{slack brief.text}}", "mrkdwn": false, "unfurl_links": false,
+            "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
+              {"type": "text", "text": "{{brief.headline}}", "style": {"bold": true} }
+              {{#if brief.cause}}, {"type": "text", "text": "\n{{brief.cause}}"}{{/if}}
+              {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
+            ]}]}{{#if rollout.failure}}{{#if mentions}},
               {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
-              {{/if}}{{/if}}
-            ]
+            {{/if}}{{/if}}]
           }

@@ -19,14 +19,21 @@ spec:
         body: |
           {
             "type": "message",
+            "summary": "{{brief.text}}",
             "attachments": [
               {
                 "contentType": "application/vnd.microsoft.card.adaptive",
                 "content": {
                   "type": "AdaptiveCard",
                   "version": "1.4",
+                  "fallbackText": "{{md brief.text}}",
                   "body": [
-                    { "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}" }] }
+                    { "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "weight": "Bolder", "text": "{{brief.headline}}" }] }
+                    {{#if brief.cause}}, { "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": "{{brief.cause}}" }] }{{/if}}
+                    {{#each brief.links}}, { "type": "RichTextBlock", "inlines": [
+                      { "type": "TextRun", "text": "{{title}}", "selectAction": { "type": "Action.OpenUrl", "url": "{{url}}" } },
+                      { "type": "TextRun", "text": " {{byline}}" }
+                    ] }{{/each}}
                     {{#if rollout.failure}}{{#if mentions}},
                     { "type": "TextBlock", "wrap": true, "text": "{{#each mentions}}<at>{{login}}</at> {{/each}}" }
                     {{/if}}{{/if}}

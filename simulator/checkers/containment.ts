@@ -1,7 +1,7 @@
 import type { Status } from "../simulation/ledger.ts";
 import type { RepositoryTruth, TrueCommit } from "../simulation/repository-truth.ts";
 import type { GitRepoOfWorld } from "../simulation/world-setting.ts";
-import { tableRows } from "../world/comment-table.ts";
+import { statesOf } from "../world/comment-table.ts";
 import { isDeployedRow } from "./is-deployed-row.ts";
 import { type FinalState, finalStates } from "./final-state.ts";
 import { hidesCommits } from "./hides-commits.ts";
@@ -136,8 +136,7 @@ function wrongRows(world: ObservedWorld): string[] {
   return running(finalStates(world)).flatMap(({ gitRepo, commit }) =>
     merged(world, gitRepo).flatMap(({ sha, pullRequest: { number } }) => {
       const { name, repository } = gitRepo;
-      const rows = tableRows(comments.get(`${repository.name} ${number}`) ?? "");
-      const state = rows.find((it) => it.gitRepo.endsWith(`/${name}`))?.state;
+      const [state] = statesOf(comments.get(`${repository.name} ${number}`) ?? "", name);
       if (state === undefined) return [];
       const says = isDeployedRow(state) ? "deployed" : state.includes("Rolled back to ") ? "rolledBack" : "other";
       if (isRight({ relation: repository.relation(sha, commit), says })) return [];

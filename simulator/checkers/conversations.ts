@@ -4,6 +4,7 @@ import { storedFromMs } from "./first-sight.ts";
 import { hidesCommits } from "./hides-commits.ts";
 import { isDeployedRow } from "./is-deployed-row.ts";
 import type { Checker, Violation } from "./violation.ts";
+import { statesOf } from "../world/comment-table.ts";
 
 /**
  * Checks that no other user's comment is edited, and that each pull request which is deployed at the end has a comment that says
@@ -40,10 +41,7 @@ const unsaid: Checker = (world) => {
     const knownMs = storedFromMs(world, { by: world.notification.name, destination: "pr", gitRepo: name });
     const merged = [...repository.commits.values()].filter((it) => it.pullRequest !== null && contains.has(it.sha));
     return merged.flatMap(({ sha, pushedMs, pullRequest }): Violation[] => {
-      const row = comments
-        .get(`${repository.name} ${pullRequest?.number ?? 0}`)
-        ?.split("\n")
-        .find((it) => it.includes(`/${name} |`));
+      const [row] = statesOf(comments.get(`${repository.name} ${pullRequest?.number ?? 0}`) ?? "", name);
       const isNewer = pushedMs > first.ms && !repository.commit(first.sha).contains.has(sha);
       if (!isNewer || isDeployedRow(row ?? "") || pushedMs < knownMs) return [];
       const said = row ?? "nothing";

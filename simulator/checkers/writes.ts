@@ -3,6 +3,7 @@ import { teamName } from "../simulation/simulated-team.ts";
 import type { Comment, Status } from "../simulation/ledger.ts";
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import type { Checker, Violation } from "./violation.ts";
+import { tableRows } from "../world/comment-table.ts";
 
 const windowMs = 10_000;
 /** The writes of one Delivery allowed in a window, beyond one per webhook message. They cover acknowledgements and retries. */
@@ -46,7 +47,7 @@ function receiverOf(delivery: string): string {
 
 /** Each row of a comment (one GitRepo in one target) may need its own write. */
 function rowsOf(entry: Comment | Status | undefined): number {
-  return entry?.kind === "comment" ? entry.body.split("\n").filter((it) => it.startsWith(`| ${namespace}/`)).length : 0;
+  return entry?.kind === "comment" ? tableRows(entry.body).length : 0;
 }
 
 /** A mark or a comment may be rewritten for each event in the world, but not for each cluster's progress. */

@@ -46,7 +46,7 @@ export const simulatedSchema = buildSchema(`
 
   type PullRequest {
     id: ID!, databaseId: Int, number: Int!, title: String!, body: String!, url: URI!, author: Actor, createdAt: DateTime!
-    state: PullRequestState!, locked: Boolean!, merged: Boolean!, mergedAt: DateTime, mergeCommit: Commit
+    state: PullRequestState!, locked: Boolean!, merged: Boolean!, mergedAt: DateTime, mergedBy: Actor, mergeCommit: Commit
     baseRefName: String!, baseRefOid: GitObjectID!, baseRepository: Repository
     headRefName: String!, headRefOid: GitObjectID!, headRepository: Repository, isCrossRepository: Boolean!
     commits(first: Int, last: Int): PullRequestCommitConnection!

@@ -195,6 +195,7 @@ function pullRequestObject(request: GraphqlRequest, repository: GitHubRepository
     baseRepository: () => repositoryObject(request, repository),
     headRepository: () => repositoryObject(request, repository),
     author: () => accountObject(pullRequest.author, request),
+    mergedBy: () => (pullRequest.mergedBy === undefined ? null : accountObject(pullRequest.mergedBy, request)),
   };
 }
 

@@ -14,7 +14,7 @@ import { type HttpFace, type HttpFaceOptions, readBody, startHttpFace } from "./
 
 /** The users, by their tokens. The reader may write nothing. */
 const users: ReadonlyMap<string, GitLabUser> = new Map(
-  ["signalman", "developer", "reader"].map((username, index) => [`${username}-token`, { id: index + 1, username }]),
+  ["signalman", "developer", "reader", "renovate"].map((username, index) => [`${username}-token`, { id: index + 1, username }]),
 );
 
 interface Call {
@@ -173,7 +173,8 @@ function shown(
     id: 9_000 + request.iid,
     web_url,
     updated_at: request.merged_at ?? new Date().toISOString(),
-    author: users.get("developer-token"),
+    author: users.get(`${request.author}-token`),
+    merge_user: request.state === "merged" ? users.get("developer-token") : null,
     source_project_id: id,
     target_project_id: id,
   };

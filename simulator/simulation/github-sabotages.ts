@@ -8,7 +8,7 @@ import { gitHubHost } from "../../src/hosts/github/github-host.ts";
 import { changeStream } from "../../src/core/delivery/stream/change.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 
-const rolledBack = /Rolled back to/;
+const rolledBack = /Rolled back to|was rolled back/;
 const replaced = /^(Deployed with|.* contains this)/;
 
 /** Sabotages between a destination and GitHub. */

@@ -74,7 +74,7 @@ function deployments(known: Known): readonly StoryStep[] {
         return [
           expectStatus(sha, "success", everywhere),
           expectStatus(headSha, "success", /./),
-          expectComment(number, /✅ Deployed.*changes `shop-web`: image web `2.4.0` → `2.4.1`/s),
+          expectComment(number, /✅ web 2.4.1 is deployed.* image web `2.4.0` → `2.4.1`/s),
           expectEvent("GitRepoReady", sha),
         ];
       },
@@ -105,7 +105,7 @@ function failure(known: Known): readonly StoryStep[] {
         );
         return [
           expectStatus(sha, "success", /3\/3 clusters/),
-          expectComment(broken.number, new RegExp(`Reverted by #${number}`)),
+          expectComment(broken.number, new RegExp(`was reverted .* by #${number}`)),
           expectStatus(broken.headSha, "failure", new RegExp(`^Reverted by #${number}$`)),
           expectEvent("GitRepoReady", sha),
         ];
@@ -168,7 +168,7 @@ function rollback(known: Known): readonly StoryStep[] {
         return [
           expectStatus(known.newest, "failure", rolledBack),
           expectStatus(headSha, "failure", rolledBack),
-          expectComment(number, /Rolled back to/),
+          expectComment(number, /was rolled back/),
           expectEvent("GitRepoRolledBack", known.newest),
         ];
       },
@@ -182,7 +182,7 @@ function rollback(known: Known): readonly StoryStep[] {
           // Fleet may first run a Job for the pinned commit, which clones the branch. The newest commit then changes nothing.
           expectStatus(known.newest, "success", /3\/3 clusters/),
           expectStatus(headSha, "success", /3\/3 clusters/),
-          expectComment(number, /✅ Deployed/),
+          expectComment(number, /✅ .* is deployed/),
           expectFleetShows(known.newest),
         ];
       },

@@ -1,4 +1,4 @@
-import { tableRows } from "../world/comment-table.ts";
+import { verdictOf } from "../world/comment-table.ts";
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import type { GitHubRequest } from "../world/github.ts";
 import type { ReceivedRequest } from "../world/receiver.ts";
@@ -91,8 +91,8 @@ export class Narrator {
         `${short(subject)}${gate} ${this.#paint(state, stateColours[state] ?? "dim")}: ${said.description ?? ""}`,
       );
     } else {
-      const row = tableRows(said.body ?? "")[0]?.state ?? "";
-      this.#line("Signalman", "magenta", `pull-request comment ${method === "POST" ? "written" : "edited"}: ${row}`);
+      const verdict = verdictOf(said.body ?? "");
+      this.#line("Signalman", "magenta", `pull-request comment ${method === "POST" ? "written" : "edited"}: ${verdict}`);
     }
   }
 

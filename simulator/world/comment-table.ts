@@ -1,4 +1,4 @@
-/** A row of a pull request's comment, as its reader sees it. A cell is "" if the table lacks its column. */
+/** A row of a pull request's comment, as its reader sees it. */
 export interface TableRow {
   readonly gitRepo: string;
   readonly target: string;
@@ -9,22 +9,67 @@ export interface TableRow {
   readonly isFolded: boolean;
 }
 
-/** The rows of all tables in a comment. Cells are found by the titles of their columns, which differ from table to table. */
-export function tableRows(comment: string): readonly TableRow[] {
-  const rows: TableRow[] = [];
-  let titles: readonly string[] = [];
-  let isFolded = false;
-  for (const line of comment.split("\n")) {
-    isFolded ||= /^<details>.* not changed/.test(line);
-    if (!line.startsWith("| ")) continue;
-    const cells = line.split(/(?<!\\)\|/).map((it) => it.trim());
-    const [gitRepo = "", target = "", state = "", commit = "", clusters = ""] = columnsOf(titles, cells);
-    if (cells[1] === "GitRepo") titles = cells;
-    else rows.push({ gitRepo: gitRepo.replace(/^\[(.*)\]\(\S*\)$/, "$1"), target, state, commit, clusters, isFolded });
-  }
-  return rows;
+/** What the verb of a first line says of every row, if no table has their states. */
+const states: Readonly<Record<string, string>> = {
+  "not yet deployed": "Waiting",
+  deployed: "Deployed",
+  failed: "Failed",
+  "been failing": "Failing",
+  "on the way": "In progress",
+  "no changes": "No changes",
+  "held up": "Held up",
+  "not confirmed": "Not confirmed",
+  reverted: "Reverted",
+  replaced: "Replaced",
+  "rolled back": "Rolled back",
+  removed: "Removed",
+};
+const withVerb = new RegExp(`^[^:]*? (${Object.keys(states).join("|")})\\b(.*)`);
+const afterPlaces = /(?: by | since |; |, (?:after|with|which|then) | \((?:as|in one) ).*/;
+
+/** A comment's first line; "" if it has none. */
+export function verdictOf(comment: string): string {
+  return /^### (.*)/m.exec(comment)?.[1] ?? "";
 }
 
-function columnsOf(titles: readonly string[], cells: readonly string[]): readonly (string | undefined)[] {
-  return ["GitRepo", "Target", "State", "Commit", "Clusters"].map((it) => cells[titles.indexOf(it)]);
+/** The rows of comments. A reader puts each together from its line in a table, the small print below, and the first line. */
+export function tableRows(comments: string): readonly TableRow[] {
+  return comments
+    .replaceAll(/(?<!\\)\[([^\]]*)\]\([^\s)]*\)/g, "$1")
+    .split(/^(?=### )/m)
+    .flatMap((comment) => {
+      const [folded = ""] = /^<details>.* not changed[^]*?^<\/details>/m.exec(comment) ?? [];
+      const state = stateOf(verdictOf(comment));
+      return [...rowsIn(comment.replace(folded, ""), { state, isFolded: false }), ...rowsIn(folded, { state, isFolded: true })];
+    });
+}
+
+/** What comments say of one GitRepo, which is named without its namespace. */
+export function statesOf(comments: string, gitRepo: string): readonly string[] {
+  return tableRows(comments).flatMap((it) => (it.gitRepo.endsWith(`/${gitRepo}`) ? it.state : []));
+}
+
+function stateOf(verdict: string): string {
+  const [, icon = "", words = ""] = /^(\S+) (.*?)(?: · .*)?$/.exec(verdict.replaceAll(/\bsha\d+:/g, "")) ?? [];
+  const [, verb, rest = ""] = withVerb.exec(words) ?? [];
+  if (verb === undefined) return `${icon} ${words.slice(words.indexOf(": ") + 2)}`;
+  return `${icon} ${states[verb]}${(verb === "rolled back" ? / to .*/ : afterPlaces).exec(rest)?.[0] ?? ""}`;
+}
+
+function rowsIn(text: string, { state, isFolded }: Pick<TableRow, "state" | "isFolded">): readonly TableRow[] {
+  const print = /^<sub>(.*)<\/sub>/m.exec(text)?.[1]?.split(" · ") ?? [];
+  const common = new Map(print.map((it) => [it.split(" ", 1).join().toLowerCase(), it.slice(it.indexOf(" ") + 1)]));
+  const [titles = [], ...lines] = (text.match(/^\| .* \|$/gm) ?? []).map((line) => line.slice(2, -2).split(/ [|·] /));
+  return (common.has("clusters") ? [[]] : lines).map((cells) => {
+    const cell = (title: string) => cells[titles.indexOf(title)] ?? common.get(title.toLowerCase());
+    const [, name = "", target = cell("Stage") ?? ""] = /^(.*?)(?: \((.*)\))?$/.exec(cell("GitRepo") ?? "") ?? [];
+    return {
+      gitRepo: common.get("gitrepo") ?? [common.get("namespace"), name].filter(Boolean).join("/"),
+      target: target === "other clusters" ? "" : target,
+      state: cell("State") ?? state,
+      commit: cell("Commit") ?? "",
+      clusters: cell("Clusters") ?? "",
+      isFolded,
+    };
+  });
 }

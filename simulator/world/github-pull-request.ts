@@ -8,6 +8,7 @@ export interface PullRequest {
   readonly title: string;
   readonly body: string | null;
   readonly author: GitHubAccount;
+  readonly mergedBy?: GitHubAccount;
   readonly headBranch: string;
   readonly headSha: string;
   readonly baseBranch: string;

@@ -190,7 +190,7 @@ export class GitHubRepository {
   }
 
   /** Merges an open pull request and sets its `mergeCommitSha`. */
-  async mergePullRequest(number: number, method: MergeMethod | "fast-forward" = "merge"): Promise<PullRequest> {
+  async mergePullRequest(number: number, method: MergeMethod | "fast-forward" = "merge", by = "ada"): Promise<PullRequest> {
     const { state, title, headBranch, headSha, baseBranch } = this.pullRequest(number);
     if (state !== "open") throw new Error(`Cannot merge pull request ${number} of ${this.fullName}: it is ${state}.`);
     const before = this.#headOf(baseBranch);
@@ -204,7 +204,8 @@ export class GitHubRepository {
     else if (method === "rebase") mergeCommitSha = await this.git.rebase(headSha, { into: baseBranch });
     else mergeCommitSha = await this.git[method](headSha, { into: baseBranch, message: messages[method] });
     const broughtIn = new Set(await this.history.range(before, mergeCommitSha));
-    return this.#change(number, { state: "closed", mergeCommitSha, broughtIn, mergedMs: this.#surroundings.now() });
+    const mergedBy = this.#surroundings.account(by);
+    return this.#change(number, { state: "closed", mergeCommitSha, broughtIn, mergedBy, mergedMs: this.#surroundings.now() });
   }
 
   /** Locks a conversation (writes get 403), removes it (410) or opens it again. */

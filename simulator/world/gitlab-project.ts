@@ -40,6 +40,8 @@ export interface MergeRequest {
   readonly iid: number;
   readonly title: string;
   readonly description: string;
+  /** A user name. The developer merges. */
+  readonly author: string;
   readonly source_branch: string;
   readonly target_branch: string;
   state: "opened" | "merged";
@@ -146,7 +148,7 @@ export class GitLabProject {
   async openMergeRequest(
     source_branch: string,
     title: string,
-    { base = this.git.defaultBranch, body = "" } = {},
+    { base = this.git.defaultBranch, body = "", author = "developer" } = {},
   ): Promise<number> {
     const { git } = this;
     const sha = git.head(source_branch) ?? "";
@@ -156,6 +158,7 @@ export class GitLabProject {
       iid: this.mergeRequests.length + 1,
       title,
       description: body,
+      author,
       state: "opened",
       source_branch,
       target_branch: base,

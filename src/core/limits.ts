@@ -77,8 +77,6 @@ export const limits = {
   nameInTextMax: 63,
   /** One line for a chat. */
   summaryMax: 300,
-  /** A cell of a comment: `namespace/name` of Kubernetes' usual 63 each, and some room. */
-  nameInCommentMax: 160,
   /** GitHub's limit is 65,536 of an unnamed unit; this value fits whichever unit it is (github-facts §1.4). */
   commentBodyMax: 60_000,
   /** GitHub shows environments as labels; 255 is what its web page takes. */

@@ -40,8 +40,10 @@ test("a comment's row links to its rollout, but only if its target has a history
     const rows = commentRows(state, { stream, message, pullRequest: message.pullRequests[0]! });
     return commentBody({ marker: "", rows });
   };
-  expect(bodyOf("prod")).toContain(`| [fleet-default/shop](${boardUrl}/?app=fleet-default%2Fshop&target=prod&commit=abc) |`);
-  expect(bodyOf("staging")).toContain("Deployed");
+  expect(bodyOf("prod")).toContain(
+    `GitRepo [fleet-default/shop](${boardUrl}/?app=fleet-default%2Fshop&target=prod&commit=abc) ·`,
+  );
+  expect(bodyOf("staging")).toContain("is deployed");
   expect(bodyOf("staging")).not.toMatch(/Details|example\.com\/board/);
 });
 

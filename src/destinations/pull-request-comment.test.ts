@@ -96,7 +96,7 @@ describe("one comment for each pull request, edited in place", () => {
     await apply({ pullRequests });
     expect(writes()).toEqual(["POST", "POST", "PATCH", "PATCH"]);
     expect(comments(pullRequests[0]!.number)).toHaveLength(1);
-    expect(comments(pullRequests[0]!.number)[0]?.body).toMatch(/^<!-- signalman:v1 .* -->\n### Deployments[\s\S]*❌ Failed/);
+    expect(comments(pullRequests[0]!.number)[0]?.body).toMatch(/^<!-- signalman:v1 .* -->\n### ❌ shop failed in prod/);
   });
 
   test("after a restart it is found again, and written only if it differs", async () => {

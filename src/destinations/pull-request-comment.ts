@@ -5,6 +5,7 @@ import type { Repository } from "../core/git/relation.ts";
 import { announcementBody } from "../core/message/announcement.ts";
 import { commentMarker, hasCommentMarker } from "../core/message/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
+import { isFormerLayoutOf } from "../core/message/former-comment.ts";
 import type { NamedPullRequest } from "../core/message/message.ts";
 import { concernedBy } from "../core/message/pull-request-view.ts";
 import { renderComment } from "../core/message/comment-template.ts";
@@ -196,13 +197,15 @@ function writeOf({ pullRequest, attempt }: Place, body: string): CommentWrite {
 }
 
 /** Finds our first comment with the marker. The author counts too, because others can copy the marker. */
-async function find({ place, marker, announcementMarker }: Writing): Promise<{ found: Omit<Known, "told"> | null; told: Told }> {
+async function find(writing: Writing): Promise<{ found: Omit<Known, "told"> | null; told: Told }> {
+  const { place, marker, announcementMarker, rows } = writing;
   let found = null;
   let told = nothingTold;
   for await (const { id, body } of place.comments.own(place.pullRequest.number)) {
     if (found === null && hasCommentMarker(body, marker)) {
-      found = { id, hash: hashOf(body) };
       told = toldIn(body);
+      const isCurrent = place.attempt.config.body === "" && isFormerLayoutOf(body, rows);
+      found = { id, hash: hashOf(isCurrent ? contentOf(writing, told).body : body) };
     }
     // An announcement that the comment does not count yet was written just before a crash or an error.
     if (hasCommentMarker(body, announcementMarker) && toldIn(body).announcements > told.announcements) told = toldIn(body);
@@ -210,13 +213,9 @@ async function find({ place, marker, announcementMarker }: Writing): Promise<{ f
   return { found, told };
 }
 
-/** Hashes a body without the table's times, so that a changed time alone causes no edit. */
+/** A host may change the line ends of a body, and the space at its end. */
 function hashOf(body: string): string {
-  const timeless = body
-    .replaceAll(/\| \d{4}-\d{2}-\d{2} \d{2}:\d{2} \|/g, "| |")
-    .replaceAll("\r\n", "\n")
-    .trimEnd();
-  return hash("sha256", timeless, "base64url");
+  return hash("sha256", body.replaceAll("\r\n", "\n").trimEnd(), "base64url");
 }
 
 function parseKnown(text: string | null): Known | null {

@@ -115,7 +115,8 @@ function treeOf(files: ReadonlyMap<string, string>): FleetTree {
 }
 
 function specOf(url: string, hasStages: boolean): object {
-  const body = '{"text": "{{type}}{{#each pullRequests}} #{{number}}{{/each}}{{#each mentions}} @{{login}}{{/each}}"}';
+  const body =
+    '{"text": "{{type}}{{#each pullRequests}} #{{number}}{{/each}}{{#each mentions}} @{{login}}{{/each}}", "brief": {{json brief}} }';
   const mentions = { author1: "U1", author2: "U2", author3: "U3" };
   const events = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded"];
   const targets = Object.values(stages).map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } }));

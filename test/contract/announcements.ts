@@ -7,32 +7,35 @@ import { attemptOf, neverAborted } from "../github/destination-under-test.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 /** An announcement rests on the login that a host names, and on hidden lines that it must keep as they were written. */
-export function announcementsContract(start: () => Promise<HostUnderTest>): void {
-  test("a failure mentions the pull request's author once, although each message comes from a new process", async () => {
-    const [server, hosts] = [await start(), await connectedHosts()];
-    onTestFinished(async () => void (await Promise.all([server.close(), hosts.close()])));
-    const { git, repository } = server;
-    await git.createBranch("change", git.head("main")!);
-    await git.commit({ file: "x" }, { branch: "change", message: "By @mallory", authorName: "mallory" });
-    const number = await server.openPullRequest("change", "By @mallory", { body: "Author: @mallory" });
-    await server.merge(number, "squash");
-    const host = hosts.as(server);
-    const { git: hostGit, comments } = await host.open(repository, neverAborted);
-    const pullRequests = [(await hostGit.mergedPullRequest(number))!];
-    const unexpected = () => Promise.reject(new Error("a comment needs no such thing"));
+export function announcementsContract(start: (name: string) => Promise<HostUnderTest>): void {
+  test.each(["developer", "renovate"])(
+    "a failure of a pull request by %s mentions one person once, although each message comes from a new process",
+    async (author) => {
+      const [server, hosts] = [await start(author), await connectedHosts()];
+      onTestFinished(async () => void (await Promise.all([server.close(), hosts.close()])));
+      const { git, repository } = server;
+      await git.createBranch("change", git.head("main")!);
+      await git.commit({ file: "x" }, { branch: "change", message: "By @mallory", authorName: "mallory" });
+      const number = await server.openPullRequest("change", "By @mallory", { body: "Author: @mallory", author });
+      await server.merge(number, "squash");
+      const host = hosts.as(server);
+      const { git: hostGit, comments } = await host.open(repository, neverAborted);
+      const pullRequests = [(await hostGit.mergedPullRequest(number))!];
+      const unexpected = () => Promise.reject(new Error("a comment needs no such thing"));
 
-    for (const event of ["GitRepoReady", "GitRepoFailed", "GitRepoFailed", "GitRepoReady", "GitRepoFailed"] as const) {
-      const message = sampleMessage(event, { pullRequests });
-      const rows = () => [{ ...rowOf(message), ...(event === "GitRepoFailed" && { isAlarming: true as const }) }];
-      const slots = new SlotMemories();
-      const io = { host, http: unexpected, secret: unexpected, now: Date.now, inSlot: slots.inSlot.bind(slots), rows };
-      const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { repository });
-      expect(await pullRequestComment.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
-    }
+      for (const event of ["GitRepoReady", "GitRepoFailed", "GitRepoFailed", "GitRepoReady", "GitRepoFailed"] as const) {
+        const message = sampleMessage(event, { pullRequests });
+        const rows = () => [{ ...rowOf(message), ...(event === "GitRepoFailed" && { isAlarming: true as const }) }];
+        const slots = new SlotMemories();
+        const io = { host, http: unexpected, secret: unexpected, now: Date.now, inSlot: slots.inSlot.bind(slots), rows };
+        const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { repository });
+        expect(await pullRequestComment.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
+      }
 
-    const bodies = [];
-    for await (const { body } of comments.own(number)) bodies.push(body);
-    expect(bodies).toEqual([expect.stringContaining("| ❌ Failed |"), expect.stringContaining("This pull request failed")]);
-    expect(bodies.join().match(/@\w+/g)).toEqual(["@developer"]);
-  });
+      const bodies = [];
+      for await (const { body } of comments.own(number)) bodies.push(body);
+      expect(bodies).toEqual([expect.stringContaining("### ❌ shop failed"), expect.stringContaining("❌ shop failed")]);
+      expect(bodies.join().match(/@\w+/g)).toEqual(["@developer"]);
+    },
+  );
 }

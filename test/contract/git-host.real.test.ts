@@ -17,7 +17,7 @@ afterAll(async () => gitea?.stop());
 
 describe("a real Gitea", () => gitHostContract(() => realGitea("shop")));
 describe("cherry-picks on a real Gitea", () => cherryPicksContract(() => realGitea("picks")));
-describe("announcements on a real Gitea", () => announcementsContract(() => realGitea("announcements")));
+describe("announcements on a real Gitea", () => announcementsContract((name) => realGitea(`announcements-${name}`)));
 describe("diffs on a real Gitea", () => diffsContract(() => realGitea("diffs")));
 describe("folders on a real Gitea", () => foldersContract(() => realGitea("folders")));
 describe("landings on a real Gitea", () => mergesContract(() => realGitea("merges")));
@@ -32,7 +32,15 @@ async function realGitea(name: string): Promise<HostUnderTest> {
     tokens: gitea.tokens,
     git: shop.git,
     push: () => shop.push(),
-    openPullRequest: (branch, title, more) => shop.openPullRequest(branch, title, more?.base, more?.body),
+    openPullRequest: async (head, title, { base = "main", body, author = "developer" } = {}) => {
+      if (author === "developer") return await shop.openPullRequest(head, title, base, body);
+      const authorization = await gitea.addUser(author);
+      await shop.call("PUT", `/collaborators/${author}`, { permission: "write" });
+      await shop.push();
+      return (
+        await gitea.call<{ number: number }>("POST", `/repos/acme/${name}/pulls`, { head, base, title, body }, authorization)
+      ).number;
+    },
     merge: (number, method) => shop.merge(number, method === "fast-forward" ? "fast-forward-only" : method),
     rename: () => shop.call("PATCH", "", { name: "store" }),
     close: () => shop.git.close(),

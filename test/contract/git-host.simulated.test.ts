@@ -12,7 +12,7 @@ describe("the simulated GitLab", () => gitHostContract(simulatedGitLab));
 describe("cherry-picks on the simulated GitHub", () => cherryPicksContract(simulatedGitHub));
 describe("cherry-picks on the simulated GitLab", () => cherryPicksContract(simulatedGitLab));
 describe("announcements on the simulated GitHub", () => announcementsContract(simulatedGitHub));
-describe("announcements on the simulated GitLab", () => announcementsContract(simulatedGitLab));
+describe("announcements on the simulated GitLab", () => announcementsContract(() => simulatedGitLab()));
 describe("diffs on the simulated GitHub", () => diffsContract(simulatedGitHub));
 describe("diffs on the simulated GitLab", () => diffsContract(simulatedGitLab));
 describe("folders on the simulated GitHub", () => foldersContract(simulatedGitHub));

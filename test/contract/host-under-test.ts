@@ -26,7 +26,7 @@ export interface HostUnderTest {
   readonly git: GitRepository;
   /** Makes the server see the changes of `git`. */
   push(): Promise<void>;
-  openPullRequest(branch: string, title: string, more?: { base?: string; body?: string }): Promise<number>;
+  openPullRequest(branch: string, title: string, more?: { base?: string; body?: string; author?: string }): Promise<number>;
   merge(number: number, method: MergeMethod | "fast-forward"): Promise<string>;
   rename(): Promise<unknown>;
   close(): Promise<unknown>;
@@ -79,8 +79,8 @@ export async function simulatedGitHub(): Promise<HostUnderTest> {
     git: shop.git,
     push: async () => {},
     openPullRequest: async (branch, title, more) =>
-      (await shop.openPullRequest({ branch, title, ...more, author: "developer" })).number,
-    merge: async (number, method) => (await shop.mergePullRequest(number, method)).mergeCommitSha ?? "",
+      (await shop.openPullRequest({ branch, title, author: "developer", ...more })).number,
+    merge: async (number, method) => (await shop.mergePullRequest(number, method, "developer")).mergeCommitSha ?? "",
     rename: async () => world.renameRepository("acme/shop", "acme/store"),
     close,
   };

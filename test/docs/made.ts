@@ -1,12 +1,10 @@
 import { cloudEvent } from "../../src/core/message/cloud-event.ts";
 import { commentBody } from "../../src/core/message/comment.ts";
 import { commentMarker } from "../../src/core/message/comment-marker.ts";
-import type { CommentRow } from "../../src/core/message/comment-row.ts";
 import { eventBody, templateContext } from "../../src/core/message/event-document.ts";
 import type { Fate } from "../../src/core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../../src/core/message/sample-message.ts";
 import { type CommitState, fateDescription, statusDescription } from "../../src/core/message/status-description.ts";
-import { rowOf } from "../../src/core/delivery/sending/rollout-row.ts";
 import { renderTemplate } from "../../src/core/template/evaluate.ts";
 import { compileTemplate } from "../../src/core/template/parse-template.ts";
 import { replay } from "../../src/commands/replay.ts";
@@ -17,6 +15,7 @@ import { alertRules } from "../deploy/alert-rules.ts";
 import { runCommand } from "./run-command.ts";
 import { streamMemory } from "./stream-memory.ts";
 import { terminalExamples } from "./terminal-examples.ts";
+import { failedRow, stageRow } from "../samples/comment-states.ts";
 
 /** As it stands in a Notification's messages: Notification/NAMESPACE/NAME/DESTINATION:GITREPO:TARGET. */
 const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:";
@@ -88,13 +87,7 @@ function comment(): string {
     notification: { kind: "Notification", namespace: "fleet-default", name: "deployments" },
     destination: "pr",
   });
-  const { gitRepo } = sampleMessage("GitRepoReady");
-  const failed = rowOf(sampleMessage("GitRepoFailed"));
-  const pay = { ...gitRepo, name: "pay" };
-  const deployed: CommentRow = rowOf(
-    sampleMessage("GitRepoReady", { gitRepo: pay, rollout: { clusters: { total: 3, ready: 3 } } }),
-  );
-  return commentBody({ marker, rows: [failed, { ...deployed, changes: undefined }] });
+  return commentBody({ marker, rows: [stageRow("dev"), failedRow("prod")] });
 }
 
 function rendered(template: string): string {

@@ -37,12 +37,24 @@ describe.each([
   ["slack-one-message", '{"type":"mrkdwn","text":"<@U1> <@U2> "}'],
   ["discord", ' <@U1> <@U2>","allowed_mentions":{"parse":[],"users":["U1","U2"]}'],
   ["discord-one-message", '"allowed_mentions":{"parse":[],"users":["U1","U2"]}'],
-  ["mattermost", "agent @U1 @U2"],
-  ["mattermost-one-message", "agent @U1 @U2"],
+  ["mattermost", ' @U1 @U2"'],
+  ["mattermost-one-message", ' @U1 @U2"'],
   ["teams", '{"type":"mention","text":"<at>Grace</at>","mentioned":{"id":"U2","name":"Grace"}}]'],
 ])("%s", (name, shown) => {
   test("a failure mentions its authors that the table lists, each once", () => {
     for (const post of posts(name, failed())) expect(post).toContain(shown);
+  });
+
+  test("it says the app, both versions, the stage, the cause, and the pull request with its author", () => {
+    for (const post of posts(name, sampleMessage("GitRepoFailed", { target: "prod" }))) {
+      expect(post).toMatch(/❌ web 2.4.0 → 2.4.1 failed in prod.*field is immutable.*Raise the memory limit.*by ada/);
+      expect(post).toContain("https://github.com/acme/shop/pull/12");
+    }
+  });
+
+  test("for a bot, whoever merged is mentioned", () => {
+    const pullRequests = failed().pullRequests.map((it) => ({ ...it, author: "renovate", mergedBy: it.author }));
+    for (const post of posts(name, { ...failed(), pullRequests })) expect(post).toContain(shown);
   });
 
   test("a success, an older failure and a change by hand mention nobody", () => {
@@ -54,6 +66,17 @@ describe.each([
 test.each(["discord", "discord-one-message"])("%s shows an error as Fleet wrote it", (name) => {
   const { content } = JSON.parse(posts(name, failed())[0] ?? "") as { content: string };
   expect(content).toContain("\\>=1.40 \\<2 && \\<@\u200B1\\> \\*a\\* newer agent");
+});
+
+test.each([
+  ["slack", "text", "&lt;!channel&gt; @\u200Ball ](x) *a* &amp; b by ada"],
+  ["mattermost", "text", "\n[&lt;!channel&gt; @\u200Ball \\](x) \\*a\\* &amp; b](https://git.example.com/a%29%20@all) by ada"],
+  ["discord", "content", "\n[\\<!channel\\> @\u200Ball \\](x) \\*a\\* & b](<https://git.example.com/a%29%20@all>) by ada"],
+])("in %s, a title stays text", (name, field, shown) => {
+  const sample = sampleMessage("GitRepoReady");
+  const typed = { title: "<!channel> @all ](x) *a* &\nb", url: "https://git.example.com/a) @all" };
+  const [post = ""] = posts(name, { ...sample, pullRequests: sample.pullRequests.map((it) => ({ ...it, ...typed })) });
+  expect((JSON.parse(post) as Record<string, string>)[field]).toContain(shown);
 });
 
 test.each([301, 307])("after %i from an issue that was transferred, the next failure opens another", async (status) => {

@@ -5,8 +5,7 @@ import type {
   ChatPostMessageResponse,
   ChatUpdateArguments,
   RichTextBlock,
-  RichTextLink,
-  SectionBlock,
+  RichTextElement,
 } from "@slack/web-api";
 import type {
   APIMessage,
@@ -35,18 +34,24 @@ const sample = sampleMessage("GitRepoFailed");
 const fieldsOf = (names: readonly string[]) => Object.fromEntries(names.map((it) => [it, `answer.${it}`]));
 const compareUrl = `https://github.com/acme/shop/compare/${sample.lastDeployedCommit}...${sample.commit}`;
 const failed = expect.stringMatching(/^fleet-default\/shop: 4f2a91c failed: /) as string;
+const headline = "❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters";
+const cause = '2/40 clusters failed: c1, c7: shop-web: Deployment.apps "web": spec.selector: field is immutable';
+const [title, url] = ["Raise the memory limit", "https://github.com/acme/shop/pull/12"];
 
 test("Slack: a post, an edit, and for a failure a reply in the channel", async () => {
-  const [channel, ts, text] = ["remembered-channel", "remembered-ts", "Fleet: GitRepoFailed"];
-  const section = { type: "section", text: { type: "plain_text", emoji: false, text: failed } } satisfies SectionBlock;
-  const link = { type: "link", url: compareUrl, text: "Compare" } satisfies RichTextLink;
-  const blocks = [
-    section,
-    { type: "rich_text", elements: [{ type: "rich_text_section", elements: [link] }] } satisfies RichTextBlock,
+  const [channel, ts, text] = ["remembered-channel", "remembered-ts", `${headline} · ${cause} · ${title} by ada`];
+  const elements: RichTextElement[] = [
+    { type: "text", text: headline, style: { bold: true } },
+    { type: "text", text: `\n${cause}` },
+    { type: "text", text: "\n" },
+    { type: "link", url, text: title },
+    { type: "text", text: " by ada" },
   ];
-  const reply = { channel, thread_ts: ts, reply_broadcast: true, text, blocks: [section] } satisfies ChatPostMessageArguments;
+  const blocks = [{ type: "rich_text", elements: [{ type: "rich_text_section", elements }] } satisfies RichTextBlock];
+  const post = { text, blocks, mrkdwn: false, unfurl_links: false };
+  const reply = { channel, thread_ts: ts, reply_broadcast: true, ...post } satisfies ChatPostMessageArguments;
   expect(await requestsOf("slack-one-message", "GitRepoFailed")).toEqual([
-    ["POST https://slack.com/api/chat.postMessage", { channel: "#deploys", text, blocks } satisfies ChatPostMessageArguments],
+    ["POST https://slack.com/api/chat.postMessage", { channel: "#deploys", ...post } satisfies ChatPostMessageArguments],
     ["POST https://slack.com/api/chat.update", { channel, ts, text, blocks } satisfies ChatUpdateArguments],
     ["POST https://slack.com/api/chat.postMessage", reply],
   ]);
@@ -58,7 +63,10 @@ test("Slack: a post, an edit, and for a failure a reply in the channel", async (
 
 test("Discord: a post, an edit, and for a failure another post", async () => {
   type Both = RESTPostAPIWebhookWithTokenJSONBody & RESTPatchAPIWebhookWithTokenMessageJSONBody;
-  const body = { content: failed, allowed_mentions: { parse: [] } } satisfies Both;
+  const body = {
+    content: `**${headline}**\n${cause}\n[${title}](<${url}>) by ada`,
+    allowed_mentions: { parse: [] },
+  } satisfies Both;
   expect(await requestsOf("discord-one-message", "GitRepoFailed")).toEqual([
     ["POST ***", body],
     ["PATCH ***/messages/remembered-id", body],
@@ -70,11 +78,12 @@ test("Discord: a post, an edit, and for a failure another post", async () => {
 
 // @mattermost/types cannot be installed beside TypeScript 7.
 test("Mattermost: a post, an edit, and for a failure a reply", async () => {
+  const message = `**${headline}**\n${cause}\n[${title}](${url}) by ada`;
   const posts = "https://mattermost.example.com/api/v4/posts";
   expect(await requestsOf("mattermost-one-message", "GitRepoFailed")).toEqual([
-    [`POST ${posts}`, { channel_id: "YOUR-CHANNEL-ID", message: failed }],
-    [`PUT ${posts}/remembered-id/patch`, { message: failed }],
-    [`POST ${posts}`, { channel_id: "remembered-channel", root_id: "remembered-id", message: failed }],
+    [`POST ${posts}`, { channel_id: "YOUR-CHANNEL-ID", message }],
+    [`PUT ${posts}/remembered-id/patch`, { message }],
+    [`POST ${posts}`, { channel_id: "remembered-channel", root_id: "remembered-id", message }],
   ]);
   expect(await requestsOf("mattermost-one-message", "GitRepoReady")).toHaveLength(2);
 });

@@ -42,7 +42,7 @@ test.each(recipes)("%s sends valid JSON for every event", async (file) => {
 
 test.each(recipes)("%s names a named installation", async (file) => {
   const [first] = await rendered(file, "GitRepoReady", "--name=prod-eu");
-  expect(JSON.stringify(JSON.parse(first?.request.body ?? ""))).toMatch(/"prod-eu[:/"]/);
+  expect(JSON.stringify(JSON.parse(first?.request.body ?? ""))).toMatch(/["*]prod-eu[:/"]/);
 });
 
 test("each recipe's messages for a failure and for the recovery", async () => {
@@ -58,11 +58,11 @@ test("each recipe's messages for a failure and for the recovery", async () => {
   expect(told.join("\n\n")).toMatchInlineSnapshot(`
     "docs/recipes/discord.yaml GitRepoFailed
     POST ***
-    {"content":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","allowed_mentions":{"parse":[]}}
+    {"content":"**❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters**\\n2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable\\n[Raise the memory limit](<https://github.com/acme/shop/pull/12>) by ada","allowed_mentions":{"parse":[]}}
 
     docs/recipes/discord.yaml GitRepoReady
     POST ***
-    {"content":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters","allowed_mentions":{"parse":[]}}
+    {"content":"**✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters**\\n[Raise the memory limit](<https://github.com/acme/shop/pull/12>) by ada","allowed_mentions":{"parse":[]}}
 
     docs/recipes/github-actions.yaml GitRepoFailed
      
@@ -90,11 +90,11 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/mattermost.yaml GitRepoFailed
     POST ***
-    {"username":"Fleet","text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}
+    {"username":"Fleet","text":"**❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters**\\n2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable\\n[Raise the memory limit](https://github.com/acme/shop/pull/12) by ada"}
 
     docs/recipes/mattermost.yaml GitRepoReady
     POST ***
-    {"username":"Fleet","text":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters"}
+    {"username":"Fleet","text":"**✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters**\\n[Raise the memory limit](https://github.com/acme/shop/pull/12) by ada"}
 
     docs/recipes/pagerduty.yaml GitRepoFailed
     POST https://events.pagerduty.com/v2/enqueue
@@ -106,26 +106,26 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/slack-api.yaml GitRepoFailed
     POST https://slack.com/api/chat.postMessage
-    {"channel":"#deploys","text":"Fleet: GitRepoFailed","blocks":[{"type":"section","text":{"type":"plain_text","emoji":false,"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}}]}
+    {"channel":"#deploys","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
     docs/recipes/slack-api.yaml GitRepoReady
     POST https://slack.com/api/chat.postMessage
-    {"channel":"#deploys","text":"Fleet: GitRepoReady","blocks":[{"type":"section","text":{"type":"plain_text","emoji":false,"text":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters"}}]}
+    {"channel":"#deploys","text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
     docs/recipes/slack.yaml GitRepoFailed
     POST ***
-    {"text":"Fleet: GitRepoFailed","blocks":[{"type":"section","text":{"type":"plain_text","emoji":false,"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}}]}
+    {"text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
     docs/recipes/slack.yaml GitRepoReady
     POST ***
-    {"text":"Fleet: GitRepoReady","blocks":[{"type":"section","text":{"type":"plain_text","emoji":false,"text":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters"}}]}
+    {"text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
     docs/recipes/teams.yaml GitRepoFailed
     POST ***
-    {"type":"message","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}]}]}}]}
+    {"type":"message","summary":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","fallbackText":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","weight":"Bolder","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Raise the memory limit","selectAction":{"type":"Action.OpenUrl","url":"https://github.com/acme/shop/pull/12"}},{"type":"TextRun","text":" by ada"}]}]}}]}
 
     docs/recipes/teams.yaml GitRepoReady
     POST ***
-    {"type":"message","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters"}]}]}}]}"
+    {"type":"message","summary":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters · Raise the memory limit by ada","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","fallbackText":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters · Raise the memory limit by ada","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","weight":"Bolder","text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Raise the memory limit","selectAction":{"type":"Action.OpenUrl","url":"https://github.com/acme/shop/pull/12"}},{"type":"TextRun","text":" by ada"}]}]}}]}"
   `);
 });

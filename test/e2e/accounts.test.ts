@@ -6,6 +6,7 @@ import { MirroredObjects } from "./mirrored-objects.ts";
 import { PlayedFleet } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";
 import { until } from "./until.ts";
+import { tableRows } from "../../simulator/world/comment-table.ts";
 
 const namespace = "fleet-default";
 const api = "/apis/signalman.dev/v1alpha1";
@@ -133,7 +134,8 @@ test("a GHES with a token: a late Secret is waited for, and a changed token is u
   const headSha = fleet.pullRequest("shop", { number: 7, sha: first });
   ghes.repository("acme/shop").recordMergedPullRequest({ number: 7, title: "Change", headSha, mergeCommitSha: first });
   await until("it is reported", () => shown("shop", first) === `${success} by ada`);
-  const comments = () => ghes.comments("acme/shop", 7).map((it) => `${it.author.login}: ${/Deployed/.exec(it.body)?.[0]}`);
+  const comments = () =>
+    ghes.comments("acme/shop", 7).map((it) => `${it.author.login}: ${tableRows(it.body)[0]?.state.slice(2)}`);
   await until("its pull request is notified", () => comments().length > 0);
   expect(comments()).toEqual(["ada: Deployed"]);
 

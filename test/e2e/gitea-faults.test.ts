@@ -4,6 +4,7 @@ import { failEachRequest } from "../faults/each-request.ts";
 import type { MergedRepository } from "../faults/merged-repository.ts";
 import { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { RealGitea } from "../gitea/real-gitea.ts";
+import { statesOf } from "../../simulator/world/comment-table.ts";
 
 let gitea: RealGitea;
 let shop: GiteaRepository;
@@ -37,7 +38,7 @@ async function mergedOnGitea(): Promise<MergedRepository> {
     destinations: Object.fromEntries(kinds.map((kind) => [kind, { gitea: { ...account, [kind]: {} } }])),
     shown: async (name) => ({
       commitStatus: statuses.flatMap((it) => (it.sha === commits.merged && it.context.endsWith(`/${name}`) ? it.status : [])),
-      pullRequestComment: comments.filter((it) => it.includes(`/${name}`)),
+      pullRequestComment: comments.flatMap((it) => statesOf(it, name)),
     }),
     close: async () => {},
   };

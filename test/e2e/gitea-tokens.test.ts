@@ -33,5 +33,5 @@ test("a wrong token, another server and a missing right each show within a minut
   await complains(/^False Refused: Gitea 403.*Give the token the scopes/);
   await use(world.account());
   await isDeployed(sha);
-  await eventually(() => blog.comments(1)).toEqual([expect.stringContaining("Deployed")]);
+  await eventually(() => blog.comments(1)).toEqual([expect.stringContaining("is deployed")]);
 });

@@ -75,10 +75,11 @@ test("two named installations keep their pages, streams and comments apart", asy
 
   const headings = () => prod.github.comments("acme/shop", 1).map(({ body }) => body.split("\n")[1] ?? "");
   await until("both have commented", () => headings().length === 2);
-  expect(headings().toSorted()).toEqual([
-    "### Deployments of this pull request (prod)",
-    "### Deployments of this pull request (test)",
-  ]);
+  expect(
+    headings()
+      .map((it) => it.split(" · ")[1] ?? "")
+      .toSorted(),
+  ).toEqual(["prod", "test"]);
   expect(stages.flatMap((it) => [...it.events("shop"), ...it.warnings("OtherWriter")])).toEqual([]);
 });
 

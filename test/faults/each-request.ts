@@ -74,7 +74,7 @@ async function play(repository: MergedRepository, { name, failure, known }: Play
 /** True if the newest state is the wanted one, and nothing is shown twice. */
 function shows(shown: readonly string[], { kind, wanted }: { kind: string; wanted: "failure" | "success" }): boolean {
   if (kind === "pullRequestComment")
-    return shown.length === 1 && shown.every((it) => it.includes(wanted === "success" ? "✅ Deployed" : "❌ Failed"));
+    return shown.length === 1 && shown.every((it) => it.startsWith(wanted === "success" ? "✅ Deployed" : "❌ Failed"));
   return shown.at(-1) === wanted && shown.filter((it) => it === wanted).length === 1;
 }
 

@@ -1,6 +1,7 @@
 import { simulatedGitLab } from "../contract/host-under-test.ts";
 import { failEachRequest } from "./each-request.ts";
 import type { MergedRepository } from "./merged-repository.ts";
+import { statesOf } from "../../simulator/world/comment-table.ts";
 
 failEachRequest(mergedOnGitLab, [/\/user /, /\/diff /, /PUT .*notes/]);
 
@@ -23,7 +24,7 @@ async function mergedOnGitLab(): Promise<MergedRepository> {
     destinations: Object.fromEntries(kinds.map((kind) => [kind, { gitlab: { ...account, [kind]: {} } }])),
     shown: async (name) => ({
       commitStatus: project.jobs.filter((it) => it.sha === merged && it.name.endsWith(`/${name}`)).map(stateOf),
-      pullRequestComment: project.mergeRequest(number).notes.flatMap((it) => (it.body.includes(`/${name}`) ? it.body : [])),
+      pullRequestComment: project.mergeRequest(number).notes.flatMap((it) => statesOf(it.body, name)),
       deployment: project.deployments.filter((it) => it.sha === merged && it.environment.endsWith(`.${name}`)).map(stateOf),
     }),
     close: () => host.close(),

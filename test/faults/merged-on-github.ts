@@ -1,6 +1,7 @@
 import { startGitHubApi } from "../../simulator/faces/github-api.ts";
 import { createGitHubWorld } from "../../simulator/world/github.ts";
 import type { MergedRepository } from "./merged-repository.ts";
+import { statesOf } from "../../simulator/world/comment-table.ts";
 
 export async function mergedOnGitHub(as: "app" | "token"): Promise<MergedRepository> {
   const world = createGitHubWorld({ now: () => Date.now() });
@@ -27,7 +28,7 @@ export async function mergedOnGitHub(as: "app" | "token"): Promise<MergedReposit
         .statuses("acme/shop", merged)
         .flatMap((it) => (it.context.endsWith(`/${name}`) ? it.state : []))
         .toReversed(),
-      pullRequestComment: world.comments("acme/shop", number).flatMap((it) => (it.body.includes(`/${name}`) ? it.body : [])),
+      pullRequestComment: world.comments("acme/shop", number).flatMap((it) => statesOf(it.body, name)),
       checkRun: shop.checkRuns
         .list(merged)
         .toSorted((one, other) => one.id - other.id)

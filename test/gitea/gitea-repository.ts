@@ -87,7 +87,7 @@ export class GiteaRepository {
     ]);
     await git.takePushes();
     for (const [branch, sha] of git.branches()) {
-      if (!this.trees.has(sha)) this.trees.set(sha, treeOfFiles(await git.files(sha)));
+      if (!this.trees.has(sha)) this.trees.set(sha, treeOfFiles(await git.files(sha), { showsManifests: true }));
       this.heads.set(branch, sha);
     }
   }

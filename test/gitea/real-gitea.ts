@@ -45,14 +45,18 @@ export class RealGitea {
 
   async #install(): Promise<void> {
     await this.resume();
-    for (const name of ["developer", "signalman"]) {
-      const user = `--username ${name} --email ${name}@example.com --password ${password} --must-change-password=false`;
-      await run(...this.#command(`admin user create ${user}`));
-    }
+    for (const name of ["developer", "signalman"]) await this.addUser(name);
     this.tokens.developer = await this.#token("developer", ["all"]);
     this.tokens.signalman = await this.#token("signalman", ["write:repository", "write:issue", "read:user"]);
     this.tokens.reader = await this.#token("signalman", ["read:repository"]);
     await this.call("POST", "/orgs", { username: "acme" });
+  }
+
+  /** Returns the header with which the user logs in. */
+  async addUser(name: string): Promise<string> {
+    const user = `--username ${name} --email ${name}@example.com --password ${password} --must-change-password=false`;
+    await run(...this.#command(`admin user create ${user}`));
+    return `Basic ${btoa(`${name}:${password}`)}`;
   }
 
   /** Starts the server, also after `halt`. */

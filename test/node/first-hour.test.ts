@@ -47,7 +47,7 @@ async function merge(number: number): Promise<string> {
   const sha = await stage.fleet.commit("shop");
   stage.fleet.pullRequest("shop", { number, sha });
   await until("the status is green", () => stage.status("shop", sha) === `success ${shownStatus}`);
-  await until("the pull request has its comment", () => comments(number).join().includes("Deployed"));
+  await until("the pull request has its comment", () => comments(number).join().includes("is deployed"));
   return sha;
 }
 
@@ -66,9 +66,9 @@ test("it leads on to a Slack message, with a tenant's rights for the Notificatio
   expect(await refusal(`KUBECONFIG=${tenant} kubectl create -f docs/recipes/slack.yaml`)).toContain("Forbidden");
   await page.runs("kubectl create rolebinding");
   await page.runs("kubectl apply", { KUBECONFIG: tenant });
-  const sha = await merge(2);
+  await merge(2);
   await until("Slack has a message", () => chat().length > 0);
-  expect(chat()).toEqual([expect.stringContaining(String(shownMessage).replace("4f2a91c", sha.slice(0, 7)))]);
+  expect(chat()).toEqual([expect.stringContaining(String(shownMessage))]);
   // Kubernetes' client for Node impersonates a user without the groups, so the same role is bound to the user for a moment.
   await shell(`kubectl create rolebinding tenant --namespace=${workspace} --clusterrole=signalman-editor --user=tenant`);
   expect(await page.runs("bin/signalman status", { KUBECONFIG: tenant })).toContain("shop");
@@ -110,12 +110,15 @@ test("restored into a cluster with new uids, it edits its comments and repeats n
   await shell(`kubectl wait notification/slack --namespace=${workspace} --for=condition=Ready --timeout=90s`);
 
   stage.fleet.now.changeGitRepo("shop", { revision: firstCommit });
-  await until("the rollback is reported", () => comments(2).join().includes("Rolled back") && chat().length > 1);
+  await until("the rollback is reported", () => comments(2).join().includes("was rolled back") && chat().length > 1);
   // The install announces failures. The rollback gets one new comment, beside the one that was edited.
   await until("the rollback is announced", () => comments(2).length > 1);
   expect(comments(1)).toHaveLength(1);
-  expect(comments(2)).toEqual([expect.stringContaining("| ↩️ Rolled back"), expect.stringContaining("was rolled back in")]);
-  expect(chat().slice(1)).toEqual([expect.stringContaining("GitRepoRolledBack")]);
+  expect(comments(2)).toEqual([
+    expect.stringContaining("### ↩️ shop was rolled back"),
+    expect.stringContaining("was rolled back on"),
+  ]);
+  expect(chat().slice(1)).toEqual([expect.stringContaining("shop was rolled back")]);
   expect(stage.github.violations).toEqual([]);
 });
 

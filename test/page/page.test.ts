@@ -82,7 +82,7 @@ describe("the page of demo, in a browser", () => {
     await press("Merge a pull request");
     await headIsDeployed();
     await shows("#pull", "Set the price of tea to 11");
-    await shows("#pull .comment table", "✅ Deployed");
+    await shows("#pull .comment", "✅ web 2.4.1 is deployed");
     await shows("#pull .checks", "All checks have passed");
     await shows("#check summary", "Deployed to 3/3 clusters");
     await shows("#deployments", "the three clusters");

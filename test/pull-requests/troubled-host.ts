@@ -3,6 +3,7 @@ import { type StartHost, rememberRanges } from "./play-virtually.ts";
 import type { Method } from "./story.ts";
 import { Team } from "./team.ts";
 import { VirtualStage } from "./virtual-stage.ts";
+import { tableRows } from "../../simulator/world/comment-table.ts";
 
 interface Hook {
   readonly type: string;
@@ -82,7 +83,9 @@ export class TroubledHost {
     const comments = await Promise.all(this.team.merged.map((it) => this.team.host.comments(it.number)));
     const rollouts = this.stage.histories.lines(0).slice(1, -1).reverse();
     return {
-      words: comments.map((it) => /Deployed|Failed|Replaced|Not confirmed/.exec(it.join())?.[0] ?? ""),
+      words: comments.map(
+        (it) => /Deployed|Failed|Replaced|Not confirmed/.exec(tableRows(it.join("\n"))[0]?.state ?? "")?.[0] ?? "",
+      ),
       listed: rollouts.map((it) => it.match(/\+#\d+|may lack some/g)?.join(" ") ?? ""),
     };
   }

@@ -68,10 +68,12 @@ function commentVersions(requests: readonly ReplayedRequest[]): BesideGitea["ver
 /** Leaves out the table's head, links, markers, the namespace, empty cells and the time. */
 function rowsOf(comment: string): readonly string[] {
   const plain = comment
-    .replaceAll(/<!--.*?-->|`|fleet-default\//gs, "")
+    .replaceAll(/<!--.*?-->|`/gs, "")
     .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1")
     .replaceAll(/\b([0-9a-f]{7})[0-9a-f]{33}\b/g, "$1");
-  return tableRows(plain).map((it) => [it.gitRepo, it.target, it.state, it.commit, it.clusters].filter(Boolean).join(" | "));
+  return tableRows(plain).map((it) =>
+    [it.gitRepo.replace("fleet-default/", ""), it.target, it.state, it.commit, it.clusters].filter(Boolean).join(" | "),
+  );
 }
 
 function lastStatuses(requests: readonly ReplayedRequest[], sha: string): Readonly<Record<string, string>> {

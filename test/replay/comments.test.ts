@@ -6,7 +6,7 @@ const bodiesOf = ({ requests }: BesideGitea) =>
 
 test('keep: a bundle and a GitRepo whose resources stay are "no longer managed"', async () => {
   const played = await besideGitea("keep");
-  expect(bodiesOf(played)[0]).toContain("\n- ⚠️ **leaves `keep-old` no longer managed**");
+  expect(bodiesOf(played)[0]).toContain("\nRollout: ⚠️ **leaves `keep-old` no longer managed**");
   expect(played.rows[2]).toEqual(["keep | ⚠️ No longer managed; its resources stay | a44e971 | 0/0"]);
 });
 
@@ -16,6 +16,6 @@ test("canary: staging comes first with its bundle, and production has no changes
     "canary | staging | ✅ Deployed | 60ef9cf | 1/1",
     "canary | prod | ➖ No changes | 60ef9cf | 2/2",
   ]);
-  expect(bodiesOf(played).at(-1)).toContain("\nThe rollout of fleet-default/canary (staging)\n- changes `canary-app`\n");
+  expect(bodiesOf(played).at(-1)).toContain("\n### ✅ canary is deployed to staging\n");
   expect(bodiesOf(played).join()).not.toContain("not changed");
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { besideGitea } from "./beside-gitea.ts";
 
 test("after `kubectl scale`, the last pull request is told that it was deployed and changed since, until a sync undoes that", async () => {
@@ -20,4 +21,11 @@ test("after `kubectl scale`, the last pull request is told that it was deployed 
   ];
   expect({ merge: outcomes("a49f427"), head: outcomes("e5b4c93") }).toEqual({ merge: expected, head: expected });
   expect(JSON.stringify(requests.filter((it) => it.destination === "pr").map((it) => it.request.body))).not.toMatch(/failed/i);
+});
+
+test("its comment offers the entry of comparePatches", async () => {
+  const bodies = (await besideGitea("drift")).requests.map((it) => (it.request.body as { body?: string }).body);
+  const [, yaml = ""] = /not suit a person's edit.*```yaml\n(.*?)```/s.exec(bodies.join()) ?? [];
+  const resource = { apiVersion: "apps/v1", kind: "Deployment", namespace: "drift-stg", name: "web" };
+  expect(parse(yaml)).toEqual({ diff: { comparePatches: [{ ...resource, jsonPointers: ["/spec/replicas"] }] } });
 });

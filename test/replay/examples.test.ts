@@ -94,3 +94,12 @@ test.each([
   expect(textOf(`docs/guide/${page}.md`)).toContain(words);
   expect(stdout.match(/"description":.*/g)?.join("\n")).toContain(words);
 });
+
+test("the guide's lines give a recipe the team's stages", async () => {
+  const [, targets] = /```yaml\n( {2}targets:.*?)```/s.exec(textOf("docs/guide/chat-and-paging.md")) ?? [];
+  const { requests, problems } = await playBesideInstall(`${exampleOf("docs/recipes/slack.yaml")}${targets}`, "failure");
+  const stages = requests.flatMap(
+    (it) => /^✅ shop is deployed to (\w+)/.exec((it.request.body as { text?: string }).text ?? "")?.[1] ?? [],
+  );
+  expect([problems, new Set(stages)]).toEqual([[], new Set(["staging", "prod"])]);
+});

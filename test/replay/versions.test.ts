@@ -49,7 +49,7 @@ async function written(name: string, { spec = () => ({}), diffs = {}, each = (it
   );
   const { pr = [], history = [] } = Object.groupBy(requests, (it) => it.destination);
   const histories = history.map(({ request }) => (request.body as { spec: RolloutHistory }).spec);
-  const items = pr.flatMap(({ request }) => (request.body as { body: string }).body.match(/^- changes .*/gm) ?? []);
+  const items = pr.flatMap(({ request }) => (request.body as { body: string }).body.match(/^Rollout.*/gm) ?? []);
   return { histories, items: [...new Set(items)] };
 }
 
@@ -97,7 +97,7 @@ test("web: a chart in git and a tag in fleet.yaml show in the history and in the
 test("web: no tag is shown if a Secret may override it", async () => {
   const helm = { valuesFrom: [{ secretKeyRef: { name: "values" } }] };
   const { items } = await replayed("beside-gitea/web", { ...web, spec: (name, commit) => ({ ...web.spec(name, commit), helm }) });
-  expect(items).toEqual(["- changes `web-app`: chart `1.0.0` → `1.1.0`", "- changes `web-app`: chart `1.1.0` → `1.2.0`"]);
+  expect(items).toEqual(["Rollout: chart `1.0.0` → `1.1.0`", "Rollout: chart `1.1.0` → `1.2.0`"]);
 });
 
 const shopCommits = ["2e490dd", "3c33bb8", "00aade1", "493d010", "0288ace", "f8c5ae2"];

@@ -47,7 +47,7 @@ function textOf(entry: Entry, places: Places): string | null {
     case "comment":
       if (entry.body.includes("%2Ffailure -->"))
         return `announcement ${entry.repository}#${entry.number}: ${entry.body.split("\n")[2]}`;
-      return `${entry.body.includes("### Previews") ? "preview" : "comment"} ${entry.repository}#${entry.number} ${entry.isNew ? "created" : "edited"}: ${rows(entry.body)}${notes(entry.body)}`;
+      return `${entry.body.includes("%2Fpreview -->") ? "preview" : "comment"} ${entry.repository}#${entry.number} ${entry.isNew ? "created" : "edited"}: ${rows(entry.body)}${notes(entry.body)}`;
     case "hook": {
       if (whoseStream(entry.stream).destination === "living") return livingText(entry);
       const { type, gitRepo, target, commit, relation, rolledBackFrom, rolledBackTo, pullRequests } = toldEvent(entry);
@@ -106,7 +106,9 @@ function rows(body: string): string {
 
 /** What failed, what a row waits for, and what was not changed, each in parentheses. */
 function notes(body: string): string {
-  const found = body.matchAll(/^\*\*.*Not deployed yet\*\*\n> (.*)|^\*\*(.*)\*\*$|<summary>(.* not changed .*)<\/summary>/gm);
+  const found = body.matchAll(
+    /^(?:\*\*Not deployed yet.*\*\*)?\n> (.*)|^\*\*(.*)\*\*$|<summary>(.* not changed .*)<\/summary>/gm,
+  );
   return [...found].map(([, wait, failure, unchanged]) => ` (${wait ?? failure ?? unchanged})`).join("");
 }
 

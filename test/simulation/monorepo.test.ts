@@ -9,7 +9,7 @@ test("of 50 GitRepos the changed one is reported first, and a few edits show the
   const { gitHub } = played.world;
   expect(gitHub.latestStatuses().filter((it) => it.description.startsWith("No changes"))).toHaveLength(2 * 49);
   const [shown, folded] = gitHub.comments()[0]!.bodies[0]!.split("<details>");
-  expect(shown?.match(/(?<=^\| \S*)app\d+/gm)).toEqual(["app42"]);
+  expect(shown).toContain("### ✅ app42 is deployed to");
   expect(new Set(shown?.match(/app\d+/g))).toEqual(new Set(["app42"]));
   expect(folded).toContain("<summary>49 GitRepos were not changed by the latest commit</summary>");
 });

@@ -79,3 +79,9 @@ describe("what a person reads", () => {
     expect(text).not.toContain("0 s");
   });
 });
+
+test("a Modified bundle gets lines that can be pasted, and a word on when they suit", () => {
+  const remedies = [{ bundle: "shop-web", yaml: "diff:\n  comparePatches: []" }];
+  const text = explanation({ ...waiting("Modified"), remedies }, { now: 0, isRemembered: true, hasRun: true });
+  expect(text).toMatch(/a controller owns.*not suit a person's edit.*fleet.yaml of shop-web:\n\ndiff:\n {2}comparePatches/s);
+});

@@ -3,6 +3,7 @@ import { errorLine } from "../../core/message/error-text.ts";
 import { isoTime } from "../../core/message/event-document.ts";
 import { reasonCodes } from "../../core/rollout/reason-codes.ts";
 import { reasonSentence } from "../../core/rollout/reason-sentence.ts";
+import { remedyAdvice, remedyPlace } from "../../core/rollout/remedies.ts";
 import type { Reason, Rollout } from "../../core/rollout/rollout.ts";
 import { duration } from "./duration.ts";
 import type { Verdict } from "./verdicts.ts";
@@ -52,7 +53,14 @@ export function explanation(rollout: Rollout, explained: Explained): string {
       `  This needs the rollout's history, and "signalman run" has stored none. Try again after it has watched the rollout.`,
     );
   }
-  return `${lines.join("\n")}\n`;
+  return `${[...lines, ...remedyLines(rollout)].join("\n")}\n`;
+}
+
+/** The YAML is not indented, so that it can be pasted. */
+function remedyLines({ remedies, gitRepo }: Rollout): readonly string[] {
+  if (remedies === undefined) return [];
+  const advice = remedyAdvice.split(/(?<=\.) /).map((it) => `  ${it}`);
+  return [...advice, ...remedies.map((it) => `  ${remedyPlace(it, gitRepo.name)}\n\n${it.yaml}\n`)];
 }
 
 /** Reports a polling error. Without new commits, everything else can look healthy for ever. */
@@ -93,13 +101,14 @@ export function reasonLine(reason: Reason, { name }: { readonly name: string }, 
 }
 
 /** A verdict as it stands in the JSON output. */
-export function rolloutJson({ key, phase, clusters, failure, waitingFor, startedMs }: Rollout): object {
+export function rolloutJson({ key, phase, clusters, failure, remedies, waitingFor, startedMs }: Rollout): object {
   return {
     commit: key.commit,
     phase,
     startedTime: isoTime(startedMs),
     clusters,
     failure,
+    remedies,
     waitingFor: waitingFor.map(({ sinceMs, ...reason }) => ({
       ...reason,
       text: reasonSentence({ ...reason, sinceMs }),

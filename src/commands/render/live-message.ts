@@ -1,3 +1,4 @@
+import { appsOfMessage } from "../../core/delivery/deciding/change/name-apps.ts";
 import { pullRequestsIn } from "../../core/git/landing.ts";
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
 import { emptyLedger } from "../../core/pull-requests/ledger.ts";
@@ -46,7 +47,8 @@ export async function liveMessage(input: MessageInput, signal: AbortSignal): Pro
     content === null
       ? composeNews({ event, target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" }, now)
       : withChanges(compose(rollout, content, now), { journal, rollout, ledger: emptyLedger });
-  const message = { ...withPagesOf(rule, composed), sequence: (stream?.sequence ?? 0) + 1 };
+  const apps = appsOfMessage(composed, { journal, rollout, ledger: emptyLedger });
+  const message = { ...withPagesOf(rule, composed), apps, sequence: (stream?.sequence ?? 0) + 1 };
   return { message: withWebhookId(message, streamKeyOf(rule, message), rule), unknown };
 }
 

@@ -2,7 +2,7 @@ import { conditionOf } from "./condition.ts";
 import { deploymentSourceOf } from "./errors/error-source.ts";
 import { type ErrorSource, type ErrorText, noError, readResourceError } from "./errors/read-error.ts";
 import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
-import { patchedFields } from "./patched-fields.ts";
+import { modifiedResources, patchedFields } from "./patched-fields.ts";
 import { readMetadata } from "./metadata.ts";
 import { clusterVersionOf } from "./project-helm-op.ts";
 import { type RawObject, flagOf, listOf, nameOf, numberOf, objectOf, timeMsOf } from "./raw-value.ts";
@@ -26,6 +26,8 @@ export function projectBundleDeployment(
   const spec = objectOf(object["spec"]);
   const status = objectOf(object["status"]);
   const nonReady = listOf(status["nonReadyStatus"]).map(objectOf);
+  const differing = listOf(status["modifiedStatus"]).map(objectOf);
+  const modified = modifiedResources(differing);
   const source = deploymentSourceOf(object, isFed);
   const resourceCount = numberOf(objectOf(status["resourceCounts"])["desiredReady"]);
   return {
@@ -61,10 +63,11 @@ export function projectBundleDeployment(
       (newest, it) => Math.max(newest, timeMsOf(objectOf(it)["lastUpdateTime"])),
       0,
     ),
-    resourceMessage: nonReadyMessage(nonReady, source) || modifiedMessage(listOf(status["modifiedStatus"]).map(objectOf), source),
+    resourceMessage: nonReadyMessage(nonReady, source) || modifiedMessage(differing, source),
     resourceError: nonReady.some(hasFailed),
     shard: metadata.shard,
     ...(resourceCount > 0 && { resourceCount }),
+    ...(modified.length > 0 && { modified }),
     ...(nonReady.length > 1 && { otherUnreadyCount: nonReady.length - 1 }),
     ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),
     ...(flagOf(objectOf(spec["options"])["keepResources"]) && { keepsResources: true }),

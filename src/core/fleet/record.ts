@@ -1,6 +1,7 @@
 import type { ErrorText } from "./errors/read-error.ts";
 import type { GitValues } from "./helm-values.ts";
 import type { LabelSelector } from "./label-selector.ts";
+import type { ModifiedResource } from "./patched-fields.ts";
 import type { BundleVersions } from "./version.ts";
 import type { Withheld } from "./withheld.ts";
 
@@ -168,6 +169,8 @@ export interface BundleDeploymentRecord {
   readonly reportedMs: number;
   /** First text of `status.nonReadyStatus` or `modifiedStatus`: names a resource and what it lacks; "" if none. */
   readonly resourceMessage: ErrorText;
+  /** Absent if no field of a live resource is known to differ. */
+  readonly modified?: readonly ModifiedResource[];
   /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;
   /** The entries of `status.nonReadyStatus` beside the one in `resourceMessage`; absent if there are none. */

@@ -49,6 +49,8 @@ export interface PullRequest {
   readonly author?: string | undefined;
   /** Set if a GitHub App opened it. `author` is then the App's name, which an unrelated user may have as a login. */
   readonly isByApp?: true | undefined;
+  /** The login of the person who merged it. Set only if a bot opened it. */
+  readonly mergedBy?: string | undefined;
   /** Set if the range has only a cherry-picked copy of it. */
   readonly isCopy?: true | undefined;
   /** Set if the pull request is not merged, and its branch is deployed. */

@@ -17,11 +17,8 @@ test("it says who, where and why", () => {
   const comment = { marker, rows, targets: ["staging", "production", "edge"], installation: "eu" };
   expect(announcementBody(comment, { author: "ada" })).toMatchInlineSnapshot(`
     "<!-- marker -->
-    @ada (eu) ❌ This pull request failed in **fleet-default/shop (production)** and 1 more. 2 clusters failed: c1, c7.
-
-    \`\`\`text
-    shop-web: spec.selector: field is immutable
-    \`\`\`
+    @ada (eu) ❌ shop failed in production and edge
+    > shop-web: spec.selector: field is immutable
 
     <sub>Signalman's comment above shows the current state.</sub>"
   `);
@@ -31,15 +28,16 @@ test.each([
   [{ author: "ada_l.b-2" }, "@ada_l.b-2 ❌"],
   [{}, "❌"],
   [{ author: "renovate", isByApp: true }, "❌"],
+  [{ author: "renovate", isByApp: true, mergedBy: "lee" }, "@lee ❌"],
   [{ author: "acme/everyone" }, "❌"],
   [{ author: "a @b" }, "❌"],
 ] as const)("the author %j is addressed as %s", (pullRequest, opening) => {
-  expect(announcementBody({ marker, rows: [failed] }, pullRequest)).toContain(`\n${opening} This pull request failed`);
+  expect(announcementBody({ marker, rows: [failed] }, pullRequest)).toContain(`\n${opening} shop failed`);
 });
 
 test("Fleet's texts mention nobody, and a long error is cut", () => {
   const row = { ...failed, gitRepo: "a/@b", failedNames: ["@c"], failureMessage: `\`\`\`\n@d ${"x".repeat(2_000)}` };
   const body = announcementBody({ marker, rows: [row] }, { author: "ada" });
-  expect(body.replace(/^(`{3,})text\n[^]*\n\1$/m, "").match(/@\w+/g)).toEqual(["@ada"]);
+  expect(body.match(/@\w+/g)).toEqual(["@ada"]);
   expect(body.length).toBeLessThan(600);
 });

@@ -1,4 +1,5 @@
 import type { Rule } from "../notification/rule.ts";
+import { linkTarget } from "../template/escape-markdown.ts";
 
 interface Place {
   /** `namespace/name`. */
@@ -15,6 +16,5 @@ export function boardLink({ boardUrl }: Pick<Rule, "boardUrl">, place?: Place): 
   url.pathname = url.pathname.replace(/\/*$/, "/");
   const query = { app: place?.gitRepo, target: place?.commit && place.target, commit: place?.commit };
   for (const [name, value] of Object.entries(query)) if (value) url.searchParams.set(name, value);
-  // These characters would end a link or a table's cell in Markdown.
-  return url.href.replaceAll(/[()|]/g, (it) => `%${it.charCodeAt(0).toString(16).toUpperCase()}`);
+  return linkTarget(url);
 }

@@ -1,6 +1,8 @@
+import { remedyAdvice, remedyPlace } from "../rollout/remedies.ts";
 import { escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
+import { clustersText, enumerated } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { failedWhat, placeOf, waitOf } from "./comment-words.ts";
+import { gitRepoName, type RowNaming, waitOf } from "./comment-words.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { bundleErrorLine, errorBlock } from "./error-text.ts";
 import { listNames } from "./names.ts";
@@ -8,29 +10,95 @@ import { listNames } from "./names.ts";
 /** Some three lines of a comment. */
 const causeMax = 240;
 
-/** Why a row fails or waits, in Markdown, or what failed beside it. The cause stands unfolded, and the whole error is folded. */
-export function causeNote(row: CommentRow, { namesPlace }: { namesPlace: boolean }): string | undefined {
-  const note = (what: string, cause: string) =>
-    `**${escapeMarkdown(namesPlace ? `${placeOf(row)}: ${what}` : what)}**\n> ${escapeMarkdown(cutToCause(cause, causeMax))}\n`;
-  const wait = waitOf(row);
-  if (wait !== undefined) return note("Not deployed yet", wait);
-  if (row.state !== "failed") return neighbourNote(row, { namesPlace });
-  const shown = note(failedWhat(row), causeOf(row) || "Fleet gave no reason.");
-  const whole = errorBlock(row.failureMessage);
-  if (whole === "") return shown;
-  return `${shown}\n<details><summary>The whole error</summary>\n\n${fencedBlock(whole)}\n\n</details>\n`;
+type Rows = [CommentRow, ...CommentRow[]];
+
+/** Why rows fail or wait, in Markdown. Rows with the same cause share a note. One about all rows names none. */
+export function causeNotes(rows: readonly CommentRow[], nameOf: RowNaming): string[] {
+  const troubled = rows.filter((it) => causeOf(it) !== undefined);
+  const alike = Map.groupBy(troubled, (it) => JSON.stringify([it.state, it.isDrift, it.failed > 0, causeForms(it).at(-1)]));
+  return [...alike.values()].map((same) => causeNote(same as Rows, same.length < rows.length ? nameOf : undefined));
+}
+
+/** The cause stands unfolded, and the whole error is folded. */
+function causeNote(rows: Rows, nameOf: RowNaming | undefined): string {
+  const [first] = rows;
+  const title = titleOf(sumOf(rows), nameOf === undefined ? "" : ` in ${enumerated(rows.map(nameOf))}`);
+  const forms = rows.map(causeForms);
+  const cause = forms[0]?.find((text, index) => forms.every((it) => it[index] === text)) ?? "";
+  const whole = first.state === "failed" ? errorBlock(first.failureMessage) : "";
+  const isAllSaid = whole === "" || whole === cutToCause(causeOf(first) ?? "", causeMax);
+  return [
+    ...(first.state === "failed" || nameOf !== undefined ? [`**${escapeMarkdown(title)}**`] : []),
+    `${quoted(cause)}\n`,
+    ...(isAllSaid ? [] : [folded("The whole error", fencedBlock(whole))]),
+    ...remedyNote(rows),
+  ].join("\n");
+}
+
+/** `2 clusters failed in prod: c1, c7`, as plain text. */
+function titleOf({ state, failed, failedNames, isDrift }: CommentRow, where: string): string {
+  if (state !== "failed") return `Not deployed yet${where}`;
+  if (failed === 0) return `Fleet could not apply this commit${where}`;
+  const what = isDrift === true ? `Changed on ${clustersText(failed)}` : `${clustersText(failed)} failed`;
+  return [what + where, listNames(failedNames, failed)].filter(Boolean).join(": ");
+}
+
+/** A quotation wraps, which a block of code does not. */
+export function quoted(cause: string): string {
+  return `> ${escapeMarkdown(cutToCause(cause, causeMax))}`;
+}
+
+export function folded(summary: string, content: string): string {
+  return `<details><summary>${summary}</summary>\n\n${content}\n\n</details>\n`;
+}
+
+/** The targets of a GitRepo have different clusters. Two GitRepos may have the same. */
+function sumOf(rows: Rows): CommentRow {
+  const failedNames = [...new Set(rows.flatMap((it) => it.failedNames))];
+  const ofGitRepos = [...Map.groupBy(rows, (it) => it.gitRepo).values()];
+  const counts = ofGitRepos.map((same) => same.reduce((sum, it) => sum + it.failed, 0));
+  return { ...rows[0], failedNames, failed: Math.max(failedNames.length, ...counts) };
+}
+
+function remedyNote(rows: Rows): string[] {
+  const entries = rows.flatMap((row) =>
+    (row.remedies ?? []).map((it) => `${escapeMarkdown(remedyPlace(it, gitRepoName(row)))}\n\n${fencedBlock(it.yaml, "yaml")}`),
+  );
+  return entries.length === 0
+    ? []
+    : [folded("If a controller owns these fields", [remedyAdvice, ...new Set(entries)].join("\n\n"))];
 }
 
 /** Explains why the commit's status is red beside a green row. */
-function neighbourNote(row: CommentRow, { namesPlace }: { namesPlace: boolean }): string | undefined {
-  const { count = 0, names = [] } = row.remarks?.failingBeside ?? {};
-  if (count === 0) return undefined;
-  const subject = `${listNames(names, count)}${namesPlace ? ` in ${placeOf(row)}` : ""}`;
-  return `ℹ️ ${escapeMarkdown(subject)}, which this pull request did not change, ${count === 1 ? "was" : "were"} not healthy at that time.\n`;
+export function neighbourNotes(rows: readonly CommentRow[], nameOf: RowNaming): string[] {
+  const beside = rows.filter((it) => it.remarks?.failingBeside !== undefined);
+  return [...Map.groupBy(beside, (it) => JSON.stringify(it.remarks?.failingBeside)).values()].map((same) => {
+    const { count = 0, names = [] } = same[0]?.remarks?.failingBeside ?? {};
+    const subject = `${listNames(names, count)}${same.length === rows.length ? "" : ` in ${enumerated(same.map(nameOf))}`}`;
+    return `ℹ️ ${escapeMarkdown(subject)}, which this pull request did not change, ${count === 1 ? "was" : "were"} not healthy at that time.\n`;
+  });
+}
+
+/** As plain text; undefined if the row neither fails nor says what it waits for. */
+export function causeOf(row: CommentRow): string | undefined {
+  return row.state === "failed" ? bundleErrorLine(errorOf(row)) || "Fleet gave no reason." : waitOf(row);
+}
+
+/**
+ * The cause, and then ever less of it. Stages with the same trouble differ in their counts and clusters, in the minute at which it
+ * began, in a resource's namespace, and in the bundle's name.
+ */
+function causeForms(row: CommentRow): readonly string[] {
+  const [cause = "", gitRepo] = [causeOf(row), gitRepoName(row)];
+  const bundleStart = row.state === "failed" ? -1 : cause.lastIndexOf(`: ${gitRepo}-`);
+  const timeless = (bundleStart === -1 ? cause : cause.slice(bundleStart + 2)).replace(/ since \d\d:\d\d UTC/, "");
+  const anywhere = timeless.replace(/(?<=: [A-Z]\w{1,62} )[-a-z0-9]{1,63}\//, "");
+  const hasBundle = anywhere.startsWith(`${gitRepo}-`) || anywhere.startsWith(`${gitRepo}: `);
+  return [cause, timeless, anywhere, hasBundle ? anywhere.slice(anywhere.indexOf(": ") + 1).trimStart() : anywhere];
 }
 
 /** The error of a cluster begins with its bundle's name. */
-function causeOf({ failed, failureMessage }: CommentRow): string {
+function errorOf({ failed, failureMessage }: CommentRow): { bundle: string; message: string } {
   const [start = "", bundle = ""] = (failed > 0 && /^([a-z0-9][-a-z0-9.]{0,252}): /.exec(failureMessage)) || [];
-  return bundleErrorLine({ bundle, message: failureMessage.slice(start.length) });
+  return { bundle, message: failureMessage.slice(start.length) };
 }

@@ -17,10 +17,13 @@ function changesOf({ added = [], changed = [], removed = [], ...counts }: Partia
   };
 }
 
-/** What stands between the table and the footer. */
+/** The paragraphs about what changes. */
 function lists(...rows: Partial<CommentRow>[]): string {
   const body = commentBody({ marker: "", rows: rows.map(sampleRow), targets: ["staging", "production"] });
-  return body.split("\n\n").slice(1, -1).join("\n\n");
+  return body
+    .split("\n\n")
+    .filter((it) => it.startsWith("Rollout"))
+    .join("\n\n");
 }
 
 test("removals come first and stand out, and versions are named if they moved", () => {
@@ -36,7 +39,7 @@ test("removals come first and stand out, and versions are named if they moved", 
     removedCount: 3,
   });
   expect(lists({ changes })).toMatchInlineSnapshot(`
-    "The rollout
+    "Rollout:
     - 🗑️ **removes \`shop-db\`**
     - ⚠️ **leaves \`shop-crds\` no longer managed**: its resources stay on the clusters
     - 🗑️ **removes 1 more bundle**
@@ -48,20 +51,22 @@ test("removals come first and stand out, and versions are named if they moved", 
 });
 
 test("targets that got the same share a list, and a rollout of several pull requests says so", () => {
-  const changes = changesOf({ changed: [{ name: "shop-web" }] });
+  const changes = changesOf({ changed: [{ name: "shop-web", chartVersion: { before: "1", after: "2" } }] });
   const other = { gitRepo: "fleet-default/pay", owners: [5, 6], changes: changesOf({ added: [{ name: "pay-api" }] }) };
   expect(lists({ target: "production", changes }, { target: "staging", changes }, other)).toMatchInlineSnapshot(`
-    "The rollout of fleet-default/shop (staging, production)
-    - changes \`shop-web\`
+    "Rollout to shop (staging) and shop (production): chart \`1\` → \`2\`
 
-    The rollout of fleet-default/pay, which also has changes of others,
-    - adds \`pay-api\`"
+    Rollout to pay, together with other changes: adds \`pay-api\`"
   `);
 });
 
+test("a list that would only name the first line's app again is left out", () => {
+  expect(lists({ owners: [5, 6], changes: changesOf({ changed: [{ name: "shop-web" }] }) })).toBe("");
+});
+
 test("a name or version from a chart stays text", () => {
-  const changes = changesOf({ changed: [{ name: "a`@b", chartVersion: { before: ">=1 <2", after: "[x](y)\n# z" } }] });
-  expect(lists({ changes })).toBe("The rollout\n- changes a\\`@\u200Bb: chart &gt;=1 &lt;2 → \\[x\\](y) # z");
+  const changes = changesOf({ added: [{ name: "a`@b", chartVersion: { before: ">=1 <2", after: "[x](y)\n# z" } }] });
+  expect(lists({ changes })).toBe("Rollout: adds a\\`@\u200Bb: chart &gt;=1 &lt;2 → \\[x\\](y) # z");
 });
 
 test("a template of the user's can name the bundles, with the targets in the Notification's order", () => {

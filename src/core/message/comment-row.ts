@@ -1,7 +1,8 @@
 import type { PullRequest } from "../git/relation.ts";
 import type { EntryState, OwnFailure } from "../pull-requests/ledger.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
-import type { Failure } from "../rollout/rollout.ts";
+import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
+import type { Failure, Remedy } from "../rollout/rollout.ts";
 import type { CommentData } from "../template/event-data.ts";
 import type { MessageRollout } from "./message.ts";
 import { listNames } from "./names.ts";
@@ -35,6 +36,8 @@ export interface CommentRow {
   readonly owners?: readonly number[] | undefined;
   /** What the rollout does to the bundles. Only `owners` are shown it: to others it is the change of a later commit. */
   readonly changes?: Changes | undefined;
+  /** Those of the pull request, or of a preview. Absent if they are not known: the GitRepo then stands for them. */
+  readonly apps?: NamedApps | undefined;
   /** Set in the row of one pull request if its own change failed or was rolled back, and the stream announces that. Never stored. */
   readonly isAlarming?: true;
   /** The pull request of a preview's row. The host no longer lists it when the preview ends. */
@@ -46,6 +49,7 @@ export interface CommentRow {
   readonly failedNames: readonly string[];
   /** Fleet's error message, untrusted; "" if nothing failed. */
   readonly failureMessage: string;
+  readonly remedies?: readonly Remedy[] | undefined;
   /** False if the rollout moved no deploymentID of this GitRepo and target. */
   readonly changed: boolean;
   /** Set in the row of one pull request if the board shows its rollout. Never stored. */
@@ -53,9 +57,22 @@ export interface CommentRow {
   readonly updatedMs: number;
 }
 
+/** The row's apps. They have a version only if the row's state is about that version. */
+export function shownApps({ apps, commit, state, changed, previewOf, remarks }: CommentRow): NamedApps | undefined {
+  const runs = (changed || previewOf !== undefined) && remarks?.isSuperseded !== true;
+  const isBrought = state === "failed" || state === "inProgress" || (state === "deployed" && runs);
+  const shown = ({ before: _before, ...app }: NamedApp): NamedApp =>
+    isBrought && apps?.commit === commit ? app : { name: app.name, isRemoved: isBrought ? app.isRemoved : undefined };
+  return apps && { ...apps, listed: apps.listed.map(shown) };
+}
+
 /** What a row shows of a rollout's failure. */
-export function failureCells({ clusters: { failed, failedNames }, failure }: MessageRollout): Omit<OwnFailure, "isDrift"> {
-  return { failed, failedNames, failureMessage: failure === null ? "" : failureText(failure) };
+export function failureCells({
+  clusters: { failed, failedNames },
+  failure,
+  remedies,
+}: MessageRollout): Omit<OwnFailure, "isDrift"> {
+  return { failed, failedNames, failureMessage: failure === null ? "" : failureText(failure), ...(remedies && { remedies }) };
 }
 
 /** Fleet's whole message, after the bundle that it is about, or the bundles that a failed Job has uninstalled. */

@@ -1,54 +1,83 @@
-import type { CommentRow } from "./comment-row.ts";
-import { commitText, nameText, stateLabel, waitOf } from "./comment-words.ts";
+import { valuesRemark } from "../fleet/values-remark.ts";
+import { appText, versionText } from "./app-words.ts";
+import { type CommentRow, shownApps } from "./comment-row.ts";
+import { codeText, commitText, nameText, namespaceOf, rowNaming, shortLabel } from "./comment-words.ts";
 
 type Column = readonly [title: string, cell: (row: CommentRow) => string];
 
-const timeColumn: Column = ["Updated (UTC)", (row) => minute(row.updatedMs)];
-
-const columns: readonly Column[] = [
-  ["GitRepo", ({ gitRepo, link }) => (link === undefined ? nameText(gitRepo) : `[${nameText(gitRepo)}](${link})`)],
-  ["Target", (row) => nameText(row.target)],
-  // What a row waits for is a whole sentence, and stands below the table.
-  ["State", (row) => stateLabel(waitOf(row) === undefined ? row : { ...row, headline: "Waiting" })],
-  ["Commit", (row) => commitText(row.commit)],
-  ["Clusters", clusters],
-  timeColumn,
-];
-
-/** The width of a comment in characters, on Gitea in a window of 1,100 pixels. GitHub and GitLab have more room. */
-const widthMax = 78;
-const cellPadding = 3;
-
-/** The lines of a table without its empty columns. The time is left out too if it would make the cells wrap. */
-export function table(rows: readonly CommentRow[]): string[] {
-  if (rows.length === 0) return [];
-  const filled = columns.filter(([, cell]) => rows.some((row) => cell(row) !== ""));
-  const width = filled.reduce((sum, column) => sum + widthOf(column, rows) + cellPadding, 0);
-  const shown = width <= widthMax ? filled : filled.filter((it) => it !== timeColumn);
-  const lines = rows.map((row) => tableLine(shown.map(([, cell]) => cell(row))));
-  return [tableLine(shown.map(([title]) => title)), `|${"---|".repeat(shown.length)}`, ...lines];
+/** Rows in Markdown. What is equal in all of them stands once. */
+export interface RowsText {
+  /** The lines of a table; none if `facts` say all. */
+  readonly table: readonly string[];
+  /** What all rows have in common: `GitRepo fleet-default/shop`, `commit 4f2a91c`. */
+  readonly facts: readonly string[];
+  /** True if the rows have different versions. */
+  readonly hasVersions?: boolean;
 }
 
-/** The row's line at its longest, with every column. */
+/** A phone has room for three columns. So the facts after the state share one cell, which can wrap. */
+export function rowsText(rows: readonly CommentRow[], { showsState }: { showsState: boolean }): RowsText {
+  const [first] = rows;
+  if (first === undefined) return { table: [], facts: [] };
+  const differs = (cell: Column[1]) => rows.some((row) => cell(row) !== cell(first));
+  const [hasGitRepos, hasTargets, hasCommits] = [(it: CommentRow) => it.gitRepo, targetOf, commitOf].map(differs);
+  const isTable = rows.length > 1 || showsState;
+  const gitRepo = isTable ? nameText(first.gitRepo) : linked(first.gitRepo, first);
+  const facts = [
+    hasGitRepos ? !differs(namespaceOf) && `Namespace ${nameText(namespaceOf(first))}` : `GitRepo ${gitRepo}`,
+    !hasTargets && first.target !== "" && `stage ${targetOf(first)}`,
+    !hasCommits && `commit ${commitOf(first)}`,
+    !isTable && `clusters ${clusters(first)}`,
+  ].filter((it) => it !== false);
+  if (!isTable) return { table: [], facts };
+  const nameOf = rowNaming(rows);
+  const hasVersions = new Set(rows.map(versionOf).filter(Boolean)).size > 1;
+  const details: Column[] = [
+    ...(hasVersions ? [["Version", (row) => versionOf(row) || "–"] satisfies Column] : []),
+    ["Clusters", clusters],
+    ...(hasCommits ? [["Commit", commitOf] satisfies Column] : []),
+  ];
+  const columns: Column[] = [
+    [hasTargets && !hasGitRepos ? "Stage" : "GitRepo", (row) => linked(nameOf(row), row)],
+    ...(showsState ? [["State", shortLabel] satisfies Column] : []),
+    [details.map(([title]) => title).join(" · "), (row) => details.map(([, cell]) => cell(row)).join(" · ")],
+  ];
+  const lines = rows.map((row) => tableLine(columns.map(([, cell]) => cell(row))));
+  return {
+    table: [tableLine(columns.map(([title]) => title)), `|${":--|".repeat(columns.length)}`, ...lines],
+    facts,
+    hasVersions,
+  };
+}
+
+/** The row's line at its longest. */
 export function wholeLine(row: CommentRow): string {
-  return tableLine(columns.map(([, cell]) => cell(row)));
+  const name = linked(`${row.gitRepo} (${row.target || "other clusters"})`, row);
+  return tableLine([name, shortLabel(row), `${versionOf(row)}–`, clusters(row), commitOf(row)]);
 }
 
-/** A host shows at most 10 digits of a SHA, and no link's address. */
-function widthOf([title, cell]: Column, rows: readonly CommentRow[]): number {
-  const shown = ({ link: _link, ...row }: CommentRow) => cell(row).replaceAll(/\b([0-9a-f]{10})[0-9a-f]{30,54}\b/g, "$1");
-  return rows.reduce((widest, row) => Math.max(widest, shown(row).length), title.length);
+function linked(name: string, { link }: CommentRow): string {
+  return link === undefined ? nameText(name) : `[${nameText(name)}](${link})`;
+}
+
+function targetOf(row: CommentRow): string {
+  return nameText(row.target);
+}
+
+function commitOf(row: CommentRow): string {
+  return commitText(row.commit);
+}
+
+function versionOf(row: CommentRow): string {
+  const { listed = [] } = shownApps(row) ?? {};
+  const known = listed.filter((it) => it.version !== undefined);
+  return known.map((it) => (listed.length > 1 ? nameText(appText(it)) : codeText(versionText(it)) + valuesRemark(it))).join(", ");
 }
 
 function tableLine(cells: readonly string[]): string {
   return `| ${cells.join(" | ")} |`;
 }
 
-function clusters({ ready, total, offline }: CommentRow): string {
+export function clusters({ ready, total, offline }: CommentRow): string {
   return offline > 0 ? `${ready}/${total}, ${offline} offline` : `${ready}/${total}`;
-}
-
-/** `2026-11-23 12:00` */
-function minute(ms: number): string {
-  return new Date(ms).toISOString().slice(0, 16).replace("T", " ");
 }

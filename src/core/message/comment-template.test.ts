@@ -45,7 +45,7 @@ test("without a body it is the table", () => {
 test("a named installation is in the heading and in templates, and the marker stays first", () => {
   const comment = { marker, installation: "prod-eu", rows: [row], pullRequest: { number: 12, title: "" } };
   const lines = (body: string) => renderComment({ type: "pullRequestComment", body }, comment).split("\n").slice(0, 2);
-  expect(lines("")).toEqual([marker, "### Deployments of this pull request (prod-eu)"]);
+  expect(lines("")).toEqual([marker, "### ❌ shop failed in prod · prod-eu"]);
   expect(lines("on {{installation}}")).toEqual([marker, "on prod-eu"]);
 });
 

@@ -1,14 +1,21 @@
-import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
+import { clustersText } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { listNames } from "./names.ts";
 import { sharedWithText } from "./pull-request-view.ts";
+
+/** A cell of a comment: `namespace/name` of Kubernetes' usual 63 each, and some room. */
+const nameMax = 160;
 
 /** `✅ Deployed`, in Markdown. */
 export function stateLabel(row: CommentRow): string {
   const { deployedAs } = row;
   return `${stateWords(row)}${deployedAs === undefined ? "" : ` (as ${deployedAs})`}${sharedWithText(row.sharedWith)}`;
+}
+
+/** The label in the default comment. What a row waits for is a whole sentence, and stands apart. */
+export function shortLabel(row: CommentRow): string {
+  return stateLabel(waitOf(row) === undefined ? row : { ...row, headline: "Waiting" });
 }
 
 function stateWords(row: CommentRow): string {
@@ -28,7 +35,7 @@ function stateWords(row: CommentRow): string {
     case "inProgress":
       return `⏳ ${headline || "In progress"}`;
     case "failed":
-      if (row.isDrift === true) return `⚠️ Deployed, then changed on ${countClusters(row.failed)}`;
+      if (row.isDrift === true) return `⚠️ Deployed, then changed on ${clustersText(row.failed)}`;
       if (by !== "") return `⚠️ Held up${by}`;
       return headline === "" ? "❌ Failed" : `⚠️ ${headline}`;
     case "rolledBack":
@@ -57,21 +64,26 @@ export function waitOf({ state, headline = "" }: CommentRow): string | undefined
   return state === "inProgress" && headline.startsWith(waitingOpening) ? headline.slice(waitingOpening.length) : undefined;
 }
 
-/** `fleet-default/shop (production)`, as plain text. */
-export function placeOf({ gitRepo, target }: CommentRow): string {
-  return cut(target === "" ? gitRepo : `${gitRepo} (${target})`, 2 * limits.nameInCommentMax);
+export type RowNaming = (row: CommentRow) => string;
+
+/** Names each row by what tells it from the others, as plain text: `prod`, `shop-prod`, or `team-a/shop (prod)`. */
+export function rowNaming(rows: readonly CommentRow[]): RowNaming {
+  const differ = (read: RowNaming) => new Set(rows.map(read)).size > 1;
+  const [hasNamespaces, hasGitRepos, hasTargets] = [differ(namespaceOf), differ((it) => it.gitRepo), differ((it) => it.target)];
+  const nameOf: RowNaming = (row) => {
+    if (hasTargets && !hasGitRepos) return row.target || "other clusters";
+    const gitRepo = hasNamespaces ? row.gitRepo : gitRepoName(row);
+    return hasTargets && row.target !== "" ? `${gitRepo} (${row.target})` : gitRepo;
+  };
+  return (row) => cut(nameOf(row), nameMax);
 }
 
-/** `2 clusters failed: c1, c7`, as plain text. */
-export function failedWhat({ failed, failedNames, isDrift }: CommentRow): string {
-  if (failed === 0) return "Fleet could not apply this commit";
-  const names = listNames(failedNames, failed);
-  const what = isDrift === true ? `Changed on ${countClusters(failed)}` : `${countClusters(failed)} failed`;
-  return names === "" ? what : `${what}: ${names}`;
+export function gitRepoName({ gitRepo }: CommentRow): string {
+  return gitRepo.slice(gitRepo.indexOf("/") + 1);
 }
 
-function countClusters(count: number): string {
-  return count === 1 ? "1 cluster" : `${count} clusters`;
+export function namespaceOf({ gitRepo }: CommentRow): string {
+  return gitRepo.split("/", 1).join();
 }
 
 /** The full SHA, which GitHub shortens and links. Any other value is shown as plain text. */
@@ -80,5 +92,10 @@ export function commitText(sha: string): string {
 }
 
 export function nameText(text: string): string {
-  return escapeMarkdown(cut(text, limits.nameInCommentMax));
+  return escapeMarkdown(cut(text, nameMax));
+}
+
+/** A code span, in which a host links nothing. A text that could leave the span is escaped instead. */
+export function codeText(text: string): string {
+  return /^[\w.+:@-]+$/.test(text) ? `\`${cut(text, nameMax)}\`` : nameText(text);
 }

@@ -28,15 +28,9 @@ describe("the default comment", () => {
     ];
     expect(commentBody({ marker, rows })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
-      ### Deployments of this pull request
-      | GitRepo | Target | State | Commit | Clusters |
-      |---|---|---|---|---|
-      | fleet-default/pay | prod | ↩️ Rolled back to 1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 40/40 |
-      | fleet-default/shop | dev | ✅ Deployed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 |
-      | fleet-default/shop | prod | ❌ Failed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 38/40 |
-      | fleet-default/shop | qa | ⏳ In progress | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/5, 1 offline |
+      ### ❌ shop failed in prod
 
-      **fleet-default/shop (prod): 2 clusters failed: c1, c7**
+      **2 clusters failed in shop (prod): c1, c7**
       > Deployment.apps "web": spec.selector: field is immutable
 
       <details><summary>The whole error</summary>
@@ -47,7 +41,14 @@ describe("the default comment", () => {
 
       </details>
 
-      <sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>"
+      | GitRepo | State | Clusters |
+      |:--|:--|:--|
+      | pay (prod) | ↩️ Rolled back to 1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d | 40/40 |
+      | shop (dev) | ✅ Deployed | 3/3 |
+      | shop (prod) | ❌ Failed | 38/40 |
+      | shop (qa) | ⏳ In progress | 3/5, 1 offline |
+
+      <sub>Namespace fleet-default · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f · kept up to date by Signalman</sub>"
     `);
   });
 
@@ -55,36 +56,37 @@ describe("the default comment", () => {
     const rows = [row({ target: "dev" }), ...["a", "b"].map((it) => row({ gitRepo: `fleet-default/${it}`, changed: false }))];
     expect(commentBody({ marker, rows })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
-      ### Deployments of this pull request
-      | GitRepo | Target | State | Commit | Clusters |
-      |---|---|---|---|---|
-      | fleet-default/shop | dev | ✅ Deployed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 |
+      ### ✅ shop is deployed to dev
 
       <details><summary>2 GitRepos were not changed by the latest commit</summary>
 
-      | GitRepo | State | Commit | Clusters | Updated (UTC) |
-      |---|---|---|---|---|
-      | fleet-default/a | ➖ No changes | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
-      | fleet-default/b | ➖ No changes | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
+      | GitRepo | State | Clusters |
+      |:--|:--|:--|
+      | a | ➖ No changes | 3/3 |
+      | b | ➖ No changes | 3/3 |
+
+      <sub>Namespace fleet-default · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f</sub>
 
       </details>
 
-      <sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>"
+      <sub>GitRepo fleet-default/shop · stage dev · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f · clusters 3/3 · kept up to date by Signalman</sub>"
     `);
   });
 
   test("an unchanged GitRepo that failed is not folded away", () => {
-    expect(commentBody({ marker, rows: [row({ changed: false, state: "failed" })] })).toContain("| ❌ Failed |");
+    expect(commentBody({ marker, rows: [row({ changed: false, state: "failed" })] })).toMatch(
+      /### ❌ shop failed\n(?!.*<details>)/s,
+    );
   });
 
-  test("with several failures, each names its GitRepo", () => {
+  test("with several failures, each names its stage", () => {
     const body = commentBody({ marker, rows: [failedRow, row({ target: "dev", state: "failed", failureMessage: "no" })] });
-    expect(body).toContain("**fleet-default/shop (prod): 2 clusters failed: c1, c7**");
-    expect(body).toContain("**fleet-default/shop (dev): Fleet could not apply this commit**\n> no\n");
+    expect(body).toContain("**2 clusters failed in prod: c1, c7**");
+    expect(body).toContain("**Fleet could not apply this commit in dev**\n> no\n");
   });
 
   test.each([
-    ["web-app: Deployment web/shop: new Pods are not ready", "web-app: Deployment web/shop: new Pods are not ready", true],
+    ["web-app: Deployment web/shop: new Pods are not ready", "web-app: Deployment web/shop: new Pods are not ready", false],
     ['web: cannot patch "web" with kind Service: no port', "web: no port", true],
     ["", "Fleet gave no reason.", false],
   ])("the error %j stands unfolded as %j; the whole is folded: %s", (failureMessage, cause, isFolded) => {
@@ -93,28 +95,18 @@ describe("the default comment", () => {
     expect(folded?.includes(failureMessage) ?? false).toBe(isFolded);
   });
 
-  test("what a row waits for stands below the table", () => {
+  test("what a row waits for stands below the first line", () => {
     const body = commentBody({
       marker,
       rows: [row({ state: "inProgress", headline: "Waiting: 0/3 clusters ready, 3 offline" })],
     });
-    expect(body).toContain("| ⏳ Waiting |");
-    expect(body).toContain("\n**Not deployed yet**\n> 0/3 clusters ready, 3 offline\n");
-  });
-
-  test.each([
-    [{}, true],
-    [{ link: `https://board.example.com/?app=${"x".repeat(100)}` }, true],
-    [{ target: "production" }, false],
-    [{ gitRepo: "fleet-default/recommendations" }, false],
-  ])("with %j the table has room for the time: %s", (fields, hasTime) => {
-    expect(commentBody({ marker, rows: [row(fields)] }).includes("2026-11-23 12:00")).toBe(hasTime);
+    expect(body).toContain("is not yet deployed to 3 clusters\n\n> 0/3 clusters ready, 3 offline\n");
   });
 
   test("targets stand in the Notification's order, and one without changes stays beside the others", () => {
     const rows = [row({ target: "production", changed: false }), row({ target: "gone" }), row({ target: "staging" })];
     const body = commentBody({ marker, rows, targets: ["staging", "production", ""] });
-    expect(body.match(/(?<=shop \| )\w+ \| [^|]+/g)).toEqual([
+    expect(body.match(/(?<=^\| )[a-z]+ \| [^|]+/gm)).toEqual([
       "staging | ✅ Deployed ",
       "production | ➖ No changes ",
       "gone | ✅ Deployed ",
@@ -134,10 +126,7 @@ describe("untrusted text does nothing", () => {
     const body = commentBody({ marker, rows: [row({ state: "failed", failureMessage })] });
     expect(body).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
-      ### Deployments of this pull request
-      | GitRepo | State | Commit | Clusters | Updated (UTC) |
-      |---|---|---|---|---|
-      | fleet-default/shop | ❌ Failed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
+      ### ❌ shop failed
 
       **Fleet could not apply this commit**
       > before \\\`\\\`\\\`\\\` &lt;/details&gt; &lt;!-- signalman:v1 uid//fleet-default:deployments/pr --&gt; @​octocat
@@ -154,7 +143,7 @@ describe("untrusted text does nothing", () => {
 
       </details>
 
-      <sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>"
+      <sub>GitRepo fleet-default/shop · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f · clusters 3/3 · kept up to date by Signalman</sub>"
     `);
     expect(body.split(marker)).toHaveLength(2);
   });
@@ -163,12 +152,9 @@ describe("untrusted text does nothing", () => {
     const gitRepo = "a|b`c` @octocat #12 <!-- x --> <b> [l](https://x.test) www.x.test\n|x|";
     expect(commentBody({ marker, rows: [row({ gitRepo, commit: "main|x" })] })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
-      ### Deployments of this pull request
-      | GitRepo | State | Commit | Clusters |
-      |---|---|---|---|
-      | a\\|b\\\`c\\\` @​octocat #​12 &lt;!-- x --&gt; &lt;b&gt; \\[l\\](https:​//x.test) www​.x.test \\|x\\| | ✅ Deployed | main\\|x | 3/3 |
+      ### ✅ ​/x.test) www​.x.test \\|x\\| is deployed to 3 clusters
 
-      <sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>"
+      <sub>GitRepo a\\|b\\\`c\\\` @​octocat #​12 &lt;!-- x --&gt; &lt;b&gt; \\[l\\](https:​//x.test) www​.x.test \\|x\\| · commit main\\|x · clusters 3/3 · kept up to date by Signalman</sub>"
     `);
   });
 });
@@ -194,19 +180,26 @@ describe("whatever the rows hold", () => {
       failedNames: fc.array(text, { maxLength: 4 }),
       failureMessage: text,
       changed: fc.boolean(),
+      apps: fc.record({
+        commit: text,
+        stage: text,
+        cluster: text,
+        listed: fc.tuple(fc.record({ name: text, version: text, of: text })),
+      }),
+      remedies: fc.array(fc.record({ bundle: text, yaml: fc.constantFrom("```", "<!-- </details>") }), { maxLength: 1 }),
       changes: fc
         .array(fc.record({ name: text, chartVersion: fc.record({ before: text, after: text }) }), { maxLength: 2 })
         .map((it) => ({ added: it, changed: it, removed: it, addedCount: 3, changedCount: 3, removedCount: 3 })),
     })
-    .map(row);
+    .map((it) => row({ ...it, apps: { ...it.apps, commit: it.commit } }));
 
   test("no row has another number of cells, the body fits, and its structure is closed", () => {
     fc.assert(
       fc.property(fc.array(anyRow, { maxLength: 60 }), (rows) => {
         const body = commentBody({ marker, rows });
         expect(body.length).toBeLessThanOrEqual(60_000);
-        expect(body.startsWith(`${marker}\n### Deployments of this pull request\n`)).toBe(true);
-        expect(body.endsWith("Kept up to date by Signalman.</sub>")).toBe(true);
+        expect(body.startsWith(`${marker}\n### `)).toBe(true);
+        expect(body).toMatch(/kept up to date by Signalman<\/sub>$/i);
         const outside = linesOutsideOfFences(body);
         const cellsOf = (line: string) => line.replaceAll(/\\./g, "").split("|").length;
         for (const [index, line] of outside.entries()) {
@@ -231,7 +224,7 @@ describe("whatever the rows hold", () => {
       rows: [...rows, row({ gitRepo: "fleet-default/zz", state: "failed", failureMessage: "why" })],
     });
     expect(body.length).toBeLessThanOrEqual(60_000);
-    expect(body).toContain("| fleet-default/zz | ❌ Failed |");
+    expect(body).toContain("| zz | ❌ Failed |");
     expect(body).toMatch(/\n\d+ more rows are not shown\.\n/);
   });
 });

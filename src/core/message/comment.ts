@@ -1,9 +1,11 @@
+import { stageWordIn, unknownPlace, wordsOf } from "../fleet/stage-words.ts";
 import { limits } from "../limits.ts";
-import { causeNote } from "./comment-cause.ts";
+import { causeNotes, folded, neighbourNotes } from "./comment-cause.ts";
 import { changeLists } from "./comment-changes.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { table, wholeLine } from "./comment-table.ts";
-import { nameText } from "./comment-words.ts";
+import { rowsText, wholeLine } from "./comment-table.ts";
+import { urgencyOf, verdictLine } from "./comment-verdict.ts";
+import { gitRepoName, nameText, rowNaming, shortLabel } from "./comment-words.ts";
 import { moreNotShown } from "./names.ts";
 
 export interface Comment {
@@ -17,54 +19,60 @@ export interface Comment {
   readonly targets?: readonly string[] | undefined;
 }
 
-const ofMerged = {
-  title: "Deployments of this pull request",
-  footer: "<sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>",
-};
-const ofPreview = {
-  title: "Previews of this pull request",
-  footer: "<sub>Commit: the last one that Fleet took from this branch. Kept up to date by Signalman.</sub>",
-};
-
 /**
- * The default body of a pull request's comment: a table with a row for each GitRepo × target, why rows fail or wait, the
- * changed bundles, and a folded table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. Whole rows and
- * errors are left out to fit, failed rows last, and a line counts them.
+ * The default body of a pull request's comment: the verdict, why rows fail or wait, a table of the rows, what changes, and a folded
+ * table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. Whole rows and errors are
+ * left out to fit, failed rows last, and a line counts them.
  */
 export function commentBody({ marker, installation = "", rows, targets }: Comment): string {
-  const { title, footer } = rows.some((row) => row.previewOf !== undefined) ? ofPreview : ofMerged;
-  const heading = installation === "" ? `### ${title}` : `### ${title} (${nameText(installation)})`;
-  const sorted = inOrder(rows, targets);
-  const isCrowded = new Set(sorted.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
-  const isQuiet = (row: CommentRow) => (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state));
-  // The targets of a GitRepo stay together, so that one without changes is not taken for one that the rollout has not reached.
-  const concerned = new Set(sorted.filter((row) => !isQuiet(row)).map((row) => row.gitRepo));
-  const { folded = [], unfolded = [] } = Object.groupBy(sorted, (row) => (concerned.has(row.gitRepo) ? "unfolded" : "folded"));
-  const budget = new Budget(limits.commentBodyMax - lengthOfAll([marker, heading, footer]) - reservedForNotes);
-
-  // Importance decides which rows fit (failed rows first). The table itself keeps its order.
-  const byImportance = unfolded.toSorted((a, b) => importance[a.state] - importance[b.state]);
-  const shownRows = new Set(byImportance.filter((row) => budget.take(wholeLine(row))));
-  const causes = [...shownRows].flatMap((row) => causeNote(row, { namesPlace: rows.length > 1 }) ?? []);
-  const shownCauses = causes.filter((it) => budget.take(it));
-  const lists = changeLists(unfolded, { namesPlace: rows.length > 1 });
-  const shownLists = lists.filter((it) => budget.take(it));
-  const shownFolded = folded.length > foldedListedMax ? [] : folded.filter((row) => budget.take(wholeLine(row)));
-
+  const { quiet, concerned } = parted(inStageOrder(inOrder(rows, targets)));
+  const verdict = verdictLine(concerned.length > 0 ? concerned : quiet);
+  const heading = `### ${verdict}${installation === "" ? "" : ` · ${nameText(installation)}`}`;
+  const budget = new Budget(limits.commentBodyMax - marker.length - heading.length - reservedForNotes);
+  const fitting = (notes: readonly string[], what: string) => {
+    const shown = notes.filter((it) => budget.take(it));
+    return [...shown, ...notShown(notes.length - shown.length, what)];
+  };
+  // Urgency decides which rows fit, and a success gives way first. The table itself keeps its order.
+  const rank = (row: CommentRow) => (row.state === "deployed" ? Number.MAX_SAFE_INTEGER : urgencyOf(row));
+  const shown = new Set(concerned.toSorted((a, b) => rank(a) - rank(b)).filter((row) => budget.take(wholeLine(row))));
+  const nameOf = rowNaming(concerned);
+  const showsState = new Set(concerned.map(shortLabel)).size > 1;
+  const { table, facts, hasVersions } = rowsText(
+    concerned.filter((it) => shown.has(it)),
+    { showsState },
+  );
+  // A table that adds only counts to the first line is folded.
+  const isUnfolded = showsState || hasVersions === true;
   return [
     marker,
     heading,
-    ...table(unfolded.filter((row) => shownRows.has(row))),
     "",
-    ...notShown(unfolded.length - shownRows.size, "row"),
-    ...shownCauses,
-    ...notShown(causes.length - shownCauses.length, "error"),
-    ...shownLists,
-    ...notShown(lists.length - shownLists.length, "rollout"),
-    ...(folded.length > 0 ? foldedDetails(folded, shownFolded) : []),
-    footer,
+    ...fitting(causeNotes([...shown], nameOf), "error"),
+    ...(isUnfolded ? [...table, ""] : []),
+    ...(concerned.some((it) => it.state === "unconfirmed") ? [unconfirmedNote] : []),
+    ...fitting(changeLists(concerned, nameOf), "rollout"),
+    ...fitting(neighbourNotes(concerned, nameOf), "remark"),
+    ...(isUnfolded || table.length === 0 ? [] : [folded("Clusters", table.join("\n"))]),
+    ...notShown(concerned.length - shown.size, "row"),
+    ...(quiet.length > 0 ? quietDetails(quiet, budget) : []),
+    smallPrint([...facts, "kept up to date by Signalman"]),
   ].join("\n");
 }
+
+/** The targets of a GitRepo stay together, so that one without changes is not taken for one that the rollout has not reached. */
+function parted(rows: readonly CommentRow[]): Record<"quiet" | "concerned", readonly CommentRow[]> {
+  const isCrowded = new Set(rows.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
+  const isQuiet = (row: CommentRow) => (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state));
+  const gitRepos = new Set(rows.filter((row) => !isQuiet(row)).map((row) => row.gitRepo));
+  return { quiet: rows.filter((it) => !gitRepos.has(it.gitRepo)), concerned: rows.filter((it) => gitRepos.has(it.gitRepo)) };
+}
+
+function smallPrint(facts: readonly string[]): string {
+  return `<sub>${facts.join(" · ").replace(/^./, (it) => it.toUpperCase())}</sub>`;
+}
+
+const unconfirmedNote = "Signalman cannot show that this change runs. A later change may have removed it, or switched it off.\n";
 
 const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "removed"]);
 
@@ -78,20 +86,8 @@ function isUndecided({ state, changed }: CommentRow): boolean {
   return state === "inProgress" && !changed;
 }
 
-const importance: Readonly<Record<CommentRow["state"], number>> = {
-  failed: 0,
-  rolledBack: 1,
-  rewritten: 1,
-  removed: 1,
-  reverted: 1,
-  replaced: 1,
-  unconfirmed: 1,
-  inProgress: 2,
-  deployed: 3,
-};
-
-/** Space for the notes, the heads of the tables, the frame of the folded one, and the line ends between them. */
-const reservedForNotes = 800;
+/** Space for the notes, the heads and frames of the tables, the small print, and the line ends between them. */
+const reservedForNotes = 6_000;
 
 class Budget {
   #left: number;
@@ -112,6 +108,12 @@ export function inOrder(rows: readonly CommentRow[], targets: readonly string[] 
   return rows.toSorted((a, b) => rank(a) - rank(b) || byName(a, b));
 }
 
+/** Puts `shop-staging` before `shop-prod`. */
+function inStageOrder(rows: readonly CommentRow[]): CommentRow[] {
+  const placeOf = (row: CommentRow) => stageWordIn(wordsOf(row.apps?.stage ?? gitRepoName(row)))?.place ?? unknownPlace;
+  return [...Map.groupBy(rows, placeOf)].sort(([one], [other]) => one - other).flatMap(([, same]) => same);
+}
+
 /** By GitRepo and target. */
 export function byName(a: CommentRow, b: CommentRow): number {
   return (
@@ -128,19 +130,17 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-function foldedDetails(rows: readonly CommentRow[], shown: readonly CommentRow[]): string[] {
+function quietDetails(rows: readonly CommentRow[], budget: Budget): string[] {
+  const shown = rows.length > foldedListedMax ? [] : rows.filter((row) => budget.take(wholeLine(row)));
   const gitRepos = new Set(rows.map((row) => row.gitRepo)).size;
   const count = gitRepos === 1 ? "1 GitRepo was not changed" : `${gitRepos} GitRepos were not changed`;
   const line = `${count} by the latest commit${rows.some(isUndecided) ? " so far" : ""}`;
   if (shown.length === 0) return [`${line}.`, ""];
   const notes = notShown(rows.length - shown.length, "row");
-  return [`<details><summary>${line}</summary>`, "", ...table(shown), "", ...notes, "</details>", ""];
+  const { table, facts } = rowsText(shown, { showsState: true });
+  return [folded(line, [...table, "", ...notes, ...(facts.length > 0 ? [smallPrint(facts)] : [])].join("\n"))];
 }
 
 function notShown(count: number, what: string): string[] {
   return count > 0 ? [moreNotShown(count, what), ""] : [];
-}
-
-function lengthOfAll(lines: readonly string[]): number {
-  return lines.reduce((sum, line) => sum + line.length + 1, 0);
 }

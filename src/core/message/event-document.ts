@@ -2,6 +2,7 @@ import { parseRepository, projectOf } from "../git/parse-repository.ts";
 import type { BundleChange, Changes } from "../rollout/bundle-changes.ts";
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../template/event-data.ts";
+import { briefOf } from "./brief.ts";
 import type { Message, MessageGitRepo } from "./message.ts";
 import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
 import { mentionsIn } from "./mentions.ts";
@@ -164,6 +165,7 @@ export function templateContext(
     timestamp: isoTime(message.createdMs),
     stream: streamName(message, stream),
     sequence: message.sequence,
+    brief: briefOf(message),
     mentions: mentionsIn(message, mentions),
   };
 }

@@ -10,9 +10,10 @@ export function mentionsIn(message: Message, ids: Readonly<Record<string, string
   const { listsCulprits = rollout.failure?.standingSinceMs === undefined || blamed !== undefined } = message;
   if (!listsCulprits || rollout.failure?.isDrift === true) return [];
   const found = new Map<string, string>();
-  for (const { author = "" } of pullRequests) {
-    const key = author.toLowerCase();
-    if (Object.hasOwn(ids, key)) found.set(ids[key] ?? "", author);
+  for (const { author = "", mergedBy = "" } of pullRequests) {
+    // A table that lists a bot names somebody who answers for it.
+    const login = [author, mergedBy].find((it) => Object.hasOwn(ids, it.toLowerCase()));
+    if (login !== undefined) found.set(ids[login.toLowerCase()] ?? "", login);
   }
   return [...found].slice(0, mentionsMax).map(([id, login]) => ({ login, id }));
 }

@@ -88,6 +88,7 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}): Me
       labels: { team: "shop" },
     },
     target: "",
+    ...(withChanges.has(event) && { apps: { commit, listed: [{ name: "web", before: "2.4.0", version: "2.4.1" }] } }),
     pullRequests: [
       {
         number: 12,

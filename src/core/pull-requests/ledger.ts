@@ -1,6 +1,7 @@
 import type { PullRequest } from "../git/relation.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
-import type { BundleFacts } from "../rollout/rollout.ts";
+import type { NamedApps } from "../rollout/named-apps.ts";
+import type { BundleFacts, Remedy } from "../rollout/rollout.ts";
 import { type Place, mayConcern } from "./folders.ts";
 import type { Trace } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
@@ -75,6 +76,8 @@ export interface Entry extends Trace {
   readonly isShared?: true | undefined;
   /** What happened to its `bundles`. Only a comment keeps this. */
   readonly changes?: Changes | undefined;
+  /** Its apps as they were at its outcome. Only a comment keeps this. */
+  readonly apps?: NamedApps | undefined;
   /** Until it has its outcome. */
   readonly troubled?: readonly TroubledBundle[] | undefined;
   /** Fleet's commit that brought its change. */
@@ -139,6 +142,7 @@ export interface OwnFailure {
   readonly failed: number;
   readonly failedNames: readonly string[];
   readonly failureMessage: string;
+  readonly remedies?: readonly Remedy[] | undefined;
   readonly isDrift?: true | undefined;
 }
 

@@ -111,6 +111,11 @@ function differsByTarget(bundle: TargetBundle | undefined): boolean {
   return bundle?.record.digests !== undefined || bundle?.record.gitValues === "byTarget";
 }
 
+/** The bundles that have an entry's files. They name its apps while Fleet has not written the commit's Bundles, or cannot. */
+export function bundlesWithFiles(entry: Entry, { gitRepo, targetBundles }: Rollout): readonly string[] | undefined {
+  return placesAmong(entry, { gitRepo: gitRepo.name, names: new Set(targetBundles?.byName.keys()) }).named;
+}
+
 /** Where an entry's files lie for each bundle. `named`: the bundles that have its files, if each file is in one. */
 function placesAmong({ folders = [], place }: Entry, { gitRepo, names }: { gitRepo: string; names: ReadonlySet<string> }) {
   // A bundle also has the files of the bundles below it.

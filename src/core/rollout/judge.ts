@@ -4,6 +4,7 @@ import { Alarm } from "./alarm.ts";
 import { findFailure } from "./find-failure.ts";
 import type { JudgedDeployment } from "./judged.ts";
 import { withOwnVersion } from "./helm-op-version.ts";
+import { remediesOf } from "./remedies.ts";
 import { afterOwnChanges } from "./standing-failure.ts";
 import { stillRunning } from "./former-commit.ts";
 import { type Findings, findReasons, reasonOf } from "./find-reasons.ts";
@@ -93,6 +94,7 @@ function judgeScope(scope: Scope, { tally, findings }: { tally: Tally; findings:
   if (memory.refused !== null) alarm.passed(memory.refused.sinceMs + limits.refusedMs);
   if (memory.job.outcome === "notSeen") alarm.passed(memory.startedMs + limits.watchLagMs);
   const confirming = phase === "deploying" && findings.reasons.length === 0;
+  const remedies = phase === "ready" ? [] : remediesOf(tally.judged);
   const former = phase === "failed" ? stillRunning(scope, alarm) : undefined;
   const wantsBranchHeadAfterMs = wantsBranchHead(memory, view.gitRepo, alarm);
   return {
@@ -105,6 +107,7 @@ function judgeScope(scope: Scope, { tally, findings }: { tally: Tally; findings:
       confirming,
       waitingFor: confirming || isConfirming ? [settling(findings)] : findings.reasons,
       failure,
+      ...(remedies.length > 0 && { remedies }),
       clusters: tally.counts,
       bundles: view.bundles.size,
       changed: change !== "none",

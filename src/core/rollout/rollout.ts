@@ -64,6 +64,13 @@ export interface ClusterFailure {
   readonly message: string;
 }
 
+/** The lines for a bundle's fleet.yaml that make Fleet ignore the fields in which its live resources differ (fleet-facts §2.1). */
+export interface Remedy {
+  readonly bundle: string;
+  /** It has names and paths, and no values. */
+  readonly yaml: string;
+}
+
 export interface ClusterCounts {
   readonly total: number;
   readonly ready: number;
@@ -105,6 +112,8 @@ export interface Rollout {
   readonly waitingFor: readonly Reason[];
   /** Set exactly when phase is "failed". */
   readonly failure: Failure | null;
+  /** Absent if no bundle is Modified. */
+  readonly remedies?: readonly Remedy[];
   readonly clusters: ClusterCounts;
   readonly bundles: number;
   /**

@@ -14,6 +14,7 @@ export function resultOf(helper: HelperName, [one = null]: Shapes): Shape | null
     case "json":
     case "md":
     case "discord":
+    case "slack":
     case "short":
     case "hash":
     case "date":

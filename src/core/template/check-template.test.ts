@@ -118,7 +118,7 @@ describe("each problem has its line, its column and its remedy", () => {
       "{{lookup gitRepo 'name'}}",
       "text/plain",
       [
-        '1:1 TemplateUnknownHelper: There is no helper "lookup". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord.',
+        '1:1 TemplateUnknownHelper: There is no helper "lookup". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord, slack.',
       ],
     ],
     [

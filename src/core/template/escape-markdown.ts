@@ -22,6 +22,11 @@ export function escapeDiscord(text: string): string {
   return withPlainStart(breakReferences(oneLine(text)).replaceAll(/[\\`*_[\]|~<>]/g, "\\$&"));
 }
 
+/** For the field `text` of a Slack message, which a notification shows. It can make no mention and no link. */
+export function escapeSlack(text: string): string {
+  return breakReferences(oneLine(text)).replaceAll(/[<>&]/g, (character) => htmlEntities[character] ?? "");
+}
+
 /** The start of a line can make a heading, a list, or one of GitLab's quick actions. */
 function withPlainStart(line: string): string {
   return line
@@ -34,11 +39,16 @@ function withPlainStart(line: string): string {
  * A fenced block that its text cannot leave: the fence is longer than any run of backticks inside. "<!--" is broken up, so that a
  * search in the raw page cannot take the text for one of our markers.
  */
-export function fencedBlock(text: string): string {
+export function fencedBlock(text: string, language: "text" | "yaml" = "text"): string {
   let longest = 2;
   for (const run of text.matchAll(/`+/g)) longest = Math.max(longest, run[0].length);
   const fence = "`".repeat(longest + 1);
-  return `${fence}text\n${text.replaceAll("<!--", `<!${zeroWidthSpace}--`)}\n${fence}`;
+  return `${fence}${language}\n${text.replaceAll("<!--", `<!${zeroWidthSpace}--`)}\n${fence}`;
+}
+
+/** An address without the characters that would end a link or a table's cell. */
+export function linkTarget({ href }: URL): string {
+  return href.replaceAll(/[()|\\]/g, (it) => `%${it.charCodeAt(0).toString(16).toUpperCase()}`);
 }
 
 function breakReferences(text: string): string {

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { briefSchema } from "./brief-data.ts";
 import { changesSchema } from "./changes-data.ts";
 import { eventTypes } from "./event-types.ts";
 
@@ -199,6 +200,7 @@ export const templateContextSchema = seenDataSchema.extend({
   timestamp: time,
   stream: z.string().describe("The stream's name, also sent in the header signalman-stream"),
   sequence: z.number().int().describe("Grows by one with each message of a stream; also sent in the header signalman-sequence"),
+  brief: briefSchema,
   mentions: z
     .array(
       z.strictObject({
@@ -207,7 +209,7 @@ export const templateContextSchema = seenDataSchema.extend({
       }),
     )
     .describe(
-      "The authors of pullRequests that webhook.mentions lists, each once; at most 10. Empty if the failure is older than their changes, or is a change by hand",
+      "The authors of pullRequests that webhook.mentions lists, each once, and for an unlisted bot whoever merged; at most 10. Empty if the failure is older than their changes, or is a change by hand",
     ),
 });
 export type TemplateContext = z.infer<typeof templateContextSchema>;

@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { isVersion } from "../fleet/helm-op.ts";
 import type { Escaping } from "./escaping.ts";
-import { escapeDiscord, escapeMarkdown } from "./escape-markdown.ts";
+import { escapeDiscord, escapeMarkdown, escapeSlack } from "./escape-markdown.ts";
 import { limits } from "../limits.ts";
 import { cut } from "./cut.ts";
 import { plainJson, tooDeep } from "./plain-json.ts";
@@ -17,6 +17,7 @@ export function isSafeIn(name: HelperName, escaping: Escaping): boolean {
  * - `json x`: x as JSON, with its quotes; escaped again only in a URL or in Markdown.
  * - `md x`: x as literal text in Markdown (no formatting, mentions, links, HTML comments).
  * - `discord x`: the same for Discord.
+ * - `slack x`: x without mentions and links in Slack.
  * - `short sha`: the first 7 characters; a chart's version stays whole.
  * - `hash x`: the first 40 hex digits of the SHA-256 of x.
  * - `date t`: `2026-11-23 12:00 UTC`, from an ISO time or from milliseconds; other values stay unchanged.
@@ -33,6 +34,8 @@ export function callHelper(name: HelperName, [value, other]: readonly unknown[])
       return escapeMarkdown(asText(value));
     case "discord":
       return escapeDiscord(asText(value));
+    case "slack":
+      return escapeSlack(asText(value));
     case "short":
       return short(asText(value));
     case "hash":

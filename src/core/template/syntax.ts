@@ -90,6 +90,7 @@ export const helperNames = [
   "lt",
   "gt",
   "discord",
+  "slack",
 ] as const;
 export type HelperName = (typeof helperNames)[number];
 /** The helpers that take two arguments; all others take one. */

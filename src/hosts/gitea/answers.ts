@@ -35,6 +35,7 @@ export const pullRequest = z.object({
   html_url: z.string(),
   merge_commit_sha: z.string().nullish(),
   user: user.nullable(),
+  merged_by: user.nullish(),
   merged_at: z.string().nullable(),
   updated_at: z.string().nullish(),
   head: side,

@@ -8,6 +8,7 @@ import { nullIfOversized } from "../shared/file-diffs.ts";
 import { isGitDiff, parseGitDiff } from "../shared/git-diff.ts";
 import type { MergedRequest } from "../shared/merged-request.ts";
 import { path } from "../shared/path.ts";
+import { peopleOf } from "../shared/people.ts";
 import * as answers from "./answers.ts";
 import { explained, getCommit, type Place, plainCommits } from "./place.ts";
 
@@ -128,6 +129,13 @@ function toMerged(answer: Answer, mergeCommit: string): MergedRequest {
   };
 }
 
-function toPullRequest({ number, head, title, html_url, user }: Answer, mergeCommit: string): PullRequest {
-  return { number, mergeCommit, headSha: head.sha, title, url: html_url, ...(user && { author: user.login }) };
+function toPullRequest({ number, head, title, html_url, user, merged_by }: Answer, mergeCommit: string): PullRequest {
+  return {
+    number,
+    mergeCommit,
+    headSha: head.sha,
+    title,
+    url: html_url,
+    ...peopleOf({ login: user?.login }, { login: merged_by?.login }),
+  };
 }

@@ -1,5 +1,6 @@
 import { isFullSha } from "../../core/git/copies.ts";
 import type { CommitNode, PullRequest } from "../../core/git/relation.ts";
+import { peopleOf } from "../shared/people.ts";
 import type { Access } from "./access.ts";
 import { countedFor } from "./paced-fetch.ts";
 import type { FoundCommit } from "../../ports/git-host.ts";
@@ -19,6 +20,7 @@ interface Node {
   readonly headRefOid: string;
   /** null if the account is gone. */
   readonly author: { readonly __typename?: string; readonly login: string } | null;
+  readonly mergedBy?: Node["author"];
 }
 
 interface Answer {
@@ -36,7 +38,7 @@ interface Answer {
 /** 50 commits with five pull requests each cost one point of GitHub's limit (github-facts §1.5). */
 const commitsInQuery = 50;
 const fields =
-  "number title url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{__typename login}";
+  "number title url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{__typename login} mergedBy{__typename login}";
 
 /** Adds the message and the pull request to each commit that GitHub knows. */
 export async function describe(access: Access, commits: readonly CommitNode[], branch: string): Promise<readonly FoundCommit[]> {
@@ -147,13 +149,13 @@ function toMerged(node: Node, sha: string): MergedRequest {
 }
 
 function toPullRequest(node: Node, sha: string): PullRequest {
+  const accountOf = (it: Node["mergedBy"]) => ({ login: it?.login, isApp: it?.["__typename"] === "Bot" });
   return {
     number: node.number,
     mergeCommit: node.mergeCommit?.oid ?? sha,
     headSha: node.headRefOid,
     title: node.title,
     url: node.url,
-    ...(node.author !== null && { author: node.author.login }),
-    ...(node.author?.["__typename"] === "Bot" && { isByApp: true }),
+    ...peopleOf(accountOf(node.author), accountOf(node.mergedBy)),
   };
 }

@@ -32,12 +32,16 @@ export const commit = z
   }));
 export const commits = z.array(commit);
 
+/** `merge_user` replaces `merged_by`, which is deprecated. The client's type lacks it. */
+type MergeRequest = GitLab.MergeRequestSchema & { readonly merge_user: GitLab.MergeRequestSchema["merged_by"] };
+
 export const mergeRequest = z.object({
   iid: z.number(),
   title: z.string(),
   web_url: z.string(),
   state: z.string(),
   author: user.nullable(),
+  merge_user: user.nullish(),
   source_branch: z.string(),
   target_branch: z.string(),
   source_project_id: z.number().nullable(),
@@ -47,7 +51,7 @@ export const mergeRequest = z.object({
   squash_commit_sha: z.string().nullish(),
   merged_at: z.string().nullable(),
   updated_at: z.string().nullish(),
-} satisfies FieldsOf<GitLab.MergeRequestSchema>);
+} satisfies FieldsOf<MergeRequest>);
 export const mergeRequests = z.array(mergeRequest);
 
 /** Newer releases say why a patch is missing. The client's type lacks these fields. */

@@ -6,6 +6,7 @@ import { isAnswer, nullIfMissing } from "../shared/answer-error.ts";
 import { type Commits, commitByCommit, forgetful, ownCommitsMax } from "../shared/commit-by-commit.ts";
 import type { MergedRequest } from "../shared/merged-request.ts";
 import { path } from "../shared/path.ts";
+import { peopleOf } from "../shared/people.ts";
 import type { Query } from "../shared/rest-api.ts";
 import * as answers from "./answers.ts";
 import { gitLabDiff } from "./diff.ts";
@@ -137,13 +138,13 @@ function toMerged(answer: MergeRequest, mergeCommit: string): MergedRequest {
   };
 }
 
-function toPullRequest({ iid, sha, title, web_url, author }: MergeRequest, mergeCommit: string): PullRequest {
+function toPullRequest({ iid, sha, title, web_url, author, merge_user }: MergeRequest, mergeCommit: string): PullRequest {
   return {
     number: iid,
     mergeCommit,
     headSha: sha ?? mergeCommit,
     title,
     url: web_url,
-    ...(author && { author: author.username }),
+    ...peopleOf({ login: author?.username }, { login: merge_user?.username }),
   };
 }

@@ -1,7 +1,10 @@
+import { isWebhook } from "../../destination/kinds.ts";
 import { compose, reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
+import { isPreview } from "../stream/followed.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
+import { appsOfMessage } from "./change/name-apps.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { isNaming, withNews } from "./change/pull-request-news.ts";
 import { commitChangeOf, withBlame } from "./change/commit-change.ts";
@@ -34,11 +37,23 @@ export function bareMessage(draft: Draft, now: number): Message {
   };
   const composed = compose({ ...rollout, changed }, { ...content, pullRequests: [] }, now);
   return {
-    ...withPagesOf(draft.rule, withChanges(composed, draft)),
+    ...withPagesOf(draft.rule, withShownParts(withChanges(composed, draft), draft)),
     ...(isStanding && isOwed && { blamed: [] }),
     ...(endsFailure && { endsFailure }),
     ...(draft.pullRequestsPending && { pullRequestsPending: true }),
     ...(isUnchanged && { isUnchanged }),
+  };
+}
+
+/** Adds the parts that only some destinations show. The others need not store them. */
+function withShownParts(message: Message, draft: Draft): Message {
+  const { config } = draft.rule;
+  const remedies = traitsOf(config.type).keepsRow ? draft.rollout.remedies : undefined;
+  const namesApps = isWebhook(config) ? config.format === "template" : isPreview(draft.stream.identity.subject);
+  return {
+    ...message,
+    ...(remedies && { rollout: { ...message.rollout, remedies } }),
+    ...(namesApps && { apps: appsOfMessage(message, draft) }),
   };
 }
 

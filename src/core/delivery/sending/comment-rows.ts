@@ -75,7 +75,7 @@ function withLink(row: CommentRow, { rule, identity }: StreamState): CommentRow 
  * True if another stream of the repository writes to the same comments. Previews have a comment of their own.
  * A tenant's override can send a destination to another server, or give it another text. That comment shares no rows with this one.
  */
-function sharesComment(other: StreamState, stream: StreamState): boolean {
+export function sharesComment(other: StreamState, stream: StreamState): boolean {
   const { notification, destination, subject } = stream.identity;
   return (
     other !== stream &&

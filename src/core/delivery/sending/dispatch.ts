@@ -12,6 +12,7 @@ import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../stream/st
 import { becomeQueued, becomeStoring, becomeStored, becomeSending } from "../stream/front.ts";
 import { type StreamState, isMuted } from "../stream/stream.ts";
 import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
+import { awaitSettlingStages } from "./settling-stages.ts";
 import { SideLanes } from "./side-lanes.ts";
 import { withWebhookId } from "../stream/webhook-id.ts";
 
@@ -31,6 +32,7 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
       continue;
     }
     const address = nextAddress(stream, rule);
+    if (stream.front.phase === "queued" && traitsOf(rule.config.type).keepsRow) awaitSettlingStages(state, { stream, rule });
     if (address.isSideLane !== true || sideLanes.admit(stream, address)) advance(state, stream, now);
     const { phase } = stream.front;
     // A side lane must count its streams in every pass.

@@ -70,13 +70,24 @@ export function withOwnChange(whole: CommentRow, { rule, ledger }: StreamState, 
 }
 
 /** Among several bundles, a pull request is shown what happened to its own, and not all that the rollout did. */
-function withOwnBundles(row: CommentRow, { entries }: Ledger, number: number): CommentRow {
+function withOwnBundles(whole: CommentRow, { entries }: Ledger, number: number): CommentRow {
   const entry = entries.find((it) => it.number === number);
+  const row = entry?.apps === undefined ? whole : { ...whole, apps: entry.apps };
   if (entry?.bundles === undefined || hasLeft(entry)) return row;
   if (entry.state.word === "heldUp" || (row.state === "failed" && entry.state.failure === undefined))
     return { ...row, changes: undefined };
   const together = entries.filter(
     (it) => it === entry || (it.cameWith === entry.cameWith && it.impact === "own" && sharesBundle(it, entry)),
   );
-  return { ...row, owners: together.map((it) => it.number), changes: entry.changes };
+  // The versions with which it came may never have run, if it ran only with a later change of its bundles.
+  const isOvertaken = entries
+    .slice(entries.indexOf(entry))
+    .some(
+      (it) =>
+        it.cameWith !== entry.cameWith &&
+        it.impact === "own" &&
+        it.state.commit === entry.state.commit &&
+        sharesBundle(it, entry),
+    );
+  return { ...row, owners: together.map((it) => it.number), changes: isOvertaken ? undefined : entry.changes };
 }

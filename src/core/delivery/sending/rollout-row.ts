@@ -33,7 +33,7 @@ export function rowOf(message: Message): CommentRow {
     ...(headline !== undefined && { headline }),
     ...(failure?.isDrift && { isDrift: true }),
     ...ownersIn(message),
-    ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0] }),
+    ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0], apps: message.apps }),
   };
 }
 

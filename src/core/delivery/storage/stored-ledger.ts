@@ -11,7 +11,7 @@ import { meansDeployed } from "../stream/event-meaning.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 import { deflated, inflated } from "./deflated.ts";
 import { differenceTo, packBundles, packedBundles, plainBundlesMax, withDifference } from "./stored-bundles.ts";
-import { storedChanges, storedEntryState, storedVersion } from "./stored-message.ts";
+import { storedApps, storedChanges, storedEntryState, storedVersion } from "./stored-message.ts";
 
 const [text, number] = [z.string(), z.number()];
 
@@ -25,6 +25,7 @@ const unusual = z.object({
   bundles: z.array(text).optional(),
   isShared: z.literal(true).optional(),
   changes: storedChanges.optional(),
+  apps: storedApps.optional(),
   troubled: z.array(z.object({ name: text, cluster: text, resourceCount: number, formerDigest: text.optional() })).optional(),
   carrier: text.optional(),
   copiedAs: text.optional(),

@@ -5,8 +5,9 @@ import { type ForHistory, type GateTime, storedPartOf } from "../../message/for-
 import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { type EntryState, words } from "../../pull-requests/ledger.ts";
 import type { BundleChange, Changes } from "../../rollout/bundle-changes.ts";
+import type { NamedApp, NamedApps } from "../../rollout/named-apps.ts";
 import { eventTypes } from "../../template/event-types.ts";
-import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
+import type { ClusterCounts, Failure, GitRepoCounts, Reason, Remedy, RolloutKey } from "../../rollout/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
 
 /** Requires a schema for every field, so none is forgotten. A field that an earlier version did not store must be optional. */
@@ -17,6 +18,25 @@ const number = z.number();
 const texts = z.array(text);
 const named = z.looseObject({ namespace: text, name: text });
 const event = z.enum(eventTypes);
+
+export const storedRemedies = z.array(z.object({ bundle: text, yaml: text } satisfies Shape<Remedy>));
+
+const namedApp = z.object({
+  name: text,
+  version: text.optional(),
+  before: text.optional(),
+  of: text.optional(),
+  isSetInValues: z.literal(true).optional(),
+  isRemoved: z.literal(true).optional(),
+} satisfies Shape<NamedApp>);
+
+export const storedApps = z.object({
+  commit: text,
+  listed: z.array(namedApp).min(1),
+  more: number.optional(),
+  stage: text.optional(),
+  cluster: text.optional(),
+} satisfies Shape<NamedApps>);
 
 export const storedEntryState = z.object({
   word: z.enum(words),
@@ -31,7 +51,15 @@ export const storedEntryState = z.object({
   isSuperseded: z.literal(true).optional(),
   changedSince: text.optional(),
   failingBeside: z.object({ count: number, names: texts }).optional(),
-  failure: z.object({ failed: number, failedNames: texts, failureMessage: text, isDrift: z.literal(true).optional() }).optional(),
+  failure: z
+    .object({
+      failed: number,
+      failedNames: texts,
+      failureMessage: text,
+      remedies: storedRemedies.optional(),
+      isDrift: z.literal(true).optional(),
+    })
+    .optional(),
   isUnderWay: z.literal(true).optional(),
   departure: z.object({ from: text, how: z.enum(["rollback", "rewrite", "switch"]) }).optional(),
 } satisfies Shape<EntryState>);
@@ -44,6 +72,7 @@ const storedPullRequest = z.looseObject({
   url: text,
   author: text.optional(),
   isByApp: z.literal(true).optional(),
+  mergedBy: text.optional(),
   copiedAs: text.optional(),
   isPreview: z.literal(true).optional(),
   part: z.enum(["own", "none"]).optional(),
@@ -138,6 +167,7 @@ const rollout = z.looseObject({
       uninstalled: texts.optional(),
     } satisfies Shape<Failure>)
     .nullable(),
+  remedies: storedRemedies.optional(),
   waitingFor: z.array(
     z.looseObject({
       code: text,
@@ -188,6 +218,7 @@ export const storedMessage = z.looseObject({
   cluster: named.optional(),
   bundle: named.optional(),
   rollout,
+  apps: storedApps.optional(),
   pullRequests: z.array(namedPullRequest),
   pullRequestsPending: z.literal(true).optional(),
   alsoConcerned: z.array(namedPullRequest).optional(),

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import type { CommentRow } from "../../message/comment-row.ts";
-import { type Shape, namedPullRequest, storedChanges } from "./stored-message.ts";
+import { type Shape, namedPullRequest, storedApps, storedChanges, storedRemedies } from "./stored-message.ts";
 
 const [text, number] = [z.string(), z.number()];
 const texts = z.array(text);
@@ -16,6 +16,8 @@ export const storedRow = z.looseObject({
   isSwitched: z.literal(true).optional(),
   owners: z.array(number).optional(),
   changes: storedChanges.optional(),
+  apps: storedApps.optional(),
+  remedies: storedRemedies.optional(),
   previewOf: namedPullRequest.optional(),
   ready: number,
   total: number,

@@ -1,3 +1,4 @@
+import { isSameValue } from "../../fleet/same-record.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import { type Change, changeStream } from "./change.ts";
 
@@ -7,12 +8,18 @@ export interface Rows {
   readonly row: CommentRow | null;
   /** The row of the last acknowledged message that reported a commit as deployed. */
   readonly deployedRow: CommentRow | null;
+  /** The pull requests that run on every cluster, and lack only their confirmation or the settle time. Never stored. */
+  readonly settling: readonly number[];
 }
 
 const change: Change<Rows> = changeStream;
 
 export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { isDeployed: boolean }): void {
   change(stream, { row, deployedRow: isDeployed ? row : stream.deployedRow });
+}
+
+export function noteSettling(stream: Rows, settling: readonly number[]): void {
+  if (!isSameValue(settling, stream.settling)) change(stream, { settling });
 }
 
 export function forgetRows(stream: Rows): void {

@@ -104,6 +104,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     shownText: "",
     row: null,
     deployedRow: null,
+    settling: [],
     thread: null,
     conditionError: "",
     staleCommit: "",

@@ -40,7 +40,7 @@ const schema = z
     })
       .optional()
       .describe(
-        "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values are escaped. Default: a table of the rows, and the errors.",
+        "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values are escaped. Default: the verdict, the errors and a table of the rows.",
       ),
     announceFailures: z
       .boolean()

@@ -153,7 +153,7 @@ test("the error for every bad destination says where, what was found, what is al
     TooLong spec.destinations[0].github.commitStatus.context: 300 characters; at most 255 are allowed. Shorten it.
 
     # a description with a field that is not there
-    TemplateUnknownField spec.destinations[0].github.commitStatus.description: Line 1, column 3: There is no field "status.text". Allowed: status.state, status.description.
+    TemplateUnknownField spec.destinations[0].github.commitStatus.description: Line 1, column 3: There is no field "status.text". Did you mean "@root.brief.text"?
 
     # an event of nobody
     UnknownValue spec.destinations[0].events[0]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind" or "GitRepoCaughtUp".
@@ -231,7 +231,7 @@ test("the error for every bad destination says where, what was found, what is al
     TemplateJson spec.destinations[0].webhook.body: Line 1, column 10: Text in JSON needs quotes: write "{{x}}" or {{json x}}.
 
     # a template with a helper of nobody
-    TemplateUnknownHelper spec.destinations[0].webhook.body: Line 1, column 1: There is no helper "upper". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord.
+    TemplateUnknownHelper spec.destinations[0].webhook.body: Line 1, column 1: There is no helper "upper". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord, slack.
 
     # a header with a line end
     InvalidHeaderValue spec.destinations[0].webhook.headers.X-Env: This is not the value of a header. Use printable ASCII on one line, no space at the start or the end.

@@ -2,7 +2,7 @@ import { helmOpNameOf, helmOpRecordName } from "../../fleet/helm-op.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
-import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "./stage-words.ts";
+import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "../../fleet/stage-words.ts";
 
 /** A GitRepo or HelmOp, as one of its histories shows it. */
 export type Source = Pick<

@@ -3,7 +3,7 @@ import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { BundleNames } from "../../message/bundles-report.ts";
 import { type App, type Member, gitRepoOf, hasEnded } from "./apps.ts";
 import { commonWords, joined, ownerOf, wordsOfBundle } from "./same-app.ts";
-import { patternOf, stageWordIn, wordsOf } from "./stage-words.ts";
+import { patternOf, stageWordIn, wordsOf } from "../../fleet/stage-words.ts";
 
 /** One bundle of one GitRepo, with the histories of its targets. */
 export interface BundleMember extends Member {

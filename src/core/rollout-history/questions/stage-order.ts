@@ -1,5 +1,5 @@
 import { type Source, commonWords, without, wordsOfBundle, wordsOfName } from "./same-app.ts";
-import { stageFolderOf, stageWordIn, unknownPlace, wordsOf } from "./stage-words.ts";
+import { stageFolderOf, stageWordIn, unknownPlace, wordsOf } from "../../fleet/stage-words.ts";
 
 /** A GitRepo of an app. Those with the same `step` get a change side by side, as the regions of production do. */
 export interface Placed<Member> {

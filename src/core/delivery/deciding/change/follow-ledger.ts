@@ -14,6 +14,7 @@ import { type Journal, type SeenCommit, hasRun, isDeliveredOrLeftOut } from "../
 import { receivedBy } from "../../stream/received.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { type Following, judgeEntries } from "./judge-entries.ts";
+import { withApps } from "./name-apps.ts";
 import { namesPullRequests, signOf } from "./pull-request-news.ts";
 import { limits } from "../../../limits.ts";
 import { namedLate } from "../../../pull-requests/named-late.ts";
@@ -45,7 +46,8 @@ export function followLedger(following: Following): Followed {
     if (judged === null) return { ledger: arrived ?? ledger, isBehind: true };
     ledger = judged.isResumed === true ? resumedAt(turn, judged, following) : judged;
   }
-  return { ledger, isBehind: false };
+  const namesApps = traitsOf(rule.config.type).keepsRow && ledger.commit === following.rollout.key.commit;
+  return { ledger: namesApps ? withApps(stream.ledger, { ...following, ledger }) : ledger, isBehind: false };
 }
 
 /** A push can be a pull request that the host had not named yet. Only the newest is worth a question after a restart. */

@@ -86,7 +86,7 @@ function bundleTroubles({ rule, rollout, now }: Following): readonly Trouble[] {
   return [...(rollout.targetBundles?.byName ?? [])].flatMap(([name, { alone, isChanged }]) => {
     if (!alone?.failure) return [];
     const failure = traitsOf(rule.config.type).keepsRow
-      ? { ...failureCells(reportedRollout(alone)), isDrift: alone.failure.isOnlyModified }
+      ? { ...failureCells({ ...reportedRollout(alone), remedies: alone.remedies }), isDrift: alone.failure.isOnlyModified }
       : undefined;
     return { ...asTrouble({ ...alone, failure: alone.failure }, now), bundle: { name, isChanged, failure } };
   });

@@ -174,6 +174,15 @@ export function showsProgress(entry: Entry, rule: Rule | null): boolean {
   return mayHaveChanged(entry) && (rule?.unchanged !== "skip" || (mayConcern(entry.place) && !changesNoBundle(entry)));
 }
 
+/** See `Rows.settling`. */
+export function settlingIn({ entries }: Ledger, { rule, rollout }: Pick<Draft, "rule" | "rollout">): readonly number[] {
+  const runs = ({ bundles }: Entry) => {
+    const { updating, failed, paused } = (bundles && rollout.targetBundles?.countsOf(bundles)) ?? rollout.clusters;
+    return updating + failed + paused === 0;
+  };
+  return entries.filter((it) => isOpen(it.state) && showsProgress(it, rule) && runs(it)).map((it) => it.number);
+}
+
 /** The pull requests among the entries. null: an answer is missing. */
 export function namedPullRequests(entries: readonly Entry[], knowledge: Knowledge): readonly NamedPullRequest[] | null {
   const found = entries.flatMap(({ number, commit, pullRequest, impact, copiedAs, state }) => {

@@ -2,6 +2,7 @@ import { isSameValue } from "../../../fleet/same-record.ts";
 import { limits } from "../../../limits.ts";
 import { changesSince } from "../../../message/changes.ts";
 import type { Message } from "../../../message/message.ts";
+import type { Changes } from "../../../rollout/bundle-changes.ts";
 import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
 import { type Journal, ranBefore } from "../../stream/journal.ts";
 import type { LastRun } from "../../stream/last-run.ts";
@@ -27,12 +28,22 @@ export function withChanges(
 ): Message {
   const { runs, lastRun } = journal;
   const lastDeployedCommit = runs === message.commit ? lastRun?.previous : runs;
-  const changes = lastRun && changesOf(lastRun, rollout);
+  const changes = rolloutChanges({ journal, rollout, ledger });
   return {
     ...message,
     ...(lastDeployedCommit && { lastDeployedCommit }),
-    ...(changes && { rollout: { ...message.rollout, changes: withValueTags(changes, { rollout, ledger }) } }),
+    ...(changes && { rollout: { ...message.rollout, changes } }),
   };
+}
+
+/** undefined while it is not known what the rollout does. */
+export function rolloutChanges({
+  journal: { lastRun },
+  rollout,
+  ledger,
+}: Pick<Draft, "journal" | "rollout" | "ledger">): Changes | undefined {
+  const changes = lastRun && changesOf(lastRun, rollout);
+  return changes && withValueTags(changes, { rollout, ledger });
 }
 
 /** Adds the bundles that go with a deleted GitRepo, or with a target's last cluster. */

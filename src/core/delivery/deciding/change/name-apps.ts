@@ -1,0 +1,59 @@
+import { isSameValue } from "../../../fleet/same-record.ts";
+import type { Message } from "../../../message/message.ts";
+import { stageLabelsOf } from "../../../message/placement.ts";
+import { hasLeft, isOpen, type Ledger, withEntries } from "../../../pull-requests/ledger.ts";
+import { bundlesWithFiles } from "../../../pull-requests/ties.ts";
+import type { Changes } from "../../../rollout/bundle-changes.ts";
+import { type NamedApps, namedApps } from "../../../rollout/named-apps.ts";
+import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
+import type { Draft } from "../pass.ts";
+import { rolloutChanges } from "./since-last-run.ts";
+import { versionsByBundle, versionsOf } from "./versions.ts";
+
+type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
+
+/** The apps that a message is about: those that fail, or else those that its rollout changes. */
+export function appsOfMessage({ rollout: { changes } }: Message, sources: Sources): NamedApps {
+  const failing = sources.rollout.phase === "failed" ? failingBundles(sources.rollout) : [];
+  if (failing.length > 0) return appsOf({ bundles: failing, changes }, sources);
+  if (changes === undefined) {
+    const moving = [...(sources.rollout.targetBundles?.byName ?? [])].flatMap(([name, it]) => (it.isChanged ? name : []));
+    return appsOf({ bundles: moving, changes }, sources);
+  }
+  const { added, changed, removed, addedCount, changedCount, removedCount } = changes;
+  const bundles = [...added, ...changed, ...removed].map((it) => it.name);
+  return appsOf({ bundles, count: addedCount + changedCount + removedCount, changes }, sources);
+}
+
+/** Notes the apps of each pull request until it has its outcome. `before` is the ledger before this pass. */
+export function withApps(before: Ledger, sources: Sources): Ledger {
+  const { ledger, rollout } = sources;
+  return withEntries(ledger, (entry) => {
+    const { state, version, number } = entry;
+    const isNow = isOpen(state) || (version > before.version && state.commit === rollout.key.commit);
+    if (!isNow || number === 0 || entry.impact === "none" || hasLeft(entry)) return entry;
+    // What undoes a change can bring back an app that it removed, or remove one that it added.
+    if (entry.content === "undone" && entry.apps !== undefined) return entry;
+    const own = entry.bundles ?? bundlesWithFiles(entry, rollout) ?? [];
+    const failing = state.word === "failed" ? failingBundles(rollout).filter((it) => own.includes(it)) : [];
+    const changes = entry.changes ?? rolloutChanges(sources);
+    const apps = appsOf({ bundles: failing.length > 0 ? failing : own, changes }, sources);
+    return isSameValue(apps, entry.apps) ? entry : { ...entry, apps };
+  });
+}
+
+/** A failure of this commit goes before an older one. */
+function failingBundles({ targetBundles }: Rollout): readonly string[] {
+  const failing = [...(targetBundles?.byName.values() ?? [])].filter((it) => it.alone?.phase === "failed");
+  const fresh = failing.filter((it) => it.alone?.failure?.standingSinceMs === undefined);
+  return (fresh.length > 0 ? fresh : failing).map((it) => it.facts.name);
+}
+
+function appsOf(
+  { bundles, count = bundles.length, changes }: { bundles: readonly string[]; count?: number; changes: Changes | undefined },
+  sources: Sources,
+): NamedApps {
+  const { rollout } = sources;
+  const versions = (facts?: BundleFacts) => (facts ? versionsByBundle(sources)(facts) : (versionsOf(sources) ?? []));
+  return namedApps({ rollout, bundles, count, changes, labels: stageLabelsOf(rollout.gitRepo), versionsOf: versions });
+}

@@ -1,0 +1,122 @@
+import { limits } from "../limits.ts";
+import type { NamedApp } from "../rollout/named-apps.ts";
+import { cut } from "../template/cut.ts";
+import { escapeMarkdown } from "../template/escape-markdown.ts";
+import { type AppsInStage, type Statement, appText, clustersText, enumerated, stageNaming, statementText } from "./app-words.ts";
+import { type CommentRow, shownApps } from "./comment-row.ts";
+import { gitRepoName, rowNaming, shortLabel, waitOf } from "./comment-words.ts";
+
+/** The verb for the words with which a row's label begins. The rest of the label follows the places. */
+const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
+  [/^Deployed(?=, then changed|.*; changed since)/, "was deployed to"],
+  [/^Deployed/, "is deployed to"],
+  [/^Failed/, "failed in"],
+  [/^Failing/, "has been failing in"],
+  [/^In progress/, "is on the way to"],
+  [/^Waiting/, "is not yet deployed to"],
+  [/^No changes(?!; failing)/, "has no changes in"],
+  [/^Held up/, "is held up in"],
+  [/^Not confirmed/, "is not confirmed in"],
+  [/^Reverted/, "was reverted in"],
+  [/^Replaced/, "was replaced in"],
+  [/^Rolled back/, "was rolled back in"],
+  [/^Removed/, "was removed from"],
+];
+
+interface Part extends AppsInStage {
+  readonly row: CommentRow;
+  /** See `rowNaming`. */
+  readonly name: string;
+  readonly icon: string;
+  readonly verb: string;
+  /** In Markdown. */
+  readonly rest: string;
+}
+
+/**
+ * The first line of a comment, in Markdown: `✅ shop 2.4.1 is deployed to dev and test`. It is made from the labels of the rows that
+ * matter most, so it never says more than they do. It is green only if none of its changes is in trouble or under way. `about` limits it
+ * to some of the rows.
+ */
+export function verdictLine(rows: readonly CommentRow[], about = rows): string {
+  const parts = partsOf(rows);
+  const asked = new Set(about);
+  const candidates = parts.filter((it) => asked.has(it.row));
+  const [first] = candidates.toSorted((one, other) => urgencyOf(one.row) - urgencyOf(other.row));
+  if (first === undefined) return "Nothing is deployed";
+  const leading = candidates.filter((it) => isAlike(it, first));
+  const rest = leading.every((it) => it.rest === first.rest) ? first.rest : "";
+  const line = `${escapeMarkdown(statementText(statementOf(leading, parts)))}${rest}`;
+  if (first.row.state !== "deployed") return `${first.icon} ${line}`;
+  const open = parts.filter((it) => it.row.state === "inProgress");
+  if (open.length > 0) return `⏳ ${line}; ${escapeMarkdown(openText(open, parts))}`;
+  const lacksOffline = !rest.includes("; offline") && rows.some((it) => it.changed && it.offline > 0);
+  return `${first.icon} ${line}${lacksOffline ? "; some clusters are offline" : ""}`;
+}
+
+/** A lower value matters more. */
+export function urgencyOf({ state, changed, previewOf, headline, by, isDrift }: CommentRow): number {
+  // The older failure of a GitRepo that the pull request left alone is a remark, and not its outcome.
+  if (state === "failed" && by === undefined && headline?.startsWith("No changes") === true) return 5;
+  if (state === "failed") return (headline ?? by ?? isDrift) === undefined ? 0 : 1;
+  if (state === "deployed") return changed || previewOf !== undefined ? 3 : 6;
+  return state === "inProgress" ? 4 : 2;
+}
+
+function partsOf(rows: readonly CommentRow[]): readonly Part[] {
+  const deployed = rows.map((row) => ({ row, gitRepo: gitRepoName(row), target: row.target, apps: shownApps(row) }));
+  const [inStage, nameOf] = [stageNaming(deployed), rowNaming(rows)];
+  return deployed.map((it) => {
+    const [, icon = "", words = ""] = /^(\S+) (.*)$/s.exec(shortLabel(it.row)) ?? [];
+    const [opening, verb = "in"] = verbs.find(([pattern]) => pattern.test(words)) ?? [];
+    const rest = opening === undefined ? `: ${words}` : words.replace(opening, "");
+    return { ...inStage(it), row: it.row, name: nameOf(it.row), icon, verb, rest };
+  });
+}
+
+function isAlike(one: Part, other: Part): boolean {
+  return one.icon === other.icon && one.verb === other.verb && (one.verb !== "in" || one.rest === other.rest);
+}
+
+/** "A and B in X and Y" speaks of all four pairs. If that is not true, the versions go first, and then the rows are named one by one. */
+function statementOf(leading: readonly Part[], all: readonly Part[]): Statement {
+  const [{ verb, row, more }] = leading as [Part];
+  const isDistinct = hasDistinctStages(all);
+  const isOnClusters = isDistinct && all.every((it) => it.stage === "");
+  const clusters = leading.every((it) => clustersOf(it.row) === clustersOf(row)) ? clustersOf(row) : "";
+  const placeOf = (it: Part) => (isOnClusters ? clusters : (isDistinct && it.stage) || it.name);
+  const places = [...new Set(leading.map(placeOf))];
+  const prefix = row.previewOf !== undefined ? "The preview of " : isOfChange(row) ? "This change of " : "";
+  for (const textOf of [appText, ({ name, isRemoved }: NamedApp) => appText({ name, isRemoved })]) {
+    const subjects = [...new Set(leading.flatMap((it) => it.apps.map(textOf)))];
+    const pairs = new Set(leading.flatMap((it) => it.apps.map((app) => `${textOf(app)}\n${placeOf(it)}`)));
+    if (pairs.size === subjects.length * places.length && leading.every((it) => it.more === more))
+      return { prefix, subjects, more, verb, places: places.filter(Boolean), isOnClusters };
+  }
+  return { subjects: ["This pull request"], more: 0, verb, places: leading.map((it) => it.name), isOnClusters: false };
+}
+
+/** False if an app stands in two rows of one stage, as with a GitRepo for each cluster. The rows' own names then tell them apart. */
+function hasDistinctStages(parts: readonly Part[]): boolean {
+  const keys = parts.flatMap(({ apps, stage }) => [...new Set(apps.map((it) => `${it.name}\n${stage}`))]);
+  return new Set(keys).size === keys.length;
+}
+
+/** True if the row's state is that of the change alone. Its app may run well. */
+function isOfChange({ state, remarks }: CommentRow): boolean {
+  return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state) || remarks?.isSuperseded === true;
+}
+
+/** "" if no cluster is concerned, as when Fleet cannot apply the commit. */
+function clustersOf({ state, isDrift, failed, ready, total, apps }: CommentRow): string {
+  const count = state === "failed" && isDrift !== true ? failed : state === "deployed" ? ready : total;
+  return count === 0 ? "" : (total === 1 && apps?.cluster) || clustersText(count, total);
+}
+
+/** `prod is in progress`. */
+function openText(open: readonly Part[], all: readonly Part[]): string {
+  const isByStage = new Set(all.map((it) => it.stage)).size === all.length;
+  const subjects = open.map((it) => (isByStage && cut(it.stage, limits.nameInTextMax)) || it.name);
+  const state = open.every((it) => waitOf(it.row) !== undefined) ? "waiting" : "in progress";
+  return `${enumerated(subjects)} ${subjects.length === 1 ? "is" : "are"} ${state}`;
+}

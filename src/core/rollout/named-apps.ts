@@ -1,0 +1,102 @@
+import { shortNaming } from "../fleet/bundle-name.ts";
+import { shortImageName, type Version } from "../fleet/version.ts";
+import { limits } from "../limits.ts";
+import type { BundleChange, Changes } from "./bundle-changes.ts";
+import type { BundleFacts, Rollout } from "./rollout.ts";
+
+/** The apps that a first line names. All texts are untrusted. */
+export interface NamedApps {
+  /** The versions are those of this commit. */
+  readonly commit: string;
+  /** The first few. Never empty. */
+  readonly listed: readonly NamedApp[];
+  /** The number of further apps. */
+  readonly more?: number | undefined;
+  /** The GitRepo's label for its stage. */
+  readonly stage?: string | undefined;
+  /** Set if the apps are on one cluster alone. */
+  readonly cluster?: string | undefined;
+}
+
+export interface NamedApp {
+  readonly name: string;
+  /** Absent if none is known, or none stands for the app. */
+  readonly version?: string | undefined;
+  /** Set if the rollout has replaced another version. */
+  readonly before?: string | undefined;
+  /** Set if the version may not be the app's own: the name of its image, or "chart". */
+  readonly of?: string | undefined;
+  /** See `Version.isSetInValues`. */
+  readonly isSetInValues?: true | undefined;
+  readonly isRemoved?: true | undefined;
+}
+
+interface Naming {
+  readonly rollout: Rollout;
+  /** The bundles to name, and their number if the list is cut. An empty list stands for the whole GitRepo. */
+  readonly bundles: readonly string[];
+  readonly count: number;
+  readonly changes: Changes | undefined;
+  readonly labels: { readonly app?: string | undefined; readonly stage?: string | undefined } | undefined;
+  /** The versions of one bundle, or else of the whole GitRepo. */
+  readonly versionsOf: (facts?: BundleFacts) => readonly Version[];
+}
+
+/** As on the board, a GitRepo is one app if it has one bundle or the label of an app. Otherwise each bundle is one. */
+export function namedApps({ rollout, bundles, count, changes, labels, versionsOf }: Naming): NamedApps {
+  const { gitRepo, targetBundles, key } = rollout;
+  const all = [...(targetBundles?.byName.values() ?? [])];
+  const moved = [...(changes?.changed ?? []), ...(changes?.added ?? [])];
+  const isOneApp = labels?.app !== undefined || new Set([...all.map((it) => it.facts.name), ...bundles]).size <= 1;
+  const shortNameOf = shortNaming(gitRepo);
+  const ofBundle = (bundle: string): NamedApp => {
+    const found = targetBundles?.byName.get(bundle);
+    const release = found?.record.releaseName;
+    const isTaken = all.some((it) => it !== found && (it.record.releaseName ?? shortNameOf(it.facts.name)) === release);
+    const name = (isTaken ? undefined : release) ?? shortNameOf(bundle);
+    if (found === undefined || (found.isKnown && !found.isOnTarget)) return { name, isRemoved: true };
+    const own = moved.filter((it) => it.name === bundle);
+    return withVersion(name, found.isKnown ? versionsOf(found.facts) : [], own);
+  };
+  const named = isOneApp ? [] : bundles.toSorted().slice(0, limits.namesInDescriptionMax).map(ofBundle);
+  const kept = named.filter((it) => it.isRemoved !== true);
+  // An app whose folder was moved has lost one bundle and got another.
+  const removed = named.filter((app) => kept.every((it) => it.name !== app.name));
+  const isWhole = named.length === 0;
+  const listed = isWhole
+    ? [withVersion(labels?.app ?? gitRepo.name, isOneApp ? versionsOf() : [], moved)]
+    : [...kept, ...removed];
+  const cluster = rollout.clusters.total === 1 && all.find((it) => it.isOnTarget)?.clusters()[0]?.name;
+  return {
+    commit: key.commit,
+    listed,
+    ...(!isWhole && count > named.length && { more: count - named.length }),
+    ...(labels?.stage && { stage: labels.stage }),
+    ...(cluster && { cluster }),
+  };
+}
+
+/** Chooses one version: the app's own image if that changed, then anything else that changed, then what best stands for the app. */
+function withVersion(name: string, versions: readonly Version[], changes: readonly BundleChange[]): NamedApp {
+  const moveTo = ({ kind, name: image, version }: Version) =>
+    changes
+      .flatMap((it) => (kind === "chart" ? (it.chartVersion ?? []) : (it.images?.filter((one) => one.name === image) ?? [])))
+      .find((it) => it.after === version && it.before !== version);
+  const isOwn = (it: Version) =>
+    it.kind === "pin" ||
+    (it.kind === "image" &&
+      (it.name === "" || `-${name}-`.includes(`-${shortImageName(it.name)}-`) || versions.every((one) => isAlike(one, it))));
+  const changed = versions.filter((it) => moveTo(it) !== undefined);
+  const chosen = changed.find(isOwn) ?? changed[0] ?? versions.find(isOwn) ?? versions.find((it) => it.kind === "chart");
+  // A version that only some clusters get must not be said of all.
+  if (chosen === undefined || versions.some((it) => isAlike(it, chosen) && it.version !== chosen.version)) return { name };
+  const { version, isSetInValues } = chosen;
+  const before = moveTo(chosen)?.before;
+  // A chart in the repository often keeps its first number for ever. It stands for the app only when somebody raises it.
+  const of = chosen.kind === "chart" ? !before && "chart" : !isOwn(chosen) && shortImageName(chosen.name);
+  return { name, version, ...(before && { before }), ...(of && { of }), ...(isSetInValues && { isSetInValues }) };
+}
+
+function isAlike(one: Version, other: Version): boolean {
+  return one.kind === other.kind && shortImageName(one.name) === shortImageName(other.name);
+}

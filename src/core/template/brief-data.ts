@@ -1,0 +1,38 @@
+import { z } from "zod";
+
+/** `brief` in a template. */
+export const briefSchema = z
+  .strictObject({
+    headline: z
+      .string()
+      .describe(
+        "The verdict: `✅ shop 2.4.0 → 2.4.1 is deployed to prod`. For an event that is not about a rollout, the summary",
+      ),
+    cause: z.string().describe('Why the rollout fails or waits; else ""'),
+    links: z
+      .array(
+        z.strictObject({
+          title: z.string().describe("The title of the pull request or commit"),
+          url: z.string().describe("Its page; never empty, and safe in a link of Markdown"),
+          byline: z.string().describe('`by ada`, or `by renovate, merged by ada`; "" if the author is not known'),
+        }),
+      )
+      .describe("The first 3 pull requests and a link to the others, or else the commit. Without those whose page is not known"),
+    text: z
+      .string()
+      .describe("The headline, the cause, and the titles with their authors in one line, for a phone's notification"),
+    apps: z
+      .array(
+        z.strictObject({
+          name: z.string().describe("The bundle's short name, or the GitRepo's if that is one app"),
+          before: z.string().describe('The version that the rollout replaces; "" if it is unknown or unchanged'),
+          after: z.string().describe('The version with this commit: `2.4.1`, `redis 7.4`, `1.4 (set in values)`; "" if unknown'),
+        }),
+      )
+      .describe("The first 3 apps that fail, or else that the rollout changes"),
+    stage: z.string().describe('The target, or the stage in the GitRepo\'s label or name; "" if there is none'),
+  })
+  .describe(
+    "The message as people read it, in plain and untrusted text. Only a webhook with format: template gets apps and versions",
+  );
+export type Brief = z.infer<typeof briefSchema>;
