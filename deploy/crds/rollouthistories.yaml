@@ -411,6 +411,11 @@ spec:
                       type: string
                     releaseNamespace:
                       type: string
+                    isConfiguration:
+                      description: Set if the bundle has only CRDs and configuration.
+                      type: boolean
+                      enum:
+                        - true
                 bundleCount:
                   description: Set if the GitRepo has several bundles.
                   type: number

@@ -28,6 +28,7 @@ export const bundleNamesSchema = z.object({
   shortName: text,
   releaseName: text.optional(),
   releaseNamespace: text.optional(),
+  isConfiguration: flag.describe("Set if the bundle has only CRDs and configuration."),
 });
 
 /** The spec of a RolloutHistory. The fields are those of core/rollout-history/rollout-history.ts. */

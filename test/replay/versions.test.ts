@@ -76,6 +76,24 @@ const web = {
   diffs: { "3f3907f": tagDiff("1", "2"), "09ed33b": tagDiff("2", "nope") },
 };
 
+test.each([
+  ["the template", "acme/store", "", "store:2"],
+  ["a default that is named like the bundle", "{{ .Values.repository }}", "acme/web-app", "web-app:2"],
+  ["no other default", "{{ .Values.repository }}", "nginx", "2"],
+])("web: a tag whose diff shows no image is named by %s, also after `record`", async (_, written, repository, expected) => {
+  const template = { name: "templates/web.yaml", content: `containers:\n- image: "${written}:{{ .Values.image.tag }}"` };
+  const bare = {
+    spec: (name: string, commit: string) => ({
+      resources: [...web.spec(name, commit).resources, file("values.yaml", { repository }), template],
+    }),
+    diffs: { "3f3907f": tagDiff("1", "2").replace("repository: acme/shop", "pullPolicy: Always") },
+  };
+  const shown = await replayed("beside-gitea/web", bare);
+  expect(shown.cells[1]).toBe(`web deployed: chart shop 1.1.0, ${expected} (set in values), Release 1.1.0`);
+  expect(shown.items[0]).toContain(`image ${expected.slice(0, -1).replace(":", " ")}\`1\` → \`2\``);
+  expect(await replayed("beside-gitea/web", { ...bare, each: (it) => stripObject(it) })).toEqual(shown);
+});
+
 test("web: a chart in git and a tag in fleet.yaml show in the history and in the comment, also after `record`", async () => {
   const shown = await replayed("beside-gitea/web", web);
   expect(shown).toMatchInlineSnapshot(`

@@ -2,7 +2,7 @@ import type { ErrorText } from "./errors/read-error.ts";
 import type { GitValues } from "./helm-values.ts";
 import type { LabelSelector } from "./label-selector.ts";
 import type { ModifiedResource } from "./patched-fields.ts";
-import type { BundleVersions } from "./version.ts";
+import type { BundleVersions, TaggedImage } from "./version.ts";
 import type { Withheld } from "./withheld.ts";
 
 /**
@@ -106,6 +106,10 @@ export interface BundleRecord {
   readonly versions?: BundleVersions;
   /** By `variantOf`: a hash of the files that such clusters read. Absent if all clusters read all files. */
   readonly digests?: Readonly<Record<string, string>>;
+  /** Only with `gitValues`. */
+  readonly taggedImage?: TaggedImage;
+  /** Set if its files show that it has only CRDs and configuration. */
+  readonly isConfiguration?: true;
   /** `helm.releaseName`, and the namespace that fleet.yaml names. Each is absent if it is not set, or is a template. */
   readonly releaseName?: string;
   readonly releaseNamespace?: string;

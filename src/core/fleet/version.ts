@@ -18,6 +18,13 @@ export interface Version {
 /** A Bundle's versions for each way in which its targets read it, by `variantOf`. */
 export type BundleVersions = Readonly<Record<string, readonly Version[]>>;
 
+/** The only image of a Bundle's chart whose tag Helm values can set. */
+export interface TaggedImage {
+  readonly name: string;
+  /** Set if the name is from the chart's own values, which others may override. */
+  readonly isDefault?: true;
+}
+
 /** For one bundle, and for one target. */
 export const versionsMax = 12;
 

@@ -45,6 +45,8 @@ export interface BundleNames {
   /** See `BundleRecord.releaseName`. */
   readonly releaseName?: string | undefined;
   readonly releaseNamespace?: string | undefined;
+  /** See `BundleRecord.isConfiguration`. */
+  readonly isConfiguration?: true | undefined;
 }
 
 export interface BundleReport extends Content {

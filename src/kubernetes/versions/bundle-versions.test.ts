@@ -166,3 +166,42 @@ test("a Bundle's files are read once for each generation", () => {
   const read = [bundle(1, 1), bundle(1, 2), bundle(2, 3)].map((it) => known.of(it).versions?.[""]?.[0]?.version);
   expect(read).toEqual(["1", "1", "3"]);
 });
+
+const crd = { apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition", spec: { names: { kind: "Pod" } } };
+const settings = "apiVersion: v1\nkind: ConfigMap\n";
+const emptyChart = { "Chart.yaml": { name: "a", version: "1.0.0" }, "values.yaml": { isOn: true } };
+
+test.each<[string, Files, object?]>([
+  ["CRDs and settings", { "a.yaml": crd, "b.yml": `# Ours\n---\n${settings}---\n`, "README.md": "Hello", "fleet.yaml": {} }],
+  ["a chart of CRDs", { ...emptyChart, "templates/a.yaml": `{{- if .Values.isOn }}\n---\n${stringify(crd)}{{- end }}` }],
+  ["a kustomization", { "kustomization.yaml": { resources: ["a.yaml"] }, "a.yaml": crd }],
+])("only configuration: %s", (_name, files) => {
+  expect(contentOf({ spec: specOf(files) }).isConfiguration).toBe(true);
+});
+
+test.each<[string, Files, object?]>([
+  ["a workload without a tag", { "a.yaml": `${settings}---\n${stringify(deployment("web"))}` }],
+  ["an operator's resource", { "a.yaml": { apiVersion: "postgresql.cnpg.io/v1", kind: "Cluster" } }],
+  ["another group's Service", { "a.yaml": { apiVersion: "serving.knative.dev/v1", kind: "Service" } }],
+  ["JSON", { "a.json": JSON.stringify(deployment("web")) }],
+  ["a template that includes more", { ...emptyChart, "templates/a.yaml": `${settings}{{ include "all" . }}` }],
+  ["a template of another extension", { ...emptyChart, "templates/a.tpl": deployment("web") }],
+  ["a subchart", { "Chart.yaml": { dependencies: [{ name: "web" }] } }],
+  ["a chart that is not in the Bundle", {}, { targets: [{ helm: { chart: "oci://example.com/web" } }] }],
+  ["a remote base", { "kustomization.yaml": { resources: ["https://example.com/web"] } }],
+  ["kustomize's charts", { "kustomization.yaml": { helmCharts: [{ name: "web" }] } }],
+  ["no files", {}, { resources: [] }],
+])("may run something: %s", (_name, files, more) => {
+  expect(contentOf({ spec: specOf({ "crd.yaml": crd, ...files }, more) }).isConfiguration).toBeUndefined();
+});
+
+test.each<[string, Files, string | undefined]>([
+  ["a fixed sidecar", { "templates/b.yaml": "image: redis:7" }, "acme/web"],
+  ["a second image", { "templates/b.yaml": "{{ if .Values.b }}\nimage: acme/job:{{ .Values.b.tag }}\n{{ end }}" }, undefined],
+  ["an image from a helper", { "templates/_b.tpl": 'image: {{ include "image" . }}' }, undefined],
+  ["a subchart", { "charts/redis.tgz": "" }, undefined],
+  ["kustomize", { "kustomization.yaml": {} }, undefined],
+])("the image that a tag in values is for, beside %s", (_name, files, name) => {
+  const spec = specOf({ ...emptyChart, "templates/a.yaml": "image: acme/web:{{ .Values.tag }}", ...files }, { valuesHash: "a" });
+  expect(contentOf({ spec }).taggedImage?.name).toBe(name);
+});

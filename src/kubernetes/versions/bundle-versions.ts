@@ -1,13 +1,15 @@
 import { hash } from "node:crypto";
 import { posix } from "node:path";
-import { hasOtherValues } from "../../core/fleet/helm-values.ts";
+import { gitValuesOf, hasOtherValues } from "../../core/fleet/helm-values.ts";
 import type { BundleContent } from "../../core/fleet/project-bundle.ts";
 import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
+import { isSameValue } from "../../core/fleet/same-record.ts";
 import { type Version, imageParts, imageVersion, isTag, listedVersions, variantOf } from "../../core/fleet/version.ts";
 import { BundleFiles, pathOf } from "./bundle-files.ts";
-import { chartImages } from "./chart-images.ts";
+import { chartImages, taggedImageOf } from "./chart-images.ts";
 import { type Container, plainContainers } from "./containers.ts";
-import { kustomized } from "./kustomized.ts";
+import { kustomizationIn, kustomized } from "./kustomized.ts";
+import { isOnlyConfiguration } from "./only-configuration.ts";
 import { type Variant, digestsOf } from "./variant-digests.ts";
 
 /** The clusters of further variants show no versions. */
@@ -31,7 +33,7 @@ export class KnownVersions {
   }
 }
 
-/** The versions that a Bundle is certain to deploy, and the digests of its variants. Never throws. */
+/** What a Bundle's files show for certain. Never throws. */
 export function contentOf(bundle: RawObject): BundleContent {
   const spec = objectOf(bundle["spec"]);
   const { resources } = spec;
@@ -40,12 +42,21 @@ export function contentOf(bundle: RawObject): BundleContent {
   return {
     ...(versions.length > 0 && { versions: Object.fromEntries(versions) }),
     ...(read.digests.length > 0 && { digests: Object.fromEntries(read.digests.slice(0, variantsMax)) }),
+    ...checkedImage(objectOf(read.taggedImage)),
+    ...(read.isConfiguration === true && { isConfiguration: true }),
   };
 }
 
-/** A recording has the versions and the digests in place of the files. */
-function recordedVariants({ versions, digests }: RawObject) {
+function checkedImage({ name: written, isDefault }: RawObject): Pick<BundleContent, "taggedImage"> {
+  const { name = "" } = imageVersion({ name: nameOf(written), tag: "any", digest: "" }) ?? {};
+  return name === "" ? {} : { taggedImage: { name, ...(isDefault === true && { isDefault }) } };
+}
+
+/** A recording has what the files showed in place of them. */
+function recordedVariants({ versions, digests, taggedImage, isConfiguration }: RawObject) {
   return {
+    taggedImage,
+    isConfiguration,
     versions: Object.entries(objectOf(versions)).map(([key, it]) => [key, recorded(it)] as const),
     digests: Object.entries(objectOf(digests)).map(([key, it]) => [key, nameOf(it)] as const),
   };
@@ -73,11 +84,24 @@ function readVariants(spec: RawObject, resources: readonly unknown[]) {
     folder: pathOf(objectOf(kustomize)["dir"]),
     overlays: listOf(objectOf(yaml)["overlays"]).map(nameOf),
   }));
+  const versions = readers.map((it) => [it.key, versionsWith(it, { files, isOverridden })] as const);
+  const lacksChart = ({ repo, chart }: RawObject, index: number) => Boolean(repo || chart) && readers[index]?.chart === null;
+  const isAllRead = variants.length < variantsMax && !variants.some(([, it], index) => lacksChart(objectOf(it["helm"]), index));
   return {
-    versions: readers.map((it) => [it.key, versionsWith(it, { files, isOverridden })] as const),
+    versions,
+    taggedImage: isAllRead && gitValuesOf(spec) && unlessUncertain(() => [sharedTaggedImage(readers, files)])[0],
+    isConfiguration: isAllRead && unlessUncertain(() => [isOnlyConfiguration(files)])[0],
     // The versions may have used up what one reading of the files may cost.
     digests: unlessUncertain(() => digestsOf(readers, new BundleFiles(resources))),
   };
+}
+
+/** Kustomize can give a chart's image another name. */
+function sharedTaggedImage(variants: readonly Variant[], files: BundleFiles) {
+  const [first, ...others] = variants.map(({ chart, folder }) =>
+    chart === null || kustomizationIn(folder, files) !== undefined ? undefined : taggedImageOf(chart, files),
+  );
+  return others.every((it) => isSameValue(it, first)) ? first : undefined;
 }
 
 /** As Fleet merges a target's options into the Bundle's. */

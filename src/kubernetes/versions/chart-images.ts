@@ -1,5 +1,5 @@
-import { type RawObject, objectOf } from "../../core/fleet/raw-value.ts";
-import { imageParts } from "../../core/fleet/version.ts";
+import { type RawObject, listOf, objectOf } from "../../core/fleet/raw-value.ts";
+import { type TaggedImage, imageParts } from "../../core/fleet/version.ts";
 import { type BundleFiles, pathOf } from "./bundle-files.ts";
 import type { Container } from "./containers.ts";
 
@@ -18,10 +18,48 @@ export function chartImages(
   folder: string,
   { files, isOverridden }: { files: BundleFiles; isOverridden: boolean },
 ): readonly Container[] {
+  const read = readerOf(folder, { files, isOverridden });
+  return templatesOf(folder, files)
+    .filter((it) => /\.ya?ml$/.test(it))
+    .flatMap((it) => imagesIn(files.text(it), read, files))
+    .map((image) => ({ workload: "", name: "", image: imageParts(image) }));
+}
+
+/** The only image of a chart whose tag values can set. Every `image:` line counts here, under whatever condition it stands. */
+export function taggedImageOf(folder: string, files: BundleFiles): TaggedImage | undefined {
+  if (hasSubcharts(folder, files)) return undefined;
+  const [certain, byDefault] = [
+    readerOf(folder, { files, isOverridden: true }),
+    readerOf(folder, { files, isOverridden: false }),
+  ];
+  const lines = templatesOf(folder, files).flatMap((it) => files.text(it).match(/(?<=image"?:).{0,300}/gi) ?? []);
+  files.spend(lines.length * 30);
+  const open = lines.filter((it) => !rendered(it, certain));
+  const [written, ...others] = new Set(open.map((it) => /^["']?(.+):\{\{[^{}]*tag\b[^{}]*\}\}["']?$/i.exec(it.trim())?.[1]));
+  if (written === undefined || others.length > 0) return undefined;
+  const name = rendered(written, byDefault);
+  return name ? { name, ...(rendered(written, certain) === null && { isDefault: true }) } : undefined;
+}
+
+export function hasSubcharts(folder: string, files: BundleFiles): boolean {
+  const { names } = files;
+  const prefix = `${pathOf(folder, "charts")}/`;
+  files.spend(names.length / 10);
+  return (
+    names.some((it) => it.startsWith(prefix)) || listOf(files.object(pathOf(folder, "Chart.yaml"))["dependencies"]).length > 0
+  );
+}
+
+function templatesOf(folder: string, files: BundleFiles): readonly string[] {
+  const templates = `${pathOf(folder, "templates")}/`;
+  return files.names.filter((it) => it.startsWith(templates) && !it.startsWith(`${templates}tests/`));
+}
+
+function readerOf(folder: string, { files, isOverridden }: { files: BundleFiles; isOverridden: boolean }): Reader {
   const chart = files.object(pathOf(folder, "Chart.yaml"));
   const valuesFile = pathOf(folder, "values.yaml");
   let values: RawObject | undefined;
-  const read: Reader = (term) => {
+  return (term) => {
     const [, root, path = ""] = /^\$?\.(Values|Chart)\.([\w.]+)$/.exec(term) ?? [];
     if (root === undefined) return /^"([^"\\]*)"$/.exec(term)?.[1];
     if (root === "Chart") return chart[path.charAt(0).toLowerCase() + path.slice(1)];
@@ -29,11 +67,6 @@ export function chartImages(
     values ??= files.object(valuesFile);
     return path.split(".").reduce<unknown>((parent, key) => ownField(objectOf(parent), key), values);
   };
-  const templates = `${pathOf(folder, "templates")}/`;
-  return files.names
-    .filter((it) => it.startsWith(templates) && /\.ya?ml$/.test(it) && !it.startsWith(`${templates}tests/`))
-    .flatMap((it) => imagesIn(files.text(it), read, files))
-    .map((image) => ({ workload: "", name: "", image: imageParts(image) }));
 }
 
 function ownField(object: RawObject, key: string): unknown {

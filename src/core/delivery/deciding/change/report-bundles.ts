@@ -24,14 +24,14 @@ export function reportBundles(draft: Draft, landings: BundlesReport["landings"])
   const [shortNameOf, versionsOf] = [shortNaming(gitRepo), versionsByBundle(draft)];
   const each = bundles.map((bundle): BundleReport => {
     const { facts, record, phase, alone, isKnown, clusterCount } = bundle;
-    const { name, releaseName, releaseNamespace } = record;
+    const { name, releaseName, releaseNamespace, isConfiguration } = record;
     const isLikeTarget =
       clusterCount === rollout.clusters.total &&
       (phase === "deploying" || (alone ?? rollout).clusters.offline === 0) &&
       phase !== "failed";
     return {
       ...contentOf([bundle], draft),
-      names: { name, shortName: shortNameOf(name), releaseName, releaseNamespace },
+      names: { name, shortName: shortNameOf(name), releaseName, releaseNamespace, isConfiguration },
       versions: isKnown ? versionsOf(facts) : undefined,
       rollout: alone
         ? { ...reportedRollout(alone), phase }

@@ -1,5 +1,6 @@
 import { helmOpNameOf, isExact } from "../../../fleet/helm-op.ts";
-import { type Version, isSameVersion, isTag, listedVersions } from "../../../fleet/version.ts";
+import type { BundleRecord } from "../../../fleet/record.ts";
+import { type Version, isSameVersion, isTag, listedVersions, shortImageName } from "../../../fleet/version.ts";
 import { imageChanges, imagesMax } from "../../../message/changes.ts";
 import { type BundleTags, tagsOn } from "../../../pull-requests/value-tags.ts";
 import type { BundleChange, Changes } from "../../../rollout/bundle-changes.ts";
@@ -21,21 +22,30 @@ export function versionsOf({ rollout, ledger, journal }: Sources & Pick<Draft, "
   // After a new revision or branch, Fleet may write the new content under the name of the commit that runs (fleet-facts §1.5).
   const isRepeat = journal.runs === rollout.key.commit && journal.attempt !== attemptOf(rollout.key);
   if (!isShown(rollout) || (isRepeat && rollout.phase === "deploying")) return undefined;
-  const ofValues = valueTags({ rollout, ledger }).flatMap((it) => it.tags.map(asSetInValues));
+  const ofValues = valueTags({ rollout, ledger }).flatMap((it) => asSetInValues(it.tags, it.name, rollout));
   return listedVersions([...pinOf(rollout), ...ofValues, ...bundlesOnTarget(rollout).flatMap((it) => it.versions ?? [])]);
 }
 
 /** Returns a function that gives the versions of one bundle on the target. */
 export function versionsByBundle(sources: Sources): (facts: BundleFacts) => readonly Version[] {
-  const tags = new Map(valueTags(sources).map((it) => [it.name, it.tags.map(asSetInValues)]));
+  const tags = new Map(valueTags(sources).map((it) => [it.name, asSetInValues(it.tags, it.name, sources.rollout)]));
   const pin = pinOf(sources.rollout);
   // All bundles have the GitRepo's pin, so it stands only for one that has no version of its own.
   return ({ name, versions = [] }) =>
     [listedVersions([...(tags.get(name) ?? []), ...versions])].find((it) => it.length > 0) ?? pin;
 }
 
-function asSetInValues<Image>(image: Image): Image & Pick<Version, "isSetInValues"> {
-  return { ...image, isSetInValues: true };
+/** A diff often shows a tag without its image. The chart can name that, but it does not say which of several tags it reads. */
+function asSetInValues<Image extends Pick<Version, "name">>(images: readonly Image[], bundle: string, rollout: Rollout) {
+  const record = images.length === 1 ? rollout.targetBundles?.byName.get(bundle)?.record : undefined;
+  return images.map((it) => ({ ...it, name: it.name || (record ? taggedNameOf(record) : ""), isSetInValues: true as const }));
+}
+
+/** The default of a shared chart is a placeholder, such as nginx. One that is named like the app may only get another registry. */
+function taggedNameOf({ name, releaseName, taggedImage }: BundleRecord): string {
+  if (taggedImage?.isDefault !== true) return taggedImage?.name ?? "";
+  const short = shortImageName(taggedImage.name);
+  return short === releaseName || `-${name}`.endsWith(`-${short}`) ? short : "";
 }
 
 /** Sorted by name, because the order of Fleet's objects differs after a restart, and must not cost a write. */
@@ -56,7 +66,7 @@ export function withValueTags(changes: Changes, sources: Sources): Changes {
     const removed = listedVersions(edits?.removed ?? []);
     const isSole = (tag: Version) => removed.filter((it) => it.name === tag.name).length === 1;
     const former = replaced.length > 0 ? replaced : removed.filter(isSole);
-    const images = imageChanges(former, added).map(asSetInValues);
+    const images = asSetInValues(imageChanges(former, added), change.name, sources.rollout);
     return images.length === 0 ? change : { ...change, images: [...images, ...(change.images ?? [])].slice(0, imagesMax) };
   };
   return now.length === 0

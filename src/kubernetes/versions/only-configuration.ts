@@ -1,0 +1,78 @@
+import { posix } from "node:path";
+import { listOf } from "../../core/fleet/raw-value.ts";
+import { type BundleFiles, pathOf } from "./bundle-files.ts";
+import { hasSubcharts } from "./chart-images.ts";
+import { kustomizationIn } from "./kustomized.ts";
+
+/** The kinds that are known to run nothing, by API group. An operator may make Pods of any other. */
+const passiveKinds = new Set(
+  Object.entries({
+    "": "ConfigMap Secret Namespace ServiceAccount Service ResourceQuota LimitRange PersistentVolume PersistentVolumeClaim",
+    "apiextensions.k8s.io": "CustomResourceDefinition",
+    "rbac.authorization.k8s.io": "Role RoleBinding ClusterRole ClusterRoleBinding",
+    "networking.k8s.io": "NetworkPolicy Ingress IngressClass",
+    "storage.k8s.io": "StorageClass",
+    "scheduling.k8s.io": "PriorityClass",
+    policy: "PodDisruptionBudget",
+    "cert-manager.io": "Issuer ClusterIssuer Certificate",
+    "external-secrets.io": "ExternalSecret SecretStore ClusterSecretStore",
+    "bitnami.com": "SealedSecret",
+    "monitoring.coreos.com": "PrometheusRule ServiceMonitor PodMonitor",
+    "metallb.io": "IPAddressPool L2Advertisement BGPAdvertisement",
+  }).flatMap(([group, kinds]) => kinds.split(" ").map((kind) => `${group}/${kind}`)),
+);
+
+/** Comments, and the actions of a template that print nothing. */
+const silentLine = /^(?:#.*|\{\{-? ?(?:if|else|end|range|with)\b[^{}]*\}\})?$/;
+
+/** True if a Bundle has manifests, and all are known to run nothing. The files of all its targets count. It may throw. */
+export function isOnlyConfiguration(files: BundleFiles): boolean {
+  let hasSome = false;
+  for (const name of files.names) {
+    const [folder, base] = [posix.dirname(name), posix.basename(name)];
+    if (base === "Chart.yaml") {
+      if (hasSubcharts(folder, files)) return false;
+    } else if (name === kustomizationIn(folder, files)) {
+      if (!readsOnlyManifests(name, files)) return false;
+    } else if (isManifest(name, files)) {
+      const documents = files.documentsOf(files.text(name)).filter((it) => !isEmpty(it));
+      if (!documents.every(isPassive)) return false;
+      hasSome ||= documents.length > 0;
+    }
+  }
+  return hasSome;
+}
+
+/** Helm renders a template of any extension. A packed chart counts too, so that it raises a doubt. */
+function isManifest(name: string, files: BundleFiles): boolean {
+  const base = posix.basename(name);
+  if (`/${name}`.includes("/templates/")) return !/^_.*\.tpl$|^NOTES\.txt$/.test(base);
+  const isValues = base.startsWith("values") && files.has(pathOf(posix.dirname(name), "Chart.yaml"));
+  return /\.(?:ya?ml|json|tgz)$/.test(base) && !/^fleet\.ya?ml$/.test(base) && !isValues;
+}
+
+function readsOnlyManifests(name: string, files: BundleFiles): boolean {
+  const { resources, bases, components, ...others } = files.object(name);
+  const paths = [resources, bases, components].flatMap(listOf).map((it) => pathOf(posix.dirname(name), it));
+  return (
+    !Object.keys(others).some((it) => /^helm|^generators$/.test(it)) &&
+    paths.every((it) => (files.has(it) ? isManifest(it, files) : kustomizationIn(it, files) !== undefined))
+  );
+}
+
+function isEmpty(document: string): boolean {
+  for (const [line] of document.matchAll(/\S.*/g)) if (!silentLine.test(line.trimEnd())) return false;
+  return true;
+}
+
+/** CRDs are too long to parse, and templates are no YAML. So only the lines without indentation are read. */
+function isPassive(document: string): boolean {
+  const field = (name: string) => {
+    const [line = "", another] = document.match(new RegExp(`^${name}:.*`, "gm")) ?? [];
+    return another === undefined ? (/^\w+: +["']?([\w./-]+)["']? *(?:#.*)?$/.exec(line)?.[1] ?? "?/") : "?/";
+  };
+  const group = field("apiVersion").split("/").at(-2) ?? "";
+  // An action that is not indented can print further objects.
+  const staysInside = (line: string) => silentLine.test(line.trimEnd()) || /\| ?n?indent [1-9]/.test(line);
+  return passiveKinds.has(`${group}/${field("kind")}`) && (document.match(/^\{\{.*/gm) ?? []).every(staysInside);
+}
