@@ -134,3 +134,15 @@ test("a rollback takes back only the bundles that it changes", async () => {
   ]);
   expect(columnsOf(it.status(), "APP", "VERSION")).toEqual(["mail | mail:1", "wiki | wiki:2"]);
 });
+
+test("the board folds a bundle of configuration until it gets a workload", async () => {
+  const settings = { "apps/rules/fleet.yaml": "# Empty\n", "apps/rules/a.yaml": "apiVersion: v1\nkind: ConfigMap\n" };
+  await using it = await startEstate({ files: { ...bundles({ "apps/wiki": "acme/wiki" }), ...settings } });
+  const folded = () => {
+    const view = viewAt({}, { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() });
+    return view.kind === "board" && view.apps.filter((app) => app.isFolded).map((app) => app.name);
+  };
+  expect(folded()).toEqual(["rules"]);
+  await it.merge("Enforce", bundles({ "apps/rules": "acme/rules" }));
+  expect(folded()).toEqual([]);
+});

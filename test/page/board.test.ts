@@ -107,7 +107,9 @@ describe("the board, in a browser and below a prefix", () => {
   test("has trouble first, the versions, the last change, what a stage lacks, and the gate's time", async () => {
     await open(views.board);
     await shows(".app h2", "hostile shop payments postgres search website");
-    const shop = ".app:nth-child(2) .stage";
+    await shows(".cell", /shop: ?2\.13\.0 on staging lacks 1 gate \d h Failed shop: ?2\.12\.0 on production lacks 4/);
+    await open(views.app);
+    const shop = ".stage";
     await shows(
       `${shop}:nth-child(2)`,
       /^staging shop: ?2\.13\.0 Deployed .* 1\/1 ready #414 Retry .* by octocat Gate opens in \d h/,
@@ -116,18 +118,20 @@ describe("the board, in a browser and below a prefix", () => {
       `${shop}:nth-child(3)`,
       /^production shop: ?2\.12\.0 Failed .*field is immutable.* Lacks 4 changes of staging #414 /,
     );
+    await open("?app=search");
     await shows(
-      ".app:nth-child(5)",
+      ".stages",
       /Bump search to 5.5.0 by renovate\[bot\].* Lacks 1 version of search-staging search:5.5.0 \(runs 5.4.0\)/,
     );
   });
 
   test("shows one cluster, and all again", async () => {
+    await open(views.board);
     await page.getByRole("combobox").selectOption("lab");
-    await shows("h1", "What runs on lab");
-    await shows(".stage-name", /^dev payments-dev$|^payments-dev dev$/);
+    await shows("#counts", "What runs on lab");
+    await shows(".stage-name", /^on payments-dev on dev$/);
     await page.getByRole("combobox").selectOption("");
-    await shows("h1", "What runs where");
+    await shows("#counts", "What runs where");
   });
 
   test("is filtered, and the filter is part of the address", async () => {
@@ -246,9 +250,11 @@ describe("the board, in a browser and below a prefix", () => {
     }
     await open("?find=troubled");
     await shows(
-      ".stage",
-      /Not up to date .*behind Fleet.*no resource found.* Deployed .*cannot read the repository.*authentication required/,
+      ".apps",
+      /Not up to date .*behind Fleet.*no resource found.* troubled-poll: .*cannot read the repository.*authentication required.* Deployed .* warning/,
     );
+    await open("?find=troubled-poll");
+    await shows("h1 .wait", "1 matching app is deployed, with 1 warning");
   });
 
   test("says at the top that run is not running", async () => {
@@ -256,6 +262,9 @@ describe("the board, in a browser and below a prefix", () => {
     await open("?find=unwritten");
     await shows("[role=alert]", /^Signalman's shard eu is not running.* unwritten may be out of date/);
     await shows("#currency", "Not current");
+    await shows("h1 .plain", "Last known: 1 matching app is deployed");
+    expect(await page.locator(".cell.unseen").count()).toBe(1);
+    await open("?app=unwritten");
     expect(await page.locator(".stage.unseen").count()).toBe(1);
   });
 });

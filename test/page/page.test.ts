@@ -109,8 +109,9 @@ describe("the page of demo, in a browser", () => {
 
   test("the link to the board leads to the demo's own history, and to the clusters of its newest rollout", async () => {
     await page.getByRole("link", { name: "open the board" }).click();
-    await shows(".stage", /Deployed.*3\/3 ready/s);
+    await shows(".cell", /Deployed/);
     await page.getByRole("link", { name: "web", exact: true }).click();
+    await shows(".stage", /Deployed.*3\/3 ready/s);
     await shows("#rollouts tr", /Deployed.*Set the price of tea to 11/s);
     await shows("#rollouts tr", /Failed.*no matches for kind/s);
     await page.locator("#rollouts tbody a").first().click();

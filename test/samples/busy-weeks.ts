@@ -17,7 +17,7 @@ const titles = [
 const authors = ["octocat", "mona", "hubot"];
 const clusters: Readonly<Record<string, readonly string[]>> = { d: ["lab"], s: ["berlin"], p: ["dublin", "lisbon", "tokyo"] };
 
-interface Plan {
+export interface Plan {
   readonly app: string;
   /** How its stages are told apart. Apps with folders share the monorepo `deploy`. */
   readonly layout: "targets" | "folders" | "branches" | "helmOps";
@@ -28,6 +28,8 @@ interface Plan {
   /** The changes, from 0, that a bot pushed without a pull request. */
   readonly pushed?: readonly number[];
   readonly major: number;
+  /** The title of its newest change. */
+  readonly newest?: string | undefined;
 }
 
 const outcomes: Readonly<Record<string, RolloutOutcome>> = {
@@ -48,8 +50,8 @@ const plans: readonly Plan[] = [
 ];
 
 /** Sample histories as untidy as real ones: a monorepo, stages as folders, merge commits and a bot. They end shortly before `now`. */
-export function busyWeeks(now: number): readonly RolloutHistory[] {
-  return plans.flatMap((plan, planIndex) =>
+export function busyWeeks(now: number, planned = plans): readonly RolloutHistory[] {
+  return planned.flatMap((plan, planIndex) =>
     Object.keys(plan.stages).map((stage, index) => {
       const rollouts = rolloutsOf(plan, stage, now - (40 + 17 * planIndex - 19 * index) * minuteMs);
       const history = recognisable(sampleHistory({ ...placeOf(plan, stage, index), rollouts }), clusters[stage[0] ?? ""] ?? []);
@@ -117,7 +119,10 @@ function changeOf(plan: Plan, stage: string, index: number) {
   const number = from + index + 1 + (isPromotion ? 20 : 0);
   const commit = sampleCommit(number);
   const isPush = pushed?.includes(index) === true && !isPromotion;
-  const own = isPromotion ? `Promote ${app} ${version}` : (titles[number % titles.length] ?? "");
+  const isNewest = Object.values(plan.stages).every((it) => it.length <= index + 1);
+  const own = isPromotion
+    ? `Promote ${app} ${version}`
+    : ((isNewest ? plan.newest : undefined) ?? titles[number % titles.length] ?? "");
   const title = isPush ? `Bump ${app} to ${version}` : own;
   const author = isPush ? "renovate[bot]" : (authors[number % authors.length] ?? "");
   const url = `${webOf(plan)}/${isPush ? `commit/${commit}` : `pull/${number}`}`;

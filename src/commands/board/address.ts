@@ -36,3 +36,8 @@ export function queryOf(address: Address): string {
 export function linkTo(address: Address): string {
   return `./${queryOf(address)}`;
 }
+
+/** The words by which `find` matches a stage's state. */
+export function searchWordsOf(state: string): string {
+  return state === "unready" ? "not ready" : state === "behind" ? "not up to date" : state;
+}

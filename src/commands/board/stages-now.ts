@@ -46,7 +46,13 @@ export function stageNow(stage: Stage): StageNow {
         : undefined,
     gate,
     remark: remarkOn(stage) || undefined,
+    leftOutCount: leftOutOf(stage).length || undefined,
   };
+}
+
+/** The names of the clusters that a stage's success did not wait for. The answer about one cluster says that by its state. */
+export function leftOutOf({ history: { current, clusters = [] }, onCluster }: Stage): readonly string[] {
+  return current.state === "deployed" && onCluster === undefined ? clusters.filter((it) => it.isBehind).map((it) => it.name) : [];
 }
 
 /** The address of a rollout. It names the start only if the commit came again later. */

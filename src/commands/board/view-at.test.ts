@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { busyWeeks } from "../../../test/samples/busy-weeks.ts";
+import { commonLayout } from "../../../test/samples/common-layout.ts";
 import {
   firstRolloutMs,
   sampleCommit,
@@ -42,14 +44,14 @@ describe("the board of 500 GitRepos", () => {
       { state: "failed", count: 1 },
       { state: "deployed", count: 499 },
     ];
-    expect([view.apps[0]?.name, view.apps.length, view.pages, view.counts, reads]).toEqual(["app-499", 25, 20, counts, 0]);
-    expect(JSON.stringify(view).length).toBeLessThan(15_000);
+    expect([view.apps[0]?.name, view.apps.length, view.pages, view.counts, reads]).toEqual(["app-499", 150, 4, counts, 0]);
+    expect(JSON.stringify(view).length / view.apps.length).toBeLessThan(600);
   });
 
   test("has every app on one of its pages", () => {
-    const pages = Array.from({ length: 20 }, (_, index) => board({ page: String(index + 1) }));
+    const pages = Array.from({ length: 4 }, (_, index) => board({ page: String(index + 1) }));
     expect(new Set(pages.flatMap(({ apps }) => apps.map((it) => it.name))).size).toBe(500);
-    expect(["0", "x", "99"].map((page) => board({ page }).page)).toEqual([1, 1, 20]);
+    expect(["0", "x", "99"].map((page) => board({ page }).page)).toEqual([1, 1, 4]);
   });
 
   test("is filtered by every word", () => {
@@ -130,4 +132,61 @@ describe("the link of a status", () => {
     const view = shown(address, history);
     expect(view.kind === "nothing" && [view.title, view.link?.address]).toEqual([expect.stringMatching(title), onward]);
   });
+});
+
+describe("a name without its namespace", () => {
+  const histories = [...commonLayout(firstRolloutMs, { healthyCount: 4 }), ...busyWeeks(firstRolloutMs)];
+
+  test.each([
+    ["Cert_Manager", "cert-manager"],
+    ["platform-apps-basket", "basket"],
+    ["PLATFORM", "platform"],
+    ["website-prod", "website"],
+    ["Fleet-Default/Website", "website"],
+    ["postgres", "helmop/postgres"],
+    ["helmop/postgres-prod", "helmop/postgres"],
+  ])("%s leads to %s", (asked, name) => {
+    expect(shown({ app: asked }, ...histories)).toMatchObject({ kind: "app", name });
+  });
+
+  test("offers choices that each lead to one app, and keep the commit", () => {
+    const view = shown({ app: "shop", target: "dev", commit: sampleCommit(415) }, ...histories);
+    expect(view.kind === "nothing" && view.choices?.map((it) => shown(it.address, ...histories))).toMatchObject([
+      { kind: "rollout", stage: { bundle: "platform-apps-shop" } },
+      { kind: "rollout", stage: { app } },
+    ]);
+  });
+
+  test("is said to be unknown", () => {
+    expect(shown({ app: "baskte" }, ...histories)).toMatchObject({
+      title: "No history of baskte",
+      link: { address: { app: "basket" } },
+    });
+  });
+});
+
+test("configuration is not folded if it fails, leaves a cluster out, or is all there is", () => {
+  const rules = { gitRepo: "rules", repo: "", bundle: { name: "rules", shortName: "rules", isConfiguration: true } } as const;
+  const folds = (changes: Partial<RolloutHistory>, others = [sampleHistory()]) =>
+    (shown({}, sampleHistory({ ...rules, ...changes }), ...others) as BoardView).apps.some((it) => it.isFolded);
+  expect(folds({})).toBe(true);
+  expect(folds({ rollouts: [rollout(1, { outcome: "failed" })] })).toBe(false);
+  expect(folds({ clusters: [{ name: "tokyo", isBehind: true }] })).toBe(false);
+  expect(folds({}, [])).toBe(false);
+});
+
+test("an app that only one stage's GitRepo has is in that stage", () => {
+  const histories = commonLayout(firstRolloutMs, { healthyCount: 2, isCalm: true }).map((it, index) => ({
+    ...it,
+    target: "",
+    gitRepo: `house-${it.target}`,
+    bundles: it.bundles?.slice(Math.sign(index)),
+  }));
+  expect(shown({ find: "accounts" }, ...histories)).toMatchObject({ apps: [{ stages: [{ name: "house-dev" }] }] });
+});
+
+test("a GitRepo that is stuck gets one warning, though all its bundles are deployed", () => {
+  const stuck = { state: "waiting", cause: "Paused" } as const;
+  const histories = commonLayout(firstRolloutMs, { isCalm: true }).map((it) => ({ ...it, current: { ...it.current, ...stuck } }));
+  expect(shown({}, ...histories)).toMatchObject({ caveats: [{ text: "platform is waiting: Paused" }] });
 });

@@ -32,7 +32,7 @@ export type View = BoardView | AppView | RolloutView | NothingView;
 export interface BoardView {
   readonly kind: "board";
   /** One page of the apps that match the filter. */
-  readonly apps: readonly { readonly namespace: string; readonly name: string; readonly stages: readonly StageNow[] }[];
+  readonly apps: readonly ListedApp[];
   readonly page: number;
   readonly pages: number;
   /** How many apps match, by their worst state. Trouble comes first. */
@@ -41,6 +41,16 @@ export interface BoardView {
   readonly clusters: readonly string[];
   /** With a cluster: the number of stages that it may have too, because their history does not list all their clusters. */
   readonly unlistedCount: number;
+  /** What qualifies a "deployed" among the apps that match, and the first names of those that it concerns. */
+  readonly caveats?: readonly { readonly text: string; readonly apps: string }[];
+}
+
+export interface ListedApp {
+  readonly namespace: string;
+  readonly name: string;
+  readonly stages: readonly StageNow[];
+  /** Set for a healthy bundle that has only CRDs or configuration. These come last. */
+  readonly isFolded?: true;
 }
 
 /** A stage as it is now. */
@@ -51,6 +61,8 @@ export interface StageNow
   readonly running?: RunningCommit | undefined;
   /** One line on clusters that differ from the rest. */
   readonly remark?: string | undefined;
+  /** The clusters that a success did not wait for. Absent if there are none. */
+  readonly leftOutCount?: number | undefined;
   /** NAMESPACE/GITREPO. */
   readonly app: string;
   /** See `Address.bundle`. */
@@ -118,6 +130,8 @@ export interface NothingView {
   readonly title: string;
   readonly text: string;
   readonly link?: { readonly text: string; readonly address: Address };
+  /** What an ambiguous address can mean. */
+  readonly choices?: readonly NonNullable<NothingView["link"]>[];
 }
 
 /** What the page gets from `clusters.json`: the verdict of `explain`, or why there is none. */

@@ -2,7 +2,7 @@ import { render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { shortSha } from "../../../core/message/names.ts";
 import { silenceText } from "../../silence-text.ts";
-import { type Address, linkTo, queryOf } from "../address.ts";
+import { type Address, linkTo, queryOf, readAddress } from "../address.ts";
 import type { Answer, View } from "../views.ts";
 import { App } from "./app.tsx";
 import { Board } from "./board.tsx";
@@ -19,6 +19,7 @@ function Page() {
   const currentAtMs = answer?.lastHeardMs ?? answeredMs;
   const { silent = [], doubt = "" } = (problem === "" && answer?.writers) || {};
   const isUnseen = silent.some((it) => it.gitRepos === "");
+  const isCurrent = problem === "" && silent.length === 0;
   const main = useRef<HTMLElement>(null);
   // The former view stays until the next has come, so titles and the focus follow the answer and not the address.
   const shown = new URLSearchParams(question.split("?")[1]);
@@ -43,7 +44,7 @@ function Page() {
         </a>
         <span class="scope">{answer?.scope}</span>
         <span id="currency" role="status">
-          {problem !== "" || silent.length > 0 ? <Mark state="stale" /> : answer === null ? "Loading" : <Mark state="live" />}
+          {!isCurrent ? <Mark state="stale" /> : answer === null ? "Loading" : <Mark state="live" />}
         </span>
       </header>
       {problem !== "" && (
@@ -65,21 +66,28 @@ function Page() {
       )}
       <main ref={main} tabIndex={-1} class={problem === "" ? (isUnseen ? "unseen" : "") : "stale"}>
         {doubt !== "" && <p class="soft">Note: {doubt}</p>}
-        {answer?.view && <Shown view={answer.view} address={address} />}
+        {answer?.view && <Shown view={answer.view} address={address} answered={readAddress(shown)} isCurrent={isCurrent} />}
       </main>
     </>
   );
 }
 
-function Shown({ view, address }: { view: View; address: Address }) {
-  if (view.kind === "board") return <Board view={view} address={address} />;
+function Shown({ view, address, ...rest }: { view: View; address: Address; answered: Address; isCurrent: boolean }) {
+  if (view.kind === "board") return <Board view={view} address={address} {...rest} />;
   if (view.kind === "app") return <App view={view} address={address} />;
   if (view.kind === "rollout") return <Rollout view={view} />;
   return (
     <div class="card nothing">
       <h1>{view.title}</h1>
       <p>{view.text}</p>
-      {view.link && <a href={linkTo(view.link.address)}>{view.link.text}</a>}
+      {(view.choices ?? [view.link]).map(
+        (it) =>
+          it && (
+            <a key={it.text} href={linkTo(it.address)}>
+              {it.text}
+            </a>
+          ),
+      )}
     </div>
   );
 }

@@ -45,6 +45,7 @@ export type State = keyof typeof states;
 
 export const wordOf = (state: State) => states[state][0];
 export const toneOf = (state: State) => states[state][1];
+export const needsAttention = (state: State) => state === "unknown" || ["bad", "wait"].includes(toneOf(state));
 
 /** The symbol of a state, for use inside an SVG. */
 export function Glyph({ state }: { state: State }) {

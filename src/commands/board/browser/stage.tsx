@@ -5,7 +5,7 @@ import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import type { StageNow } from "../views.ts";
 import { Mark, toneOf } from "./marks.tsx";
-import { counted, Outside, Sha, Since, Time, Versions } from "./texts.tsx";
+import { counted, fullText, Outside, Sha, Since, Time, Versions } from "./texts.tsx";
 
 /** The stages of an app side by side, in the order in which a change passes them. */
 export function Stages({ stages }: { stages: readonly StageNow[] }) {
@@ -19,7 +19,7 @@ export function Stages({ stages }: { stages: readonly StageNow[] }) {
 }
 
 function Stage({ stage }: { stage: StageNow }) {
-  const { name, state, present, trouble, unseenSinceMs, current, running, gate, lacks, remark, app, bundle, target } = stage;
+  const { name, state, trouble, unseenSinceMs, current, gate, lacks, remark } = stage;
   const { commit, cause } = current;
   const hasEnded = state === "removed" || state === "unknown";
   return (
@@ -28,11 +28,7 @@ function Stage({ stage }: { stage: StageNow }) {
       {!hasEnded && <Versions {...current} />}
       <p class="row">
         <Mark state={state} />
-        <span class="soft">
-          {state === current.state && <Since ms={current.sinceMs} />}
-          {state === current.state && present && " · "}
-          {present && `${present.ready}/${present.total} ready`}
-        </span>
+        <Standing stage={stage} />
       </p>
       <LastChange stage={stage} />
       {cause !== "" && <p class="cause">{cause}</p>}
@@ -42,21 +38,36 @@ function Stage({ stage }: { stage: StageNow }) {
         </p>
       )}
       {remark && <p class="soft">{remark}</p>}
-      {running !== undefined && running.commit !== commit && (
-        <p class="commit soft">
-          Last deployed:{" "}
-          <a href={linkTo({ app, bundle, target, commit: running.commit })} title={running.title}>
-            <code class="sha">{versionsNotIn(running, current) || shortSha(running.commit)}</code>
-          </a>
-        </p>
-      )}
+      <LastDeployed stage={stage} />
       {gate !== undefined && state !== "unknown" && <Gate gate={gate} commit={commit} />}
       {lacks !== undefined && <Lacks lacks={lacks} />}
     </li>
   );
 }
 
-function LastChange({ stage: { app, bundle, target, current } }: { stage: StageNow }) {
+export function Standing({ stage: { state, current, present } }: { stage: StageNow }) {
+  return (
+    <span class="soft">
+      {state === current.state && <Since ms={current.sinceMs} />}
+      {state === current.state && present && " · "}
+      {present && `${present.ready}/${present.total} ready`}
+    </span>
+  );
+}
+
+export function LastDeployed({ stage: { app, bundle, target, current, running } }: { stage: StageNow }) {
+  if (running === undefined || running.commit === current.commit) return null;
+  return (
+    <p class="commit soft">
+      Last deployed:{" "}
+      <a href={linkTo({ app, bundle, target, commit: running.commit })} title={running.title}>
+        <code class="sha">{versionsNotIn(running, current) || shortSha(running.commit)}</code>
+      </a>
+    </p>
+  );
+}
+
+export function LastChange({ stage: { app, bundle, target, current } }: { stage: StageNow }) {
   const { commit, title, lastChange, versions = [] } = current;
   const href = linkTo({ app, bundle, target, commit });
   // A HelmOp has no change but its version, which the cell shows already.
@@ -85,8 +96,8 @@ function LastChange({ stage: { app, bundle, target, current } }: { stage: StageN
 function versionsNotIn({ versions = [] }: Recognised, other: Recognised): string {
   const others = new Set(other.versions?.map(versionText));
   return versions
-    .map(versionText)
-    .filter((it) => !others.has(it))
+    .filter((it) => !others.has(versionText(it)))
+    .map(fullText)
     .join(", ");
 }
 
@@ -119,15 +130,18 @@ function Gate({ gate, commit }: { gate: NonNullable<StageNow["gate"]>; commit: s
   );
 }
 
-function Lacks({ lacks: { from, count, changes, versions, isComplete } }: { lacks: NonNullable<StageNow["lacks"]> }) {
-  if (count === 0) return <p class="soft">What it lacks of {from} is not known</p>;
+export function lacksText({ from, count, versions, isComplete }: NonNullable<StageNow["lacks"]>): string {
+  if (count === 0) return `What it lacks of ${from} is not known`;
+  return `Lacks ${isComplete ? "" : "at least "}${counted(count, versions === undefined ? "change" : "version")} of ${from}`;
+}
+
+function Lacks({ lacks }: { lacks: NonNullable<StageNow["lacks"]> }) {
+  const { count, changes, versions } = lacks;
+  if (count === 0) return <p class="soft">{lacksText(lacks)}</p>;
   const moreCount = count - changes.length - (versions?.length ?? 0);
   return (
     <div class="lacks">
-      <strong>
-        Lacks {isComplete ? "" : "at least "}
-        {counted(count, versions === undefined ? "change" : "version")} of {from}
-      </strong>
+      <strong>{lacksText(lacks)}</strong>
       <ul>
         {changes.map((it) => (
           <li key={it.number ?? it.commit} title={it.title}>
@@ -136,7 +150,7 @@ function Lacks({ lacks: { from, count, changes, versions, isComplete } }: { lack
         ))}
         {versions?.map(({ version, instead }) => (
           <li key={versionText(version)} title={version.name}>
-            <code>{versionText(version)}</code> ({version.isSetInValues ? "has" : "runs"} <code>{instead.join(", ")}</code>)
+            <code>{fullText(version)}</code> ({version.isSetInValues ? "has" : "runs"} <code>{instead.join(", ")}</code>)
           </li>
         ))}
         {moreCount > 0 && <li>and {moreCount} more</li>}

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { valuesRemark } from "../../../core/fleet/values-remark.ts";
 import { shortSha } from "../../../core/message/names.ts";
 import { versionText } from "../../../core/rollout-history/questions/recognised.ts";
-import type { Recognised } from "../../../core/rollout-history/rollout-history.ts";
+import type { Recognised, Version } from "../../../core/rollout-history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 
 const dayAndTime = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit" });
@@ -29,6 +29,13 @@ export function Sha({ commit }: { commit: string }) {
   return <code class="sha">{shortSha(commit)}</code>;
 }
 
+/** What stands before a version. A tag whose image is not known still says what it is. */
+export function prefixOf({ kind, name, version }: Version): string {
+  return versionText({ kind, name, version }).slice(0, -version.length) || (kind === "image" ? "tag " : "");
+}
+
+export const fullText = (it: Version) => prefixOf(it) + it.version + valuesRemark(it);
+
 /** The pin, charts and images of a commit; nothing if none is known. */
 export function Versions({ versions = [], listedMax = 4 }: Pick<Recognised, "versions"> & { listedMax?: number }) {
   if (versions.length === 0) return null;
@@ -37,7 +44,7 @@ export function Versions({ versions = [], listedMax = 4 }: Pick<Recognised, "ver
     <ul class="versions">
       {versions.slice(0, listedMax).map((it) => (
         <li key={`${it.kind} ${it.name} ${it.version}`} title={it.name}>
-          {versionText({ ...it, isSetInValues: undefined }).slice(0, -it.version.length)}
+          {prefixOf(it)}
           <strong>{it.version}</strong>
           {valuesRemark(it)}
         </li>

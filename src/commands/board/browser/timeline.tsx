@@ -2,16 +2,18 @@ import { type ScaleTime, scaleTime } from "d3-scale";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { shortSha } from "../../../core/message/names.ts";
 import { versionText } from "../../../core/rollout-history/questions/recognised.ts";
+import type { Recognised } from "../../../core/rollout-history/rollout-history.ts";
 import { linkTo } from "../address.ts";
+import { tellingFirst } from "../telling-versions.ts";
 import type { AppStage, AppView, ListedRollout } from "../views.ts";
 import { Glyph, Mark, wordOf } from "./marks.tsx";
-import { counted, timeText } from "./texts.tsx";
+import { counted, fullText, timeText } from "./texts.tsx";
 
 /** Pixels. A lane has the stage's name, a row of symbols, and a band. */
 const lane = { height: 84, symbolsAt: 22, bandAt: 44, bandHeight: 26 };
 const margin = 10;
 const axisHeight = 24;
-const shaWidth = 64;
+const widthOf = (text: string) => text.length * 7.3 + 7;
 
 type Scale = ScaleTime<number, number>;
 
@@ -39,7 +41,8 @@ export function Timeline({ view }: { view: AppView }) {
               <text class="name" x={margin} y={14}>
                 {stage.name}
               </text>
-              <Bands stage={stage} x={x} />
+              <Newest stage={stage} x={x} app={view.name} />
+              <Bands stage={stage} x={x} app={view.name} />
               <Symbols stage={stage} x={x} />
             </g>
           ))}
@@ -96,7 +99,7 @@ interface LaneProps {
 }
 
 /** What ran lies below. Times of deploying and of failure cover it, because then not every cluster ran it well. */
-function Bands({ stage, x }: LaneProps) {
+function Bands({ stage, x, app }: LaneProps & { app: string }) {
   const [firstMs = 0, now = 0] = x.domain().map(Number);
   const { state, sinceMs } = stage.current;
   const endMs = state === "removed" || state === "unknown" ? sinceMs : (stage.unseenSinceMs ?? now);
@@ -106,8 +109,8 @@ function Bands({ stage, x }: LaneProps) {
     return (
       <g class={`band ${kind} ${width < 6 ? "narrow" : ""}`} transform={`translate(${x(fromMs)} ${lane.bandAt})`}>
         <rect width={width} height={lane.bandHeight} />
-        {width > Math.max(shaWidth, text.length * 8) && (
-          <text x={6} y={17}>
+        {width > widthOf(text) && (
+          <text x={4} y={17}>
             {text}
           </text>
         )}
@@ -126,13 +129,9 @@ function Bands({ stage, x }: LaneProps) {
       {band("unknown", [endMs, now], state === "removed" ? "removed" : "not known")}
       {ran.map((rollout, index) => {
         const { deployedMs = 0 } = rollout;
-        const label = labelOf(rollout, ran[index + 1]);
-        const hasRoom = x(clearUntil(deployedMs)) - x(deployedMs) > Math.max(shaWidth, label.length * 8 + 8);
-        return band(
-          "ran",
-          [deployedMs, Math.min(ran[index - 1]?.deployedMs ?? endMs, removedAfter(deployedMs))],
-          hasRoom ? label : "",
-        );
+        const room = x(clearUntil(deployedMs)) - x(deployedMs);
+        const label = labelsOf(rollout, { before: ran[index + 1], stage, app }).find((it) => widthOf(it) < room);
+        return band("ran", [deployedMs, Math.min(ran[index - 1]?.deployedMs ?? endMs, removedAfter(deployedMs))], label);
       })}
       {rollouts.map((it) => band("deploying", [it.startedMs, it.endedMs ?? removedAfter(it.startedMs)]))}
       {rollouts.map(
@@ -142,10 +141,28 @@ function Bands({ stage, x }: LaneProps) {
   );
 }
 
-/** The version that a rollout brought, else its commit. */
-function labelOf({ commit, versions = [] }: ListedRollout, before: ListedRollout | undefined): string {
-  const former = new Set(before?.versions?.map(versionText));
-  return versions.find((it) => !former.has(versionText(it)))?.version ?? shortSha(commit);
+/** The version that a rollout brought or kept, else its commit. The longest wording comes first. */
+function labelsOf(
+  rollout: Pick<ListedRollout, "commit" | "versions">,
+  { before = {}, stage, app }: { before?: Recognised | undefined; stage: AppStage; app: string },
+): readonly string[] {
+  const versions = tellingFirst(rollout, [...stage.rollouts, ...stage.before], app);
+  const former = new Set(before.versions?.map(versionText));
+  const version = versions.find((it) => !former.has(versionText(it))) ?? versions[0];
+  return version === undefined ? [shortSha(rollout.commit)] : [fullText(version), version.version];
+}
+
+/** The newest band is often too short for a label, and a version that failed has no band. */
+function Newest({ stage, x, app }: LaneProps & { app: string }) {
+  const { name, state, current } = stage;
+  const [start = 0, end = 0] = x.range();
+  if (state === "removed" || state === "unknown") return null;
+  const labels = labelsOf(current, { stage, app }).map((it) => (state === "deployed" ? it : `${wordOf(state)}: ${it}`));
+  return (
+    <text class="newest" x={end} y={14}>
+      {labels.find((it) => widthOf(name) + widthOf(it) < end - start)}
+    </text>
+  );
 }
 
 /** Where rollouts crowd, those that went well shrink, and the others lie on top. */
@@ -156,7 +173,13 @@ function Symbols({ stage, x }: LaneProps) {
   const sorted = stage.rollouts.toReversed().toSorted((one, other) => Number(isPlain(other)) - Number(isPlain(one)));
   return sorted.map((it) => (
     <a key={it.startedMs} href={linkTo(it.address)} tabindex={-1}>
-      <title>{`${wordOf(it.outcome)}: ${shortSha(it.commit)} ${it.title}\n${timeText(it.startedMs)}`}</title>
+      <title>
+        {[
+          `${wordOf(it.outcome)}: ${shortSha(it.commit)} ${it.title}`,
+          ...(it.versions ?? []).map(fullText),
+          timeText(it.startedMs),
+        ].join("\n")}
+      </title>
       <g transform={`translate(${x(it.startedMs) - 8} ${lane.symbolsAt})`}>
         <line class="stem" x1={8} x2={8} y1={12} y2={lane.bandAt - lane.symbolsAt} />
         {isCrowded && isPlain(it) ? <circle class="small" cx={8} cy={11} r={3.5} /> : <Glyph state={it.outcome} />}

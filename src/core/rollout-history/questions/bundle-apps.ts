@@ -81,7 +81,7 @@ function presentOfBundle(history: RolloutHistory, stage: Stage): StagePresent {
 const unwell = new WeakMap<RolloutHistory, boolean>();
 
 /** True if a bundle's own row shows why the GitRepo's commit is not deployed. */
-function hasUnwellBundle(whole: RolloutHistory): boolean {
+export function hasUnwellBundle(whole: RolloutHistory): boolean {
   const isUnwell = ({ current: { state, commit }, unreadyCause }: BundleHistory) =>
     commit === whole.current.commit && (unreadyCause !== undefined || (state !== "deployed" && state !== "removed"));
   if (!unwell.has(whole)) unwell.set(whole, whole.bundles?.some(isUnwell) === true);

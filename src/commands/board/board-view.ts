@@ -1,0 +1,83 @@
+import { listNames } from "../../core/message/names.ts";
+import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
+import { hasUnwellBundle } from "../../core/rollout-history/questions/bundle-apps.ts";
+import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
+import type { Present } from "../../core/rollout-history/questions/present.ts";
+import { versionText } from "../../core/rollout-history/questions/recognised.ts";
+import { type Address, searchWordsOf } from "./address.ts";
+import { appAddressOf, leftOutOf, stageNow, stagesNow } from "./stages-now.ts";
+import type { BoardView } from "./views.ts";
+
+/** What a stage lacks may be read from its rollouts, which take about 10 ms for each app to unpack. */
+const appsOnPage = 150;
+/** A tooltip names this many of the changes that a stage lacks. */
+const lackingListed = 3;
+/** A longer menu helps nobody. The address takes any cluster. */
+const clustersListed = 300;
+
+/** The front page. `known` is sorted, trouble first. */
+export function boardView(known: readonly App[], address: Address, present: Present): BoardView {
+  const { cluster, find } = address;
+  const all = withNamedStages(known);
+  const { apps: shown, unlistedCount } =
+    cluster === undefined ? { apps: all, unlistedCount: 0 } : contentsOf(all, cluster, present);
+  const words = find?.toLowerCase().split(/\s+/);
+  const matching = words === undefined ? shown : shown.filter((it) => hasWords(it, words));
+  const folded = new Set(words !== undefined || shown.every(mayFold) ? [] : shown.filter(mayFold));
+  const sorted = [...matching.filter((it) => !folded.has(it)), ...folded];
+  const pages = Math.max(1, Math.ceil(sorted.length / appsOnPage));
+  const page = Math.min(pages, Math.max(1, Number.parseInt(address.page ?? "", 10) || 1));
+  const apps = sorted.slice((page - 1) * appsOnPage, page * appsOnPage).map((app) => ({
+    namespace: app.namespace,
+    name: app.name,
+    stages: cluster === undefined ? stagesNow(app, lackingListed) : app.stages.map(stageNow),
+    ...(folded.has(app) && { isFolded: true as const }),
+  }));
+  const counts = [...Map.groupBy(matching, (it) => it.state)].map(([state, { length }]) => ({ state, count: length }));
+  const clusters = clusterNamesOf(all).slice(0, clustersListed);
+  return { kind: "board", apps, page, pages, counts, clusters, unlistedCount, caveats: caveatsIn(matching) };
+}
+
+/** If a GitRepo is a stage of other apps, then an app that only this GitRepo has belongs in that column too. */
+function withNamedStages(apps: readonly App[]): readonly App[] {
+  const named = new Set(
+    apps.flatMap((app) => app.stages.filter((it) => it.name === it.history.gitRepo).map((it) => gitRepoOf(it.history))),
+  );
+  const withName = (it: Stage) => (it.name === "" && named.has(gitRepoOf(it.history)) ? { ...it, name: it.history.gitRepo } : it);
+  return apps.map((app) => ({ ...app, stages: app.stages.map(withName) }));
+}
+
+function mayFold({ state, stages }: App): boolean {
+  const isQuiet = (it: Stage) => it.history.bundle?.isConfiguration === true && caveatsOf(it).length === 0;
+  return state === "deployed" && stages.every((it) => it.state === "removed" || isQuiet(it));
+}
+
+function caveatsOf(stage: Stage): readonly string[] {
+  if (stage.state !== "deployed") return [];
+  const names = leftOutOf(stage);
+  const leftOut = names.length === 0 ? "" : `Left out, and may run an older commit: ${listNames(names, names.length)}`;
+  const { whole } = stage.history;
+  // A GitRepo can be stuck while each of its bundles runs an older commit well.
+  const isStuck = whole !== undefined && ["waiting", "degraded"].includes(whole.current.state) && !hasUnwellBundle(whole);
+  const stuck = isStuck ? `${whole.gitRepo} is ${whole.current.state}: ${whole.current.cause}` : "";
+  return [stage.trouble ?? "", leftOut, stuck].filter((it) => it !== "");
+}
+
+/** Each is said once, because an expired token or an offline cluster concerns a hundred apps alike. */
+function caveatsIn(apps: readonly App[]): NonNullable<BoardView["caveats"]> {
+  const all = apps.flatMap((app) => app.stages.flatMap(caveatsOf).map((text) => ({ app, text })));
+  return [...Map.groupBy(all, (it) => it.text)].map(([text, same]) => {
+    const names = [...new Set(same.map((it) => it.app))].map((it) => it.name);
+    return { text, apps: listNames(names, names.length) };
+  });
+}
+
+function hasWords({ name, stages }: App, words: readonly string[]): boolean {
+  const texts = stages.flatMap(({ name: stage, state, history }) => [
+    `${gitRepoOf(history)} ${appAddressOf(history).bundle ?? ""} ${stage} ${searchWordsOf(state)}`,
+    ...(history.current.versions ?? []).map(versionText),
+    ...(history.clusters ?? []).map((it) => it.name),
+  ]);
+  const text = `${name} ${texts.join(" ")}`.toLowerCase();
+  return words.every((it) => text.includes(it));
+}

@@ -1,0 +1,157 @@
+import { helmOpNameOf } from "../../../core/fleet/helm-op.ts";
+import { listNames } from "../../../core/message/names.ts";
+import { duration } from "../../explain/duration.ts";
+import { linkTo } from "../address.ts";
+import { type Column, columnsOf, type Table, tablesOf } from "../columns.ts";
+import type { BoardView, ListedApp, StageNow } from "../views.ts";
+import { Cell, looksOf } from "./cell.tsx";
+import { Caveats } from "./headline.tsx";
+import { needsAttention, toneOf, wordOf } from "./marks.tsx";
+import { LastChange, LastDeployed, Standing } from "./stage.tsx";
+import { counted, Time } from "./texts.tsx";
+
+/** The apps of a page, one line each. Those in trouble come before all others, whichever table they belong to. */
+export function AppLines({ view: { apps, caveats } }: { view: BoardView }) {
+  const tables = tablesOf(apps);
+  const only = (fits: (app: ListedApp) => boolean) =>
+    tables.map((it) => ({ ...it, apps: it.apps.filter(fits) })).filter((it) => it.apps.length > 0);
+  const isTroubled = (app: ListedApp) => app.stages.some((it) => needsAttention(it.state));
+  const rankOf = (table: Table<ListedApp>) => apps.findIndex((it) => it === table.apps[0]);
+  const troubled = only(isTroubled).sort((one, other) => rankOf(one) - rankOf(other));
+  const foldedCount = apps.filter((it) => it.isFolded).length;
+  const drawn = (some: readonly Table<ListedApp>[]) => some.map((it, index) => <Lines key={index} table={it} all={apps} />);
+  return (
+    <div class="apps">
+      {drawn(troubled)}
+      <Caveats caveats={caveats} />
+      {drawn(only((it) => !isTroubled(it) && !it.isFolded))}
+      {foldedCount > 0 && (
+        <details id="folded">
+          <summary>{counted(foldedCount, "bundle")} with only CRDs or configuration</summary>
+          <div class="apps">{drawn(only((it) => it.isFolded === true))}</div>
+        </details>
+      )}
+      {apps.some((app) => app.stages.some(({ current }) => current.versions?.some((it) => it.isSetInValues))) && (
+        <p class="soft" id="footnote">
+          * Set in values. The chart may not read that key.
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Lines({ table: { columns, apps }, all }: { table: Table<ListedApp>; all: readonly ListedApp[] }) {
+  return (
+    <div class={`lines columns-${columns.length}`}>
+      <div class="titles" aria-hidden="true">
+        <span>App</span>
+        <div class="cells">
+          {columns.map(({ key, title }) => (
+            <span key={key} title={title}>
+              {title || "Version"}
+            </span>
+          ))}
+          {columns.length === 0 && <span>Stages</span>}
+        </div>
+        <span>Last change</span>
+      </div>
+      <ul>
+        {apps.map((it) => (
+          <Line key={`${it.stages[0]?.app} ${it.stages[0]?.bundle}`} app={it} columns={columns} place={placeOf(it, all)} />
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** What tells an app from others of its name; "" if there are none. */
+function placeOf(app: ListedApp, all: readonly ListedApp[]): string {
+  const twins = all.filter((it) => it !== app && it.name === app.name);
+  if (twins.length === 0) return helmOpNameOf(app.name) === null ? "" : "HelmOp";
+  const { bundle, app: gitRepo = "" } = app.stages[0] ?? {};
+  return twins.some((it) => it.namespace === app.namespace) ? (bundle ?? gitRepo) : app.namespace;
+}
+
+const causesShown = 3;
+
+function Line({ app, columns, place }: { app: ListedApp; columns: readonly Column[]; place: string }) {
+  const { namespace, name, stages } = app;
+  const own = columnsOf(app);
+  const cells =
+    columns.length === 0
+      ? grouped(stages, looksOf)
+      : columns.map(({ key }) => stages.filter((_, index) => own[index]?.key === key));
+  const isExplained = (it: StageNow) => needsAttention(it.state) || (it.state === "deploying" && causeOf(it) !== "");
+  const causes = grouped(stages.filter(isExplained), (it) => `${it.state} ${causeOf(it)}`);
+  causes.sort(([one], [other]) => Number(toneOf(other.state) === "bad") - Number(toneOf(one.state) === "bad"));
+  // Beside a cause, the change of another stage would get the blame.
+  const changed = causes[0]?.[0] ?? stages.reduce((one, other) => (other.current.sinceMs > one.current.sinceMs ? other : one));
+  const { sinceMs } = changed.current;
+  return (
+    <li class="app">
+      <div class="app-name" title={`${namespace}/${name}`}>
+        <h2>
+          <a href={linkTo({ app: stages[0]?.app ?? "", bundle: stages[0]?.bundle })}>{helmOpNameOf(name) ?? name}</a>
+        </h2>{" "}
+        <span class="soft">{place}</span>
+      </div>
+      <div class="cells">
+        {cells.map((same, index) => (
+          <Cell key={index} app={app} stages={same} versionsMax={columns.length === 1 ? 3 : 1} />
+        ))}
+      </div>
+      <div class="change">
+        <LastChange stage={changed} />
+        {causes.length === 0 && <Time ms={sinceMs}>{duration(Date.now() - sinceMs)}</Time>}
+      </div>
+      {causes.slice(0, causesShown).map((same) => (
+        <Cause key={same[0].name} stages={same} />
+      ))}
+      {causes.length > causesShown && (
+        <p class="why soft">and {counted(causes.slice(causesShown).flat().length, "more stage")}</p>
+      )}
+    </li>
+  );
+}
+
+type Alike = readonly [StageNow, ...StageNow[]];
+
+function grouped(stages: readonly StageNow[], keyOf: (stage: StageNow) => string): Alike[] {
+  const groups = new Map<string, Alike>();
+  for (const [key, stage] of stages.map((it) => [keyOf(it), it] as const)) {
+    const known = groups.get(key);
+    groups.set(key, known === undefined ? [stage] : [...known, stage]);
+  }
+  return [...groups.values()];
+}
+
+function causeOf({ state, current, trouble }: StageNow): string {
+  if (state === "unknown") return "No Notification keeps this history any more";
+  const known = [current.cause, trouble].filter(Boolean).join(". ");
+  return known || (state === "unready" ? "It was deployed, but Fleet does not count every cluster as ready now" : "");
+}
+
+function Cause({ stages }: { stages: Alike }) {
+  const [stage] = stages;
+  const names = stages.map((it) => it.name).filter((it) => it !== "" && it !== "all clusters");
+  return (
+    <div class={`why ${toneOf(stage.state)}`}>
+      <div class="row">
+        <strong>
+          {wordOf(stage.state)}
+          {names.length > 0 && ` on ${listNames(names, names.length)}`}
+        </strong>
+        {stages.length === 1 && (
+          <>
+            <Standing stage={stage} />
+            <LastDeployed stage={stage} />
+            {stage.remark && <span class="soft">{stage.remark}</span>}
+          </>
+        )}
+      </div>
+      <p class="cause" title={causeOf(stage)}>
+        {causeOf(stage)}
+      </p>
+    </div>
+  );
+}

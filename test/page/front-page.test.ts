@@ -1,0 +1,114 @@
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
+import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
+import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import { startSampleBoard, writeHistories } from "../samples/board.ts";
+import { commonLayout } from "../samples/common-layout.ts";
+import { sampleHistory, samplePastRollout } from "../samples/rollout-history.ts";
+import { startChromium } from "./chromium.ts";
+import { findPoorContrast } from "./looks.ts";
+
+let browser: Awaited<ReturnType<typeof startChromium>>;
+let page: Page;
+
+beforeAll(async () => {
+  browser = await startChromium({ colorScheme: "light", viewport: { width: 1_280, height: 900 } });
+});
+afterAll(() => browser.close());
+
+async function open(histories: readonly RolloutHistory[], query = ""): Promise<void> {
+  const objects = new KubernetesObjects({ nowMs: 0 });
+  const kubernetes = await startKubernetesApi(objects);
+  writeHistories(objects, histories);
+  const board = await startSampleBoard(kubernetes.kubeconfig);
+  page = await browser.context.newPage();
+  onTestFinished(async () => {
+    for (const it of [page, board, kubernetes]) await it.close();
+  });
+  await page.goto(board.url + query);
+  await page.locator("h1").waitFor();
+}
+
+const textsOf = (place: string) => page.locator(`${place}:visible`).allTextContents();
+const edgesOf = (place: string, edge: "left" | "bottom" | "height") =>
+  page
+    .locator(`${place}:visible`)
+    .evaluateAll((all, name) => all.map((it) => Math.round(it.getBoundingClientRect()[name])), edge);
+
+test("25 healthy apps fit one screen, each in a line that hints at its last change and at what it lacks", async () => {
+  await open(commonLayout(Date.now(), { isCalm: true }));
+  expect(await textsOf("h1 > .good")).toEqual(["All 28 apps are deployed"]);
+  expect((await edgesOf(".app", "bottom")).filter((it) => it <= 900)).toHaveLength(25);
+  expect(Math.max(...(await edgesOf(".app", "height")))).toBeLessThan(32);
+  expect(await textsOf(".app")).toContainEqual(expect.stringMatching(/^basket.*basket:2\.5\.0.*lacks 2#351 Keep a guest's/));
+});
+
+test("among a hundred apps trouble comes first with its cause, and stages line up at both widths", async () => {
+  await open(commonLayout(Date.now(), { healthyCount: 100 }));
+  expect(await textsOf("h1 > .bad")).toEqual(["1 of 105 apps needs attention"]);
+  const lines = await textsOf(".app");
+  expect(lines).toHaveLength(102);
+  expect(lines[0]).toMatch(/^shop.*#413.*Failed on production.*Last deployed: shop:2\.9\.0.*lisbon.*field is immutable/);
+  for (const [colorScheme, width] of [
+    ["light", 1_280],
+    ["dark", 390],
+  ] as const) {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: 900 });
+    expect(new Set(await edgesOf(".cells > *", "left")).size).toBe(3);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+    expect(await page.evaluate(findPoorContrast)).toEqual([]);
+  }
+  await page.getByRole("link", { name: "1 deploying" }).click();
+  await expect.poll(() => textsOf(".app h2")).toEqual(["payments"]);
+});
+
+test("configuration is folded away, and a click or a search shows it", async () => {
+  await open(commonLayout(Date.now(), { healthyCount: 1, isCalm: true }));
+  expect(await textsOf(".app h2")).toEqual(["accounts"]);
+  await page.getByText("3 bundles with only CRDs or configuration").click();
+  expect(await textsOf(".app h2")).toHaveLength(4);
+  await page.locator("#folded summary").click();
+  await page.getByRole("searchbox").fill("crds");
+  await expect.poll(() => textsOf(".app h2")).toEqual(["cert-manager-crds"]);
+});
+
+test("many stages share cells, and one that fails has its own", async () => {
+  const rollouts = [samplePastRollout(3, { outcome: "failed" })];
+  await open(Array.from({ length: 20 }, (_, it) => sampleHistory({ target: `store-${it}`, ...(it === 7 && { rollouts }) })));
+  expect([await textsOf(".good > .stage-name"), await textsOf(".bad > .stage-name")]).toEqual([["on 19 stages"], ["on store-7"]]);
+});
+
+test("a line admits a cluster that was left out, and a tag that is only set in values", async () => {
+  const versions = [{ kind: "image", name: "", version: "v7", isSetInValues: true }] as const;
+  await open([
+    sampleHistory({ current: { ...sampleHistory().current, versions }, clusters: [{ name: "tokyo", isBehind: true }] }),
+  ]);
+  expect(await textsOf("h1 > .wait")).toEqual(["1 app is deployed, with 1 warning"]);
+  expect((await textsOf(".apps")).join()).toMatch(/older commit: tokyo.*tag v7\*.*1 left out.*\* Set in values/);
+});
+
+test("the timeline shows versions, also of a rollout that kept its version, and of one that failed", async () => {
+  const rollouts = ["2", "1", "1"].map((version, age) =>
+    samplePastRollout(3 - age, {
+      startedMs: Date.now() - (age + 1) * 3_600_000,
+      outcome: age === 0 ? "failed" : "deployed",
+      versions: [{ kind: "image", name: "acme/web", version }],
+    }),
+  );
+  const history = sampleHistory({ rollouts });
+  await open([{ ...history, current: { ...history.current, versions: rollouts[0]?.versions } }], "?app=Shop");
+  await expect.poll(() => textsOf(".lane :is(.newest, .ran text)")).toEqual(["Failed: web:2", "web:1", "web:1"]);
+});
+
+test("apps of one name are told apart, and that name offers both", async () => {
+  await open(
+    ["team-a", "team-b"].map((namespace) => sampleHistory({ namespace })),
+    "?app=shop",
+  );
+  expect(await textsOf("main a")).toEqual(["team-a/shop", "team-b/shop"]);
+  await page.getByRole("link", { name: "team-b/shop" }).click();
+  await page.getByRole("link", { name: "All apps" }).click();
+  await expect.poll(() => textsOf(".app-name")).toEqual(["shop team-a", "shop team-b"]);
+});
