@@ -7,11 +7,11 @@ import { startKubernetesApi } from "../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../simulator/world/kubernetes-objects.ts";
 import { startChromium } from "../test/page/chromium.ts";
 import { startSampleBoard, writeFleetCounts, writeHistories } from "../test/samples/board.ts";
-import { busyWeeks } from "../test/samples/busy-weeks.ts";
+import { commonLayout } from "../test/samples/common-layout.ts";
 
 const objects = new KubernetesObjects({ nowMs: 0 });
 const kubernetes = await startKubernetesApi(objects);
-const histories = busyWeeks(Date.now());
+const histories = commonLayout(Date.now(), { healthyCount: 12 });
 writeHistories(objects, histories);
 writeFleetCounts(objects, histories);
 const board = await startSampleBoard(kubernetes.kubeconfig);
@@ -19,12 +19,12 @@ const browser = await startChromium({ colorScheme: "light", viewport: { width: 1
 try {
   const page = await browser.context.newPage();
   for (const [name, query, last] of [
-    ["board", "", ".apps"],
-    ["board-cluster", "?cluster=lisbon", ".apps"],
-    ["board-app", "?app=fleet-default/shop", "#figures"],
+    ["board", "", "main > .apps"],
+    ["board-cluster", "?cluster=lisbon", "main > .apps"],
+    ["board-app", "?app=shop", "#figures"],
   ] as const) {
     await page.goto(board.url + query);
-    await page.locator(".stage").first().waitFor();
+    await page.locator(".app").first().waitFor();
     const { y = 0, height = 0 } = (await page.locator(last).boundingBox()) ?? {};
     const path = join(import.meta.dirname, `../docs/pictures/${name}.png`);
     await page.screenshot({ path, fullPage: true, clip: { x: 0, y: 0, width: 1_280, height: y + height + 14 } });
