@@ -23,7 +23,7 @@ try {
   const page = await browser.context.newPage();
   await page.goto(url);
   await page.locator("#explain", { hasText: "deployed" }).waitFor({ timeout: 10_000 });
-  await page.locator("#pull .comment table", { hasText: "Deployed" }).waitFor({ timeout: 20_000 });
+  await page.locator("#pull .comment", { hasText: "is deployed" }).waitFor({ timeout: 20_000 });
   await page.locator("#explain", { hasText: "deployed; clusters: 2/3 ready" }).waitFor({ timeout: 20_000 });
   await page.locator("#pull-title").hover();
   await page.screenshot({ path });

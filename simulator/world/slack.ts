@@ -15,7 +15,17 @@ interface Arguments {
   readonly ts?: unknown;
   readonly thread_ts?: unknown;
   readonly text?: string;
-  readonly blocks?: readonly { readonly text?: { readonly text?: string } }[];
+  readonly blocks?: readonly Block[];
+}
+
+/** A section has `text`, and rich text has `elements`. */
+interface Block {
+  readonly text?: { readonly text?: string };
+  readonly elements?: readonly { readonly elements: readonly { readonly text?: string }[] }[];
+}
+
+function textOf({ text, elements = [] }: Block): string {
+  return text?.text ?? elements.flatMap((section) => section.elements.map((it) => it.text)).join("");
 }
 
 export type SlackAnswer = ChatPostMessageResponse | ChatUpdateResponse;
@@ -32,7 +42,7 @@ export class SlackWorld {
   call(path: string, body: string): SlackAnswer {
     const given = JSON.parse(body) as Arguments;
     // An edit without blocks removes them, and the text shows.
-    const text = given.blocks?.map((it) => it.text?.text ?? "").join("\n") ?? given.text ?? "";
+    const text = given.blocks?.map(textOf).join("\n") ?? given.text ?? "";
     if (text === "") return { ok: false, error: "no_text" };
     if (given.blocks?.some((it) => (it.text?.text ?? "").length > sectionTextMax)) return { ok: false, error: "invalid_blocks" };
     if (path === "/api/chat.postMessage") return this.#post(given, text);

@@ -162,8 +162,9 @@ async function commentOf(text: string, destination = "pr"): Promise<string> {
 
 test.each(hostile)("no text smuggles %s into a comment", async (_, text) => {
   for (const destination of ["pr", "told"]) {
-    const [comment, model] = [await commentOf(text, destination), await commentOf("plain", destination)];
-    expect(structureOf(comment)).toEqual(structureOf(model));
+    // An error of several lines is also shown whole, in a folded block.
+    const models = [await commentOf("plain", destination), await commentOf("two\nlines", destination)];
+    expect(models.map(structureOf)).toContainEqual(structureOf(await commentOf(text, destination)));
   }
 });
 

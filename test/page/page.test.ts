@@ -82,7 +82,7 @@ describe("the page of demo, in a browser", () => {
     await press("Merge a pull request");
     await headIsDeployed();
     await shows("#pull", "Set the price of tea to 11");
-    await shows("#pull .comment", "✅ web 2.4.1 is deployed");
+    await shows("#pull .comment", "✅ web 2.4.0 is deployed");
     await shows("#pull .checks", "All checks have passed");
     await shows("#check summary", "Deployed to 3/3 clusters");
     await shows("#deployments", "the three clusters");
@@ -116,6 +116,17 @@ describe("the page of demo, in a browser", () => {
     await shows("#rollouts tr", /Failed.*no matches for kind/s);
     await page.locator("#rollouts tbody a").first().click();
     await shows("#clusters", /deployed; clusters: 3\/3 ready.*berlin.*lisbon.*tokyo/s);
+    await page.goto(stage.page?.url ?? "");
+    await headIsDeployed();
+  });
+
+  test("the board leads from a Modified app to the lines for its fleet.yaml", async () => {
+    const edited = { gitRepo: "shop", path: "cart", cluster: "berlin" };
+    stage.world.act((fleet) => fleet.setWhole(edited, false));
+    await page.getByRole("link", { name: "open the board" }).click();
+    await page.getByRole("link", { name: "How to let Fleet ignore these fields" }).click();
+    await shows("#remedies", /not suit a person's edit.*fleet.yaml of shop-cart:.*comparePatches:.*- \/data\//s);
+    stage.world.act((fleet) => fleet.setWhole(edited, true));
     await page.goto(stage.page?.url ?? "");
     await headIsDeployed();
   });

@@ -79,6 +79,7 @@ const web = {
 test.each([
   ["the template", "acme/store", "", "store:2"],
   ["a default that is named like the bundle", "{{ .Values.repository }}", "acme/web-app", "web-app:2"],
+  ["a default that is named like the chart", "{{ .Values.repository }}", "acme/shop", "shop:2"],
   ["no other default", "{{ .Values.repository }}", "nginx", "2"],
 ])("web: a tag whose diff shows no image is named by %s, also after `record`", async (_, written, repository, expected) => {
   const template = { name: "templates/web.yaml", content: `containers:\n- image: "${written}:{{ .Values.image.tag }}"` };
@@ -104,8 +105,8 @@ test("web: a chart in git and a tag in fleet.yaml show in the history and in the
         "web failed: chart shop 1.2.0, shop:nope (set in values), Release 1.2.0 (runs chart shop 1.1.0, shop:2 (set in values), Release 1.1.0)",
       ],
       "items": [
-        "- changes \`web-app\`: chart \`1.0.0\` → \`1.1.0\`, image shop \`1\` → \`2\` (set in values)",
-        "- changes \`web-app\`: chart \`1.1.0\` → \`1.2.0\`, image shop \`2\` → \`nope\` (set in values)",
+        "Rollout: chart \`1.0.0\` → \`1.1.0\`, image shop \`1\` → \`2\` (set in values)",
+        "Rollout: chart \`1.1.0\` → \`1.2.0\`, image shop \`2\` → \`nope\` (set in values)",
       ],
     }
   `);
@@ -150,10 +151,8 @@ test("shop: each stage's folder has its own image, and its own last change", asy
         "shop-prod deployed: shop:2, Revert "Merge pull request 'Prod: more memory' (#4) from prod-more-memory870 into main"",
       ],
       "items": [
-        "- changes \`shop-staging-apps-shop-staging\`: image shop \`1\` → \`2\`",
-        "- changes \`shop-prod-apps-shop-prod\`: image shop \`1\` → \`2\`",
-        "- changes \`shop-prod-apps-shop-prod\`",
-        "- changes \`shop-staging-apps-shop-staging\`: image shop \`2\` → \`3\`",
+        "Rollout: image shop \`1\` → \`2\`",
+        "Rollout: image shop \`2\` → \`3\`",
       ],
     }
   `);

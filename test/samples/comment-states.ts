@@ -62,6 +62,10 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "➖ infra has no changes on 3 clusters": [ofGitRepo("infra", { changed: false })],
   "✅ shop is deployed to dev and prod": [dev, ...prod(of({ name: "shop", version: "2.3.0" }))],
   "✅ cart is deployed to dev and prod-eu": [ofGitRepo("cart-dev"), ofGitRepo("cart-prod-eu")],
+  "✅ cart is deployed to fleet-default/cart-dev and team-a/cart-prod": [
+    ofGitRepo("cart-dev"),
+    sampleRow({ gitRepo: "team-a/cart-prod" }),
+  ],
   "✅ load-test is deployed to 3 clusters": [ofGitRepo("load-test")],
   "✅ dns is deployed to lisbon and oslo": ["lisbon", "oslo"].map((it) => ofGitRepo(it, of({ name: "dns" }))),
   "✅ cart 7 and pay (redis 7.4) are deployed to prod": prod(

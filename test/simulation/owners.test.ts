@@ -71,13 +71,13 @@ describe("a tenant that may comment", () => {
 
   test("has its rows in the platform's comment", async () => {
     expect(await commentsWith({ cherryPicks: true })).toEqual([
-      expect.stringMatching(/fleet-default\/shop-prod.*Failed[^]*team-a\/pinned.*Failed/),
+      expect.stringMatching(/### ❌ .* failed in .*team-a\/pinned and fleet-default\/shop-prod/),
     ]);
   });
 
   test("gets a comment of its own for a text of its own, and neither comment has the other's rows", async () => {
     const [ofPlatform, ...others] = await commentsWith({ body: "Deployed:{{#each rows}} {{gitRepo}}{{/each}}" });
-    expect(ofPlatform).toMatch(/^<!-- signalman:v1 shared\/\/all\/pr -->\n[^]*fleet-default\/shop-prod.*Failed/);
+    expect(ofPlatform).toMatch(/^<!-- signalman:v1 shared\/\/all\/pr -->\n### ❌ shop failed[^]*fleet-default\/shop-prod/);
     expect(ofPlatform).not.toContain(tenantNamespace);
     expect(others).toEqual(["<!-- signalman:v1 shared//all@team-a/pr -->\nDeployed: team-a/joined team-a/pinned"]);
   });

@@ -1,4 +1,4 @@
-import { stageWordIn, unknownPlace, wordsOf } from "../../core/rollout-history/questions/stage-words.ts";
+import { stageWordIn, unknownPlace, wordsOf } from "../../core/fleet/stage-words.ts";
 
 interface Staged {
   readonly name: string;

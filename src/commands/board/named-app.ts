@@ -6,7 +6,7 @@ import { appAddressOf } from "./stages-now.ts";
 import type { NothingView } from "./views.ts";
 
 /** An app that an address names, and those of its stages that have the name. */
-export interface NamedApp {
+export interface AddressedApp {
   readonly app: App;
   readonly stages: readonly Stage[];
 }
@@ -14,7 +14,7 @@ export interface NamedApp {
 const choicesMax = 50;
 
 /** The apps that an address can mean. In `apps`, those of bundles come before whole GitRepos. */
-export function appsAt(address: Address, apps: readonly App[]): readonly NamedApp[] {
+export function appsAt(address: Address, apps: readonly App[]): readonly AddressedApp[] {
   const having = (fits: (stage: Stage, app: App) => boolean) =>
     apps.map((app) => ({ app, stages: app.stages.filter((it) => fits(it, app)) })).filter((it) => it.stages.length > 0);
   const { namespace, name } = parseSourceName(address.app ?? "") ?? {};
@@ -46,7 +46,7 @@ function namesOf({ history: { gitRepo, bundle, whole } }: Stage, app: App): read
   return names.flatMap((it) => (it === undefined ? [] : [it, helmOpNameOf(it) ?? it]));
 }
 
-export function choiceAmong(found: readonly NamedApp[], address: Address): NothingView {
+export function choiceAmong(found: readonly AddressedApp[], address: Address): NothingView {
   const choices = found.slice(0, choicesMax).flatMap(({ app, stages }) =>
     stages.slice(0, 1).map(({ history }) => {
       const own = appAddressOf(history);

@@ -1,6 +1,7 @@
 import { errorLine } from "../../core/message/error-text.ts";
 import type { ClusterVerdict } from "../../core/rollout/count-clusters.ts";
-import type { Reason } from "../../core/rollout/rollout.ts";
+import { remedyAdvice, remedyPlace } from "../../core/rollout/remedies.ts";
+import type { Reason, Remedy } from "../../core/rollout/rollout.ts";
 import { countsOf, type Explained, isInFailure, reasonLine, unreadable, verdict } from "./explanation.ts";
 import type { Verdict } from "./verdicts.ts";
 
@@ -9,6 +10,8 @@ export interface ExplanationByCluster {
   readonly verdict: string;
   /** What concerns no single cluster. */
   readonly notes: readonly string[];
+  /** `advice` says when to use the lines, and `place` where. */
+  readonly remedies: readonly (Remedy & { readonly advice: string; readonly place: string })[];
   /** Trouble first. */
   readonly clusters: readonly (Omit<ClusterVerdict, "key" | "reasons"> & { readonly waitsFor: readonly string[] })[];
 }
@@ -41,6 +44,7 @@ export function explanationByCluster(
     commit: key.commit,
     verdict: `${verdict(rollout, { ...known, hasRun })}; clusters: ${countsOf(rollout)}`,
     notes,
+    remedies: (rollout.remedies ?? []).map((it) => ({ ...it, advice: remedyAdvice, place: remedyPlace(it, gitRepo.name) })),
     clusters,
   };
 }

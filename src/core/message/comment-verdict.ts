@@ -1,10 +1,11 @@
+import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
 import { limits } from "../limits.ts";
 import type { NamedApp } from "../rollout/named-apps.ts";
 import { cut } from "../template/cut.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
 import { type AppsInStage, type Statement, appText, clustersText, enumerated, stageNaming, statementText } from "./app-words.ts";
 import { type CommentRow, shownApps } from "./comment-row.ts";
-import { gitRepoName, rowNaming, shortLabel, waitOf } from "./comment-words.ts";
+import { gitRepoName, namespaceOf, rowNaming, shortLabel, waitOf } from "./comment-words.ts";
 
 /** The verb for the words with which a row's label begins. The rest of the label follows the places. */
 const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
@@ -96,10 +97,14 @@ function statementOf(leading: readonly Part[], all: readonly Part[]): Statement 
   return { subjects: ["This pull request"], more: 0, verb, places: leading.map((it) => it.name), isOnClusters: false };
 }
 
-/** False if an app stands in two rows of one stage, as with a GitRepo for each cluster. The rows' own names then tell them apart. */
+/**
+ * False if an app stands in two rows of one stage, as with a GitRepo for each cluster, or if a tenant's "prod" could be taken for
+ * another namespace's. The rows' own names then tell them apart.
+ */
 function hasDistinctStages(parts: readonly Part[]): boolean {
   const keys = parts.flatMap(({ apps, stage }) => [...new Set(apps.map((it) => `${it.name}\n${stage}`))]);
-  return new Set(keys).size === keys.length;
+  const owners = parts.map((it) => namespaceOf(it.row)).map((it) => (isPlatformNamespace(it) ? "" : it));
+  return new Set(keys).size === keys.length && new Set(owners).size === 1;
 }
 
 /** True if the row's state is that of the change alone. Its app may run well. */

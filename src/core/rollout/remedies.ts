@@ -1,6 +1,5 @@
 import { helmOpNameOf } from "../fleet/helm-op.ts";
 import type { ModifiedResource } from "../fleet/patched-fields.ts";
-import { limits } from "../limits.ts";
 import type { JudgedDeployment } from "./judged.ts";
 import type { Remedy } from "./rollout.ts";
 
@@ -16,12 +15,13 @@ export function remedyPlace({ bundle }: Remedy, gitRepo: string): string {
   return helmOpNameOf(gitRepo) === null ? `Add to the fleet.yaml of ${bundle}:` : `Add to the spec of the HelmOp ${bundle}:`;
 }
 
-/** One remedy for each of the first few bundles that are Modified. It covers all their clusters. */
+/** One remedy for each bundle that is Modified. It covers all its clusters. */
 export function remediesOf(judged: readonly JudgedDeployment[]): readonly Remedy[] {
   const modified = judged.filter((it) => it.deployment.modified !== undefined && it.assignment.health.code === "Modified");
-  return sortedGroups(modified, (it) => it.deployment.bundleName)
-    .slice(0, limits.namesInDescriptionMax)
-    .map(([bundle, same]) => ({ bundle, yaml: yamlOf(same.flatMap((it) => it.deployment.modified ?? [])) }));
+  return sortedGroups(modified, (it) => it.deployment.bundleName).map(([bundle, same]) => ({
+    bundle,
+    yaml: yamlOf(same.flatMap((it) => it.deployment.modified ?? [])),
+  }));
 }
 
 function yamlOf(resources: readonly ModifiedResource[]): string {

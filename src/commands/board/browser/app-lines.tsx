@@ -133,6 +133,7 @@ function causeOf({ state, current, trouble }: StageNow): string {
 
 function Cause({ stages }: { stages: Alike }) {
   const [stage] = stages;
+  const { app, bundle, target, current } = stage;
   const names = stages.map((it) => it.name).filter((it) => it !== "" && it !== "all clusters");
   return (
     <div class={`why ${toneOf(stage.state)}`}>
@@ -152,6 +153,9 @@ function Cause({ stages }: { stages: Alike }) {
       <p class="cause" title={causeOf(stage)}>
         {causeOf(stage)}
       </p>
+      {causeOf(stage).includes(" differs in ") && (
+        <a href={linkTo({ app, bundle, target, commit: current.commit })}>How to let Fleet ignore these fields</a>
+      )}
     </div>
   );
 }

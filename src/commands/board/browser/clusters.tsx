@@ -6,12 +6,32 @@ import { Section, Sha } from "./texts.tsx";
 import { useAnswer } from "./use-answer.ts";
 
 /** Every cluster of the stage. It is asked for separately, because it needs other rights and more time than the history. */
-export function Clusters({ stage: { app, target }, commit }: { stage: StageNow; commit: string }) {
+export function Clusters({ stage: { app, target, bundle }, commit }: { stage: StageNow; commit: string }) {
   const { answer, failure } = useAnswer<ClustersAnswer>(`clusters.json${queryOf({ app, target })}`);
   const shown = failure === "" ? (answer ?? { problem: "Reading Fleet's objects…" }) : { problem: failure };
+  const remedies = "problem" in shown ? [] : shown.remedies.filter((it) => it.bundle === (bundle ?? it.bundle));
   return (
-    <Section id="clusters" title="Clusters now" aside={<code class="soft">signalman explain {app}</code>}>
-      {"problem" in shown ? <p class="soft">{shown.problem}</p> : <Verdict view={shown} commit={commit} />}
+    <>
+      {remedies.length > 0 && <Remedies remedies={remedies} />}
+      <Section id="clusters" title="Clusters now" aside={<code class="soft">signalman explain {app}</code>}>
+        {"problem" in shown ? <p class="soft">{shown.problem}</p> : <Verdict view={shown} commit={commit} />}
+      </Section>
+    </>
+  );
+}
+
+function Remedies({ remedies }: Pick<ExplanationByCluster, "remedies">) {
+  return (
+    <Section id="remedies" title="If a controller owns these fields">
+      <div class="list">
+        <p>{remedies[0]?.advice}</p>
+        {remedies.map(({ bundle, place, yaml }) => (
+          <div key={bundle}>
+            <p>{place}</p>
+            <pre>{yaml}</pre>
+          </div>
+        ))}
+      </div>
     </Section>
   );
 }

@@ -26,7 +26,7 @@ export function Rollout({ view }: { view: RolloutView }) {
           <h1>{title || <Sha commit={commit} />}</h1>
           <Versions versions={versions} listedMax={Infinity} />
           <p class="row" id="outcome">
-            <Mark state={rollout ? shownOutcome(rollout) : stage.current.state} />
+            <Mark state={rollout ? shownOutcome(rollout) : stage.state} />
             <Outside url={rollout?.commitUrl ?? ""}>
               <Sha commit={commit} />
             </Outside>

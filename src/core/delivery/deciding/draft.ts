@@ -1,4 +1,5 @@
 import { isWebhook } from "../../destination/kinds.ts";
+import { limits } from "../../limits.ts";
 import { compose, reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import { isPreview } from "../stream/followed.ts";
@@ -48,7 +49,7 @@ export function bareMessage(draft: Draft, now: number): Message {
 /** Adds the parts that only some destinations show. The others need not store them. */
 function withShownParts(message: Message, draft: Draft): Message {
   const { config } = draft.rule;
-  const remedies = traitsOf(config.type).keepsRow ? draft.rollout.remedies : undefined;
+  const remedies = traitsOf(config.type).keepsRow ? draft.rollout.remedies?.slice(0, limits.namesInDescriptionMax) : undefined;
   const namesApps = isWebhook(config) ? config.format === "template" : isPreview(draft.stream.identity.subject);
   return {
     ...message,

@@ -64,7 +64,7 @@ function presentOfBundle(history: RolloutHistory, stage: Stage): StagePresent {
   const { total } = current.clusters;
   const known = { unseenSinceMs, present: present && present.ready === present.total ? { ready: total, total } : undefined };
   if (current.state !== "deployed") return { ...known, trouble };
-  if (unreadyCause !== undefined) return { ...known, state: "unready", trouble: unreadyCause };
+  if (unreadyCause !== undefined) return { unseenSinceMs, state: "unready", trouble: unreadyCause };
   const isBehindFleet = trouble !== undefined && (state === "behind" || state === "unready");
   if (isBehindFleet && !hasUnwellBundle(whole)) return { ...known, state: "behind", trouble };
   // A Job that fails keeps every bundle from the new commit.

@@ -41,11 +41,12 @@ function asSetInValues<Image extends Pick<Version, "name">>(images: readonly Ima
   return images.map((it) => ({ ...it, name: it.name || (record ? taggedNameOf(record) : ""), isSetInValues: true as const }));
 }
 
-/** The default of a shared chart is a placeholder, such as nginx. One that is named like the app may only get another registry. */
-function taggedNameOf({ name, releaseName, taggedImage }: BundleRecord): string {
+/** The default of a shared chart is a placeholder, such as nginx. One that is named like the app or the chart may only get another registry. */
+function taggedNameOf({ name, releaseName, taggedImage, versions = {} }: BundleRecord): string {
   if (taggedImage?.isDefault !== true) return taggedImage?.name ?? "";
   const short = shortImageName(taggedImage.name);
-  return short === releaseName || `-${name}`.endsWith(`-${short}`) ? short : "";
+  const charts = Object.values(versions).flatMap((all) => all.filter((it) => it.kind === "chart").map((it) => it.name));
+  return [releaseName, ...charts].includes(short) || `-${name}`.endsWith(`-${short}`) ? short : "";
 }
 
 /** Sorted by name, because the order of Fleet's objects differs after a restart, and must not cost a write. */
