@@ -19,6 +19,7 @@ const rested = (rows: readonly string[]): Rested => ({
   merges: [1, 2, 3].map((number) => ({ number, ms: 0, before: trees[number - 1]!, after: trees[number]! })),
   runs: [{ app: "cart", values: trees[3]!, isHealthy: true, fromMs: 1, untilMs: 2 }],
   modified: new Set(),
+  verdictOf: () => "",
   rowOf: (number) => rows[number - 1]!,
   placesOf: (number) => [number === 1 ? "cart | reverted" : "cart | runs"],
   apps: [],
@@ -33,4 +34,11 @@ test.each([
 ])("the judge objects if #%i reads %j", (number, row, finding) => {
   expect(judgeBundles(rested(right))).toEqual([]);
   expect(judgeBundles(rested(right.with(number - 1, row))).join()).toContain(finding);
+});
+
+test.each([
+  ["✅ cart 9 is deployed to 2 clusters", "cart 9 never ran"],
+  ["✅ cart and pay are deployed to 2 clusters", "names pay"],
+])("the judge objects to the first line %j", (line, finding) => {
+  expect(judgeBundles({ ...rested(right), verdictOf: () => line }).join()).toContain(finding);
 });

@@ -36,6 +36,8 @@ export interface Rested {
   readonly modified: ReadonlySet<string>;
   /** "" if it has no comment. */
   readonly rowOf: (number: number) => string;
+  /** The first line of its comment. */
+  readonly verdictOf: (number: number) => string;
   /** `app | state`, from `status --pull-request`. */
   readonly placesOf: (number: number) => readonly string[];
   /** `app | version | state | title`, from `status`. */
@@ -52,7 +54,9 @@ const isBroken = (app: string, values: Values) => [...values].some(([key, it]) =
 export function judgeBundles(rested: Rested): readonly string[] {
   const ofMerges = rested.merges.flatMap((merge) => {
     const it = caseOf(merge, rested);
-    return [...overclaimed(it), ...misnamed(it), ...denied(it)].map((text) => `#${merge.number} "${it.row}": ${text}`);
+    return [...overclaimed(it), ...miscalled(it), ...misnamed(it), ...denied(it)].map(
+      (text) => `#${merge.number} "${it.row}": ${text}`,
+    );
   });
   return [...ofMerges, ...misshown(rested)];
 }
@@ -103,6 +107,17 @@ function* overclaimed(it: Case): Iterable<string> {
     if (state === "runs" && (!it.ranIn(app) || (isWell && lost.some((key) => appOf(key) === app))))
       yield `false green: status says that it runs in ${app}`;
     if (state === "failed" && !it.mayHaveFailed) yield `blame: status says that it failed in ${app}`;
+  }
+}
+
+/** A first line that says "deployed" names only the pull request's own apps, in versions that have run well since its merge. */
+function* miscalled({ verdictOf, number, apps, runs, ms }: Case): Iterable<string> {
+  const [, subjects] = /^✅ (.*?) (?:is|are|was|were) deployed to/.exec(verdictOf(number)) ?? [];
+  for (const [app = "", version] of subjects?.split(/, | and /).map((it) => it.split(" ")) ?? []) {
+    const isItsImage = ([key, value]: [string, unknown]) => appOf(key) === app && String(value).endsWith(`:${version}`);
+    const hasRun = runs.some((it) => it.app === app && it.isHealthy && it.untilMs >= ms && [...it.values].some(isItsImage));
+    if (!apps.includes(app)) yield `its first line names ${app}`;
+    else if (version !== undefined && !hasRun) yield `false green: ${app} ${version} never ran`;
   }
 }
 

@@ -3,6 +3,7 @@ import { Dice } from "../../simulator/simulation/dice.ts";
 import { columnsOf } from "../samples/ask-history.ts";
 import { bundles, type Estate, startEstate } from "./estate.ts";
 import { judgeBundles, type Merge, type Run, type Values, valuesOf } from "./judge.ts";
+import { verdictOf } from "../../simulator/world/comment-table.ts";
 
 const apps = ["cart", "pay", "wiki"];
 const features = ["ingress", "metrics", "cache"];
@@ -100,8 +101,9 @@ async function watch(
   }
 }
 
-function saidIn({ rows, status }: Estate) {
+function saidIn({ rows, comment, status }: Estate) {
   return {
+    verdictOf: (number: number) => verdictOf(comment(number)),
     rowOf: (number: number) => rows(number).join(),
     placesOf: (pullRequest: number) => columnsOf(status({ pullRequest }), "APP", "STATE"),
     apps: columnsOf(status(), "APP", "VERSION", "STATE", "TITLE"),
