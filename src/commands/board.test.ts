@@ -135,7 +135,7 @@ describe("the clusters of the current rollout", () => {
     await rollOut("modified");
     const [answer] = await Promise.all([clustersOf("canary"), clustersOf("canary")]);
     const clusters = [{ name: "c0", status: "ready", waitsFor: [] }];
-    expect(answer).toEqual({ commit, verdict: "deployed; clusters: 1/1 ready", notes: [], clusters });
+    expect(answer).toEqual({ commit, verdict: "deployed; clusters: 1/1 ready", notes: [], remedies: [], clusters });
     const lists = kubernetes.requests.filter((it) => it.verb === "list" && it.plural === "bundledeployments");
     expect(lists.map((it) => decodeURIComponent(it.path))).toEqual([having(/repo-name=shop/)]);
   });

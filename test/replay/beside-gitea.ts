@@ -29,7 +29,18 @@ const notificationFile = (name: string) => (name === "slack" ? slackRecipe : fil
 /** Replays a recording of test/recordings/beside-gitea with the Notification "deployments", and those in `also`. */
 export async function besideGitea(
   name: string,
-  ...also: readonly ("audit" | "history" | "targets" | "promotion" | "grace" | "stages" | "slack" | "divided" | "pager")[]
+  ...also: readonly (
+    | "audit"
+    | "history"
+    | "targets"
+    | "promotion"
+    | "grace"
+    | "stages"
+    | "slack"
+    | "divided"
+    | "pager"
+    | "brief"
+  )[]
 ): Promise<BesideGitea> {
   const recorded = await readRecording(fileOf(`${name}.jsonl.gz`));
   const recording = name === "over" ? await withFiles(recorded, fileOf(`${name}.commits.jsonl`)) : recorded;

@@ -19,3 +19,14 @@ test("canary: staging comes first with its bundle, and production has no changes
   expect(bodiesOf(played).at(-1)).toContain("\n### ✅ canary is deployed to staging\n");
   expect(bodiesOf(played).join()).not.toContain("not changed");
 });
+
+test("over: with stages, the first text of a comment is complete, and the chat does not take dev's overlay for a change of prod", async () => {
+  const played = await besideGitea("over", "divided", "brief");
+  expect(played.versions[2]?.[0]?.join()).toMatch(/dev \| ✅.*test \| ✅.*prod \| ✅/);
+  const texts = played.requests.flatMap((it) => (it.request.body as { text?: string }).text ?? []);
+  expect(texts.filter((it) => it.endsWith("1.1.0 on dev")).sort()).toEqual([
+    "✅ over 1.0.0 → 1.1.0 is deployed to dev · 1.1.0 on dev",
+    "➖ over 1.0.0 has no changes in prod · 1.1.0 on dev",
+    "➖ over 1.0.0 has no changes in test · 1.1.0 on dev",
+  ]);
+});

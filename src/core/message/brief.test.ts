@@ -32,3 +32,8 @@ test("a push links to its commit, and many pull requests to their comparison", (
   expect(linksOf(100).slice(3)).toMatchObject([{ title: "and 97 more", url: expect.stringContaining("/compare/") as string }]);
   expect(briefOf(sample).apps).toEqual([{ name: "web", before: "2.4.0", after: "2.4.1" }]);
 });
+
+test("an app is not said to be on the clusters of its neighbours", () => {
+  const apps = { commit: "", listed: [{ name: "web" }], counts: { ready: 2, total: 2 } };
+  expect(briefOf(sampleMessage("GitRepoReady", { apps })).headline).toBe("✅ web is deployed to 2 clusters (shop)");
+});

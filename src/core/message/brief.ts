@@ -52,7 +52,9 @@ export function briefOf(message: Message): Brief {
 }
 
 function headlineOf(message: Message, { icon, verb, count, rest = "", apps, more, stage }: Verdict & AppsInStage): string {
-  const clusters = count === 0 ? "" : (message.apps?.cluster ?? clustersText(count, message.rollout.clusters.total));
+  // Several GitRepos may have this bundle, and without a stage only their names tell them apart.
+  const ofGitRepo = message.apps?.counts === undefined ? "" : ` (${message.gitRepo.name})`;
+  const clusters = count === 0 ? "" : (message.apps?.cluster ?? clustersText(count, countsOf(message).total) + ofGitRepo);
   const places = [stage || clusters].filter(Boolean);
   // Trouble that comes later is about the version that runs, and not about the step to it.
   const isLater = message.event === "GitRepoDegraded" || message.rollout.failure?.isDrift === true;
@@ -65,25 +67,33 @@ function headlineOf(message: Message, { icon, verb, count, rest = "", apps, more
   return `${icon} ${statement}${isBare ? ` (${shortSha(message.commit)})` : ""}${rest}`;
 }
 
+function countsOf({ apps, rollout }: Message) {
+  return apps?.counts ?? rollout.clusters;
+}
+
 /** undefined for an event that is not about a rollout. */
 function verdictOf(message: Message): Verdict | undefined {
   const { event, rollout, endsFailure } = message;
-  const { ready, total } = rollout.clusters;
+  const { ready, total } = countsOf(message);
   if (event === "GitRepoDeploying") return { icon: "⏳", verb: "is on the way to", count: total };
-  if (event === "GitRepoWaiting") return { icon: "⏳", verb: "is not yet deployed to", count: total, cause: progress(rollout) };
+  if (event === "GitRepoWaiting")
+    return { icon: "⏳", verb: "is not yet deployed to", count: total - ready, cause: progress(rollout) };
   if (event === "GitRepoFailed" || event === "GitRepoDegraded") return troubleOf(message);
   const success = { count: ready, rest: `${offlineText(rollout)}${endsFailure === true ? "; the failure is over" : ""}` };
   if (event === "GitRepoRolledBack")
     return { ...success, icon: "↩️", verb: "was rolled back in", rest: ` to ${shortSha(message.rolledBackTo)}${success.rest}` };
   if (event !== "GitRepoReady") return undefined;
-  if (total === 0 && message.apps?.listed[0]?.isRemoved !== true) return { ...success, icon: "🗑️", verb: "has no clusters in" };
-  if (rollout.changed || endsFailure === true) return { ...success, icon: "✅", verb: "is deployed to" };
+  if (rollout.clusters.total === 0 && message.apps?.listed[0]?.isRemoved !== true)
+    return { ...success, icon: "🗑️", verb: "has no clusters in" };
+  const isChanged =
+    rollout.changed && (message.apps?.isUnchanged !== true || message.apps.listed.some((it) => it.before !== undefined));
+  if (isChanged || endsFailure === true) return { ...success, icon: "✅", verb: "is deployed to" };
   return { ...success, icon: "➖", verb: "has no changes in" };
 }
 
 function troubleOf(message: Message): Verdict {
   const { event, rollout, blamed } = message;
-  const count = rollout.clusters.failed;
+  const count = Math.min(rollout.clusters.failed, countsOf(message).total);
   const cause = event === "GitRepoDegraded" ? degradedSentence(rollout) : failureSentence(rollout);
   if (rollout.failure?.isDrift === true) return { icon: "⚠️", verb: "was changed outside git in", count, cause };
   if (event === "GitRepoDegraded") return { icon: "❌", verb: "is no longer healthy in", count, cause };

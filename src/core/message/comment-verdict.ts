@@ -113,8 +113,10 @@ function isOfChange({ state, remarks }: CommentRow): boolean {
 }
 
 /** "" if no cluster is concerned, as when Fleet cannot apply the commit. */
-function clustersOf({ state, isDrift, failed, ready, total, apps }: CommentRow): string {
-  const count = state === "failed" && isDrift !== true ? failed : state === "deployed" ? ready : total;
+function clustersOf(row: CommentRow): string {
+  const { state, isDrift, failed, ready, total, apps } = row;
+  const concerned = waitOf(row) === undefined ? total : total - ready;
+  const count = state === "failed" && isDrift !== true ? failed : state === "deployed" ? ready : concerned;
   return count === 0 ? "" : (total === 1 && apps?.cluster) || clustersText(count, total);
 }
 

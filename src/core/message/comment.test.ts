@@ -98,7 +98,7 @@ describe("the default comment", () => {
   test("what a row waits for stands below the first line", () => {
     const body = commentBody({
       marker,
-      rows: [row({ state: "inProgress", headline: "Waiting: 0/3 clusters ready, 3 offline" })],
+      rows: [row({ state: "inProgress", ready: 0, headline: "Waiting: 0/3 clusters ready, 3 offline" })],
     });
     expect(body).toContain("is not yet deployed to 3 clusters\n\n> 0/3 clusters ready, 3 offline\n");
   });

@@ -2,7 +2,7 @@ import { shortNaming } from "../fleet/bundle-name.ts";
 import { shortImageName, type Version } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import type { BundleChange, Changes } from "./bundle-changes.ts";
-import type { BundleFacts, Rollout } from "./rollout.ts";
+import type { BundleFacts, ClusterCounts, Rollout } from "./rollout.ts";
 
 /** The apps that a first line names. All texts are untrusted. */
 export interface NamedApps {
@@ -14,8 +14,12 @@ export interface NamedApps {
   readonly more?: number | undefined;
   /** The GitRepo's label for its stage. */
   readonly stage?: string | undefined;
-  /** Set if the apps are on one cluster alone. */
+  /** Set if the target has one cluster. */
   readonly cluster?: string | undefined;
+  /** Only in a message about some of several bundles, whose rollout counts the clusters of all. */
+  readonly counts?: Pick<ClusterCounts, "ready" | "total"> | undefined;
+  /** Only in a message: set if Fleet's ids have changed, but no file that the target's clusters read. */
+  readonly isUnchanged?: true | undefined;
 }
 
 export interface NamedApp {

@@ -29,10 +29,10 @@ export const briefSchema = z
           after: z.string().describe('The version with this commit: `2.4.1`, `redis 7.4`, `1.4 (set in values)`; "" if unknown'),
         }),
       )
-      .describe("The first 3 apps that fail, or else that the rollout changes"),
+      .describe(
+        "The first 3 apps that fail, or else that the rollout changes. Outside a webhook with format: template, only the GitRepo",
+      ),
     stage: z.string().describe('The target, or the stage in the GitRepo\'s label or name; "" if there is none'),
   })
-  .describe(
-    "The message as people read it, in plain and untrusted text. Only a webhook with format: template gets apps and versions",
-  );
+  .describe("The message as people read it, in plain and untrusted text");
 export type Brief = z.infer<typeof briefSchema>;

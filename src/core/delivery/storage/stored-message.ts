@@ -36,6 +36,8 @@ export const storedApps = z.object({
   more: number.optional(),
   stage: text.optional(),
   cluster: text.optional(),
+  counts: z.object({ ready: number, total: number }).optional(),
+  isUnchanged: z.literal(true).optional(),
 } satisfies Shape<NamedApps>);
 
 export const storedEntryState = z.object({

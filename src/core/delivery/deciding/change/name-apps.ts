@@ -1,7 +1,7 @@
 import { isSameValue } from "../../../fleet/same-record.ts";
 import type { Message } from "../../../message/message.ts";
 import { stageLabelsOf } from "../../../message/placement.ts";
-import { hasLeft, isOpen, type Ledger, withEntries } from "../../../pull-requests/ledger.ts";
+import { type Ledger, changesNoBundle, hasLeft, isOpen, withEntries } from "../../../pull-requests/ledger.ts";
 import { bundlesWithFiles } from "../../../pull-requests/ties.ts";
 import type { Changes } from "../../../rollout/bundle-changes.ts";
 import { type NamedApps, namedApps } from "../../../rollout/named-apps.ts";
@@ -14,15 +14,29 @@ type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
 /** The apps that a message is about: those that fail, or else those that its rollout changes. */
 export function appsOfMessage({ rollout: { changes } }: Message, sources: Sources): NamedApps {
-  const failing = sources.rollout.phase === "failed" ? failingBundles(sources.rollout) : [];
-  if (failing.length > 0) return appsOf({ bundles: failing, changes }, sources);
+  const { rollout, ledger } = sources;
+  const failing = rollout.phase === "failed" ? failingBundles(rollout) : [];
+  const { bundles, count } = failing.length > 0 ? { bundles: failing, count: failing.length } : changedBundles(rollout, changes);
+  const isPart = rollout.bundles > 1 && bundles.length > 0 && bundles.length === count;
+  const counts = isPart ? rollout.targetBundles?.countsOf(bundles) : undefined;
+  const arrived = ledger.entries.filter(
+    (it) => it.impact === "own" && (isOpen(it.state) || it.state.commit === rollout.key.commit),
+  );
+  return {
+    ...appsOf({ bundles, count, changes }, sources),
+    ...(counts && { counts: { ready: counts.ready, total: counts.total } }),
+    ...(arrived.length > 0 && arrived.every(changesNoBundle) && { isUnchanged: true }),
+  };
+}
+
+/** Fleet's ids show the first changes before `changes` are known. */
+function changedBundles({ targetBundles }: Rollout, changes: Changes | undefined): { bundles: readonly string[]; count: number } {
   if (changes === undefined) {
-    const moving = [...(sources.rollout.targetBundles?.byName ?? [])].flatMap(([name, it]) => (it.isChanged ? name : []));
-    return appsOf({ bundles: moving, changes }, sources);
+    const bundles = [...(targetBundles?.byName ?? [])].flatMap(([name, it]) => (it.isChanged ? name : []));
+    return { bundles, count: bundles.length };
   }
   const { added, changed, removed, addedCount, changedCount, removedCount } = changes;
-  const bundles = [...added, ...changed, ...removed].map((it) => it.name);
-  return appsOf({ bundles, count: addedCount + changedCount + removedCount, changes }, sources);
+  return { bundles: [...added, ...changed, ...removed].map((it) => it.name), count: addedCount + changedCount + removedCount };
 }
 
 /** Notes the apps of each pull request until it has its outcome. `before` is the ledger before this pass. */
