@@ -86,18 +86,18 @@ test.concurrent("merges, a failure and its revert are reported", async () => {
   await hears("GitRepoReady first");
   for (const [index, method] of (["merge", "squash", "rebase"] as const).entries()) {
     await shows(await merge(method, method), deployed);
-    await says(index + 1, /Deployed/);
+    await says(index + 1, /✅ shop (is|was) deployed/);
     await hears(`GitRepoReady ${method}`);
   }
   const broken = await merge("broken", "squash", refused);
   await shows(broken, /^failure .*field is immutable/);
-  await says(4, /Failed/);
+  await says(4, /❌ shop failed/);
   await hears("GitRepoFailed broken");
   await shop.git.createBranch("undo", broken);
   await shop.git.revert(broken, { branch: "undo" });
   shas["revert"] = await shop.merge(await shop.openPullRequest("undo", "Undo"));
   await shows(shas["revert"], deployed);
-  await says(4, /Reverted by #\W?5/);
+  await says(4, /was reverted .* by #\W?5/);
   await shows(broken, /^failure/);
   await hears("GitRepoReady revert");
 });
@@ -128,10 +128,10 @@ test.concurrent("the same process reports a merge and its rollback to a simulate
   await git.commit({ "app/more.yaml": "" }, { branch: "more", parents: [first] });
   const merged = await deploy(await server.merge(await server.openPullRequest("more", "More"), "merge"));
   const notes = () => project.mergeRequest(1).notes.map((it) => it.body);
-  await vi.waitFor(() => expect(notes()).toEqual([expect.stringContaining("Deployed")]), soon);
+  await vi.waitFor(() => expect(notes()).toEqual([expect.stringContaining("is deployed")]), soon);
   world.fleet.setRevision("lab", first);
   await vi.waitFor(() => {
-    expect(notes()).toEqual([expect.stringContaining("Rolled back")]);
+    expect(notes()).toEqual([expect.stringContaining("was rolled back")]);
     expect(project.deployments).toMatchObject([first, merged, first].map((sha) => ({ sha, status: "success" })));
     expect(project.jobs.filter((it) => !it.retried)).toMatchObject([
       { sha: first, status: "success" },
@@ -164,11 +164,11 @@ test.concurrent("Gitea merges into production only once the gate has passed", as
 test("a rollback and a force-push are reported", async () => {
   world.fleet.setRevision("shop", shas["squash"]!);
   await shows(shas["revert"], /^failure Rolled back/);
-  await says(3, /Rolled back/);
+  await says(3, /was rolled back/);
   await hears("GitRepoRolledBack revert");
   world.fleet.setRevision("shop", "");
   await shows(shas["revert"], /^success/);
-  await says(3, /Deployed/);
+  await says(3, /✅ shop (is|was) deployed/);
   await hears("GitRepoReady revert");
   shas["forced"] = await shop.git.commit({ "app/forced.yaml": "" }, { parents: [shas["squash"]!] });
   await shop.push();
@@ -206,7 +206,7 @@ test("a failover after kill -9 and an outage of Gitea lose nothing", async ({ on
   await shows(await merge("killed", "merge"), /^pending/);
   await holder.kill();
   world.fleet.setClusterOnline("lisbon", true);
-  await says(6, /Deployed/);
+  await says(6, /✅ shop (is|was) deployed/);
   await shows(shas["killed"], deployed);
   await hears("GitRepoReady killed");
   const sha = await merge("outage", "squash");
@@ -214,7 +214,7 @@ test("a failover after kill -9 and an outage of Gitea lose nothing", async ({ on
   await expect.poll(() => world.fleet.isTrue("shop", shop.trees.get(sha)!), soon).toBe(true);
   await world.gitea.resume();
   await shows(sha, deployed);
-  await says(7, /Deployed/);
+  await says(7, /✅ shop (is|was) deployed/);
 });
 
 test("the next process closes that issue on the recovery: one issue, closed once", async () => {
