@@ -1,4 +1,4 @@
-import { stageWordIn, unknownPlace, wordsOf } from "../../core/fleet/stage-words.ts";
+import { stagePlaceOf, stageWordIn, wordsOf } from "../../core/fleet/stage-words.ts";
 
 interface Staged {
   readonly name: string;
@@ -61,7 +61,7 @@ export function tablesOf<App extends Staged>(apps: readonly App[]): readonly Tab
 /** The columns of both, in the order of both; none if they share none, disagree on the order, or are too many. */
 function merged(one: readonly Column[], other: readonly Column[]): readonly Column[] {
   const [left, right, all] = [[...one], [...other], [] as Column[]];
-  const placeOf = ({ title }: Column) => stageWordIn(wordsOf(title))?.place ?? unknownPlace;
+  const placeOf = ({ title }: Column) => stagePlaceOf(title);
   while (left[0] !== undefined && right[0] !== undefined) {
     const [ours, theirs] = [left[0], right[0]];
     const [oursWaits, theirsWaits] = [right.some((it) => it.key === ours.key), left.some((it) => it.key === theirs.key)];

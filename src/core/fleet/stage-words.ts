@@ -54,6 +54,11 @@ export function stageWordIn(words: readonly string[]): StageWord | undefined {
   return found.sort((one, other) => weight(other) - weight(one))[0];
 }
 
+/** Where the stage in a name stands in the usual order. */
+export function stagePlaceOf(name: string): number {
+  return stageWordIn(wordsOf(name))?.place ?? unknownPlace;
+}
+
 function withoutRegions(words: readonly string[]): readonly string[] {
   const first = words.findIndex((it) => !region.test(it));
   return first === -1 ? [] : words.slice(first);

@@ -1,4 +1,3 @@
-import { rewordForHelmOp } from "../fleet/helm-op.ts";
 import { valuesRemark } from "../fleet/values-remark.ts";
 import type { PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
@@ -12,9 +11,9 @@ import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { offlineText, progress } from "./progress.ts";
-import { type Sentence, writeSentence } from "./sentence.ts";
-import { standingOpening, withoutBlame } from "./standing-failure.ts";
-import { summary } from "./summary.ts";
+import type { Sentence } from "./sentence.ts";
+import { failedCommit, withoutBlame } from "./standing-failure.ts";
+import { asReason, summary } from "./summary.ts";
 
 interface Verdict {
   readonly icon: string;
@@ -34,8 +33,7 @@ export function briefOf(message: Message): Brief {
   const verdict = verdictOf(message);
   const line = verdict === undefined ? summary(message) : headlineOf(message, { ...verdict, ...named });
   const headline = installation === "" ? line : `${installation}: ${line}`;
-  const sentence = verdict?.cause && { ...verdict.cause, opening: rewordForHelmOp(gitRepo.name, verdict.cause.opening) };
-  const cause = sentence === undefined ? "" : writeSentence(sentence, limits.summaryMax);
+  const cause = verdict?.cause === undefined ? "" : asReason(message, verdict.cause).reason;
   const changes = verdict === undefined ? [] : changesOf(message);
   return {
     headline,
@@ -92,13 +90,12 @@ function verdictOf(message: Message): Verdict | undefined {
 }
 
 function troubleOf(message: Message): Verdict {
-  const { event, rollout, blamed } = message;
+  const { event, rollout } = message;
   const count = Math.min(rollout.clusters.failed, countsOf(message).total);
   const cause = event === "GitRepoDegraded" ? degradedSentence(rollout) : failureSentence(rollout);
   if (rollout.failure?.isDrift === true) return { icon: "⚠️", verb: "was changed outside git in", count, cause };
   if (event === "GitRepoDegraded") return { icon: "❌", verb: "is no longer healthy in", count, cause };
-  const isOwn = standingOpening(message) === "" || blamed?.includes(rollout.failure?.causeCommit ?? "") === true;
-  if (isOwn) return { icon: "❌", verb: "failed in", count, cause };
+  if (failedCommit(message) !== undefined) return { icon: "❌", verb: "failed in", count, cause };
   return { icon: "⚠️", verb: "is failing in", count, cause: withoutBlame(message, cause) };
 }
 

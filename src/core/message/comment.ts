@@ -1,4 +1,4 @@
-import { stageWordIn, unknownPlace, wordsOf } from "../fleet/stage-words.ts";
+import { stagePlaceOf } from "../fleet/stage-words.ts";
 import { limits } from "../limits.ts";
 import { causeNotes, folded, neighbourNotes } from "./comment-cause.ts";
 import { changeLists } from "./comment-changes.ts";
@@ -110,7 +110,7 @@ export function inOrder(rows: readonly CommentRow[], targets: readonly string[] 
 
 /** Puts `shop-staging` before `shop-prod`. */
 function inStageOrder(rows: readonly CommentRow[]): CommentRow[] {
-  const placeOf = (row: CommentRow) => stageWordIn(wordsOf(row.apps?.stage ?? gitRepoName(row)))?.place ?? unknownPlace;
+  const placeOf = (row: CommentRow) => stagePlaceOf(row.apps?.stage ?? gitRepoName(row));
   return [...Map.groupBy(rows, placeOf)].sort(([one], [other]) => one - other).flatMap(([, same]) => same);
 }
 

@@ -13,6 +13,12 @@ export function standingOpening({ rollout: { failure, changed, applied }, blamed
   return changed ? `Change deployed; other parts failing ${since}` : `No changes; failing ${since}`;
 }
 
+/** The commit whose own failure the message reports; undefined if it only meets an older one. */
+export function failedCommit(message: Message): string | undefined {
+  const { rollout, commit, blamed = [] } = message;
+  return standingOpening(message) === "" ? commit : blamed.find((it) => it === rollout.failure?.causeCommit);
+}
+
 /** The sentence about a failure, changed so that it does not blame a commit for an older failure. */
 export function withoutBlame(message: Message, sentence: Sentence): Sentence {
   const opening = standingOpening(message);

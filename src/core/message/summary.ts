@@ -8,7 +8,7 @@ import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { countReady, offlineText, progress } from "./progress.ts";
-import { standingOpening, withoutBlame } from "./standing-failure.ts";
+import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 
 /**
@@ -44,9 +44,9 @@ function happened(message: Message): Sentence {
     case "GitRepoRemoved":
       return { opening: removed(message) };
     case "GitRepoDeploying":
-      return { opening: `deploying ${commit}`, ...reason(message, progress(rollout)) };
+      return { opening: `deploying ${commit}`, ...asReason(message, progress(rollout)) };
     case "GitRepoWaiting":
-      return { opening: `${commit} is still waiting`, ...reason(message, progress(rollout)) };
+      return { opening: `${commit} is still waiting`, ...asReason(message, progress(rollout)) };
     case "GitRepoReady":
       return {
         opening: rollout.changed
@@ -56,7 +56,7 @@ function happened(message: Message): Sentence {
     case "GitRepoFailed":
       return failed(message);
     case "GitRepoDegraded":
-      return { opening: `${commit} degraded`, ...reason(message, degradedSentence(rollout)) };
+      return { opening: `${commit} degraded`, ...asReason(message, degradedSentence(rollout)) };
     case "BundleDeployed":
       return { opening: `bundle ${bundleOn(message)} runs ${commit}` };
     case "BundleFailed":
@@ -95,12 +95,12 @@ function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string
 
 /** A failure that falls due after its commit was replaced is announced under that commit's name. */
 function failed(message: Message): Sentence {
-  const { rollout, commit, blamed = [] } = message;
+  const { rollout, commit } = message;
   const sentence = failureSentence(rollout);
-  if (rollout.failure?.isDrift === true) return { opening: `${shortSha(commit)} drifted`, ...reason(message, sentence) };
-  const own = standingOpening(message) === "" ? commit : blamed.find((it) => it === rollout.failure?.causeCommit);
-  if (own === undefined) return { opening: shortSha(commit), ...reason(message, withoutBlame(message, sentence)) };
-  return { opening: `${shortSha(own)} failed`, ...reason(message, sentence) };
+  if (rollout.failure?.isDrift === true) return { opening: `${shortSha(commit)} drifted`, ...asReason(message, sentence) };
+  const own = failedCommit(message);
+  if (own === undefined) return { opening: shortSha(commit), ...asReason(message, withoutBlame(message, sentence)) };
+  return { opening: `${shortSha(own)} failed`, ...asReason(message, sentence) };
 }
 
 /** `2026-11-23 at 12:01 UTC`. A message may be read much later, when "52 min ago" would no longer be true. */
@@ -124,6 +124,6 @@ function reasonOf({ rollout: { failure } }: Message): Pick<Sentence, "reason"> {
 }
 
 /** Uses a whole sentence as the `reason` of another sentence. */
-function reason({ gitRepo }: Message, sentence: Sentence): Pick<Sentence, "reason"> {
+export function asReason({ gitRepo }: Message, sentence: Sentence): { readonly reason: string } {
   return { reason: writeSentence({ ...sentence, opening: rewordForHelmOp(gitRepo.name, sentence.opening) }, limits.summaryMax) };
 }

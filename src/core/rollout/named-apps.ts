@@ -56,7 +56,9 @@ export function namedApps({ rollout, bundles, count, changes, labels, versionsOf
   const ofBundle = (bundle: string): NamedApp => {
     const found = targetBundles?.byName.get(bundle);
     const release = found?.record.releaseName;
-    const isTaken = all.some((it) => it !== found && (it.record.releaseName ?? shortNameOf(it.facts.name)) === release);
+    const isTaken =
+      release !== undefined &&
+      all.some((it) => it !== found && (it.record.releaseName ?? shortNameOf(it.facts.name)) === release);
     const name = (isTaken ? undefined : release) ?? shortNameOf(bundle);
     if (found === undefined || (found.isKnown && !found.isOnTarget)) return { name, isRemoved: true };
     const own = moved.filter((it) => it.name === bundle);

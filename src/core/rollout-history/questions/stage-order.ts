@@ -1,5 +1,5 @@
 import { type Source, commonWords, without, wordsOfBundle, wordsOfName } from "./same-app.ts";
-import { stageFolderOf, stageWordIn, unknownPlace, wordsOf } from "../../fleet/stage-words.ts";
+import { stageFolderOf, stagePlaceOf, stageWordIn, unknownPlace } from "../../fleet/stage-words.ts";
 
 /** A GitRepo of an app. Those with the same `step` get a change side by side, as the regions of production do. */
 export interface Placed<Member> {
@@ -40,17 +40,16 @@ function guessedPlace(
   { members, common, ofBundles }: { members: readonly Source[]; common: readonly string[]; ofBundles: readonly string[] },
 ): number {
   const { labels, paths = [], branch, namespace, repo } = source;
-  const placeIn = (name: string) => stageWordIn(wordsOf(name))?.place;
   const ownPaths = paths.filter((path) => members.some((it) => it.paths?.includes(path) !== true));
   const places = [
-    placeIn(labels?.stage ?? ""),
+    stagePlaceOf(labels?.stage ?? ""),
     stageWordIn(without(wordsOfName(source), common))?.place,
     ...ownPaths.map((it) => stageFolderOf(it)?.place),
     stageWordIn(without(wordsOfBundle(source), ofBundles))?.place,
     // A pin such as `v2-dev` changes with each promotion, and the order must not.
-    source.isPinned === true || members.every((it) => it.branch === branch) ? undefined : placeIn(branch),
-    members.every((it) => it.namespace === namespace) ? undefined : placeIn(namespace),
-    members.every((it) => it.repo === repo) ? undefined : placeIn(repo.split("/").at(-1) ?? ""),
+    source.isPinned === true || members.every((it) => it.branch === branch) ? undefined : stagePlaceOf(branch),
+    members.every((it) => it.namespace === namespace) ? undefined : stagePlaceOf(namespace),
+    members.every((it) => it.repo === repo) ? undefined : stagePlaceOf(repo.split("/").at(-1) ?? ""),
   ];
   return places.find((it) => it !== undefined && it !== unknownPlace) ?? unknownPlace;
 }

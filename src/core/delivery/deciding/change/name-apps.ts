@@ -68,6 +68,7 @@ function appsOf(
   sources: Sources,
 ): NamedApps {
   const { rollout } = sources;
-  const versions = (facts?: BundleFacts) => (facts ? versionsByBundle(sources)(facts) : (versionsOf(sources) ?? []));
+  const ofBundle = versionsByBundle(sources);
+  const versions = (facts?: BundleFacts) => (facts ? ofBundle(facts) : (versionsOf(sources) ?? []));
   return namedApps({ rollout, bundles, count, changes, labels: stageLabelsOf(rollout.gitRepo), versionsOf: versions });
 }
