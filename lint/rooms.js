@@ -36,6 +36,7 @@ const coreRooms = [
   "delivery/step.ts",
   "group",
   "shards",
+  "workloads",
   "state",
   "follow",
   "news",

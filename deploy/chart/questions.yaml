@@ -52,6 +52,11 @@ questions:
     label: Use only the Secrets that have the label signalman.dev/secret=true
     description: Without it, an editor of Notifications can have most Secrets of that namespace sent to any address.
     type: boolean
+  - variable: workloads.rancherUrl
+    group: Workloads
+    label: Address of this Rancher
+    description: A failure then links to its workload. To name the cause from its Pods too, set the other values of workloads in the YAML.
+    type: string
   - variable: board.enabled
     group: Board
     label: Run the board, with an entry in Rancher's menu

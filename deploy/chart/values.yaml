@@ -55,6 +55,16 @@ secrets:
   # true: Notifications can use only the Secrets that have the label signalman.dev/secret=true.
   requireLabel: false
 
+# Read-only access to downstream clusters, for the causes that Pods show and the images that run: docs/guide/workloads.md.
+workloads:
+  # The workspaces whose clusters may be read, such as [fleet-default].
+  workspaces: []
+  # Such as https://rancher.example.com. Without a Secret below, failures only link to their workload there.
+  rancherUrl: ""
+  # Set one of these Secrets in the release's namespace. The first has the key `token`, the second the key `kubeconfig`.
+  rancherTokenSecretName: ""
+  kubeconfigSecretName: ""
+
 egress:
   # true: webhooks to private addresses are refused too.
   strict: false

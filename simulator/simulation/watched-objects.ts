@@ -54,6 +54,10 @@ export class WatchedObjects implements FleetObjects {
     return [...this.#objects.values()].find((it) => it.kind === "GitRepo" && it.metadata.name === gitRepo)?.metadata.uid ?? "";
   }
 
+  find(kind: FleetObjectKind, identity: { namespace: string; name: string }): KubernetesObject | undefined {
+    return this.#objects.get(keyOf(kind, identity));
+  }
+
   put(kind: FleetObjectKind, object: WrittenObject): KubernetesObject {
     const key = keyOf(kind, object);
     const current = this.#objects.get(key);

@@ -34,8 +34,10 @@ const everywhere = /^Deployed to 3\/3 clusters$/;
 
 /**
  * The story that `demo` plays: a first deployment, a pull request, two quick commits while a cluster is offline, a rollback and
- * the way back, a force-push while the webhook's receiver is down, a broken pull request and its revert, and a cluster that is
- * away for long. During the outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
+ * the way back, a force-push while the webhook's receiver is down, a broken pull request and its revert, a wrong tag, and a
+ * cluster that is away for long.
+ *
+ * During the outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
  */
 export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | null }): readonly StoryStep[] {
   const none = { number: 0, sha: "", headSha: "" };
@@ -48,6 +50,7 @@ export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | n
     ...forcePush(known, crash),
     gateStep,
     ...failure(known),
+    ...wrongTag(),
     ...clusterAway(),
   ];
 }
@@ -107,6 +110,31 @@ function failure(known: Known): readonly StoryStep[] {
           expectStatus(sha, "success", /3\/3 clusters/),
           expectComment(broken.number, new RegExp(`was reverted .* by #${number}`)),
           expectStatus(broken.headSha, "failure", new RegExp(`^Reverted by #${number}$`)),
+          expectEvent("GitRepoReady", sha),
+        ];
+      },
+    },
+  ];
+}
+
+function wrongTag(): readonly StoryStep[] {
+  const cart = (tag: string) => ({ "cart/deployment.yaml": workload("cart", `ghcr.io/acme/cart:${tag}`) });
+  const cause = /1\.8\.l cannot be pulled: not found \(seen on \w+\)/;
+  return [
+    {
+      title: "A tag has a typo. Fleet says only that Pods are not ready; after 15 s Signalman reads the cause from one cluster",
+      act: async (world) => {
+        const { number, sha } = await world.mergeChange("Update cart", cart("1.8.l"));
+        return [expectStatus(sha, "pending", cause), expectComment(number, cause)];
+      },
+    },
+    {
+      title: "The tag is corrected",
+      act: async (world) => {
+        const { number, sha } = await world.mergeChange("Correct the tag of cart", cart("1.8.1"));
+        return [
+          expectStatus(sha, "success", everywhere),
+          expectComment(number, /✅ cart 1.8.1 is deployed/),
           expectEvent("GitRepoReady", sha),
         ];
       },

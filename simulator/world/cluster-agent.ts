@@ -13,6 +13,7 @@ import {
 } from "./fleet-model.ts";
 import type { FleetTimings } from "./fleet-timings.ts";
 import type { LiveContent } from "./live-contents.ts";
+import { type ManifestWorkload, manifestWorkloads } from "./manifest-workloads.ts";
 
 /**
  * One pass of a cluster's agent over one BundleDeployment.
@@ -93,7 +94,10 @@ function report(
     ...monitored(deployment, nowMs, isLate ? { ...live, isHealthy: true } : live),
     appliedDeploymentID: deploymentID,
     release: `${namespace}/${name}:${release}`,
-    resources: [{ apiVersion: "v1", createdAt: timestamp(nowMs), kind: "ConfigMap", name: resourceName(deployment), namespace }],
+    resources: [
+      { apiVersion: "v1", createdAt: timestamp(nowMs), kind: "ConfigMap", name: resourceName(deployment), namespace },
+      ...workloadsOf(deployment),
+    ],
     syncGeneration: deployment.spec.forceSyncGeneration,
   });
   if (isLate) noticeLater(context, deployment);
@@ -158,9 +162,10 @@ function monitored(deployment: BundleDeploymentState, nowMs: number, live: LiveC
   const problem = "message" in outcome ? outcome.message : "Available: 0/1";
   const summary = { message: [problem], state: "in-progress", transitioning: true };
   const patch = JSON.stringify({ data: { value: spec.content.manifest.slice(0, 40) } });
+  const [unready = { apiVersion: "apps/v1", kind: "Deployment", name: "web", namespace }] = workloadsOf(deployment);
   const text = isReady
     ? `configmap.v1 ${namespace}/${name} modified ${patch}`
-    : `deployment.apps ${namespace}/web [progressing] ${problem}`;
+    : `${unready.kind.toLowerCase()}.apps ${namespace}/${unready.name} [progressing] ${problem}`;
   const ready: ConditionChange =
     isReady && isWhole ? { type: "Ready", status: "True" } : { type: "Ready", status: "False", reason: "Error", message: text };
   return {
@@ -172,7 +177,7 @@ function monitored(deployment: BundleDeploymentState, nowMs: number, live: LiveC
     ]),
     modifiedStatus: isWhole ? undefined : [{ apiVersion: "v1", kind: "ConfigMap", name, namespace, patch }],
     nonModified: isWhole ? true : undefined,
-    nonReadyStatus: isReady ? undefined : [{ apiVersion: "apps/v1", kind: "Deployment", name: "web", namespace, summary }],
+    nonReadyStatus: isReady ? undefined : [{ ...unready, summary }],
     ready: isReady ? true : undefined,
     resourceCounts: { desiredReady: 1, ...(isReady ? { ready: 1 } : { notReady: 1 }) },
   };
@@ -190,4 +195,8 @@ function conditions(
 
 function resourceName({ bundle }: BundleDeploymentState): string {
   return `cm-${bundle.path}`.replaceAll("/", "-");
+}
+
+function workloadsOf({ bundle, spec }: BundleDeploymentState): readonly (ManifestWorkload & { readonly namespace: string })[] {
+  return manifestWorkloads(spec.content.manifest).map(({ image: _image, ...it }) => ({ ...it, namespace: bundle.gitRepo.name }));
 }

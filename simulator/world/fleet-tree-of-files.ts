@@ -1,5 +1,6 @@
 import { parse } from "yaml";
 import { sha256, type BundleContent, type BundleOutcome, type FleetTree } from "./fleet-content.ts";
+import { isMissingImage } from "./manifest-workloads.ts";
 
 const ok: BundleOutcome = { kind: "ok" };
 
@@ -10,7 +11,7 @@ const ok: BundleOutcome = { kind: "ok" };
  * - a `fleet.yaml` with an opened and never closed bracket: the Job fails;
  * - `kind: Nothing`, which no cluster knows: every cluster's apply fails;
  * - `selector: changed`, an immutable field: every apply fails with an error that no retry fixes;
- * - `image: nowhere/…`, which cannot be pulled: it is applied, and never becomes ready;
+ * - `image: nowhere/…` or a tag such as `2.4.l`, which cannot be pulled: it is applied, and never becomes ready;
  * - `image: slow/…`, which is no mistake: its Pods take about a minute to start.
  *
  * With `showsManifests`, a Bundle has its files as one text, so that their images can be read. Otherwise it has their hash.
@@ -52,7 +53,7 @@ function outcomeOf(fleetYaml: string, manifests: string): BundleOutcome {
   }
   if (/^\s*selector: changed$/m.test(manifests))
     return { kind: "applyFails", message: 'Deployment.apps "web" is invalid: spec.selector: field is immutable' };
-  if (/^\s*image: nowhere\//m.test(manifests)) return { kind: "neverReady", message: "Replicas: 0/1" };
+  if (manifests.match(/(?<=^\s*image: )\S+/gm)?.some(isMissingImage)) return { kind: "neverReady", message: "Replicas: 0/1" };
   if (/^\s*image: slow\//m.test(manifests)) return { kind: "startsSlowly", message: "Replicas: 0/1" };
   return ok;
 }

@@ -2,10 +2,12 @@ import { parseSourceName } from "../core/fleet/helm-op.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { readSettings } from "../settings/settings.ts";
 import { settingsTable } from "../settings/settings-table.ts";
+import { workloadSettings } from "../settings/workload-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { explainRules } from "./explain/explain-rules.ts";
 import { explanations, rolloutJson } from "./explain/explanation.ts";
 import { heldBackReports, heldBackText } from "./explain/held-back-reports.ts";
+import { readWorkloads } from "./explain/read-workloads.ts";
 import { rulesInForce } from "./explain/rules-in-force.ts";
 import { rulesJson, rulesText } from "./explain/rules-text.ts";
 import { unseenHead, unseenHeadJson, unseenHeadText } from "./explain/unseen-head.ts";
@@ -31,7 +33,9 @@ export function explain(invocation: Invocation): Promise<number> {
 
 /** The variables without which `explain` would read another cluster, or judge in another way. */
 const { kubeconfig, agentCheckinIntervalMs, repositoryPolicy } = settingsTable;
-const essential = new Set<string>([kubeconfig, agentCheckinIntervalMs, repositoryPolicy].map((it) => it.variable));
+const essential = new Set<string>(
+  [kubeconfig, agentCheckinIntervalMs, repositoryPolicy, ...Object.values(workloadSettings)].map((it) => it.variable),
+);
 
 /**
  * A terminal may have an APP_ID or a proxy that is meant for another program. If such a variable is unusable, `explain` goes on
@@ -73,9 +77,11 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
   const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
   const now = systemClock.now();
   const live = cluster.gitRepo({ namespace, name }, now);
-  const { rules, remarks } = await rulesInForce(client, { namespace, name, grants: settings.repositoryPolicy }, signal);
-  const verdicts = verdictsOf(rules, { cluster, live, now });
-  const whole = overall(verdicts, { cluster, live, now });
+  const { rules, remarks: ofRules } = await rulesInForce(client, { namespace, name, grants: settings.repositoryPolicy }, signal);
+  const snapshot = { cluster, live, now };
+  const { verdicts, remarks: ofWorkloads } = await readWorkloads(verdictsOf(rules, snapshot), snapshot, call);
+  const remarks = [...ofWorkloads, ...ofRules];
+  const whole = overall(verdicts, snapshot);
   const heldBack = heldBackReports(cluster.streams, live.view.gitRepo.uid);
   const unseen = asked.mayAskHost ? await unseenHead(live, rules, call) : null;
   const isOk = whole.phase === "ready";

@@ -1,4 +1,5 @@
 import { type DeliveryInput, dueMs as deliveryDueMs, dueEffects, take as takeDelivery } from "./delivery/step.ts";
+import { takeWorkloadAnswer } from "./judging/explain-judgements.ts";
 import { isOfCluster, reportClusters, touchClusters } from "./news/cluster-news.ts";
 import type { Note } from "./delivery/stream/effect.ts";
 import { isRefused } from "./delivery/storage/reported-failure.ts";
@@ -37,6 +38,7 @@ import { noteAnswer } from "./notification/applying/held-back.ts";
 import { takePush, touchGitRepos, touchRepository } from "./judging/wake-git-readers.ts";
 import { orphanStreams } from "./notification/applying/orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
+import type { WorkloadAnswer, WorkloadRead } from "./workloads/workload-reads.ts";
 
 /** The delay of the status after a Notification changed: short because its author is watching, but enough to batch changes. */
 const reportSoonMs = 500;
@@ -49,6 +51,7 @@ export type CoreInput =
   | { readonly kind: "synced"; readonly seesHelmOps?: boolean }
   | { readonly kind: "answered"; readonly inquiry: Inquiry; readonly answer: InquiryAnswer; readonly askedMs: number }
   | { readonly kind: "pushed"; readonly repository: Repository; readonly commits: readonly CommitNode[] }
+  | { readonly kind: "workloadsRead"; readonly read: WorkloadRead; readonly answer: WorkloadAnswer }
   | { readonly kind: "installed" }
   | { readonly kind: "watched"; readonly span: WatchedSpan }
   /** The system clock was set back, and `now` is this far ahead of it. */
@@ -80,6 +83,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   effects.push(...sweepOrphans(state.delivery, (it) => isInAnotherShard(state.handover, it), now));
   effects.push(...dueEffects(state.delivery, now));
   for (const inquiry of state.knownGit.takeDue(now)) effects.push({ kind: "ask", inquiry });
+  for (const read of state.workloads?.takeDue() ?? []) effects.push({ kind: "readWorkloads", read });
   if (effects.some((it) => it.kind === "note" && isReported(it.note))) state.isReportDue = true;
   effects.push(...warnOfAbandoned(state, effects), ...warnOfOtherWriters(state, effects), ...reportNotifications(state, now));
   return effects;
@@ -132,6 +136,8 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       noteAnswer(state, input);
       if (state.knownGit.answer(input, now)) touchRepository(state, input.inquiry);
       return [];
+    case "workloadsRead":
+      return takeWorkloadAnswer(state, input, now);
     case "pushed":
       takePush(state, input);
       return [];

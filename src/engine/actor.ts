@@ -14,6 +14,7 @@ import type { DestinationIo, Instance } from "../destinations/destination.ts";
 import { applyTo } from "../hosts/index.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { Deadline } from "../clock/deadline.ts";
+import type { WorkloadReader } from "../kubernetes/workloads/workload-reader.ts";
 import type { DeliveryStore, RepositoryHost, SaveAnswer } from "../ports/ports.ts";
 import type { SlotMemories } from "./slot-memories.ts";
 import { OverdueError, withinDeadline } from "../clock/within-deadline.ts";
@@ -24,6 +25,7 @@ export interface ActorPorts {
   readonly clock: Clock;
   readonly store: DeliveryStore;
   readonly host: RepositoryHost;
+  readonly workloads?: Pick<WorkloadReader, "read"> | undefined;
   readonly io: (send: Send) => Omit<DestinationIo, "rows" | "now">;
   /** The slot memories that `io` uses. */
   readonly slots: Pick<SlotMemories, "forget">;
@@ -57,6 +59,10 @@ export class Actor {
         return saveInput(effect, await this.#stored((signal) => this.#ports.store.remove(effect, signal)));
       case "ask":
         return await this.#ask(effect.inquiry, state);
+      case "readWorkloads": {
+        const { workloads, signal } = this.#ports;
+        return { kind: "workloadsRead", read: effect.read, answer: (await workloads?.read(effect.read, signal)) ?? {} };
+      }
       case "takeOver":
         return { kind: "takenOver", gitRepoUids: effect.gitRepoUids, others: await this.#othersDocuments() };
       case "send":

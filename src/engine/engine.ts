@@ -21,7 +21,7 @@ export class Engine {
   /** Waiting inputs. Bounded by the reflectors' limit for one turn of the event loop, plus one result for each effect. */
   #inputs: CoreInput[] = [];
   #isTurnDue = false;
-  #inFlight = 0;
+  readonly #inFlight = { workloads: 0, others: 0 };
   #cancelWake: () => void = () => {};
   #idle: (() => void)[] = [];
   #isStopped = false;
@@ -116,15 +116,16 @@ export class Engine {
 
   #perform(effect: CoreEffect): void {
     // A message that is not sent now is sent by the next process: its intent is stored.
-    if (this.#isDraining && (effect.kind === "send" || effect.kind === "ask" || effect.kind === "takeOver")) return;
-    this.#inFlight += 1;
-    void this.#learn(this.#actor.perform(effect, this.#state));
+    if (this.#isDraining && ["send", "ask", "takeOver", "readWorkloads"].includes(effect.kind)) return;
+    void this.#learn(effect);
   }
 
   /** An actor never rejects: every effect is answered. */
-  async #learn(performed: Promise<CoreInput | null>): Promise<void> {
-    const answer = await performed;
-    this.#inFlight -= 1;
+  async #learn(effect: CoreEffect): Promise<void> {
+    const counter = effect.kind === "readWorkloads" ? "workloads" : "others";
+    this.#inFlight[counter] += 1;
+    const answer = await this.#actor.perform(effect, this.#state);
+    this.#inFlight[counter] -= 1;
     if (answer !== null) this.feed(answer);
     this.#settleIdle();
   }
@@ -132,7 +133,9 @@ export class Engine {
   /** During shutdown an unwritten Delivery counts as busy, so that `idle` waits for the retry of a failed write. */
   #isBusy(): boolean {
     if (this.#isDraining && this.#state.delivery.unwritten.size > 0) return true;
-    return this.#inputs.length > 0 || this.#isTurnDue || this.#inFlight > 0;
+    // A downstream cluster that hangs must not delay the shutdown, and with it the next holder of the Lease.
+    if (!this.#isDraining && this.#inFlight.workloads > 0) return true;
+    return this.#inputs.length > 0 || this.#isTurnDue || this.#inFlight.others > 0;
   }
 
   #settleIdle(): void {

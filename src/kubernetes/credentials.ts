@@ -136,7 +136,7 @@ export class Credentials {
 }
 
 /** client-node refuses plain HTTP by default. Allow it for a server on this machine (`kubectl proxy`, tests). */
-function allowLoopback(cluster: { readonly server: string; skipTLSVerify?: boolean }): void {
+export function allowLoopback(cluster: { readonly server: string; skipTLSVerify?: boolean }): void {
   const { protocol, hostname } = new URL(cluster.server);
   if (protocol === "http:" && ["127.0.0.1", "localhost", "[::1]"].includes(hostname)) cluster.skipTLSVerify = true;
 }

@@ -14,7 +14,7 @@ export function refusals(verb: Verb, settings: Settings): readonly SettingProble
       : [];
   // Only run answers hooks.
   const app = verb === "run" && settings.app;
-  return [...gitHubRefusals({ ...settings, app }, verb), ...ofRun, ...hostRefusals(settings)];
+  return [...gitHubRefusals({ ...settings, app }, verb), ...ofRun, ...hostRefusals(settings), ...workloadRefusals(settings)];
 }
 
 /** `run` may start without an App or WEBHOOK_SECRET, because they can be added later (commands/run/github-access.ts). */
@@ -67,6 +67,23 @@ function partRefusals({ app, watcher, webhookSecret }: Settings): readonly Setti
   const message =
     "WEBHOOK_SECRET is not set or empty, so GitHub's webhooks cannot be verified. Set it to the App's webhook secret, or remove --no-watcher.";
   return webhookSecret === "" ? [missing(message)] : [];
+}
+
+function workloadRefusals({
+  workloadWorkspaces,
+  rancherUrl,
+  rancherTokenFile,
+  workloadKubeconfig,
+}: Settings): readonly SettingProblem[] {
+  if (rancherTokenFile !== "" && workloadKubeconfig !== "")
+    return [conflict("--rancher-token-file and --workload-kubeconfig are both set. Keep one.")];
+  if (rancherTokenFile !== "" && rancherUrl === "")
+    return [missing("--rancher-token-file needs Rancher's address. Set --rancher-url.")];
+  if (rancherTokenFile + workloadKubeconfig !== "" && workloadWorkspaces.length === 0)
+    return [missing("No workspace is named whose clusters may be read. Add --workload-workspace=fleet-default.")];
+  if (rancherUrl + workloadKubeconfig === "" && workloadWorkspaces.length > 0)
+    return [missing("--workload-workspace needs a way to its clusters. Set --rancher-url or --workload-kubeconfig.")];
+  return [];
 }
 
 function nameRefusals({ name }: Settings): readonly SettingProblem[] {

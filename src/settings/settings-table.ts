@@ -14,6 +14,7 @@ import {
 } from "./setting-values.ts";
 import { verbSettings } from "./verb-settings.ts";
 import type { Verb } from "./verbs.ts";
+import { workloadSettings } from "./workload-settings.ts";
 
 /** A day. A cluster is reported offline only after three intervals. */
 const checkinIntervalMaxMs = 86_400_000;
@@ -195,6 +196,7 @@ export const settingsTable = {
       "Lets GitRepos of the namespace report to the repository: OWNER/NAME on any host, or HOST:OWNER/NAME. With :comments at the end, only in comments. * and ? are wildcards. Required outside fleet-default and fleet-local. Can be repeated.",
   },
   ...proxySettings,
+  ...workloadSettings,
   host: {
     flag: "host",
     variable: "HOST",

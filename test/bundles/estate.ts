@@ -5,6 +5,7 @@ import { treeOfFiles, workload } from "../../simulator/world/fleet-tree-of-files
 import type { Files } from "../../simulator/world/git-repository.ts";
 import { createGitHubWorld } from "../../simulator/world/github.ts";
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
+import type { WorkloadAccess } from "../../src/core/workloads/access.ts";
 import { gitHubTeamHost, gitHubToken } from "../pull-requests/github-team-host.ts";
 import { rememberRanges } from "../pull-requests/play-virtually.ts";
 import { VirtualStage } from "../pull-requests/virtual-stage.ts";
@@ -17,6 +18,7 @@ export interface EstateOptions {
   /** Reports c1 as the target staging, and c2 as prod. A bundle's staging.yaml and prod.yaml are then their Helm values. */
   readonly hasStages?: boolean;
   readonly seed?: number;
+  readonly workloadAccess?: WorkloadAccess | undefined;
 }
 
 /** The files of one bundle for each folder, with that image. */
@@ -38,6 +40,7 @@ export async function startEstate({
   gitRepos = [{ name: "house", paths: ["apps"] }],
   hasStages = false,
   seed = 1,
+  workloadAccess,
 }: EstateOptions) {
   const clock = new VirtualClock(Date.UTC(2026, 10, 23, 12));
   const world = createGitHubWorld({ now: () => clock.now() });
@@ -46,7 +49,7 @@ export async function startEstate({
   const host = await gitHubTeamHost({ world, apiUrl: face.url }, "house", files);
   const repository = world.repository(host.fullName);
   rememberRanges(host.git);
-  const stage = new VirtualStage({ clock, host, seed });
+  const stage = new VirtualStage({ clock, host, seed, workloadAccess });
   const [heads, trees] = [new Map<string, string>(), new Map<string, FleetTree>()];
   /** Shows Fleet the head of main. `fetched` stands for what Fleet's Job downloads, and git does not have. */
   const publish = async (fetched: Files = {}) => {

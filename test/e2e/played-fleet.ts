@@ -50,7 +50,7 @@ export class PlayedFleet {
   }
 
   /** Pushes a commit and returns its SHA. The repository is made with the first one. */
-  async commit(name: string, outcome: BundleOutcome = { kind: "ok" }): Promise<string> {
+  async commit(name: string, outcome: BundleOutcome = { kind: "ok" }, manifest?: string): Promise<string> {
     const parent = this.#git.head(repoOf(name));
     const text = `${name} ${this.#git.count}`;
     const sha = createHash("sha1").update(text).digest("hex");
@@ -60,7 +60,7 @@ export class PlayedFleet {
     history.add({ sha, parents: parent === null ? [] : [parent], message: text });
     history.addLines(sha, { path: "app/values.yaml", patch: `+${text}` });
     await history.setBranch("main", sha);
-    this.#git.push(repoOf(name), { sha, tree: new Map([["app", { manifest: text, outcome }]]) });
+    this.#git.push(repoOf(name), { sha, tree: new Map([["app", { manifest: manifest ?? text, outcome }]]) });
     return sha;
   }
 

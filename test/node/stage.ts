@@ -10,7 +10,7 @@ import { PlayedFleet } from "../e2e/played-fleet.ts";
 import { administrator, apply, clear, renewClusterUid, root, workspace } from "./cluster.ts";
 
 /** The node's network has this address for everything that is not in the cluster. */
-const outside = "10.99.0.10";
+export const outside = "10.99.0.10";
 
 /** A real one-node Kubernetes, and the world around it: a played Fleet, a simulated GitHub, a receiver of webhooks. */
 export class Stage {

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parse } from "yaml";
 import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
-import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
+import { type ReplayedRequest, replayRecording, type Replay } from "../../src/commands/replay/replay-recording.ts";
 import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
 import { withFiles } from "./with-files.ts";
@@ -28,7 +28,7 @@ const notificationFile = (name: string) => (name === "slack" ? slackRecipe : fil
 
 /** Replays a recording of test/recordings/beside-gitea with the Notification "deployments", and those in `also`. */
 export async function besideGitea(
-  name: string,
+  played: string | ({ readonly name: string } & Pick<Replay, "workloads">),
   ...also: readonly (
     | "audit"
     | "history"
@@ -42,13 +42,14 @@ export async function besideGitea(
     | "brief"
   )[]
 ): Promise<BesideGitea> {
+  const { name, workloads } = typeof played === "string" ? { name: played } : played;
   const recorded = await readRecording(fileOf(`${name}.jsonl.gz`));
   const recording = name === "over" ? await withFiles(recorded, fileOf(`${name}.commits.jsonl`)) : recorded;
   const commits = await readCommits(fileOf(`${name}.commits.jsonl`));
   const texts = await Promise.all(["deployments", ...also].map((it) => readFile(notificationFile(it), "utf8")));
   const notifications = texts.map((it): unknown => parse(it));
   const requests: ReplayedRequest[] = [];
-  await replayRecording({ recording, commits, notifications, gitHubConfirms: true }, (it) => requests.push(it));
+  await replayRecording({ recording, commits, notifications, workloads, gitHubConfirms: true }, (it) => requests.push(it));
   const versions = commentVersions(requests);
   const heads = commits.flatMap(({ parents, pullRequest = [] }) =>
     pullRequest.map(({ number, headSha }) => [number, lastStatuses(requests, headSha || (parents[1] ?? ""))] as const),

@@ -24,6 +24,15 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- if and (has "*" $values.secrets.namespaces) (gt (len $values.secrets.namespaces) 1) -}}
   {{- fail "secrets.namespaces has \"*\" together with other names. Write \"*\" alone for all namespaces, or list only names." -}}
 {{- end -}}
+{{- with $values.workloads -}}
+  {{- if and .rancherTokenSecretName .kubeconfigSecretName -}}
+    {{- fail "workloads.rancherTokenSecretName and workloads.kubeconfigSecretName are both set. Keep one." -}}
+  {{- else if and (or .rancherTokenSecretName .kubeconfigSecretName) (not .workspaces) -}}
+    {{- fail "workloads has a Secret, but no workspace whose clusters may be read. Set workloads.workspaces={fleet-default}." -}}
+  {{- else if and .workspaces (not .rancherUrl) (not .kubeconfigSecretName) -}}
+    {{- fail "workloads.workspaces needs a way to its clusters. Set workloads.rancherUrl or workloads.kubeconfigSecretName." -}}
+  {{- end -}}
+{{- end -}}
 {{- range list "PORT" "OPS_PORT" "HOST" "POD_UID" "SIGNALMAN_NAMESPACE" "SIGNALMAN_SHARD_ID" -}}
   {{- if hasKey $values.env . -}}
     {{- fail (printf "env.%s cannot be changed: the chart manages this variable. Remove it (to configure shards, use the value shards)." .) -}}

@@ -2,6 +2,7 @@
 {{- define "signalman.deployment" -}}
 {{- $hasGitHub := include "signalman.hasGitHub" .root -}}
 {{- $values := .root.Values -}}
+{{- $workloadsSecret := or ($values.workloads).rancherTokenSecretName ($values.workloads).kubeconfigSecretName -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -105,12 +106,17 @@ spec:
           resources:
             {{- toYaml $values.resources | nindent 12 }}
           {{- include "signalman.containerSecurity" . | nindent 10 }}
-          {{- if or $hasGitHub $values.certificateAuthorities.configMapName }}
+          {{- if or $hasGitHub $workloadsSecret $values.certificateAuthorities.configMapName }}
           volumeMounts:
             {{- if $hasGitHub }}
             # If this Secret changes, `run` exits and is restarted, because a container gets its variables only at startup.
             - name: github
               mountPath: /etc/signalman/github
+              readOnly: true
+            {{- end }}
+            {{- if $workloadsSecret }}
+            - name: workloads
+              mountPath: /etc/signalman/workloads
               readOnly: true
             {{- end }}
             {{- if $values.certificateAuthorities.configMapName }}
@@ -119,12 +125,19 @@ spec:
               readOnly: true
             {{- end }}
           {{- end }}
-      {{- if or $hasGitHub $values.certificateAuthorities.configMapName }}
+      {{- if or $hasGitHub $workloadsSecret $values.certificateAuthorities.configMapName }}
       volumes:
         {{- if $hasGitHub }}
         - name: github
           secret:
             secretName: {{ $values.github.secretName }}
+            optional: true
+        {{- end }}
+        {{- with $workloadsSecret }}
+        - name: workloads
+          secret:
+            secretName: {{ . | quote }}
+            # Reports go on without it.
             optional: true
         {{- end }}
         {{- if $values.certificateAuthorities.configMapName }}

@@ -51,6 +51,10 @@ matchExpressions:
 {{- with $values.name }}{{ $_ := set $variables "SIGNALMAN_NAME" . }}{{ end -}}
 {{- with ($values.board).url }}{{ $_ := set $variables "SIGNALMAN_BOARD_URL" . }}{{ end -}}
 {{- with $values.repositoryPolicy }}{{ $_ := set $variables "REPOSITORY_POLICY" (join "," .) }}{{ end -}}
+{{- with ($values.workloads).workspaces }}{{ $_ := set $variables "SIGNALMAN_WORKLOAD_WORKSPACES" (join "," .) }}{{ end -}}
+{{- with ($values.workloads).rancherUrl }}{{ $_ := set $variables "SIGNALMAN_RANCHER_URL" . }}{{ end -}}
+{{- if ($values.workloads).rancherTokenSecretName }}{{ $_ := set $variables "SIGNALMAN_RANCHER_TOKEN_FILE" "/etc/signalman/workloads/token" }}{{ end -}}
+{{- if ($values.workloads).kubeconfigSecretName }}{{ $_ := set $variables "SIGNALMAN_WORKLOAD_KUBECONFIG" "/etc/signalman/workloads/kubeconfig" }}{{ end -}}
 {{- with $values.proxy.https }}{{ $_ := set $variables "HTTPS_PROXY" . }}{{ end -}}
 {{- with $values.proxy.http }}{{ $_ := set $variables "HTTP_PROXY" . }}{{ end -}}
 {{- with $values.proxy.exclude }}{{ $_ := set $variables "NO_PROXY" (join "," .) }}{{ end -}}

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { demoNames, type DemoWorld, startDemoWorld } from "../../../simulator/demo-world.ts";
+import { startDownstreamApi } from "../../../simulator/faces/downstream-api.ts";
 import { type DemoPage, startDemoPage } from "../../../simulator/page/demo-page.ts";
 import { ProductProcess, type ProductProcessOptions } from "../../../simulator/product-process.ts";
 import { demoNotification } from "../../../simulator/story/demo-notification.ts";
@@ -39,21 +40,29 @@ export async function startStage(options: StageOptions): Promise<Stage> {
   const world = await startDemoWorld();
   const directory = await mkdtemp(join(tmpdir(), "signalman-demo-"));
   const kubeconfig = join(directory, "kubeconfig");
-  const product = new ProductProcess(productOptions(world, kubeconfig, options));
+  const downstream = await startDownstreamApi(world.fleet);
+  const workloadKubeconfig = join(directory, "workload-kubeconfig");
+  const access = [
+    `--kubeconfig=${kubeconfig}`,
+    `--workload-kubeconfig=${workloadKubeconfig}`,
+    `--workload-workspace=${demoNames.namespace}`,
+  ];
+  const product = new ProductProcess(productOptions(world, access, options));
   const takenOver = new AbortController();
   let page: DemoPage | null = null;
   let board: Board | null = null;
   const close = async () => {
     await Promise.all([page?.close(), board?.close()]);
     await product.stop();
-    await world.close();
+    await Promise.all([world.close(), downstream.close()]);
     await rm(directory, { recursive: true, force: true });
   };
   try {
     await writeFile(kubeconfig, world.kubeconfig, { mode: 0o600 });
+    await writeFile(workloadKubeconfig, downstream.kubeconfig, { mode: 0o600 });
     demoNotification(world);
     const onAct = () => takenOver.abort(new Error("the user has taken over"));
-    const explaining = () => explainNow(kubeconfig, signal);
+    const explaining = () => explainNow(access, signal);
     if (port !== null) {
       board = await startDemoBoard(kubeconfig);
       page = await startDemoPage({ world, product, port, explain: explaining, onAct, boardUrl: board.url });
@@ -74,16 +83,16 @@ function startDemoBoard(kubeconfig: string): Promise<Board> {
 }
 
 /** The output of `signalman explain` for the demo's GitRepo, whatever its exit code is. */
-async function explainNow(kubeconfig: string, signal: AbortSignal): Promise<string> {
+async function explainNow(access: readonly string[], signal: AbortSignal): Promise<string> {
   const output: string[] = [];
   const listen = new Writable({ write: (chunk: Buffer, _encoding, done) => (output.push(chunk.toString()), done()) });
-  const args = [`--kubeconfig=${kubeconfig}`, `${demoNames.namespace}/${demoNames.gitRepo}`];
+  const args = [...access, `${demoNames.namespace}/${demoNames.gitRepo}`];
   await explain({ args, env: {}, stdin: Readable.from([]), stdout: listen, stderr: listen, signal });
   return output.join("");
 }
 
 /** The product's flags and variables. Signalman reaches the simulators on this machine and nothing else. */
-function productOptions(world: DemoWorld, kubeconfig: string, { logLevel, stderr }: StageOptions): ProductProcessOptions {
+function productOptions(world: DemoWorld, access: readonly string[], { logLevel, stderr }: StageOptions): ProductProcessOptions {
   const { app, privateKey } = world.gitHub.installations;
   // The log would clutter the story, so only errors are shown by default.
   const shown = logLevels.indexOf(logLevel === "info" ? "error" : logLevel);
@@ -94,7 +103,7 @@ function productOptions(world: DemoWorld, kubeconfig: string, { logLevel, stderr
       "--host=127.0.0.1",
       "--ops-port=0",
       "--allow-egress=127.0.0.1/32",
-      `--kubeconfig=${kubeconfig}`,
+      ...access,
       `--log-level=${shown < logLevels.indexOf("info") ? logLevel : "info"}`,
     ],
     // POD_UID lets a restarted process take over its own Lease at once, as in a Pod.

@@ -48,6 +48,7 @@ export function explanation(rollout: Rollout, explained: Explained): string {
   const others = waitingFor.filter((it) => !isInFailure(it, failure));
   if (others.length > 0) lines.push("  waits for (A applied, B every bundle, C every cluster):");
   for (const reason of others) lines.push(`    ${reasonLine(reason, gitRepo, now)}`);
+  if (rollout.workloadUrl !== undefined) lines.push(`  in Rancher: ${rollout.workloadUrl}`);
   if (!isRemembered && waitingFor.length > 0 && waitingFor.every((it) => reasonCodes[it.code].work === "proof")) {
     lines.push(
       `  This needs the rollout's history, and "signalman run" has stored none. Try again after it has watched the rollout.`,
@@ -101,7 +102,7 @@ export function reasonLine(reason: Reason, { name }: { readonly name: string }, 
 }
 
 /** A verdict as it stands in the JSON output. */
-export function rolloutJson({ key, phase, clusters, failure, remedies, waitingFor, startedMs }: Rollout): object {
+export function rolloutJson({ key, phase, clusters, failure, remedies, workloadUrl, waitingFor, startedMs }: Rollout): object {
   return {
     commit: key.commit,
     phase,
@@ -109,6 +110,7 @@ export function rolloutJson({ key, phase, clusters, failure, remedies, waitingFo
     clusters,
     failure,
     remedies,
+    workloadUrl,
     waitingFor: waitingFor.map(({ sinceMs, ...reason }) => ({
       ...reason,
       text: reasonSentence({ ...reason, sinceMs }),

@@ -6,7 +6,7 @@ import type { Rollout } from "../../core/rollout/rollout.ts";
 import { liveJudgement, type Snapshot, storedOutcome } from "../live-rollout.ts";
 
 /** The verdict on the clusters of one target. */
-export interface Verdict extends Pick<Judgement, "rollout" | "eachCluster"> {
+export interface Verdict extends Pick<Judgement, "rollout" | "judged" | "eachCluster"> {
   /** The Notifications that judge like this; empty if none selects the GitRepo. */
   readonly notifications: readonly string[];
   /** The commit was deployed there at some time, even if it is unhealthy now; null if `run` has stored nothing about it. */
@@ -20,11 +20,11 @@ export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly
   const alike = Map.groupBy(rules, (it) => JSON.stringify([it.targets.key, it.target]));
   const verdicts = [...alike.values()].map((same): Verdict => {
     // A destination that has sent nothing about the commit may have stored nothing about it.
-    const { rollout, eachCluster } = worstOf(same.map((it) => liveJudgement(it, snapshot)));
+    const { rollout, judged, eachCluster } = worstOf(same.map((it) => liveJudgement(it, snapshot)));
     const outcomes = same.flatMap((it) => storedOutcome(it, rollout, cluster) ?? []);
     const notifications = [...new Set(same.map((it) => nameOf(it.notification)))];
     const hasRun = outcomes.length === 0 ? null : outcomes.some((it) => it === "ran" || it === "ill");
-    return { rollout, eachCluster, notifications, hasRun };
+    return { rollout, judged, eachCluster, notifications, hasRun };
   });
   const occupied = verdicts.filter(({ rollout }) =>
     live.view.bundleDeployments.size === 0 ? rollout.target === "" : rollout.clusters.total > 0,

@@ -11,6 +11,7 @@ import { Actor } from "../../engine/actor.ts";
 import { Engine } from "../../engine/engine.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
+import type { Workloads } from "../../kubernetes/workloads/connect-workloads.ts";
 import { assumedIo, type ShownRequest } from "../assumed-io.ts";
 import { assumedSite } from "../assumed-site.ts";
 import { type Branch, polledHead } from "./polled-head.ts";
@@ -50,6 +51,8 @@ export interface Replay {
   readonly settings?: SiteSettings;
   /** `SIGNALMAN_NAME`. */
   readonly name?: string;
+  /** A recording has no workloads. A caller that knows them can answer for its clusters. */
+  readonly workloads?: Omit<Workloads, "close"> | undefined;
 }
 
 /**
@@ -57,7 +60,15 @@ export interface Replay {
  * responses are assumed, and every webhook succeeds. `onWithheld` receives the reason when a message is not sent.
  */
 export async function replayRecording(
-  { recording, commits, notifications, name = "", gitHubConfirms = false, settings = { gheHost: "", gitHubApiUrl: "" } }: Replay,
+  {
+    recording,
+    commits,
+    notifications,
+    workloads,
+    name = "",
+    gitHubConfirms = false,
+    settings = { gheHost: "", gitHubApiUrl: "" },
+  }: Replay,
   onRequest: (request: ReplayedRequest) => void,
   onWithheld: (reason: string) => void = () => {},
 ): Promise<void> {
@@ -76,6 +87,7 @@ export async function replayRecording(
       const show = (request: ShownRequest) => onRequest(replayed(send, request, clock.now() - recording.startedMs));
       return assumedIo({ settings, account: send.rule.account, slots, hosts, onRequest: show });
     },
+    workloads: workloads?.reader,
     slots,
     instance: { name, cluster: "replay", shard: "" },
     note: (effect) => {
@@ -90,6 +102,7 @@ export async function replayRecording(
     installation: name,
     repositoryPolicy: anyRepository,
     isOwnHost,
+    workloadAccess: workloads?.access,
     ownSite: ownSite(settings),
   });
   const engine = new Engine({ state, clock, actor });

@@ -29,6 +29,8 @@ import { pause } from "../../clock/pause.ts";
 import { SecretReader } from "../../kubernetes/secret-reader.ts";
 import { missingKinds } from "../../kubernetes/missing-kinds.ts";
 import { type FleetWatch, watchFleet } from "../../kubernetes/watch-fleet.ts";
+import type { AccessSettings } from "../../kubernetes/workloads/cluster-clients.ts";
+import { type Workloads, connectWorkloads } from "../../kubernetes/workloads/connect-workloads.ts";
 import type { SecretPolicy } from "../../secrets/secret-refusal.ts";
 import type { Settings } from "../../settings/settings.ts";
 import type { Health } from "../../telemetry/health.ts";
@@ -54,7 +56,8 @@ export interface TermOptions {
   readonly http: HttpClient;
   readonly instance: Instance;
   readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl" | "requireSecretLabel"> &
-    SiteSettings;
+    SiteSettings &
+    AccessSettings;
   /** Which process this is. */
   readonly identity: string;
   /** NAMESPACE/NAME. */
@@ -72,6 +75,7 @@ export class Term {
   readonly #store: KubernetesDeliveryStore;
   readonly #histories: KubernetesHistoryStore;
   readonly #state: CoreState;
+  readonly #workloads: Workloads | undefined;
   #watch: FleetWatch | null = null;
   #ownIo!: Omit<DestinationIo, "rows" | "now">;
 
@@ -82,7 +86,10 @@ export class Term {
     const installation = new Installation(instance.cluster);
     this.#store = new KubernetesDeliveryStore({ client, shard: instance.shard, installation, nonce: randomUUID });
     this.#histories = new KubernetesHistoryStore({ client, shard: instance.shard, lease: options.lease });
+    const onProblem = (problem: object) => options.log.warn(problem, "the workloads of a cluster cannot be read");
+    this.#workloads = connectWorkloads(settings, { management: client, clock, onProblem });
     this.#state = newCoreState({
+      workloadAccess: this.#workloads?.access,
       shard: instance.shard,
       installation: instance.name,
       boardUrl: settings.boardUrl,
@@ -118,6 +125,7 @@ export class Term {
   #end(): void {
     this.engine.stop();
     void this.#watch?.stop();
+    void this.#workloads?.close();
   }
 
   /** Never rejects: loading is tried until it succeeds or the term is over. */
@@ -211,6 +219,7 @@ export class Term {
       clock,
       store: this.#store,
       host: new GitReader({ hostOf, clock, log }),
+      workloads: this.#workloads?.reader,
       io: ({ rule }) => ({ ...ioOf(rule.account), otherWriters, histories }),
       slots: {
         forget() {

@@ -1,4 +1,6 @@
-/** True for the namespaces in which platform teams keep their own GitRepos and Clusters, and tenants may not write. */
+/** The namespaces in which platform teams keep their own GitRepos and Clusters, and tenants may not write. */
+export const platformNamespaces: readonly string[] = ["fleet-default", "fleet-local"];
+
 export function isPlatformNamespace(namespace: string): boolean {
-  return namespace === "fleet-default" || namespace === "fleet-local";
+  return platformNamespaces.includes(namespace);
 }

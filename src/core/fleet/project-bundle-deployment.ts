@@ -66,6 +66,7 @@ export function projectBundleDeployment(
     resourceMessage: nonReadyMessage(nonReady, source) || modifiedMessage(differing, source),
     resourceError: nonReady.some(hasFailed),
     shard: metadata.shard,
+    ...(isFed && { isFed }),
     ...(resourceCount > 0 && { resourceCount }),
     ...(modified.length > 0 && { modified }),
     ...(nonReady.length > 1 && { otherUnreadyCount: nonReady.length - 1 }),

@@ -52,6 +52,11 @@ export function nameOf(value: unknown): string {
   return typeof value === "string" ? textOf(value, identifierMax) : "";
 }
 
+/** True for a name that Kubernetes allows for most kinds. It needs no escaping in a shell or a URL. */
+export function isObjectName(text: string): boolean {
+  return /^[a-z0-9][-a-z0-9.]{0,252}$/.test(text);
+}
+
 /** An address without its credentials, however long these are. */
 export function urlOf(value: unknown): string {
   return typeof value === "string" ? nameOf(addressWithoutCredentials(value)) : "";

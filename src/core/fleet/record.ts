@@ -179,6 +179,8 @@ export interface BundleDeploymentRecord {
   readonly resourceError: boolean;
   /** The entries of `status.nonReadyStatus` beside the one in `resourceMessage`; absent if there are none. */
   readonly otherUnreadyCount?: number;
+  /** Set if a Secret may have fed its values (`FedObjects`). */
+  readonly isFed?: true;
   /** The resources of its release; absent until the agent has counted some. */
   readonly resourceCount?: number;
   readonly shard: string;

@@ -17,6 +17,7 @@ import { parseRepository } from "../git/parse-repository.ts";
 import { isHistory } from "../notification/resolving/context-conflicts.ts";
 import { isMutedFor, type Rule, type TargetSet } from "../notification/rule.ts";
 import { noteConflicts, rulesOf } from "../notification/applying/notifications.ts";
+import { explaining } from "./explain-judgements.ts";
 import { occupancyOf } from "./occupancy.ts";
 import { withoutForeignCommit } from "./foreign-commit.ts";
 import { orphanEmptyTarget } from "../notification/applying/orphan-streams.ts";
@@ -63,15 +64,14 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   }
   state.decided.set(uid, now);
   state.references.forget(uid);
-  const rules = rulesOf(state, gitRepo).filter((rule) => !isMutedFor(rule, gitRepo));
-  // Histories come last, because they show what the gates have found.
-  rules.sort((one, other) => Number(isHistory(one)) - Number(isHistory(other)));
+  const rules = rulesInOrder(state, gitRepo);
   const memory = remember(state, gitRepo);
   track(memory, view, now);
   // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
   const stored = storeMemory(memory);
   let kept = stored.text;
   const judged = new Map<string, ReadonlyMap<string, Judgement>>();
+  const explain = explaining(state, { view, rules }, now);
   const effects: CoreEffect[] = [];
   const grouped: Omit<JudgedMember, "memory">[] = [];
   let wakeAtMs = rules.length === 0 ? Infinity : stored.changesMs;
@@ -80,8 +80,9 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     const division = divisionOf(state, { view, memory, targets: rule.targets }, now);
     const judgements = judged.get(key) ?? judgeWithHead(state, division, now);
     judged.set(key, judgements);
-    const judgement = judgements.get(rule.target);
-    if (judgement === undefined) throw new Error(`target "${rule.target}" is missing from the rule's target set`);
+    const found = judgements.get(rule.target);
+    if (found === undefined) throw new Error(`target "${rule.target}" is missing from the rule's target set`);
+    const judgement = explain(found, rule);
     wakeAtMs = Math.min(wakeAtMs, judgement.wakeAtMs);
     const own = { ...judgement, rollout: withoutForeignCommit(memory, judgement.rollout) };
     const occupancy = occupancyOf(state, { ...own, rule, division });
@@ -103,12 +104,19 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     state.isReportDue ||= considered.isReportDue;
     wakeAtMs = Math.min(wakeAtMs, considered.wakeAtMs);
   }
+  state.workloads?.sweep(uid, now);
   const members = grouped.map((it, index) => ({ ...it, memory: index === 0 ? kept : "" }));
   takeMember(state, gitRepo, members);
   const news = reportNews(state, { view, memory, rules }, now);
   // Everything due was just judged. Wake strictly later, or the loop would never rest.
   state.wakes.set(uid, Math.max(Math.min(wakeAtMs, news.wakeAtMs), now + 1));
   return [...effects, ...news.effects];
+}
+
+/** Histories come last, because they show what the gates have found. */
+function rulesInOrder(state: CoreState, gitRepo: GitRepoRecord): readonly Rule[] {
+  const rules = rulesOf(state, gitRepo).filter((rule) => !isMutedFor(rule, gitRepo));
+  return rules.sort((one, other) => Number(isHistory(one)) - Number(isHistory(other)));
 }
 
 /** Reports the GitRepo's events that are not about its rollout. */
@@ -188,6 +196,7 @@ function remember(state: CoreState, gitRepo: GitRepoRecord): RolloutMemory {
 
 function forget(state: CoreState, uid: string): void {
   state.memories.delete(uid);
+  state.workloads?.forget(uid);
   state.reportedBundles.delete(uid);
   state.decided.delete(uid);
   state.references.forget(uid);

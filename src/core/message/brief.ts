@@ -14,6 +14,7 @@ import { offlineText, progress } from "./progress.ts";
 import type { Sentence } from "./sentence.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { asReason, summary } from "./summary.ts";
+import { workloadLinkTitle } from "./workload-link.ts";
 
 interface Verdict {
   readonly icon: string;
@@ -35,10 +36,11 @@ export function briefOf(message: Message): Brief {
   const headline = installation === "" ? line : `${installation}: ${line}`;
   const cause = verdict?.cause === undefined ? "" : asReason(message, verdict.cause).reason;
   const changes = verdict === undefined ? [] : changesOf(message);
+  const workload = cause === "" ? [] : [linkOf({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" })];
   return {
     headline,
     cause,
-    links: changes.filter((it) => it.url !== ""),
+    links: [...changes, ...workload].filter((it) => it.url !== ""),
     text: [headline, cause, ...changes.map((it) => `${it.title} ${it.byline}`.trim())].filter(Boolean).join(" · "),
     apps: (gitRepo.name === "" ? [] : named.apps).map(({ before = "", ...app }) => ({
       name: app.name,

@@ -4,6 +4,7 @@ import { type Version, listedVersions, ofVariant } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import type { BeforeAndAfter, BundleChange, Changes } from "../rollout/bundle-changes.ts";
 import type { BundleFacts, TargetBundle } from "../rollout/rollout.ts";
+import { versionsReadOn } from "../rollout/running-images.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine } from "../template/one-line.ts";
 
@@ -75,8 +76,13 @@ function changeOf({ name, before, after }: Sides): BundleChange {
 
 /** One cluster may get the version that another had already. So only the variants that have changed are compared. */
 function versionsThatDiffer(before?: BundleFacts, after?: BundleFacts): [readonly Version[], readonly Version[]] {
-  const of = (facts: BundleFacts | undefined, variant: string) => ofVariant(facts?.byVariant, variant) ?? facts?.versions ?? [];
-  const variants = Object.keys(after?.byVariant ?? before?.byVariant ?? { "": [] });
+  // Workloads show more images than files do, so they are compared only with workloads.
+  const isRead = after?.running !== undefined && (before === undefined || before.running !== undefined);
+  const of = (facts: BundleFacts | undefined, key: string) =>
+    facts && isRead ? versionsReadOn(facts, key) : (ofVariant(facts?.byVariant, key) ?? facts?.versions ?? []);
+  const variants = isRead
+    ? [before, after].flatMap((facts) => facts?.running?.map((it) => it.cluster) ?? [])
+    : Object.keys(after?.byVariant ?? before?.byVariant ?? { "": [] });
   const changed = variants.filter((it) => !isSameValue(of(before, it), of(after, it)));
   return [listedVersions(changed.flatMap((it) => of(before, it))), listedVersions(changed.flatMap((it) => of(after, it)))];
 }

@@ -5,6 +5,7 @@ import { errorBlock } from "./error-text.ts";
 import type { Message } from "./message.ts";
 import { moreNotShown } from "./names.ts";
 import { summary } from "./summary.ts";
+import { workloadLink } from "./workload-link.ts";
 
 /** GitHub takes 65,535 characters in the page of a check run (github-facts §1.2). */
 const checkRunPageMax = 65_000;
@@ -25,6 +26,7 @@ export function checkRunPage(message: Message): string {
     ...rowsOf(clusters),
     "",
     ...(clusters.paused > 0 ? ["Some clusters are paused and keep what they have.", ""] : []),
+    ...workloadLink(message.rollout),
   ].join("\n");
   if (failure === null) return opening.trimEnd();
   return `${opening}\n### Errors\n\n${errorsOf(failure, checkRunPageMax - opening.length - reservedForNote)}`.trimEnd();

@@ -3,9 +3,10 @@ import { escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
 import { clustersText, enumerated } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { gitRepoName, type RowNaming, waitOf } from "./comment-words.ts";
-import { cutToCause } from "./cut-to-cause.ts";
+import { cutToCause, seenOnCluster } from "./cut-to-cause.ts";
 import { bundleErrorLine, errorBlock } from "./error-text.ts";
 import { listNames } from "./names.ts";
+import { workloadLink } from "./workload-link.ts";
 
 /** Some three lines of a comment. */
 const causeMax = 240;
@@ -24,12 +25,15 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined): string {
   const [first] = rows;
   const title = titleOf(sumOf(rows), nameOf === undefined ? "" : ` in ${enumerated(rows.map(nameOf))}`);
   const forms = rows.map(causeForms);
-  const cause = forms[0]?.find((text, index) => forms.every((it) => it[index] === text)) ?? "";
+  const shared = forms[0]?.find((text, index) => forms.every((it) => it[index] === text)) ?? "";
+  const seenOn = [...new Set(rows.flatMap((it) => seenOnCluster.exec(causeOf(it) ?? "")?.[1] ?? []))];
+  const cause = seenOn.length === 0 ? shared : `${shared} (seen on ${listNames(seenOn, seenOn.length)})`;
   const whole = first.state === "failed" ? errorBlock(first.failureMessage) : "";
   const isAllSaid = whole === "" || whole === cutToCause(causeOf(first) ?? "", causeMax);
   return [
     ...(first.state === "failed" || nameOf !== undefined ? [`**${escapeMarkdown(title)}**`] : []),
     `${quoted(cause)}\n`,
+    ...workloadLink(first),
     ...(isAllSaid ? [] : [folded("The whole error", fencedBlock(whole))]),
     ...remedyNote(rows),
   ].join("\n");
@@ -89,9 +93,12 @@ export function causeOf(row: CommentRow): string | undefined {
  * began, in a resource's namespace, and in the bundle's name.
  */
 function causeForms(row: CommentRow): readonly string[] {
-  const [cause = "", gitRepo] = [causeOf(row), gitRepoName(row)];
+  const [cause = "", gitRepo] = [causeOf(row)?.replace(seenOnCluster, ""), gitRepoName(row)];
   const bundleStart = row.state === "failed" ? -1 : cause.lastIndexOf(`: ${gitRepo}-`);
-  const timeless = (bundleStart === -1 ? cause : cause.slice(bundleStart + 2)).replace(/ since \d\d:\d\d UTC/, "");
+  const timeless = (bundleStart === -1 ? cause : cause.slice(bundleStart + 2)).replace(
+    / since \d\d:\d\d UTC|, \d+ restarts?$/,
+    "",
+  );
   const anywhere = timeless.replace(/(?<=: [A-Z]\w{1,62} )[-a-z0-9]{1,63}\//, "");
   const hasBundle = anywhere.startsWith(`${gitRepo}-`) || anywhere.startsWith(`${gitRepo}: `);
   return [cause, timeless, anywhere, hasBundle ? anywhere.slice(anywhere.indexOf(": ") + 1).trimStart() : anywhere];

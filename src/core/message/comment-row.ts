@@ -49,6 +49,8 @@ export interface CommentRow {
   readonly failedNames: readonly string[];
   /** Fleet's error message, untrusted; "" if nothing failed. */
   readonly failureMessage: string;
+  /** See `Rollout.workloadUrl`. */
+  readonly workloadUrl?: string | undefined;
   readonly remedies?: readonly Remedy[] | undefined;
   /** False if the rollout moved no deploymentID of this GitRepo and target. */
   readonly changed: boolean;
@@ -71,8 +73,15 @@ export function failureCells({
   clusters: { failed, failedNames },
   failure,
   remedies,
+  workloadUrl,
 }: MessageRollout): Omit<OwnFailure, "isDrift"> {
-  return { failed, failedNames, failureMessage: failure === null ? "" : failureText(failure), ...(remedies && { remedies }) };
+  return {
+    failed,
+    failedNames,
+    failureMessage: failure === null ? "" : failureText(failure),
+    ...(remedies && { remedies }),
+    ...(workloadUrl && { workloadUrl }),
+  };
 }
 
 /** Fleet's whole message, after the bundle that it is about, or the bundles that a failed Job has uninstalled. */

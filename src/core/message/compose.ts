@@ -84,7 +84,7 @@ export function reportedPullRequest({ isCopy: _isCopy, ...pullRequest }: PullReq
 }
 
 export function reportedRollout(rollout: Rollout, { event, isOnlySlow = false }: Partial<MessageContent> = {}): MessageRollout {
-  const { clusters, failure, gitRepos } = rollout;
+  const { clusters, failure, gitRepos, workloadUrl, causeId } = rollout;
   const names = (list: readonly string[]) => list.slice(0, limits.namesInDescriptionMax);
   return {
     key: rollout.key,
@@ -108,6 +108,8 @@ export function reportedRollout(rollout: Rollout, { event, isOnlySlow = false }:
         .slice(0, limits.namesInDescriptionMax)
         .map((it) => ({ ...it, message: shortenError(it.message, messageTextMax / 2) })),
     },
+    ...(workloadUrl !== undefined && { workloadUrl }),
+    ...(causeId !== undefined && { causeId }),
     waitingFor: rollout.waitingFor.slice(0, reasonsInMessage).map(({ checkinMs, ...reason }) => ({
       ...reason,
       message: shortenError(reason.message, messageTextMax / 2),

@@ -11,6 +11,9 @@ const fieldPath = /(?<=^| )(?:spec|metadata)(?:\.[\w[\]]+)+\.([\w[\]]+\.[\w[\]]+
 const refused =
   /(?:(?<=\w "[^"]{0,253}": )|(?<=^| )(?=(?:…|spec\.|metadata\.)\w))[^\s:]+: (?:(?:"(?:[^"\\]|\\.)*"|-?\d+|\[withheld\]): )?|(?<= is forbidden: )exceeded quota: /u;
 
+/** The end of a cause that was read from Pods. */
+export const seenOnCluster = / \(seen on (\S+)\)$/;
+
 /** A cause up to this length is worth more than the name of the object. A longer one explains a rule, and its start is enough. */
 const wholeCauseMax = 60;
 const causeStartMin = 24;
@@ -21,8 +24,15 @@ const causeStartMin = 24;
  */
 export function cutToCause(error: string, max: number): string {
   if (lengthOf(error) <= max) return error;
+  if (seenOnCluster.test(error)) return cutPodCause(error, max);
   const errors = error.split(betweenErrors);
   return errors.length > 1 ? cutErrors(errors, max) : cutError(error, max);
+}
+
+/** The middle of a Pod's cause has the wrong tag. So the image's registry goes first, and then the bundle's name. */
+function cutPodCause(error: string, max: number): string {
+  const short = error.replace(/(?<= image )\S+\//, "");
+  return lengthOf(short) <= max ? short : cutError(short.replace(/^[^:]*: /, ""), max);
 }
 
 /** Places are named for this many of the errors that have no room. */

@@ -75,6 +75,7 @@ export function sentDocument(message: Message): EventData {
         message: it.message,
         sinceTime: isoTime(it.sinceMs),
       })),
+      ...(rollout.workloadUrl !== undefined && { workloadUrl: rollout.workloadUrl }),
       failure: failure && {
         kind: failure.kind,
         message: failure.message,

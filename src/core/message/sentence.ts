@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 import { cut, lengthOf } from "../template/cut.ts";
-import { cutToCause } from "./cut-to-cause.ts";
+import { cutToCause, seenOnCluster } from "./cut-to-cause.ts";
 import { listNames } from "./names.ts";
 
 /** The minimum room for an error in a description. Names are dropped first. */
@@ -18,13 +18,14 @@ export interface Sentence {
 
 /**
  * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the middle of the reason, then the
- * last name. A name is shown only if the reason keeps `errorInDescriptionMin` code points.
+ * last name. A name is shown only if the reason keeps `errorInDescriptionMin` code points, or all of them if it names its own cluster.
  */
 export function writeSentence({ opening, names = [], count = names.length, reason = "" }: Sentence, max: number): string {
   let start = opening;
   for (let shown = Math.min(names.length, limits.namesInDescriptionMax); shown > 0; shown -= 1) {
     const withNames = `${opening}: ${listNames(names, count, shown)}`;
-    const reserved = reason === "" ? 0 : Math.min(lengthOf(reason), shown > 1 ? max : errorInDescriptionMin) + 2;
+    const reserved =
+      reason === "" ? 0 : Math.min(lengthOf(reason), shown > 1 || seenOnCluster.test(reason) ? max : errorInDescriptionMin) + 2;
     if (lengthOf(withNames) + reserved > max) continue;
     start = withNames;
     break;

@@ -142,6 +142,7 @@ export interface OwnFailure {
   readonly failed: number;
   readonly failedNames: readonly string[];
   readonly failureMessage: string;
+  readonly workloadUrl?: string | undefined;
   readonly remedies?: readonly Remedy[] | undefined;
   readonly isDrift?: true | undefined;
 }

@@ -57,10 +57,11 @@ export function messageAbout(report: BundleReport, surroundings: Surroundings): 
 
 function eventOf(
   { rollout: { phase, failure }, isUnready }: BundleReport,
-  { message: { event }, own, change }: Surroundings,
+  { message: { event, rollout }, own, change }: Surroundings,
 ): EventType {
   if (phase === "ready") return event === "GitRepoRolledBack" ? event : "GitRepoReady";
-  if (phase === "deploying") return isUnready || event === "GitRepoWaiting" ? "GitRepoWaiting" : "GitRepoDeploying";
+  if (phase === "deploying")
+    return isUnready || (event === "GitRepoWaiting" && rollout.causeId === undefined) ? "GitRepoWaiting" : "GitRepoDeploying";
   const hasRun = event === "GitRepoDegraded" || failure?.isOnlyModified === true;
   return own === undefined && change !== "some" && hasRun ? "GitRepoDegraded" : "GitRepoFailed";
 }

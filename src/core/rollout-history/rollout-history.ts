@@ -66,7 +66,7 @@ export interface BundleHistory extends Pick<
 }
 
 /**
- * "waiting" is a rollout that has no outcome long after its deadline. "degraded" is a failure of a commit that had run. "unknown"
+ * "waiting" is a rollout that has no outcome long after its deadline, or whose Pods show a fault. "degraded" is a failure of a commit that had run. "unknown"
  * means that no Notification keeps the history any more: nothing is known of the time after `current.sinceMs`.
  */
 export const currentStates = ["deploying", "waiting", "deployed", "failed", "degraded", "removed", "unknown"] as const;

@@ -88,8 +88,9 @@ function currentOf(
     return { ...known, state: outcome === "degraded" ? outcome : "failed", sinceMs, cause };
   }
   const isWaiting = event === "GitRepoWaiting";
+  const hasNewCause = isWaiting && before?.state === "waiting" && rollout.causeId !== undefined;
   // After a crash, a stream may begin a rollout again that has its outcome.
-  if (isSame && before.state !== "removed" && before.state !== "deploying") return before;
+  if (isSame && before.state !== "removed" && before.state !== "deploying" && !hasNewCause) return before;
   const sinceMs = outcome === "deploying" ? startedMs : Math.min(rollout.startedMs, createdMs);
   const cause = isWaiting ? writeSentence(progress(rollout), limits.summaryMax) : "";
   return { ...known, state: isWaiting ? "waiting" : "deploying", sinceMs, cause };

@@ -10,6 +10,8 @@ import type { BundleTrouble } from "./rollout.ts";
 
 /** Most Pods have started by then. Fleet shows no other difference between a slow start and a wrong tag. */
 export const slowStartMs = 120_000;
+/** A cause counts once it has lasted this long. A rollout that goes from cluster to cluster has many shorter ones. */
+export const causeAgeMs = 60_000;
 
 /** An agent looks for a bundle that another depends on every 15 s, and one commit can bring both. */
 export const missingDependencyMs = 30_000;

@@ -112,6 +112,12 @@ export interface Rollout {
   readonly waitingFor: readonly Reason[];
   /** Set exactly when phase is "failed". */
   readonly failure: Failure | null;
+  /** The page in Rancher of the workload that the failure, or else the first reason, is about. */
+  readonly workloadUrl?: string;
+  /** Set if Pods show a fault that the commit's author should hear of at once. It stays the same while only counts change. */
+  readonly causeId?: string;
+  /** Set just after a start, while a cause that the former process has shown may not be read again yet. */
+  readonly awaitsCause?: true;
   /** Absent if no bundle is Modified. */
   readonly remedies?: readonly Remedy[];
   readonly clusters: ClusterCounts;
@@ -171,6 +177,7 @@ export interface BundleOnCluster {
   readonly key: string;
   readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
   readonly variant: string;
+  readonly stagedDeploymentId: string;
   readonly resourceCount: number;
 }
 
@@ -209,8 +216,20 @@ export interface BundleFacts {
   readonly versions?: readonly Version[] | undefined;
   /** Set if the target's clusters differ in their versions. */
   readonly byVariant?: BundleVersions | undefined;
+  /** Set if its workloads were read. These images beat those in `versions` (running-images.ts). */
+  readonly running?: readonly RunningImages[] | undefined;
   readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
   readonly keepsResources?: true | undefined;
+}
+
+/** The images of a bundle's workloads on the clusters that share a deployment id. */
+export interface RunningImages {
+  /** The first of them by name. Each change gives other ids, so two commits are compared by this. */
+  readonly cluster: string;
+  readonly variant: string;
+  /** A hash of the deployment id. */
+  readonly id: string;
+  readonly images: readonly Version[];
 }
 
 export interface FormerCommit {

@@ -100,8 +100,8 @@ function countsByBundle({ ofAllScopes }: Tally): ReadonlyMap<string, number> {
 }
 
 function onCluster({ cluster: name, deployment, verdict }: JudgedDeployment): BundleOnCluster {
-  const { variant = "", resourceCount = 0 } = deployment;
-  return { name, key: clusterKeyOf(deployment), status: verdict.status, variant, resourceCount };
+  const { variant = "", stagedDeploymentId, resourceCount = 0 } = deployment;
+  return { name, key: clusterKeyOf(deployment), status: verdict.status, variant, stagedDeploymentId, resourceCount };
 }
 
 /** True once Fleet has written every Bundle of the commit, and made all their BundleDeployments. */

@@ -2,6 +2,7 @@ import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import type { Inquiry } from "../git/inquiry.ts";
 import type { NotificationIdentity, Problem } from "../notification/rule.ts";
 import type { HandoverEffect } from "../shards/take-over.ts";
+import type { WorkloadRead } from "../workloads/workload-reads.ts";
 
 /** The content of a Notification's status; the writer keeps transition times. */
 export interface NotificationReport {
@@ -36,5 +37,7 @@ export type CoreEffect =
   | HandoverEffect
   /** Answered by exactly one `answered` input. */
   | { readonly kind: "ask"; readonly inquiry: Inquiry }
+  /** Answered by exactly one `workloadsRead` input. Nothing waits for that. */
+  | { readonly kind: "readWorkloads"; readonly read: WorkloadRead }
   | { readonly kind: "report"; readonly report: NotificationReport }
   | { readonly kind: "warn"; readonly warning: NotificationWarning };

@@ -1,3 +1,5 @@
+import type { WorkloadAccess } from "../workloads/access.ts";
+import { WorkloadReads } from "../workloads/workload-reads.ts";
 import { ClusterClaims } from "./cluster-claims.ts";
 import type { ClusterWatch } from "./cluster-watch.ts";
 import { type DeliveryState, newDeliveryState } from "../delivery/stream/state.ts";
@@ -45,6 +47,8 @@ export interface CoreState {
   /** Read it with `knownGitOf`. */
   readonly knownGit: KnownGitByTenant;
   readonly references: References;
+  /** undefined unless the operator allows a look at workloads. */
+  readonly workloads: WorkloadReads | undefined;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
   /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which makes their messages wait. */
@@ -87,9 +91,11 @@ export function newCoreState({
   ownSite = gitHubCom,
   boardUrl = "",
   canAskGitOf = () => true,
+  workloadAccess,
 }: Pick<CoreState, "repositoryPolicy"> &
   Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownSite" | "boardUrl" | "canAskGitOf">> & {
     readonly shard: string;
+    readonly workloadAccess?: WorkloadAccess | undefined;
   }): CoreState {
   const delivery = newDeliveryState(shard);
   return {
@@ -109,6 +115,7 @@ export function newCoreState({
     clusterWatch: { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 },
     knownGit: new KnownGitByTenant(),
     references: new References(),
+    workloads: workloadAccess && new WorkloadReads(workloadAccess),
     delivery,
     handover: newHandover(),
     toJudge: delivery.toJudge,

@@ -17,7 +17,9 @@ export const briefSchema = z
           byline: z.string().describe('`by ada`, or `by renovate, merged by ada`; "" if the author is not known'),
         }),
       )
-      .describe("The first 3 pull requests and a link to the others, or else the commit. Without those whose page is not known"),
+      .describe(
+        "The first 3 pull requests and a link to the others, or else the commit; then rollout.workloadUrl. Without those whose page is not known",
+      ),
     text: z
       .string()
       .describe("The headline, the cause, and the titles with their authors in one line, for a phone's notification"),

@@ -76,6 +76,10 @@ const rollout = z
     bundles: z.number().int().describe("How many bundles the commit has"),
     clusters,
     waitingFor: z.array(waitingFor).describe("The reasons why the rollout is not ready yet, the most important first; at most 3"),
+    workloadUrl: z
+      .string()
+      .optional()
+      .describe("The page in Rancher of the workload that is not ready. Absent without one, or without Rancher's address"),
     failure,
   })
   .describe("One attempt to bring the commit to the clusters of the target");

@@ -17,7 +17,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import { restatedForHistory, withHistoryDetails } from "./for-history.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
-import { receivedBy } from "../stream/received.ts";
+import { receivedBy, lacksCause } from "../stream/received.ts";
 import { orderOf, stepBack } from "./step-back.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
@@ -174,14 +174,16 @@ function decideDraft(
   if (answer.kind === "no") return nothing("notAsked");
   // After a try with an unknown outcome, the text at the receiver is unknown.
   const isShown = !stream.front.verify && shownText(rule.config.type, message) === received.shownText;
-  if (draft.isRestated && isShown && draft.fates.length === 0) return nothing("said");
+  if (draft.isRestated && (isShown || rollout.awaitsCause === true) && draft.fates.length === 0) return nothing("said");
   // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
   const {
     pauseMs,
     share,
     ofPullRequestMs,
     ofBundleMs = 0,
-  }: Pauses = restating[received.shownText === "" ? "closely" : traitsOf(rule.config.type).followsText];
+  }: Pauses = lacksCause(received, rollout)
+    ? forNewCause
+    : restating[received.shownText === "" ? "closely" : traitsOf(rule.config.type).followsText];
   const ofPullRequestsMs = message.pullRequests.length * ofPullRequestMs;
   const ofBundlesMs = Math.min((rollout.bundles - 1) * ofBundleMs, limits.pendingUpdateMs);
   const soonestMs = stream.lastSentMs + Math.max(pauseMs, ofBundlesMs, (now - rollout.startedMs) * share, ofPullRequestsMs);
@@ -196,6 +198,8 @@ interface Pauses {
   readonly ofPullRequestMs: number;
   readonly ofBundleMs?: number;
 }
+
+const forNewCause: Pauses = { pauseMs: 0, share: pendingUpdateShare, ofPullRequestMs: 0 };
 
 const restating = {
   closely: { pauseMs: limits.pendingUpdateMs, share: pendingUpdateShare, ofPullRequestMs: 0 },

@@ -2,6 +2,7 @@ import { mayAskFor } from "../../message/asks-for.ts";
 import type { EventType } from "../../notification/rule.ts";
 import { unhealthyAfterSuccessMs } from "../../pull-requests/failures.ts";
 import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
+import { lacksCause } from "../stream/received.ts";
 import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
 import { isLeftOutSuccess } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
@@ -23,9 +24,13 @@ export function nextEvent(
   const isKnown = acknowledged !== null && !positions.some((it) => isNews(rollout, it));
   const { slowMs, longMs } = waitingTimes({ rule, rollout, journal });
   if ((!isKnown || acknowledged.event === "GitRepoDeploying") && Math.min(slowMs, longMs) <= now) return "GitRepoWaiting";
-  // What was said of a slow rollout is renewed when the wait has become long.
-  if (acknowledged?.event === "GitRepoWaiting" && isEditedInPlace(rule) && stream.lastSentMs < longMs && longMs <= now)
-    return "GitRepoWaiting";
+  if (acknowledged?.event === "GitRepoWaiting" && longMs !== Infinity) {
+    // What was said early is renewed when the wait has become long. A text that can be corrected also gets each new cause.
+    const wasEarly = isEditedInPlace(rule) || received.shownCauseId !== undefined;
+    const isCorrected =
+      (isEditedInPlace(rule) || traitsOf(rule.config.type).keepsRollouts === true) && lacksCause(received, rollout);
+    if (isCorrected || (wasEarly && stream.lastSentMs < longMs && longMs <= now)) return "GitRepoWaiting";
+  }
   // An outcome is sent again if a pull request has a new word, as after the return of a cluster. A webhook cannot correct one.
   const isDueAgain = traitsOf(rule.config.type).repeatsMessage ? hasLateList : hasNews;
   if (isKnown && !isDueAgain({ rule, rollout, ledger, received })) return null;

@@ -3,7 +3,7 @@ import { limits } from "../../limits.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { isLivingMessage } from "../../message/webhook-thread.ts";
 import type { Rule } from "../../notification/rule.ts";
-import { isMissingDependency, missingDependencyMs, slowStartMs } from "../../rollout/bundle-trouble.ts";
+import { isMissingDependency, missingDependencyMs, slowStartMs, causeAgeMs } from "../../rollout/bundle-trouble.ts";
 import { reasonCodes } from "../../rollout/reason-codes.ts";
 import type { Reason, Rollout } from "../../rollout/rollout.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
@@ -14,12 +14,9 @@ type Waiting = Pick<Draft, "rule" | "rollout" | "journal">;
 /** By this time after `notReadyDeadline`, a rollout that was only slow or broken has its outcome. */
 const longAfterDeadlineMs = 300_000;
 
-/** A cause counts once it has lasted this long. A rollout that goes from cluster to cluster has many shorter ones. */
-const causeAgeMs = 60_000;
-
 /** The times from which a rollout without an outcome is reported as waiting; Infinity if it is not. */
 export interface WaitingTimes {
-  /** The rollout is slow, for a known cause. Only a text that is edited in place says so: to others the event is an alarm. */
+  /** The rollout is slow, for a known cause. To a text that is not edited in place the event is an alarm, so it needs a fault of Pods. */
   readonly slowMs: number;
   /** The rollout has outlasted every deadline. */
   readonly longMs: number;
@@ -31,7 +28,7 @@ export function waitingTimes({ rule, rollout, journal }: Waiting): WaitingTimes 
     return { slowMs: Infinity, longMs: Infinity };
   const longMs = (journal.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + longAfterDeadlineMs;
   return {
-    slowMs: isEditedInPlace(rule) ? slowFromMs(rollout) : Infinity,
+    slowMs: rollout.causeId !== undefined ? rollout.startedMs : isEditedInPlace(rule) ? slowFromMs(rollout) : Infinity,
     // A commit that joins a long wait first gets time to reach the other clusters.
     longMs: Math.max(longMs, rollout.startedMs + limits.pendingUpdateMs),
   };

@@ -12,6 +12,9 @@ export const bundleFacts = z.object({
   byVariant: z.record(z.string(), z.array(storedVersion)).optional(),
   chartVersion: z.string().optional(),
   versions: z.array(storedVersion).optional(),
+  running: z
+    .array(z.object({ cluster: z.string(), variant: z.string(), id: z.string(), images: z.array(storedVersion) }))
+    .optional(),
   sourceLabels: z.record(z.string(), z.string()).optional(),
   keepsResources: z.literal(true).optional(),
 } satisfies Record<keyof SeenBundle, z.ZodType>);
@@ -30,7 +33,7 @@ const packed = new WeakMap<readonly SeenBundle[], string | undefined>();
 /** A list that is too long loses its versions. undefined if that is not enough. Either shows only in the rollout after a restart. */
 export function packBundles(bundles: readonly SeenBundle[]): string | undefined {
   const fitting = (list: readonly SeenBundle[]) => [deflated(list)].find((it) => it.length <= packedLengthMax);
-  const slim = ({ versions: _versions, byVariant: _byVariant, ...it }: SeenBundle) => it;
+  const slim = ({ versions: _versions, byVariant: _byVariant, running: _running, ...it }: SeenBundle) => it;
   if (!packed.has(bundles)) packed.set(bundles, fitting(bundles) ?? fitting(bundles.map(slim)));
   return packed.get(bundles);
 }

@@ -58,6 +58,7 @@ export const storedEntryState = z.object({
       failed: number,
       failedNames: texts,
       failureMessage: text,
+      workloadUrl: text.optional(),
       remedies: storedRemedies.optional(),
       isDrift: z.literal(true).optional(),
     })
@@ -170,6 +171,8 @@ const rollout = z.looseObject({
     } satisfies Shape<Failure>)
     .nullable(),
   remedies: storedRemedies.optional(),
+  workloadUrl: text.optional(),
+  causeId: text.optional(),
   waitingFor: z.array(
     z.looseObject({
       code: text,

@@ -25,6 +25,7 @@ export const storedRow = z.looseObject({
   failed: number,
   failedNames: texts,
   failureMessage: text,
+  workloadUrl: text.optional(),
   changed: z.boolean(),
   updatedMs: number,
 } satisfies Shape<

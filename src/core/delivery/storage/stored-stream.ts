@@ -68,6 +68,7 @@ const storedStream = z.object({
   unanswered: storedMessage.nullable().default(null),
   triedSinceMs: z.number().default(0),
   shownText: z.string(),
+  shownCauseId: z.string().optional(),
   row: storedRow.nullable(),
   // These two are only in an earlier version's data; `ledgerOf` then builds the ledger.
   missed: z.array(z.object({ after: z.string() })).default([]),
@@ -118,6 +119,7 @@ export function storeStream(stream: StreamState): string {
     unanswered: stream.unanswered && storeMessage(stream.unanswered),
     triedSinceMs: stream.triedSinceMs,
     shownText: stream.shownText,
+    shownCauseId: stream.shownCauseId,
     // The stored format has no state "removed". That row is no longer needed anyway.
     row: stream.row?.state === "removed" ? null : stream.row,
     ledger: isAboutRollouts(stream.identity) ? storeLedger(stream.ledger, stream.journal.lastRun?.bundles) : undefined,

@@ -1,6 +1,7 @@
 import { emptyLedger } from "../../pull-requests/ledger.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
 import { meansDeployed } from "./event-meaning.ts";
 import { isUnderWayShown, pendingListText, shownText } from "./shown-text.ts";
 import { type ReceiverPosition, positionAfter, isSamePosition, positionOf, possiblePositions } from "./receiver-position.ts";
@@ -26,6 +27,8 @@ interface Fields {
   readonly hasOpenFailure: boolean;
   /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
   readonly shownText: string;
+  /** `Rollout.causeId` in the last message. */
+  readonly shownCauseId?: string | undefined;
 }
 
 export type Received = Fields & Pick<Attachment, "destinationType">;
@@ -51,6 +54,7 @@ export function receivedAfter(
     runningUnreported: message.runningUnreported ?? "",
     hasOpenFailure: !hasRecovered && (hasOpenFailure || message.rollout.failure !== null),
     shownText: isOpen && !isUnderWayShown(destinationType, message) ? "" : shownText(destinationType, message),
+    shownCauseId: message.rollout.causeId,
   };
 }
 
@@ -65,6 +69,11 @@ export function receivedBy(stream: Received & { readonly queue: readonly Message
 /** True if a webhook's last message was the success of this commit, and said that its pull requests are not known yet. */
 export function awaitsList({ acknowledged, shownText }: Received, commit: string): boolean {
   return shownText === pendingListText && acknowledged?.commit === commit;
+}
+
+/** True if Pods show a fault that the receiver's last message did not name. */
+export function lacksCause({ shownCauseId }: Received, { causeId }: Pick<Rollout, "causeId">): boolean {
+  return causeId !== undefined && causeId !== shownCauseId;
 }
 
 /** The receiver may get `message` from now on. `position` replaces the possible one of its epoch. */
@@ -132,8 +141,18 @@ export function renewEpochs(stream: Received): void {
 
 /** Takes what was received from a process that has sent more than this one. */
 export function adoptReceived(stream: Received, other: Received): void {
-  const { acknowledged, possible, deployedCommit, toldVersion, runningUnreported, hasOpenFailure, shownText } = other;
-  change(stream, { acknowledged, possible, deployedCommit, toldVersion, runningUnreported, hasOpenFailure, shownText });
+  const { acknowledged, possible, deployedCommit, toldVersion, runningUnreported, hasOpenFailure, shownText, shownCauseId } =
+    other;
+  change(stream, {
+    acknowledged,
+    possible,
+    deployedCommit,
+    toldVersion,
+    runningUnreported,
+    hasOpenFailure,
+    shownText,
+    shownCauseId,
+  });
 }
 
 /** Adds what another process may have sent before this one. */

@@ -1,5 +1,5 @@
 import { isPlatformNamespace } from "../platform-namespace.ts";
-import { type RawObject, listOf, nameOf, objectOf } from "../raw-value.ts";
+import { type RawObject, listOf, nameOf, objectOf, isObjectName } from "../raw-value.ts";
 import type { ErrorSource } from "./read-error.ts";
 
 /** The source of the errors of an object whose kind is `resource` to kubectl. */
@@ -17,7 +17,7 @@ export function deploymentSourceOf(object: RawObject, mayQuoteSecret: boolean): 
 /** Somebody will paste the command into a shell. */
 function plainName(value: unknown): string {
   const name = nameOf(value);
-  return /^[a-z0-9][-a-z0-9.]{0,252}$/.test(name) ? name : "NAME";
+  return isObjectName(name) ? name : "NAME";
 }
 
 /** True if the spec of a Bundle or a BundleDeployment names a Secret for any cluster, also one that is only staged. */

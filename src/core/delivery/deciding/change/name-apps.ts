@@ -1,11 +1,12 @@
 import { isSameValue } from "../../../fleet/same-record.ts";
 import type { Message } from "../../../message/message.ts";
 import { stageLabelsOf } from "../../../message/placement.ts";
-import { type Ledger, changesNoBundle, hasLeft, isOpen, withEntries } from "../../../pull-requests/ledger.ts";
+import { type Ledger, changesNoBundle, hasLeft, isOpen, withEntries, type Entry } from "../../../pull-requests/ledger.ts";
 import { bundlesWithFiles } from "../../../pull-requests/ties.ts";
-import type { Changes } from "../../../rollout/bundle-changes.ts";
+import type { Changes, BundleChange } from "../../../rollout/bundle-changes.ts";
 import { type NamedApps, namedApps } from "../../../rollout/named-apps.ts";
 import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
+import { withConfirmedImages } from "../../../rollout/running-images.ts";
 import type { Draft } from "../pass.ts";
 import { rolloutChanges } from "./since-last-run.ts";
 import { versionsByBundle, versionsOf } from "./versions.ts";
@@ -50,10 +51,26 @@ export function withApps(before: Ledger, sources: Sources): Ledger {
     if (entry.content === "undone" && entry.apps !== undefined) return entry;
     const own = entry.bundles ?? bundlesWithFiles(entry, rollout) ?? [];
     const failing = state.word === "failed" ? failingBundles(rollout).filter((it) => own.includes(it)) : [];
-    const changes = entry.changes ?? rolloutChanges(sources);
+    const ownChanges = withRunningImages(entry, sources);
+    const changes = ownChanges ?? rolloutChanges(sources);
     const apps = appsOf({ bundles: failing.length > 0 ? failing : own, changes }, sources);
-    return isSameValue(apps, entry.apps) ? entry : { ...entry, apps };
+    return isSameValue([apps, ownChanges], [entry.apps, entry.changes])
+      ? entry
+      : { ...entry, apps, ...(ownChanges && { changes: ownChanges }) };
   });
+}
+
+/** An entry's changes can be final before its Pods are ready. The rollout's are its own if the commit before it has run. */
+function withRunningImages({ changes, cameWith }: Entry, sources: Sources): Changes | undefined {
+  const { rollout, journal } = sources;
+  const corrected = (own: BundleChange): BundleChange => {
+    const facts = rollout.targetBundles?.byName.get(own.name)?.facts;
+    if (facts?.running === undefined) return own;
+    const isSole = cameWith === rollout.key.commit && journal.turns.at(-2)?.outcome === "ran";
+    const { added = [], changed = [] } = (isSole ? rolloutChanges(sources) : undefined) ?? {};
+    return [...added, ...changed].find((it) => it.name === own.name) ?? withConfirmedImages(own, facts);
+  };
+  return changes && { ...changes, added: changes.added.map(corrected), changed: changes.changed.map(corrected) };
 }
 
 /** A failure of this commit goes before an older one. */

@@ -16,6 +16,7 @@ import {
   isOpen,
   mayHaveChanged,
 } from "../../../pull-requests/ledger.ts";
+import type { Rollout } from "../../../rollout/rollout.ts";
 import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
 import { isWithoutSuccess } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
@@ -152,13 +153,22 @@ function listedIn(
   if (event === "GitRepoReady")
     return present.filter((it) => isGreen(it.state) && (isShown || (it.ran?.version ?? 0) > received.toldVersion));
   if (event === "GitRepoDeploying") return present.filter((it) => !isShown && isOpen(it.state) && showsProgress(it, rule));
-  if (!meansFailed(event)) return present.filter((it) => it.state.word === "open" && mayHaveChanged(it) && !changesNoBundle(it));
+  if (!meansFailed(event))
+    return present.filter(
+      (it) => it.state.word === "open" && mayHaveChanged(it) && !changesNoBundle(it) && !isBesideCause(it, rollout),
+    );
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
   const troubled = present.filter(
     ({ state, bundles }) => (!isStanding && bundles === undefined) || state.commit === rollout.key.commit,
   );
   const failed = troubled.filter((it) => it.state.word === "failed");
   return failed.length > 0 ? failed : troubled.filter((it) => it.state.word === "heldUp");
+}
+
+/** The fault of a neighbour's Pods is told at once. That is no news to a pull request whose own Pods are just starting. */
+function isBesideCause({ bundles }: Entry, { causeId, targetBundles }: Rollout): boolean {
+  const own = bundles?.map((it) => targetBundles?.byName.get(it));
+  return causeId !== undefined && own?.every((it) => (it?.alone?.causeId ?? it?.trouble) === undefined) === true;
 }
 
 /** Under `unchanged: skip`, a pull request that changed nothing here hears nothing. */

@@ -1,13 +1,14 @@
 import { shortNaming } from "../../../fleet/bundle-name.ts";
 import { helmOpNameOf } from "../../../fleet/helm-op.ts";
+import { isSameValue } from "../../../fleet/same-record.ts";
 import { shortHash } from "../../../fleet/short-hash.ts";
-import { ofVariant } from "../../../fleet/version.ts";
 import type { BundleReport, BundlesReport, Content, Edit } from "../../../message/bundles-report.ts";
 import { reportedRollout } from "../../../message/compose.ts";
 import { wholeError } from "../../../message/for-history.ts";
 import { placedClusters } from "../../../message/placement.ts";
 import { type Entry, idOf, isEdited, isGreen, isOpen } from "../../../pull-requests/ledger.ts";
 import type { Rollout, TargetBundle } from "../../../rollout/rollout.ts";
+import { runningImages, versionsOnCluster } from "../../../rollout/running-images.ts";
 import { mayBeOnTarget } from "../../../rollout/target-bundles.ts";
 import type { Draft } from "../pass.ts";
 import { signOf } from "./pull-request-news.ts";
@@ -71,7 +72,12 @@ export function bundlesText({ rollout, journal }: Sources): string | undefined {
   // After a success, a bundle that is not ready for a moment is no news.
   const hasRun = journal.turns.at(-1)?.outcome === "ran";
   const stateOf = (it: TargetBundle) => [hasRun && it.phase === "deploying" ? "ready" : it.phase, isUnready(it), it.clusterCount];
-  return shortHash(JSON.stringify([targetBundles.leaving.size, bundles.map((it) => [stampOf([it]), isSeveral && stateOf(it)])]));
+  return shortHash(
+    JSON.stringify([
+      targetBundles.leaving.size,
+      bundles.map((it) => [stampOf([it]), isSeveral && stateOf(it), ...runningImages(it.facts)]),
+    ]),
+  );
 }
 
 function sortedBundles({ targetBundles }: Rollout): readonly TargetBundle[] {
@@ -84,7 +90,7 @@ function hasVariants({ record }: TargetBundle): boolean {
 }
 
 function isUnready({ phase, trouble, alone }: TargetBundle): boolean {
-  return phase === "deploying" && (trouble !== undefined || alone?.waitingFor[0]?.code === "Modified");
+  return phase === "deploying" && ((trouble ?? alone?.causeId) !== undefined || alone?.waitingFor[0]?.code === "Modified");
 }
 
 function contentOf(bundles: readonly TargetBundle[], draft: Sources): Content {
@@ -106,14 +112,15 @@ function stampOf(bundles: readonly TargetBundle[]): string | undefined {
   return [0, 1, 2].map(hashOf).join(":");
 }
 
-function groupsOf({ facts: { byVariant }, clusters }: TargetBundle): Content["groups"] {
-  if (byVariant === undefined) return undefined;
+function groupsOf({ facts, clusters }: TargetBundle): Content["groups"] {
+  const { byVariant, running = [] } = facts;
+  if (byVariant === undefined && running.every((it) => isSameValue(it.images, running[0]?.images))) return undefined;
   const listed = clusters().toSorted((one, other) => (one.name < other.name ? -1 : 1));
-  const alike = [...Map.groupBy(listed, (it) => JSON.stringify(ofVariant(byVariant, it.variant) ?? [])).values()];
+  const alike = [...Map.groupBy(listed, (it) => JSON.stringify(versionsOnCluster(facts, it))).values()];
   return alike
     .sort((one, other) => one.length - other.length)
     .map((group, index) => ({
-      versions: ofVariant(byVariant, group[0]?.variant ?? "") ?? [],
+      versions: group.slice(0, 1).flatMap((it) => versionsOnCluster(facts, it)),
       clusters: index === alike.length - 1 ? undefined : group.map((it) => it.name),
     }));
 }

@@ -5,12 +5,13 @@ import { imageChanges, imagesMax } from "../../../message/changes.ts";
 import { type BundleTags, tagsOn } from "../../../pull-requests/value-tags.ts";
 import type { BundleChange, Changes } from "../../../rollout/bundle-changes.ts";
 import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
+import { bestVersions, runningImages, withConfirmedImages } from "../../../rollout/running-images.ts";
 import { cut } from "../../../template/cut.ts";
 import { oneLine } from "../../../template/one-line.ts";
 import { attemptOf } from "../../stream/receiver-position.ts";
 import type { Draft } from "../pass.ts";
 
-// Versions come from two places: from the Bundles, and for Helm values from the ledger's diffs.
+// Versions come from the workloads if those were read. Else they come from the Bundles, and for Helm values from the ledger's diffs.
 
 const pinMax = 128;
 
@@ -18,21 +19,22 @@ type Sources = Pick<Draft, "rollout" | "ledger">;
 
 /** The versions of Fleet's commit on the target; undefined until its objects show all of that commit. */
 export function versionsOf({ rollout, ledger, journal }: Sources & Pick<Draft, "journal">): readonly Version[] | undefined {
-  if (helmOpNameOf(rollout.gitRepo.name) !== null) return chartsOf(rollout);
+  if (helmOpNameOf(rollout.gitRepo.name) !== null)
+    return listedVersions([...chartsOf(rollout), ...(isShown(rollout) ? bundlesOnTarget(rollout).flatMap(runningImages) : [])]);
   // After a new revision or branch, Fleet may write the new content under the name of the commit that runs (fleet-facts §1.5).
   const isRepeat = journal.runs === rollout.key.commit && journal.attempt !== attemptOf(rollout.key);
   if (!isShown(rollout) || (isRepeat && rollout.phase === "deploying")) return undefined;
-  const ofValues = valueTags({ rollout, ledger }).flatMap((it) => asSetInValues(it.tags, it.name, rollout));
-  return listedVersions([...pinOf(rollout), ...ofValues, ...bundlesOnTarget(rollout).flatMap((it) => it.versions ?? [])]);
+  const ofValues = unconfirmedTags({ rollout, ledger }).flatMap((it) => asSetInValues(it.tags, it.name, rollout));
+  return listedVersions([...pinOf(rollout), ...ofValues, ...bundlesOnTarget(rollout).flatMap(bestVersions)]);
 }
 
 /** Returns a function that gives the versions of one bundle on the target. */
 export function versionsByBundle(sources: Sources): (facts: BundleFacts) => readonly Version[] {
-  const tags = new Map(valueTags(sources).map((it) => [it.name, asSetInValues(it.tags, it.name, sources.rollout)]));
+  const tags = new Map(unconfirmedTags(sources).map((it) => [it.name, asSetInValues(it.tags, it.name, sources.rollout)]));
   const pin = pinOf(sources.rollout);
   // All bundles have the GitRepo's pin, so it stands only for one that has no version of its own.
-  return ({ name, versions = [] }) =>
-    [listedVersions([...(tags.get(name) ?? []), ...versions])].find((it) => it.length > 0) ?? pin;
+  return (facts) =>
+    [listedVersions([...(tags.get(facts.name) ?? []), ...bestVersions(facts)])].find((it) => it.length > 0) ?? pin;
 }
 
 /** A diff often shows a tag without its image. The chart can name that, but it does not say which of several tags it reads. */
@@ -55,7 +57,7 @@ export function bundlesOnTarget({ targetBundles }: Rollout): readonly BundleFact
   return bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** Adds the images that a rollout changes in Helm values. */
+/** Adds the images that a rollout changes in Helm values, and drops those that the workloads contradict. */
 export function withValueTags(changes: Changes, sources: Sources): Changes {
   const { before = [], edits } = sources.ledger.tags ?? {};
   const now = valueTags(sources);
@@ -70,9 +72,13 @@ export function withValueTags(changes: Changes, sources: Sources): Changes {
     const images = asSetInValues(imageChanges(former, added), change.name, sources.rollout);
     return images.length === 0 ? change : { ...change, images: [...images, ...(change.images ?? [])].slice(0, imagesMax) };
   };
-  return now.length === 0
-    ? changes
-    : { ...changes, added: changes.added.map(withImages), changed: changes.changed.map(withImages) };
+  const corrected = (it: BundleChange) =>
+    withConfirmedImages(now.length === 0 ? it : withImages(it), sources.rollout.targetBundles?.byName.get(it.name)?.facts);
+  return { ...changes, added: changes.added.map(corrected), changed: changes.changed.map(corrected) };
+}
+
+function unconfirmedTags(sources: Sources): readonly BundleTags[] {
+  return valueTags(sources).filter((it) => runningImages(sources.rollout.targetBundles?.byName.get(it.name)?.facts).length === 0);
 }
 
 function valueTags({ rollout, ledger }: Sources): readonly BundleTags[] {

@@ -1,0 +1,48 @@
+import { identityOf, streamKey } from "../delivery/stream/stream.ts";
+import type { GitRepoView } from "../fleet/inventory.ts";
+import { shortHash } from "../fleet/short-hash.ts";
+import { healthyForMsOf } from "../gate/gate-times.ts";
+import type { Rule } from "../notification/rule.ts";
+import { Alarm } from "../rollout/alarm.ts";
+import type { Judgement } from "../rollout/judge.ts";
+import type { CoreState } from "../state/core-state.ts";
+import { withWorkloads } from "../workloads/with-workloads.ts";
+import type { WorkloadAnswer, WorkloadRead } from "../workloads/workload-reads.ts";
+
+/** Answers that come together cost one verdict. */
+const answersGatheredMs = 250;
+
+/** Returns a function that adds what the workloads show to a rule's verdict, once for each target in this pass. */
+export function explaining(
+  { workloads: reads, inventory, delivery }: CoreState,
+  { view, rules }: { view: GitRepoView; rules: readonly Rule[] },
+  now: number,
+): (judgement: Judgement, rule: Rule) => Judgement {
+  if (reads === undefined) return (judgement) => judgement;
+  const explained = new Map<Judgement, Judgement>();
+  return (judgement, rule) => {
+    // A gate decides, so not even its text depends on workloads.
+    if (healthyForMsOf(rule) > 0) return judgement;
+    const known = explained.get(judgement);
+    if (known !== undefined) return known;
+    const alike = rules.filter((it) => it.targets.key === rule.targets.key && it.target === rule.target);
+    const streams = alike.flatMap((it) => delivery.streams.get(streamKey(identityOf(it, view.gitRepo, ""))) ?? []);
+    const stored = streams.flatMap(({ journal, ledger }) => [...(journal.lastRun?.bundles ?? []), ...(ledger.bundles ?? [])]);
+    const alarm = new Alarm(now);
+    const targetKey = `${shortHash(rule.targets.key)} ${rule.target}`;
+    const rollout = withWorkloads(judgement, { reads, view, inventory, targetKey, alarm }, stored);
+    const result = { ...judgement, rollout, wakeAtMs: Math.min(judgement.wakeAtMs, alarm.nextMs) };
+    explained.set(judgement, result);
+    return result;
+  };
+}
+
+export function takeWorkloadAnswer(
+  state: CoreState,
+  { read, answer }: { read: WorkloadRead; answer: WorkloadAnswer },
+  now: number,
+): [] {
+  state.workloads?.answer(read, answer, now);
+  state.wakes.setSooner(read.gitRepoUid, now + answersGatheredMs);
+  return [];
+}

@@ -1,0 +1,133 @@
+import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import { shortHash } from "../fleet/short-hash.ts";
+import { causeAgeMs, slowStartMs } from "../rollout/bundle-trouble.ts";
+import type { JudgedDeployment } from "../rollout/judged.ts";
+import { type ReasonCode, reasonCodes } from "../rollout/reason-codes.ts";
+import type { Reason, Rollout, TargetBundle } from "../rollout/rollout.ts";
+import { rancherIdOf, rancherPageOf } from "./access.ts";
+import type { PodCause } from "./pod-cause.ts";
+import { type Sampling, byCluster, isAllowed, sample } from "./sample.ts";
+import { isSameWork } from "./workload-reads.ts";
+import { type Workload, workloadNamedBy } from "./workload.ts";
+
+/** Most Pods are ready by then, and cost no request. So is one whose Secret an operator makes a moment later. */
+const firstReadMs = 15_000;
+/** The aim for the time from a Pod's trouble to its message. */
+const causeKnownMs = 30_000;
+/** For one bundle on one target. */
+const troublesMax = 4;
+
+/** The clusters on which the same workload of a bundle is not ready. */
+export interface Trouble {
+  readonly bundle: TargetBundle;
+  readonly clusters: readonly JudgedDeployment[];
+  readonly cause: PodCause | undefined;
+  readonly url: string | undefined;
+}
+
+/** `own` are the bundle's BundleDeployments on the target of `rollout`. */
+export function troublesOf(
+  { bundle, own, rollout }: { bundle: TargetBundle; own: readonly JudgedDeployment[]; rollout: Rollout },
+  sampling: Sampling,
+): readonly Trouble[] {
+  const unready = own.filter((it) => isUnready(it) && isAllowed(it, sampling)).sort(byCluster);
+  // The rest of Fleet's message is left out, because it changes at the deadline, just when the failure needs its cause.
+  const alike = Map.groupBy(unready, ({ deployment }) => `${workloadNamedBy(deployment)?.name} ${deployment.variant}`);
+  return [...alike].slice(0, troublesMax).map(([name, clusters]) => {
+    const { alarm } = sampling;
+    const sinceMs = clusters.reduce((ms, it) => Math.min(ms, brokenMsOf(it)), Infinity);
+    // In a rollout from cluster to cluster, the Pods that have waited longest are the least likely to be just starting.
+    const lateness = (it: JudgedDeployment) => Math.floor((brokenMsOf(it) - sinceMs) / causeKnownMs);
+    const candidates = () =>
+      clusters.filter((it) => alarm.passed(brokenMsOf(it) + firstReadMs)).sort((one, other) => lateness(one) - lateness(other));
+    const found = sample(
+      { purpose: "cause", key: `${bundle.facts.name} ${bundle.facts.revision} ${name}`, candidates },
+      sampling,
+    );
+    // A cause ends when its cluster has other work, or has been ready for longer than a crashing Pod is.
+    const read = own.find(
+      (it) => isSameWork(it.deployment, found?.deployment) && !alarm.passed(it.assignment.health.okMs + firstReadMs),
+    );
+    const { deployment } = (read ?? clusters[0]) as JudgedDeployment;
+    const named = workloadNamedBy(deployment);
+    // A Pod that may only be starting is named when a comment first says that the rollout is slow.
+    const slowMs = Math.min(sinceMs + slowStartMs, Math.max(rollout.startedMs + slowStartMs, sinceMs + causeAgeMs));
+    const isWorthSaying = ({ kind, workload }: PodCause) =>
+      kind !== "slow" || (workload.name === named?.name && (bundle.phase === "failed" || alarm.passed(slowMs)));
+    const cause = read && found?.cause && isWorthSaying(found.cause) ? found.cause : undefined;
+    return { bundle, clusters, cause, url: pageOf(cause?.workload ?? named, deployment, sampling) };
+  });
+}
+
+/** An agent's report stays the same if one wrong tag follows another. That is `AwaitingAgent`. */
+function isUnready({ assignment, deployment, verdict }: JudgedDeployment): boolean {
+  return (
+    isAboutPods(assignment.health) && deployment.appliedDeploymentId === deployment.deploymentId && verdict.status !== "offline"
+  );
+}
+
+function isAboutPods({ code }: { readonly code: ReasonCode | null }): boolean {
+  return code === "NotReady" || code === "AwaitingAgent";
+}
+
+function brokenMsOf({ assignment }: JudgedDeployment): number {
+  return assignment.health.brokenMs;
+}
+
+function pageOf(
+  workload: Workload | undefined,
+  place: BundleDeploymentRecord,
+  { reads, view, inventory }: Sampling,
+): string | undefined {
+  const [{ rancherUrl }, cluster] = [reads.access, view.clusterOf(place)];
+  const id = rancherUrl === "" || cluster === null ? "" : rancherIdOf(cluster, inventory.clusters());
+  return workload === undefined || id === "" ? undefined : rancherPageOf(workload, rancherUrl, id);
+}
+
+/** Puts the Pods' causes in the place of Fleet's messages. The phase, the counts and the blame stay as they are. */
+export function withCauses(rollout: Rollout, troubles: readonly Trouble[], { reads, alarm }: Sampling): Rollout {
+  if (troubles.length === 0) return rollout;
+  const troubleAt = (place: Pick<Reason, "bundle" | "cluster"> | undefined) =>
+    troubles.find((it) => it.bundle.facts.name === place?.bundle && it.clusters.some(({ cluster }) => cluster === place.cluster));
+  const news = troubles.flatMap((trouble) => newsIn(trouble, rollout));
+  const waitingFor = withFirst(news[0]?.reason, rollout.waitingFor).map((it): Reason => {
+    const cause = isAboutPods(it) ? troubleAt(it)?.cause : undefined;
+    return cause === undefined ? it : { ...it, code: "NotReady", message: cause.text };
+  });
+  const clusters = rollout.failure?.clusters.map((it) => ({ ...it, message: troubleAt(it)?.cause?.text ?? it.message })) ?? [];
+  const failure = rollout.failure && { ...rollout.failure, clusters, message: clusters[0]?.message || rollout.failure.message };
+  const { url } = troubleAt(failure === null ? waitingFor.find((it) => it.cluster !== "") : clusters[0]) ?? {};
+  const lacksCause = reads.access.covers !== undefined && troubles.some((it) => it.cause === undefined);
+  return {
+    ...rollout,
+    waitingFor,
+    failure,
+    ...(url !== undefined && { workloadUrl: url }),
+    ...(news.length > 0 && {
+      causeId: shortHash(
+        news
+          .map((it) => it.id)
+          .sort()
+          .join(),
+      ),
+    }),
+    ...(lacksCause && !alarm.passed(reads.startedMs + causeKnownMs) && { awaitsCause: true }),
+  };
+}
+
+/** A cause is news if it is this commit's, or if the commit came too soon after the one that brought it. */
+function newsIn({ bundle, clusters, cause }: Trouble, { startedMs }: Rollout): readonly { id: string; reason: Reason }[] {
+  if (cause === undefined || cause.kind === "slow") return [];
+  const isNew = (it: JudgedDeployment) =>
+    it.standingSinceMs === Infinity || (bundle.isKnown && it.standingSinceMs > startedMs - causeKnownMs);
+  const reason = clusters.find((it) => isNew(it) && it.reason !== null && isAboutPods(it.reason))?.reason;
+  return reason ? [{ id: `${reason.bundle} ${cause.workload.name} ${cause.kind}`, reason }] : [];
+}
+
+/** A message has only the first reasons. Only Fleet's errors go before a Pod's cause. */
+function withFirst(first: Reason | undefined, reasons: readonly Reason[]): readonly Reason[] {
+  if (first === undefined) return reasons;
+  const others = reasons.filter((it) => it.bundle !== first.bundle || it.cluster !== first.cluster);
+  const index = others.findIndex((it) => reasonCodes[it.code].rank >= reasonCodes.NotReady.rank);
+  return others.toSpliced(index === -1 ? others.length : index, 0, first);
+}

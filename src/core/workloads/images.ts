@@ -1,0 +1,45 @@
+import { isSameValue } from "../fleet/same-record.ts";
+import { shortHash } from "../fleet/short-hash.ts";
+import type { JudgedDeployment } from "../rollout/judged.ts";
+import type { BundleFacts, RunningImages, TargetBundle } from "../rollout/rollout.ts";
+import { type Sampling, byCluster, sample } from "./sample.ts";
+
+/** For one bundle on one target. A template in fleet.yaml can give each of a thousand clusters an id of its own. */
+const sampledIdsMax = 8;
+
+type Alike = readonly [JudgedDeployment, ...JudgedDeployment[]];
+
+/**
+ * The value of `BundleFacts.running`; undefined until all of it is read. A cluster is read as soon as it is ready, so that the
+ * answer comes within the settle time. `stored` has what the target's streams keep of this bundle, also over a restart.
+ */
+export function runningImagesOf(
+  { bundle, own, stored }: { bundle: TargetBundle; own: readonly JudgedDeployment[]; stored: readonly BundleFacts[] },
+  sampling: Sampling,
+): BundleFacts["running"] {
+  const { facts, record, isKnown } = bundle;
+  const same = stored.find((it) => (isKnown ? it.digest === facts.digest : it.revision === facts.revision));
+  if (same !== undefined) return same.running;
+  if (!isKnown || record.isConfiguration === true || own.length === 0 || own.some((it) => it.deployment.isFed)) return undefined;
+  const byId = [...Map.groupBy(own.toSorted(byCluster), (it) => it.deployment.stagedDeploymentId).values()] as unknown as Alike[];
+  const byVariant = [...Map.groupBy(byId, ([it]) => it.deployment.variant).values()];
+  if (byVariant.length > sampledIdsMax) return undefined;
+  const chosen = [...byVariant.flatMap((it) => it.slice(0, 1)), ...byVariant.flatMap((it) => it.slice(1))].slice(
+    0,
+    sampledIdsMax,
+  );
+  const read = chosen.flatMap((it) => readOn(it, sampling) ?? []);
+  // If the ids that were read have different images, nothing is known of the others.
+  const agree = read.every((one) =>
+    read.every((other) => one.variant !== other.variant || isSameValue(one.images, other.images)),
+  );
+  return read.length === chosen.length && (chosen.length === byId.length || agree) ? read : undefined;
+}
+
+function readOn(clusters: Alike, sampling: Sampling): RunningImages | undefined {
+  const { bundleName, stagedDeploymentId, variant = "" } = clusters[0].deployment;
+  const id = shortHash(stagedDeploymentId);
+  const candidates = () => clusters.filter((it) => it.verdict.status === "ready");
+  const found = sample({ purpose: "images", key: `${bundleName} ${id}`, candidates }, sampling);
+  return found?.images && { cluster: clusters[0].cluster, variant, id, images: found.images };
+}

@@ -1,0 +1,39 @@
+import type { Judgement } from "../rollout/judge.ts";
+import type { BundleFacts, Rollout, TargetBundle } from "../rollout/rollout.ts";
+import { type Trouble, troublesOf, withCauses } from "./causes.ts";
+import { runningImagesOf } from "./images.ts";
+import type { Sampling } from "./sample.ts";
+
+// This room adds to a finished verdict what the workloads on its clusters show: why Pods are not ready, and which images run.
+// It runs after the judge and never waits, so it cannot change a verdict or its time. kubernetes/workloads makes the requests.
+
+/** `stored` are the bundles that the target's streams keep. */
+export function withWorkloads(
+  { rollout, judged }: Pick<Judgement, "rollout" | "judged">,
+  sampling: Sampling,
+  stored: readonly BundleFacts[] = [],
+): Rollout {
+  const { targetBundles, gitRepo } = rollout;
+  const { reads, alarm } = sampling;
+  reads.startedMs = Math.min(reads.startedMs, alarm.now);
+  if (targetBundles === undefined || !reads.access.workspaces.includes(gitRepo.namespace)) return rollout;
+  const byBundle = Map.groupBy(
+    judged.filter((it) => !it.deployment.deleting),
+    (it) => it.deployment.bundleName,
+  );
+  const storedByName = Map.groupBy(
+    stored.filter((it) => it.running !== undefined),
+    (it) => it.name,
+  );
+  const allTroubles: Trouble[] = [];
+  const byName = new Map<string, TargetBundle>();
+  for (const [name, bundle] of targetBundles.byName) {
+    const own = byBundle.get(name) ?? [];
+    const troubles = troublesOf({ bundle, own, rollout }, sampling);
+    const running = reads.access.covers && runningImagesOf({ bundle, own, stored: storedByName.get(name) ?? [] }, sampling);
+    const facts = running === undefined ? bundle.facts : { ...bundle.facts, running };
+    byName.set(name, { ...bundle, facts, alone: bundle.alone && withCauses(bundle.alone, troubles, sampling) });
+    allTroubles.push(...troubles);
+  }
+  return { ...withCauses(rollout, allTroubles, sampling), targetBundles: { ...targetBundles, byName } };
+}

@@ -1,0 +1,105 @@
+import { readFile, stat } from "node:fs/promises";
+import type { KubeConfig } from "@kubernetes/client-node";
+import type { Clock } from "../../clock/clock.ts";
+import type { ClusterRecord } from "../../core/fleet/record.ts";
+import { contextNamesOf, rancherIdLabel } from "../../core/workloads/access.ts";
+import type { WorkloadRead } from "../../core/workloads/workload-reads.ts";
+import type { Settings } from "../../settings/settings-table.ts";
+import { KubernetesClient } from "../client.ts";
+import { Credentials, allowLoopback } from "../credentials.ts";
+import { loadKubeConfig } from "../load-kube-config.ts";
+import { readKubeconfig } from "../read-kubeconfig.ts";
+
+export type AccessSettings = Pick<Settings, "workloadWorkspaces" | "rancherUrl" | "rancherTokenFile" | "workloadKubeconfig">;
+
+/** What one version of the operator's file holds. */
+interface Loaded {
+  readonly token: string;
+  readonly kubeconfig: KubeConfig | undefined;
+  /** By Rancher's ID, or by context. */
+  readonly clients: Map<string, KubernetesClient>;
+}
+
+/** The clients for downstream clusters, from the operator's token or kubeconfig alone. The file may come late, and may change. */
+export class ClusterClients {
+  readonly #settings: AccessSettings;
+  readonly #clock: Clock;
+  #file: { readonly version: string; readonly loaded: Promise<Loaded> } | undefined;
+  #library: Promise<typeof KubeConfig> | undefined;
+  #contextNames: ReadonlySet<string> = new Set();
+
+  constructor(settings: AccessSettings, clock: Clock) {
+    this.#settings = settings;
+    this.#clock = clock;
+  }
+
+  /** See `WorkloadAccess.covers`. It knows a kubeconfig from its first use on. */
+  covers(cluster: ClusterRecord): boolean {
+    if (this.#settings.workloadKubeconfig === "") return cluster.labels[rancherIdLabel] !== undefined;
+    return contextNamesOf(cluster).some((it) => this.#contextNames.has(it));
+  }
+
+  async of({ cluster, rancherId }: Pick<WorkloadRead, "cluster" | "rancherId">): Promise<KubernetesClient> {
+    const [{ token, kubeconfig, clients }, Config] = await Promise.all([this.#current(), (this.#library ??= loadKubeConfig())]);
+    const { name, server, user } =
+      kubeconfig === undefined ? this.#throughRancher(rancherId, token) : contextOf(cluster, kubeconfig);
+    const known = clients.get(name);
+    if (known !== undefined) return known;
+    const config = new Config();
+    config.loadFromClusterAndUser(server, user);
+    allowLoopback(server);
+    const client = new KubernetesClient({ credentials: new Credentials(config, server.server, this.#clock), clock: this.#clock });
+    clients.set(name, client);
+    return client;
+  }
+
+  /** Never rejects. */
+  async close(): Promise<void> {
+    const loaded = await this.#file?.loaded.catch(() => undefined);
+    await Promise.allSettled([...(loaded?.clients.values() ?? [])].map((it) => it.close()));
+  }
+
+  #throughRancher(name: string, token: string) {
+    if (name === "") throw new Error(`its Cluster needs the label ${rancherIdLabel}, with an ID that no other Cluster has`);
+    const server = { name, server: `${this.#settings.rancherUrl}/k8s/clusters/${name}`, skipTLSVerify: false };
+    return { name, server, user: { name, token } };
+  }
+
+  async #current(): Promise<Loaded> {
+    const path = this.#settings.workloadKubeconfig || this.#settings.rancherTokenFile;
+    const { ino, mtimeMs, size } = await stat(path).catch(() => {
+      throw new Error(`${path} does not exist. Create it, or the Secret that has it as a key`);
+    });
+    const version = `${ino} ${mtimeMs} ${size}`;
+    if (this.#file?.version !== version) {
+      void this.close();
+      this.#file = { version, loaded: this.#load(path) };
+    }
+    return await this.#file.loaded;
+  }
+
+  async #load(path: string): Promise<Loaded> {
+    if (this.#settings.workloadKubeconfig === "") {
+      const token = (await readFile(path, "utf8")).trim().replace(/^Bearer\s+/i, "");
+      if (!/^[!-~]+$/.test(token)) throw new Error(`${path} holds no token. Put only Rancher's bearer token there, in one line`);
+      return { token, kubeconfig: undefined, clients: new Map() };
+    }
+    // The parser's own error would quote the lines around the mistake, and those may have a token.
+    const kubeconfig = await readKubeconfig(path).catch(() => {
+      throw new Error(`${path} is no valid kubeconfig. Check it with "kubectl config get-contexts"`);
+    });
+    this.#contextNames = new Set(kubeconfig.getContexts().map((it) => it.name));
+    return { token: "", kubeconfig, clients: new Map() };
+  }
+}
+
+/** The current context is never used, because it would answer for every cluster. */
+function contextOf(cluster: ClusterRecord, kubeconfig: KubeConfig) {
+  const names = contextNamesOf(cluster);
+  const [context] = names.flatMap((it) => kubeconfig.getContextObject(it) ?? []);
+  if (context === undefined) throw new Error(`the kubeconfig has no context for it. Add one with the name ${names.join(" or ")}`);
+  const [server, user] = [kubeconfig.getCluster(context.cluster), kubeconfig.getUser(context.user)];
+  if (server === null || user === null)
+    throw new Error(`the context ${context.name} names a cluster or a user that the kubeconfig lacks. Add it`);
+  return { name: context.name, server, user };
+}

@@ -1,0 +1,31 @@
+import { platformNamespaces } from "../../core/fleet/platform-namespace.ts";
+import type { WorkloadAccess } from "../../core/workloads/access.ts";
+import { type AccessSettings, ClusterClients } from "./cluster-clients.ts";
+import { WorkloadReader, type WorkloadReaderOptions } from "./workload-reader.ts";
+
+export interface Workloads {
+  readonly access: WorkloadAccess;
+  readonly reader: Pick<WorkloadReader, "read">;
+  close(): Promise<void>;
+}
+
+/** undefined if the operator has allowed nothing, which is the default. */
+export function connectWorkloads(
+  settings: AccessSettings,
+  options: Omit<WorkloadReaderOptions, "clientOf">,
+): Workloads | undefined {
+  const { workloadWorkspaces: named, rancherUrl, rancherTokenFile, workloadKubeconfig } = settings;
+  if (rancherUrl === "" && workloadKubeconfig === "") return undefined;
+  const clients = new ClusterClients(settings, options.clock);
+  const hasCredentials = rancherTokenFile !== "" || workloadKubeconfig !== "";
+  return {
+    access: {
+      // A link reads nothing, so Rancher's address is enough for the platform's own workspaces.
+      workspaces: named.length > 0 || hasCredentials ? named : platformNamespaces,
+      rancherUrl,
+      covers: hasCredentials ? (cluster) => clients.covers(cluster) : undefined,
+    },
+    reader: new WorkloadReader({ ...options, clientOf: (read) => clients.of(read) }),
+    close: () => clients.close(),
+  };
+}

@@ -1,0 +1,49 @@
+import { parseName, parseUrl } from "./setting-values.ts";
+import type { Setting } from "./setting.ts";
+import type { Verb } from "./verbs.ts";
+
+const usedBy: readonly Verb[] = ["run", "explain"];
+
+/** The part of `settingsTable` about the workloads on downstream clusters. */
+export const workloadSettings = {
+  workloadWorkspaces: {
+    flag: "workload-workspace",
+    variable: "SIGNALMAN_WORKLOAD_WORKSPACES",
+    placeholder: "NAME",
+    parse: (text: string) => parseName({ max: 63 })(text).toLowerCase(),
+    isList: true,
+    fallback: [],
+    usedBy,
+    description: "Workspace whose clusters are read, for the causes that Pods show and the images that run. Can be repeated.",
+  },
+  rancherUrl: {
+    flag: "rancher-url",
+    variable: "SIGNALMAN_RANCHER_URL",
+    placeholder: "URL",
+    parse: parseRancherUrl,
+    usedBy,
+    description: "Address of Rancher. A failure then links to its workload's page there.",
+  },
+  rancherTokenFile: {
+    flag: "rancher-token-file",
+    variable: "SIGNALMAN_RANCHER_TOKEN_FILE",
+    placeholder: "FILE",
+    usedBy,
+    description: "File with a read-only token, to read workloads through Rancher.",
+  },
+  workloadKubeconfig: {
+    flag: "workload-kubeconfig",
+    variable: "SIGNALMAN_WORKLOAD_KUBECONFIG",
+    placeholder: "FILE",
+    usedBy,
+    description: "Kubeconfig with a context for each cluster, to read workloads without Rancher.",
+  },
+} as const satisfies Readonly<Record<string, Setting>>;
+
+/** Rancher runs at the root of its host. People copy its address from the browser or from an API key, with a path. */
+function parseRancherUrl(text: string): string {
+  const { origin, protocol, hostname } = new URL(parseUrl(text));
+  if (protocol === "http:" && !["127.0.0.1", "localhost", "[::1]"].includes(hostname))
+    throw new Error("would send the token unencrypted. Use https://.");
+  return origin;
+}

@@ -1,0 +1,214 @@
+import { expect, test } from "vitest";
+import { workload } from "../../simulator/world/fleet-tree-of-files.ts";
+import type { Brief } from "../../src/core/template/brief-data.ts";
+import type { WorkloadAccess } from "../../src/core/workloads/access.ts";
+import { type Downstream, everyCluster } from "../workloads/downstream.ts";
+import { recordedObjects } from "../workloads/recorded.ts";
+import { type Estate, type EstateOptions, startEstate } from "./estate.ts";
+
+const app = (name: string, image: string) => ({
+  [`apps/${name}/fleet.yaml`]: "{}\n",
+  [`apps/${name}/main.yaml`]: workload(name, image),
+});
+const one = app("web", "shop:2.4.0");
+const several = { ...one, ...app("pay", "pay:1") };
+const layouts = [
+  ["one bundle", one],
+  ["several bundles", several],
+] as const;
+const typo = app("web", "shop:2.4.l");
+const cause = "web: image shop:2.4.l cannot be pulled: not found (seen on c1)";
+const failsMs = 1_500_000;
+const plain = (text: string) => text.replaceAll(/[\\\u200b\u2060]/g, "");
+
+/** An estate with a webhook for all events of a rollout, which notes each write to the git host. */
+async function start(options: EstateOptions) {
+  const it = await startEstate({ workloadAccess: everyCluster, ...options });
+  const events = ["GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoDegraded"];
+  await it.stage.notify("audit", { destinations: [{ name: "audit", events, webhook: { url: it.stage.receiverUrl } }] });
+  const writes: { ms: number; state?: string; description?: string; body?: string }[] = [];
+  it.stage.front = ({ url, body }, pass) => {
+    if (body !== "" && !url.pathname.includes("graphql")) writes.push({ ms: it.now(), ...JSON.parse(body) });
+    return pass();
+  };
+  const bodies = () =>
+    it.stage.webhooks.map(
+      (body) =>
+        JSON.parse(body) as { brief?: Brief; type: string; timestamp: string; data?: { summary: string; rollout: object } },
+    );
+  return {
+    ...it,
+    writes,
+    description: () => writes.findLast((write) => write.description)?.description,
+    events: () => bodies().filter((body) => body.data !== undefined),
+    chat: () => bodies().flatMap((body) => body.brief ?? []),
+    board: () =>
+      JSON.stringify(
+        it.stage.histories.all.flatMap((whole) => [whole, ...(whole.bundles ?? [])].map((own) => own.current.cause)),
+      ),
+  };
+}
+
+/** Merges, and waits until the first cluster has the Pods. */
+async function apply(it: Estate, files: Record<string, string>): Promise<void> {
+  const { sha } = await it.merge("Change", files, 0);
+  while (![...it.stage.fleet.runs("c1", "house").values()].some((live) => live.sha === sha)) await it.stage.pass(500);
+}
+
+const seen = (text: string) => plain(text).replaceAll("seen on c2", "seen on c1");
+
+test.each(layouts)("%s: a wrong tag is named everywhere within 30 s, and again with the failure", async (_, files) => {
+  await using it = await start({ files });
+  await apply(it, typo);
+  await it.stage.pass(30_000);
+  const places = () => [it.description()!, it.comment(1), it.events().at(-1)!.data!.summary, it.board()];
+  for (const text of places()) expect(seen(text)).toContain(cause);
+  expect(it.events().map(({ type }) => type)).toEqual(["GitRepoDeploying", "GitRepoWaiting"]);
+  await it.stage.pass(failsMs);
+  expect(it.rows(1)).toEqual(["❌ Failed"]);
+  for (const text of [...places(), it.chat().at(-1)!.cause]) expect(seen(text)).toContain(cause);
+});
+
+test("a restart neither takes the cause back nor says it again", async () => {
+  await using it = await start({ files: one });
+  await it.merge("Typo", typo, 200_000);
+  const [writes, events] = [it.writes.length, it.events().length];
+  await it.stage.restart(120_000);
+  expect([it.writes.slice(writes), it.events().slice(events)]).toEqual([[], []]);
+});
+
+test.each(layouts)("%s: another cause replaces the first, and a webhook is not alarmed twice", async (_, files) => {
+  await using it = await start({ files });
+  it.stage.downstream.objects = recordedObjects("secret");
+  await it.merge("Change", app("web", "nowhere/shop:2"));
+  expect(it.comment(1)).toContain("Secret db is missing");
+  it.stage.downstream.objects = recordedObjects("crash");
+  await it.stage.pass(31_000);
+  for (const text of [it.description(), it.comment(1), it.board()]) expect(text).toContain("web crashes: exit code 1");
+  expect(it.events().filter(({ type }) => type === "GitRepoWaiting")).toHaveLength(1);
+});
+
+test("a second wrong tag is never told the cause of the first", async () => {
+  await using it = await start({ files: one });
+  await it.merge("Typo", typo);
+  const count = it.writes.length;
+  await it.merge("Another", app("web", "shop:2.5.l"));
+  expect(plain(it.comment(2))).toContain("shop:2.5.l cannot be pulled");
+  expect(JSON.stringify(it.writes.slice(count))).not.toContain("2.4.l cannot");
+});
+
+test("a neighbour that starts slowly does not hide the cause, and is not told of it", async () => {
+  await using it = await start({ files: several });
+  await it.merge("Slow", app("pay", "slow/pay:2"), 0);
+  await apply(it, typo);
+  await it.stage.pass(30_000);
+  expect([it.comment(1), seen(it.comment(2))]).toEqual(["", expect.stringContaining(cause)]);
+});
+
+test("a commit that follows within seconds does not keep the cause from its author", async () => {
+  await using it = await start({ files: several });
+  await apply(it, typo);
+  await it.merge("Next", app("pay", "pay:2"), 45_000);
+  expect(seen(it.comment(1))).toContain(cause);
+  expect(it.comment(2)).not.toContain("pulled");
+});
+
+test("a Pod that runs and is not ready is named with the slow rollout, and alarms no webhook", async () => {
+  await using it = await start({ files: one });
+  it.stage.downstream.objects = recordedObjects("probe");
+  await it.merge("Change", app("web", "nowhere/shop:2"), 110_000);
+  expect(JSON.stringify(it.writes)).not.toContain("running");
+  await it.stage.pass(40_000);
+  expect(it.comment(1)).toContain("web: running, but not ready");
+  expect(it.events().map(({ type }) => type)).toEqual(["GitRepoDeploying"]);
+});
+
+test("an ordinary slow start sends nothing more", async () => {
+  const play = async (workloadAccess?: WorkloadAccess) => {
+    await using it = await start({ files: several, workloadAccess });
+    await it.merge("Slow", app("web", "slow/shop:2"), 300_000);
+    expect(it.stage.downstream.requested.length > 10).toBe(workloadAccess !== undefined);
+    return [it.writes.map(({ ms, description }) => [ms, description]), it.events().map(({ type }) => type)];
+  };
+  expect(await play(everyCluster)).toEqual(await play());
+});
+
+test("verdicts, their times and their order are the same with it, without it, and while clusters hang or refuse", async () => {
+  const play = async (workloadAccess?: WorkloadAccess, trouble: Partial<Downstream> = {}) => {
+    await using it = await start({ files: several, workloadAccess });
+    Object.assign(it.stage.downstream, trouble);
+    await it.merge("Typo", typo, failsMs);
+    await it.merge("Neighbour", app("pay", "pay:2"), 120_000);
+    await it.merge("Fix", app("web", "shop:2.4.1"), 120_000);
+    await it.merge("Typo", app("pay", "pay:3.l"));
+    await it.merge("Quick fix", app("pay", "pay:3.1"), 120_000);
+    return {
+      events: it.events().flatMap(({ type, timestamp }) => (type === "GitRepoWaiting" ? [] : `${type} ${Date.parse(timestamp)}`)),
+      successes: it.writes.filter(({ state }) => state === "success").map(({ ms }) => ms),
+      failedMs: it.writes.find(({ state }) => state === "failure")!.ms,
+      rows: [1, 2, 3, 4, 5].map(it.rows),
+    };
+  };
+  const without = await play();
+  expect(without.events).toContainEqual(expect.stringMatching(/^GitRepoFailed \d+$/));
+  for (const trouble of [{}, { hangs: true }, { refusing: ["c1", "c2"] }])
+    expect(await play(everyCluster, trouble)).toEqual(without);
+});
+
+test.each(["c1", "c2"])("if %s refuses, the other cluster is read, and named", async (name) => {
+  await using it = await start({ files: one });
+  it.stage.downstream.refusing = [name];
+  await apply(it, typo);
+  await it.stage.pass(30_000);
+  expect(it.description()).toContain(`not found (seen on ${name === "c1" ? "c2" : "c1"})`);
+});
+
+test("each stage reads a cluster of its own, and the comment says a shared cause once", async () => {
+  await using it = await start({ files: one, hasStages: true });
+  await it.merge("Typo", typo);
+  expect(it.comment(1).match(/cannot be pulled.*/g)).toEqual(["cannot be pulled: not found (seen on c1, c2)"]);
+});
+
+test("10 clusters and 1,000 cost the same requests, also if they refuse", async () => {
+  const play = async (count: number) => {
+    await using it = await startEstate({ files: one, workloadAccess: everyCluster });
+    const { fleet, downstream } = it.stage;
+    for (let index = 3; index <= count; index += 1) fleet.addCluster({ name: `c${index}` });
+    await it.stage.rest();
+    const requestsFor = async (files: Record<string, string>) => {
+      downstream.requested.length = 0;
+      await it.merge("Change", files, 0);
+      for (let second = 0; second < 300 && downstream.requested.length === 0; second += 1) await it.stage.pass(1_000);
+      await it.stage.pass(105_000);
+      return downstream.requested.length;
+    };
+    const counts = [await requestsFor(app("web", "shop:2")), await requestsFor(typo)];
+    await it.merge("Fix", app("web", "shop:3"), 300_000);
+    downstream.refusing = fleet.clusterNames;
+    return [...counts, await requestsFor(typo)];
+  };
+  expect([await play(10), await play(1_000)]).toEqual([
+    [1, 12, 13],
+    [1, 12, 13],
+  ]);
+});
+
+test("a workspace that the operator has not named is not read", async () => {
+  await using it = await start({ files: one, workloadAccess: { ...everyCluster, workspaces: ["team-a"] } });
+  await it.merge("Typo", typo, 200_000);
+  expect([it.stage.downstream.requested, it.comment(1)]).toEqual([[], expect.stringContaining("Pods are not ready")]);
+});
+
+test.each(layouts)("%s: with Rancher's address alone, a failure links to its workload, and nothing is read", async (_, files) => {
+  await using it = await start({ files, workloadAccess: { workspaces: ["fleet-default"], rancherUrl: "https://rancher.test" } });
+  for (const name of ["c1", "c2"]) it.stage.fleet.setClusterLabels(name, { "management.cattle.io/cluster-name": `c-m-${name}` });
+  await it.merge("Typo", typo, failsMs);
+  await it.stage.restart();
+  const url = "https://rancher.test/dashboard/c/c-m-c1/explorer/apps.deployment/house/web";
+  expect(it.comment(1)).toContain(`[Open the workload in Rancher](${url})`);
+  expect(it.chat().at(-1)!.links.at(-1)).toMatchObject({ url });
+  expect(it.events().at(-1)!.data!.rollout).toMatchObject({ workloadUrl: url });
+  expect(it.stage.downstream.requested).toEqual([]);
+  await it.merge("Fix", app("web", "shop:2.4.1"));
+  expect(it.comment(1) + it.comment(2)).not.toContain(url);
+});
