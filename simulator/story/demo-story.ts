@@ -129,12 +129,12 @@ function wrongTag(): readonly StoryStep[] {
       },
     },
     {
-      title: "The tag is corrected",
+      title: "It is reverted",
       act: async (world) => {
-        const { number, sha } = await world.mergeChange("Correct the tag of cart", cart("1.8.1"));
+        const { number, sha } = await world.mergeChange('Revert "Update cart"', cart("1.7.2"));
         return [
           expectStatus(sha, "success", everywhere),
-          expectComment(number, /✅ cart 1.8.1 is deployed/),
+          expectComment(number, /✅ cart 1.7.2 is deployed/),
           expectEvent("GitRepoReady", sha),
         ];
       },

@@ -138,7 +138,9 @@ test("through a proxy with Rancher's paths, a success shows the image that runs,
   page.isDone();
 
   const explain = () =>
-    shell(`kubectl exec deployment/signalman --namespace=${namespace} -- node src/main.js explain ${workspace}/tag || true`);
+    shell(
+      `kubectl exec deployment/signalman --namespace=${namespace} -- node /signalman/src/main.js explain ${workspace}/tag || true`,
+    );
   const explained = await explain();
   expect(explained).toMatch(cases.tag.cause);
   expect(explained).toContain(`${rancher.url}/dashboard/c/c-m-berlin/explorer/apps.deployment/tag/web`);

@@ -11,7 +11,7 @@ import { WorkloadReads } from "./workload-reads.ts";
 function readAll(count: number, tagOn: (cluster: string) => string, clusterNamespace = "fleet-default") {
   const reads = new WorkloadReads(everyCluster);
   const own = Array.from({ length: count }, (_, index) => {
-    const deployment = { clusterNamespace, clusterName: `c${index}`, stagedDeploymentId: `id${index}` };
+    const deployment = { uid: `u${index}`, clusterNamespace, clusterName: `c${index}`, stagedDeploymentId: `id${index}` };
     return { cluster: `c${index}`, deployment, verdict: { status: "ready" } } as JudgedDeployment;
   });
   const view = { gitRepo: { uid: "shop" }, clusterOf: () => ({ labels: {} }) } as unknown as GitRepoView;
