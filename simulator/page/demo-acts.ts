@@ -1,6 +1,7 @@
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import type { ProductProcess } from "../product-process.ts";
 import { shownByFleet } from "../story/expectation.ts";
+import { workload } from "../world/fleet-tree-of-files.ts";
 import { headOf, pinnedTo } from "./observed.ts";
 
 /** A button's action. Resolves when done; throws with a message for the user if the action is not possible now. */
@@ -51,7 +52,11 @@ export function demoActs({ world, product }: ActsOn): ReadonlyMap<string, DemoAc
   return new Map(Object.entries(acts));
 }
 
-const brokenFilesGone = { "web/nothing.yaml": null, "web/fleet.yaml": "defaultNamespace: shop\n" };
+const brokenFilesGone = {
+  "cart/deployment.yaml": workload("cart", "ghcr.io/acme/cart:1.7.2"),
+  "web/nothing.yaml": null,
+  "web/fleet.yaml": "defaultNamespace: shop\n",
+};
 
 /** Pins the GitRepo to the newest working commit before the current one. If it is already pinned, removes the pin. */
 function rollBackOrFollow(world: DemoWorld): void {

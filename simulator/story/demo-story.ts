@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { workload } from "../world/fleet-tree-of-files.ts";
 import {
@@ -11,7 +12,7 @@ import {
 } from "./expectation.ts";
 import { gateStep } from "./gate-step.ts";
 
-/** One step of a story: an action, and the results that must be visible before the next step. There are no fixed waits. */
+/** One step of a story: an action, and the results that must be visible before the next step. */
 export interface StoryStep {
   readonly title: string;
   /** Performs the action and returns the expected results. */
@@ -38,8 +39,15 @@ const everywhere = /^Deployed to 3\/3 clusters$/;
  * cluster that is away for long.
  *
  * During the outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
+ * The wrong tag's cause stays for `readingMs`, so that people can read it on the page.
  */
-export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | null }): readonly StoryStep[] {
+export function demoStory({
+  crash,
+  readingMs,
+}: {
+  readonly crash: (() => Promise<void>) | null;
+  readonly readingMs: number;
+}): readonly StoryStep[] {
   const none = { number: 0, sha: "", headSha: "" };
   const known: Known = { first: "", pullRequest: none, broken: none, slow: "", newest: "" };
   return [
@@ -50,7 +58,7 @@ export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | n
     ...forcePush(known, crash),
     gateStep,
     ...failure(known),
-    ...wrongTag(),
+    ...wrongTag(readingMs),
     ...clusterAway(),
   ];
 }
@@ -117,7 +125,7 @@ function failure(known: Known): readonly StoryStep[] {
   ];
 }
 
-function wrongTag(): readonly StoryStep[] {
+function wrongTag(readingMs: number): readonly StoryStep[] {
   const cart = (tag: string) => ({ "cart/deployment.yaml": workload("cart", `ghcr.io/acme/cart:${tag}`) });
   const cause = /1\.8\.l cannot be pulled: not found \(seen on \w+\)/;
   return [
@@ -128,6 +136,7 @@ function wrongTag(): readonly StoryStep[] {
         return [expectStatus(sha, "pending", cause), expectComment(number, cause)];
       },
     },
+    { title: "Its author reads the cause in the pull request", act: () => setTimeout(readingMs, []) },
     {
       title: "It is reverted",
       act: async (world) => {

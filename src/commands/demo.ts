@@ -76,7 +76,9 @@ async function playDemoStory(
   };
   try {
     // A message that may have been sent is checked 10 s after a crash (`unknownOutcomeMs`). That is too slow for `--once`.
-    const steps = demoStory({ crash: page === null ? null : () => product.crash(Date.now) });
+    const steps = demoStory(
+      page === null ? { crash: null, readingMs: 0 } : { crash: () => product.crash(Date.now), readingMs: 6_000 },
+    );
     await playStory(world, steps, { onStep, patienceMs, signal: AbortSignal.any([signal, takenOver]) });
     return [];
   } catch (error) {

@@ -1,61 +1,10 @@
 import { expect, test } from "vitest";
-import { workload } from "../../simulator/world/fleet-tree-of-files.ts";
-import type { Brief } from "../../src/core/template/brief-data.ts";
 import type { WorkloadAccess } from "../../src/core/workloads/access.ts";
 import { type Downstream, everyCluster } from "../workloads/downstream.ts";
 import { recordedObjects } from "../workloads/recorded.ts";
-import { type Estate, type EstateOptions, startEstate } from "./estate.ts";
+import { startEstate } from "./estate.ts";
 
-const app = (name: string, image: string) => ({
-  [`apps/${name}/fleet.yaml`]: "{}\n",
-  [`apps/${name}/main.yaml`]: workload(name, image),
-});
-const one = app("web", "shop:2.4.0");
-const several = { ...one, ...app("pay", "pay:1") };
-const layouts = [
-  ["one bundle", one],
-  ["several bundles", several],
-] as const;
-const typo = app("web", "shop:2.4.l");
-const cause = "web: image shop:2.4.l cannot be pulled: not found (seen on c1)";
-const failsMs = 1_500_000;
-const plain = (text: string) => text.replaceAll(/[\\\u200b\u2060]/g, "");
-
-/** An estate with a webhook for all events of a rollout, which notes each write to the git host. */
-async function start(options: EstateOptions) {
-  const it = await startEstate({ workloadAccess: everyCluster, ...options });
-  const events = ["GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoDegraded"];
-  await it.stage.notify("audit", { destinations: [{ name: "audit", events, webhook: { url: it.stage.receiverUrl } }] });
-  const writes: { ms: number; state?: string; description?: string; body?: string }[] = [];
-  it.stage.front = ({ url, body }, pass) => {
-    if (body !== "" && !url.pathname.includes("graphql")) writes.push({ ms: it.now(), ...JSON.parse(body) });
-    return pass();
-  };
-  const bodies = () =>
-    it.stage.webhooks.map(
-      (body) =>
-        JSON.parse(body) as { brief?: Brief; type: string; timestamp: string; data?: { summary: string; rollout: object } },
-    );
-  return {
-    ...it,
-    writes,
-    description: () => writes.findLast((write) => write.description)?.description,
-    events: () => bodies().filter((body) => body.data !== undefined),
-    chat: () => bodies().flatMap((body) => body.brief ?? []),
-    board: () =>
-      JSON.stringify(
-        it.stage.histories.all.flatMap((whole) => [whole, ...(whole.bundles ?? [])].map((own) => own.current.cause)),
-      ),
-  };
-}
-
-/** Merges, and waits until the first cluster has the Pods. */
-async function apply(it: Estate, files: Record<string, string>): Promise<void> {
-  const { sha } = await it.merge("Change", files, 0);
-  while (![...it.stage.fleet.runs("c1", "house").values()].some((live) => live.sha === sha)) await it.stage.pass(500);
-}
-
-const seen = (text: string) => plain(text).replaceAll("seen on c2", "seen on c1");
+import { app, apply, cause, failsMs, layouts, one, plain, seen, several, start, typo } from "./pod-estate.ts";
 
 test.each(layouts)("%s: a wrong tag is named everywhere within 30 s, and again with the failure", async (_, files) => {
   await using it = await start({ files });
@@ -211,4 +160,34 @@ test.each(layouts)("%s: with Rancher's address alone, a failure links to its wor
   expect(it.stage.downstream.requested).toEqual([]);
   await it.merge("Fix", app("web", "shop:2.4.1"));
   expect(it.comment(1) + it.comment(2)).not.toContain(url);
+});
+
+test("beside an app that has long been broken, an author reads their own cause, and a healthy change hears of none", async () => {
+  await using it = await start({ files: several });
+  await it.merge("Old typo", app("pay", "pay:2.l"), failsMs);
+  await it.merge("Slow", app("web", "slow/shop:2"), 200_000);
+  expect(JSON.stringify(it.writes.filter(({ body }) => body?.includes("web")))).not.toContain("pulled");
+  await apply(it, typo);
+  await it.stage.pass(30_000);
+  for (const text of [it.comment(3), it.description()!, it.board()]) expect(seen(text)).toContain(cause);
+});
+
+test("two wrong tags, one after the other, are each told to their own author", async () => {
+  await using it = await start({ files: several });
+  await it.merge("Typo", app("pay", "pay:2.l"), 15_000);
+  await it.merge("Typo", typo, 400_000);
+  expect([plain(it.comment(1)), seen(it.comment(2))]).toEqual([
+    expect.stringContaining("pay:2.l cannot"),
+    expect.stringContaining(cause),
+  ]);
+});
+
+test("a cause ends when the cluster that showed it is ready", async () => {
+  await using it = await start({ files: one });
+  it.stage.downstream.refusing = ["c2"];
+  await it.merge("Typo", typo);
+  it.stage.downstream.hangs = true;
+  it.stage.fleet.setHealthy({ gitRepo: "house", path: "apps/web", cluster: "c1" }, true);
+  await it.stage.pass(150_000);
+  expect(it.description()).toMatch(/^1\/2 clusters ready.*Pods are not ready$/);
 });

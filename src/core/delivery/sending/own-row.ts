@@ -1,4 +1,5 @@
 import type { CommentRow } from "../../message/comment-row.ts";
+import { waitOf } from "../../message/comment-words.ts";
 import type { NamedPullRequest } from "../../message/message.ts";
 import { shortSha } from "../../message/names.ts";
 import { offlineText } from "../../message/progress.ts";
@@ -59,14 +60,22 @@ function closedRow(state: EntryState, { gitRepo, target }: CommentRow): CommentR
 }
 
 /** Keeps `changes` only for an owner, and sets `isAlarming`. */
-export function withOwnChange(whole: CommentRow, { rule, ledger }: StreamState, number: number): CommentRow {
-  const { changes, ...row } = withOwnBundles(whole, ledger, number);
+export function withOwnChange(whole: CommentRow, stream: StreamState, number: number): CommentRow {
+  const { rule, ledger } = stream;
+  const { changes, ...row } = withOwnBundles(withOwnWait(whole, stream, number), ledger, number);
   const { state, isDrift, owners = [] } = row;
   if (!owners.includes(number)) return row;
   const isAnnounced = rule !== null && "announceFailures" in rule.config && rule.config.announceFailures === true;
   const isAlarming = isAnnounced && (state === "rolledBack" || (state === "failed" && isDrift !== true));
   const isBrought = state === "deployed" || state === "inProgress" || state === "failed";
   return { ...row, ...(changes && isBrought && { changes }), ...(isAlarming && { isAlarming }) };
+}
+
+function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, number: number): CommentRow {
+  if (bundleWaits === undefined || waitOf(row) === undefined) return row;
+  const bundles = ledger.entries.find((it) => it.number === number)?.bundles;
+  const { headline, workloadUrl } = bundleWaits.find((it) => bundles?.includes(it.bundle)) ?? row;
+  return { ...row, headline, workloadUrl };
 }
 
 /** Among several bundles, a pull request is shown what happened to its own, and not all that the rollout did. */

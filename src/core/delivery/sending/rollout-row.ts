@@ -1,11 +1,10 @@
 import { limits } from "../../limits.ts";
+import { waitingHeadline } from "../../message/bundle-waits.ts";
 import { type CommentRow, failureCells } from "../../message/comment-row.ts";
-import { waitingOpening } from "../../message/comment-words.ts";
 import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { listNames } from "../../message/names.ts";
-import { offlineText, progress } from "../../message/progress.ts";
+import { offlineText } from "../../message/progress.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
-import { writeSentence } from "../../message/sentence.ts";
 import { standingOpening } from "../../message/standing-failure.ts";
 
 const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
@@ -40,7 +39,7 @@ export function rowOf(message: Message): CommentRow {
 /** The words of a row that says more than its state. */
 export function headlineOf(message: Message): string | undefined {
   const { event, rollout } = message;
-  if (event === "GitRepoWaiting") return waitingOpening + writeSentence(progress(rollout), limits.summaryMax);
+  if (event === "GitRepoWaiting") return waitingHeadline(rollout);
   if (event === "GitRepoRemoved") return keptHeadline(rollout);
   if (event === "GitRepoReady" && rollout.clusters.offline > 0) return `Deployed${offlineText(rollout)}`;
   return standingOpening(message) || undefined;

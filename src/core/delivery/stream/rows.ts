@@ -1,4 +1,5 @@
 import { isSameValue } from "../../fleet/same-record.ts";
+import type { BundleWait } from "../../message/bundle-waits.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import { type Change, changeStream } from "./change.ts";
 
@@ -10,6 +11,8 @@ export interface Rows {
   readonly deployedRow: CommentRow | null;
   /** The pull requests that run on every cluster, and lack only their confirmation or the settle time. Never stored. */
   readonly settling: readonly number[];
+  /** What single bundles wait for, if the Pods of one show a cause. Those with a cause are first. Never stored. */
+  readonly bundleWaits?: readonly BundleWait[] | undefined;
 }
 
 const change: Change<Rows> = changeStream;
@@ -20,6 +23,10 @@ export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { 
 
 export function noteSettling(stream: Rows, settling: readonly number[]): void {
   if (!isSameValue(settling, stream.settling)) change(stream, { settling });
+}
+
+export function noteBundleWaits(stream: Rows, bundleWaits: Rows["bundleWaits"]): void {
+  if (bundleWaits !== stream.bundleWaits) change(stream, { bundleWaits });
 }
 
 export function forgetRows(stream: Rows): void {

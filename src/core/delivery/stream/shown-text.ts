@@ -25,9 +25,11 @@ export function shownText(type: DestinationConfig["type"] | "", message: Message
 
 /**
  * False while a rollout is too young to be shown by a destination that marks commits but does not announce them. Nothing is
- * written then, but the message is remembered, so that the commit gets its outcome later.
+ * written then, but the message is remembered, so that the commit gets its outcome later. A fault of Pods is always shown.
  */
 export function isUnderWayShown(type: DestinationConfig["type"] | "", { rollout, createdMs }: Message): boolean {
   const { marksCommits, announcesCommits } = traitsOf(type);
-  return !marksCommits || announcesCommits || createdMs - rollout.startedMs >= limits.pendingUpdateMs;
+  return (
+    !marksCommits || announcesCommits || rollout.causeId !== undefined || createdMs - rollout.startedMs >= limits.pendingUpdateMs
+  );
 }

@@ -1,0 +1,31 @@
+import { splitHint } from "../fleet/errors/read-error.ts";
+import { limits } from "../limits.ts";
+import type { Reason, Rollout } from "../rollout/rollout.ts";
+import type { CommentRow } from "./comment-row.ts";
+import { waitingOpening } from "./comment-words.ts";
+import { reportedRollout } from "./compose.ts";
+import { seenOnCluster } from "./cut-to-cause.ts";
+import type { MessageRollout } from "./message.ts";
+import { progress } from "./progress.ts";
+import { writeSentence } from "./sentence.ts";
+
+export interface BundleWait extends Pick<CommentRow, "headline" | "workloadUrl"> {
+  readonly bundle: string;
+}
+
+/** A rollout's text has room for one cause. An author must not read a neighbour's wrong tag in the place of their own. */
+export function bundleWaits({ waitingFor, targetBundles }: Rollout): readonly BundleWait[] | undefined {
+  if (!hasPodCause(waitingFor)) return undefined;
+  return [...(targetBundles?.byName ?? [])]
+    .flatMap(([bundle, { alone }]) => (alone?.phase === "deploying" ? { bundle, alone } : []))
+    .sort((one, other) => Number(hasPodCause(other.alone.waitingFor)) - Number(hasPodCause(one.alone.waitingFor)))
+    .map(({ bundle, alone }) => ({ bundle, headline: waitingHeadline(reportedRollout(alone)), workloadUrl: alone.workloadUrl }));
+}
+
+export function waitingHeadline(rollout: MessageRollout): string {
+  return waitingOpening + writeSentence(progress(rollout), limits.summaryMax);
+}
+
+function hasPodCause(reasons: readonly Reason[]): boolean {
+  return reasons.some((it) => it.code === "NotReady" && seenOnCluster.test(splitHint(it.message)[0]));
+}
