@@ -191,3 +191,13 @@ test("a cause ends when the cluster that showed it is ready", async () => {
   await it.stage.pass(150_000);
   expect(it.description()).toMatch(/^1\/2 clusters ready.*Pods are not ready$/);
 });
+
+test("a Pod that goes on crashing costs no further write", async () => {
+  await using it = await start({ files: one });
+  it.stage.downstream.objects = recordedObjects("crash");
+  await it.merge("Change", app("web", "nowhere/shop:2"), failsMs);
+  const count = it.writes.length;
+  it.stage.downstream.objects = recordedObjects("crash", (json) => json.replace(/"restartCount":\d+/, '"restartCount":40'));
+  await it.stage.pass(failsMs);
+  expect([it.description(), it.writes.length]).toEqual([expect.stringContaining("restarts"), count]);
+});

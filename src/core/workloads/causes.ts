@@ -10,7 +10,7 @@ import { type Sampling, byCluster, isAllowed, sample } from "./sample.ts";
 import { isSameWork } from "./workload-reads.ts";
 import { type Workload, workloadNamedBy } from "./workload.ts";
 
-/** Most Pods are ready by then, and cost no request. So is one whose Secret an operator makes a moment later. */
+/** Most Pods are ready by then, and cost no request. A Secret that a controller makes has come by then too. */
 const firstReadMs = 15_000;
 /** The aim for the time from a Pod's trouble to its message. */
 const causeKnownMs = 30_000;
@@ -97,21 +97,15 @@ export function withCauses(rollout: Rollout, troubles: readonly Trouble[], { rea
   const clusters = rollout.failure?.clusters.map((it) => ({ ...it, message: troubleAt(it)?.cause?.text ?? it.message })) ?? [];
   const failure = rollout.failure && { ...rollout.failure, clusters, message: clusters[0]?.message || rollout.failure.message };
   const { url } = troubleAt(failure === null ? waitingFor.find((it) => it.cluster !== "") : clusters[0]) ?? {};
-  const lacksCause = reads.access.covers !== undefined && troubles.some((it) => it.cause === undefined);
+  const ids = news.map((it) => it.id).sort();
+  const mayComeYet = reads.access.covers !== undefined && troubles.some((it) => it.cause === undefined);
   return {
     ...rollout,
     waitingFor,
     failure,
     ...(url !== undefined && { workloadUrl: url }),
-    ...(news.length > 0 && {
-      causeId: shortHash(
-        news
-          .map((it) => it.id)
-          .sort()
-          .join(),
-      ),
-    }),
-    ...(lacksCause && !alarm.passed(reads.startedMs + causeKnownMs) && { awaitsCause: true }),
+    ...(ids.length > 0 && { causeId: shortHash(ids.join()) }),
+    ...(mayComeYet && !alarm.passed(reads.startedMs + causeKnownMs) && { awaitsCause: true }),
   };
 }
 

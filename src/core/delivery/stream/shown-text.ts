@@ -20,7 +20,8 @@ export function shownText(type: DestinationConfig["type"] | "", message: Message
       message.forHistory?.bundles?.text ?? "",
     ].join(" ");
   const { state, description } = statusDescription(message);
-  return `${state} ${description}`;
+  // A crashing Pod restarts every five minutes for ever, and each count would be another status.
+  return `${state} ${description.replace(/, \d+ restarts?(?= \(seen on )/, "")}`;
 }
 
 /**
