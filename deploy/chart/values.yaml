@@ -55,16 +55,6 @@ secrets:
   # true: Notifications can use only the Secrets that have the label signalman.dev/secret=true.
   requireLabel: false
 
-# Read-only access to downstream clusters, for the causes that Pods show and the images that run: docs/guide/workloads.md.
-workloads:
-  # The workspaces whose clusters may be read, such as [fleet-default].
-  workspaces: []
-  # Such as https://rancher.example.com. Without a Secret below, failures only link to their workload there.
-  rancherUrl: ""
-  # Set one of these Secrets in the release's namespace. The first has the key `token`, the second the key `kubeconfig`.
-  rancherTokenSecretName: ""
-  kubeconfigSecretName: ""
-
 egress:
   # true: webhooks to private addresses are refused too.
   strict: false
@@ -78,6 +68,16 @@ proxy:
   http: ""
   # Hosts, addresses and ranges that bypass the proxy.
   exclude: []
+
+# Read-only access to downstream clusters, for the causes that Pods show and the images that run: docs/guide/workloads.md.
+workloads:
+  # The workspaces whose clusters may be read, such as [fleet-default].
+  workspaces: []
+  # Such as https://rancher.example.com. Without a Secret below, failures only link to their workload there.
+  rancherUrl: ""
+  # Set one of these Secrets in the release's namespace. The first has the key `token`, the second the key `kubeconfig`.
+  rancherTokenSecretName: ""
+  kubeconfigSecretName: ""
 
 # Additional certificate authorities to trust: a ConfigMap in the release's namespace, and its key.
 certificateAuthorities:
