@@ -53,3 +53,15 @@ test("while clusters refuse, the former image is not said to run, and the new on
   await it.stage.rest();
   expect(columnsOf(it.status(), "VERSION")).toContain("shop:1.1.0");
 });
+
+test.each(["c1", "c2"])("with credentials for %s alone, no other cluster is tried, even if that is ready first", async (name) => {
+  await using it = await startEstate({
+    files: chart(),
+    workloadAccess: { ...workloadAccess, covers: (cluster) => cluster.name === name },
+  });
+  it.stage.fleet.setClusterOnline(name, false);
+  await it.merge("Both", { ...tag("staging", "1.1.0"), ...tag("prod", "1.1.0") });
+  it.stage.fleet.setClusterOnline(name, true);
+  await it.stage.rest();
+  expect([it.stage.downstream.requested, it.comment(1)]).toEqual([[name, name], expect.stringContaining("1.1.0 is deployed")]);
+});

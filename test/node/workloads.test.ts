@@ -117,7 +117,7 @@ test("nothing of an environment, a command or a termination message is sent, sto
 });
 
 test("through a proxy with Rancher's paths, a success shows the image that runs, and a failure has its link", async () => {
-  const authority = createAuthority("rancher");
+  const authority = createAuthority("private CA");
   const rancher = await startRancherProxy(authority);
   faces.push(rancher);
   stage.fleet.now.setClusterLabels("berlin", { "management.cattle.io/cluster-name": "c-m-berlin" });

@@ -38,12 +38,10 @@ export function troublesOf(
     const sinceMs = clusters.reduce((ms, it) => Math.min(ms, brokenMsOf(it)), Infinity);
     // In a rollout from cluster to cluster, the Pods that have waited longest are the least likely to be just starting.
     const lateness = (it: JudgedDeployment) => Math.floor((brokenMsOf(it) - sinceMs) / causeKnownMs);
-    const candidates = () =>
-      clusters.filter((it) => alarm.passed(brokenMsOf(it) + firstReadMs)).sort((one, other) => lateness(one) - lateness(other));
-    const found = sample(
-      { purpose: "cause", key: `${bundle.facts.name} ${bundle.facts.revision} ${name}`, candidates },
-      sampling,
-    );
+    const candidates = () => clusters.toSorted((one, other) => lateness(one) - lateness(other));
+    const canAnswer = (it: JudgedDeployment) => alarm.passed(brokenMsOf(it) + firstReadMs);
+    const key = `${bundle.facts.name} ${bundle.facts.revision} ${name}`;
+    const found = sample({ purpose: "cause", key, candidates, canAnswer }, sampling);
     // A cause ends when its cluster has other work, or has been ready for longer than a crashing Pod is.
     const read = own.find(
       (it) => isSameWork(it.deployment, found?.deployment) && !alarm.passed(it.assignment.health.okMs + firstReadMs),

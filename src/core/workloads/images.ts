@@ -39,7 +39,7 @@ export function runningImagesOf(
 function readOn(clusters: Alike, sampling: Sampling): RunningImages | undefined {
   const { bundleName, stagedDeploymentId, variant = "" } = clusters[0].deployment;
   const id = shortHash(stagedDeploymentId);
-  const candidates = () => clusters.filter((it) => it.verdict.status === "ready");
-  const found = sample({ purpose: "images", key: `${bundleName} ${id}`, candidates }, sampling);
+  const canAnswer = (it: JudgedDeployment) => it.verdict.status === "ready";
+  const found = sample({ purpose: "images", key: `${bundleName} ${id}`, candidates: () => clusters, canAnswer }, sampling);
   return found?.images && { cluster: clusters[0].cluster, variant, id, images: found.images };
 }

@@ -15,21 +15,21 @@ export interface Sampling {
 }
 
 interface Alike extends Pick<WorkloadRead, "purpose" | "key"> {
-  /** Those that can answer now, the best first. The list is made only when a read is due. */
+  /** The best is first. The list is made only when a read is due. */
   readonly candidates: () => readonly JudgedDeployment[];
+  /** False while it is too early to read that cluster. */
+  readonly canAnswer: (candidate: JudgedDeployment) => boolean;
 }
 
 /** What one of several like clusters has shown. Requests a read if one is due. */
-export function sample({ purpose, key: ownKey, candidates }: Alike, sampling: Sampling): Question["found"] {
+export function sample({ purpose, key: ownKey, candidates, canAnswer }: Alike, sampling: Sampling): Question["found"] {
   const { reads, view, inventory, targetKey, alarm } = sampling;
   if (reads.access.covers === undefined) return undefined;
   const [gitRepoUid, key] = [view.gitRepo.uid, `${targetKey} ${purpose} ${ownKey}`];
   const question = reads.question(gitRepoUid, key, alarm.now);
   if (!alarm.passed(question.dueMs)) return question.found;
-  const all = coveredOrAll(
-    candidates().filter((it) => isAllowed(it, sampling)),
-    sampling,
-  );
+  const allowed = candidates().filter((it) => isAllowed(it, sampling));
+  const all = coveredOrAll(allowed, sampling).filter(canAnswer);
   // The cluster that has answered is asked again, or each read would change the text.
   const same = question.misses === 0 ? all.find((it) => it.deployment.uid === question.found?.deployment.uid) : undefined;
   const { deployment } = same ?? all[question.misses % Math.min(all.length, triedClustersMax)] ?? {};
