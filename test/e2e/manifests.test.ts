@@ -32,8 +32,14 @@ describe("deploy/ on a real API server", () => {
   });
 
   test("every manifest is accepted, with strict fields and the pod security that the namespace asks for", async () => {
-    // Their kinds are kustomize's, the Prometheus operator's and rancher-backup's.
-    const foreign = new Set(["kustomization.yaml", "alerts.yaml", "pod-monitor.yaml", "rancher-backup.yaml"]);
+    // Their kinds are kustomize's, the Prometheus operator's, rancher-backup's and Rancher's.
+    const foreign = new Set([
+      "kustomization.yaml",
+      "alerts.yaml",
+      "pod-monitor.yaml",
+      "rancher-backup.yaml",
+      "workload-reader-rancher.yaml",
+    ]);
     const files = (await readdir(deploy)).filter((file) => file.endsWith(".yaml") && !foreign.has(file));
     expect(files.length).toBeGreaterThanOrEqual(4);
     for (const file of files) {
