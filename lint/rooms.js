@@ -12,8 +12,8 @@
 import { posix } from "node:path";
 import { checkStreamGroups } from "./stream-groups.js";
 
-/** Rooms of `src/core/`: each imports only from those before it. The files directly in `src/core/` come last. */
-const coreRooms = [
+/** The folders of `src/core/`: each imports only from those before it. `step.ts` comes last. */
+const coreFolders = [
   "limits.ts",
   "fleet",
   "rollout",
@@ -22,27 +22,26 @@ const coreRooms = [
   "template",
   "fields",
   "destination",
-  "notification/conditions",
-  "notification/rule.ts",
-  "notification/schema",
-  "notification/resolving",
+  "notification",
   "message",
   "gate",
   "rollout-history",
-  "delivery/stream",
-  "delivery/deciding",
-  "delivery/storage",
-  "delivery/sending",
-  "delivery/step.ts",
+  "delivery",
   "group",
   "shards",
   "workloads",
   "state",
   "follow",
   "news",
-  "notification/applying",
+  "applying",
   "judging",
 ];
+/** The order within the largest folders. No other folder can stand between two of their parts. */
+const innerRooms = {
+  notification: ["conditions", "rule.ts", "schema", "resolving"],
+  delivery: ["stream", "deciding", "storage", "sending", "step.ts"],
+};
+export const coreRooms = coreFolders.flatMap((folder) => innerRooms[folder]?.map((it) => `${folder}/${it}`) ?? [folder]);
 /** The edges, rooms of `src/` beside `core`: each imports only from those before it, so that no two import each other. */
 const edgeRooms = [
   "clock",
@@ -169,7 +168,9 @@ function forbiddenInCore(room, targetRoom) {
   const from = coreRooms.indexOf(room);
   const to = coreRooms.indexOf(targetRoom);
   if (from === -1)
-    return room.includes("/") ? `core/${room} is in no room of the core; add its folder to \`coreRooms\` in lint/rooms.js` : null;
+    return room.includes("/")
+      ? `core/${room} is in no room of the core; add it to \`coreFolders\` or \`innerRooms\` in lint/rooms.js`
+      : null;
   return to === -1 || to > from
     ? `core/${room} may not know core/${targetRoom}; pass the value in, or move the shared part to a room before both`
     : null;

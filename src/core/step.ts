@@ -33,10 +33,10 @@ import {
   reportNotifications,
   warnOfAbandoned,
   warnOfOtherWriters,
-} from "./notification/applying/notifications.ts";
-import { noteAnswer } from "./notification/applying/held-back.ts";
+} from "./applying/notifications.ts";
+import { noteAnswer } from "./applying/held-back.ts";
 import { takePush, touchGitRepos, touchRepository } from "./judging/wake-git-readers.ts";
-import { orphanStreams } from "./notification/applying/orphan-streams.ts";
+import { orphanStreams } from "./applying/orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
 import type { WorkloadAnswer, WorkloadRead } from "./workloads/workload-reads.ts";
 

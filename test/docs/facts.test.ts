@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { coreRooms } from "../../lint/rooms.js";
 import { parse } from "yaml";
 import { secretName } from "../../src/commands/setup/app-secret.ts";
 import { limits } from "../../src/core/limits.ts";
@@ -178,9 +179,8 @@ describe("code-map.md", () => {
   });
 
   test("lists the core's folders in the order that lint enforces", () => {
-    const [, list = ""] = /const coreRooms = \[([^\]]*)\]/.exec(readFileSync(join(root, "lint/rooms.js"), "utf8")) ?? [];
     const told = [...textOf("docs/internals/code-map.md").matchAll(/^\| `core\/([^`]+)` \|/gm)].map(([, room]) => room);
-    expect(told).toEqual(list.match(/[\w./-]+/g));
+    expect(told).toEqual(coreRooms);
   });
 });
 

@@ -7,7 +7,7 @@ import { type ReplayedRequest, replayRecording } from "../../src/commands/replay
 import { type RawObject, objectOf } from "../../src/core/fleet/raw-value.ts";
 import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
 import { lackingIn } from "../../src/core/rollout-history/questions/lacking.ts";
-import { versionText } from "../../src/core/rollout-history/questions/recognised.ts";
+import { versionText } from "../../src/core/rollout-history/recognised.ts";
 import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
 

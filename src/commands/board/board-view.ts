@@ -3,7 +3,7 @@ import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/ques
 import { hasUnwellBundle } from "../../core/rollout-history/questions/bundle-apps.ts";
 import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
 import type { Present } from "../../core/rollout-history/questions/present.ts";
-import { versionText } from "../../core/rollout-history/questions/recognised.ts";
+import { versionText } from "../../core/rollout-history/recognised.ts";
 import { type Address, searchWordsOf } from "./address.ts";
 import { appAddressOf, leftOutOf, stageNow, stagesNow } from "./stages-now.ts";
 import type { BoardView } from "./views.ts";

@@ -1,7 +1,7 @@
 import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
 import { lackingIn } from "../../core/rollout-history/questions/lacking.ts";
 import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
-import { titleOf } from "../../core/rollout-history/questions/recognised.ts";
+import { titleOf } from "../../core/rollout-history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import type { Address } from "./address.ts";
 import type { StageNow } from "./views.ts";

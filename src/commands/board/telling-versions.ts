@@ -1,4 +1,4 @@
-import { shortName } from "../../core/rollout-history/questions/recognised.ts";
+import { shortName } from "../../core/rollout-history/recognised.ts";
 import type { Recognised, Version } from "../../core/rollout-history/rollout-history.ts";
 
 /**

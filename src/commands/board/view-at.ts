@@ -3,7 +3,7 @@ import type { App } from "../../core/rollout-history/questions/apps.ts";
 import { bundleAppsOf } from "../../core/rollout-history/questions/bundle-apps.ts";
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
 import type { Present } from "../../core/rollout-history/questions/present.ts";
-import { numberText, plainTitle, shownOutcome } from "../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, shownOutcome } from "../../core/rollout-history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { type Address, periods } from "./address.ts";
 import { boardView } from "./board-view.ts";

@@ -1,7 +1,7 @@
 import { shortSha } from "../../core/message/names.ts";
 import { gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
-import { numberText, plainTitle, shownOutcome } from "../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, shownOutcome } from "../../core/rollout-history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, table } from "../terminal/table.ts";

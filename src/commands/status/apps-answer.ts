@@ -3,7 +3,7 @@ import { type App, type Stage, gitRepoOf, hasEnded } from "../../core/rollout-hi
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type Lacking, lackingIn } from "../../core/rollout-history/questions/lacking.ts";
 import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
-import { numberText, plainTitle, titleOf, versionText } from "../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, titleOf, versionText } from "../../core/rollout-history/recognised.ts";
 import type { RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, line, table } from "../terminal/table.ts";

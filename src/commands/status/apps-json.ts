@@ -2,7 +2,7 @@ import { type App, type Stage, worstOf } from "../../core/rollout-history/questi
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type Lacking, lackingIn } from "../../core/rollout-history/questions/lacking.ts";
 import { versionGroupsOf, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
-import { titleOf } from "../../core/rollout-history/questions/recognised.ts";
+import { titleOf } from "../../core/rollout-history/recognised.ts";
 import type { RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
 import { placeJson, timeJson } from "../terminal/view.ts";
 

@@ -1,5 +1,5 @@
 import { valuesRemark } from "../../core/fleet/values-remark.ts";
-import { versionText } from "../../core/rollout-history/questions/recognised.ts";
+import { versionText } from "../../core/rollout-history/recognised.ts";
 import type { Recognised, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";

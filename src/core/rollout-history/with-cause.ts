@@ -1,6 +1,6 @@
 import type { Message } from "../message/message.ts";
 import { shortSha } from "../message/names.ts";
-import { numberText } from "./questions/recognised.ts";
+import { numberText } from "./recognised.ts";
 import type { PastRollout } from "./rollout-history.ts";
 
 /**

@@ -72,7 +72,7 @@ export interface CoreState {
   readonly waits: Waits;
 }
 
-/** What core/notification/applying/held-back.ts remembers of the reports that wait. */
+/** What core/applying/held-back.ts remembers of the reports that wait. */
 interface Waits {
   /** By stream key. */
   sinceMs: Map<string, number>;

@@ -1,6 +1,6 @@
 import { helmOpNameOf } from "../../../core/fleet/helm-op.ts";
 import { shortSha } from "../../../core/message/names.ts";
-import { numberText, plainTitle, shortName, versionText } from "../../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, shortName, versionText } from "../../../core/rollout-history/recognised.ts";
 import type { Version } from "../../../core/rollout-history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";

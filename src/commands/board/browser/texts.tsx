@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { valuesRemark } from "../../../core/fleet/values-remark.ts";
 import { shortSha } from "../../../core/message/names.ts";
-import { versionText } from "../../../core/rollout-history/questions/recognised.ts";
+import { versionText } from "../../../core/rollout-history/recognised.ts";
 import type { Recognised, Version } from "../../../core/rollout-history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 

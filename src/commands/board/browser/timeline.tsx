@@ -1,7 +1,7 @@
 import { type ScaleTime, scaleTime } from "d3-scale";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { shortSha } from "../../../core/message/names.ts";
-import { versionText } from "../../../core/rollout-history/questions/recognised.ts";
+import { versionText } from "../../../core/rollout-history/recognised.ts";
 import type { Recognised } from "../../../core/rollout-history/rollout-history.ts";
 import { linkTo } from "../address.ts";
 import { tellingFirst } from "../telling-versions.ts";

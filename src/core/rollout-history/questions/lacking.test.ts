@@ -3,7 +3,7 @@ import { sampleCommit, sampleHistory, samplePastRollout as rollout } from "../..
 import type { PastRollout, RolloutHistory, Version } from "../rollout-history.ts";
 import { type App, appsOf } from "./apps.ts";
 import { lackingIn } from "./lacking.ts";
-import { versionText } from "./recognised.ts";
+import { versionText } from "../recognised.ts";
 
 function lacking(...histories: readonly RolloutHistory[]): readonly string[] {
   return lackingIn(appsOf(histories)[0] as App).map(({ from, to, changes, versions = [], isComplete }) => {

@@ -4,7 +4,7 @@ import type { PastRollout, RolloutHistory, Version } from "../rollout-history.ts
 import { type App, type Stage, gitRepoOf } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
 import { type PresenceState, isDeployed } from "./presence.ts";
-import { shortName } from "./recognised.ts";
+import { shortName } from "../recognised.ts";
 import { whereaboutsIn } from "./whereabouts.ts";
 
 /** What one stage runs, and the next one does not. */

@@ -3,7 +3,7 @@ import { listNames } from "../../message/names.ts";
 import type { PlacedCluster, RolloutHistory, RunningCommit } from "../rollout-history.ts";
 import { type App, type OnCluster, type Stage, gitRepoOf, hasEnded, inTroubleOrder, withStages } from "./apps.ts";
 import { type Present, presentCounts } from "./present.ts";
-import { versionText } from "./recognised.ts";
+import { versionText } from "../recognised.ts";
 
 export interface ClusterContents {
   /** The apps, each with only the stages that the cluster has. */

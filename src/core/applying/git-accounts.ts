@@ -1,12 +1,12 @@
-import { accountKey, type HostAccount, siteOf } from "../../destination/account.ts";
-import { chosenHost } from "../../destination/written-host.ts";
-import type { Inquiry } from "../../git/inquiry.ts";
-import { repositoryKey } from "../../git/parse-repository.ts";
-import type { Repository } from "../../git/relation.ts";
-import { isOfTenant, isPlatformNamespace } from "../resolving/repository-policy.ts";
-import type { Notification } from "../schema/notification.ts";
-import type { WrittenSpec } from "../schema/written-target.ts";
-import type { CoreState } from "../../state/core-state.ts";
+import { accountKey, type HostAccount, siteOf } from "../destination/account.ts";
+import { chosenHost } from "../destination/written-host.ts";
+import type { Inquiry } from "../git/inquiry.ts";
+import { repositoryKey } from "../git/parse-repository.ts";
+import type { Repository } from "../git/relation.ts";
+import { isOfTenant, isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
+import type { Notification } from "../notification/schema/notification.ts";
+import type { WrittenSpec } from "../notification/schema/written-target.ts";
+import type { CoreState } from "../state/core-state.ts";
 
 /** Accounts that are asked about one repository's commits, if its GitRepos have several: each costs a request. */
 const accountsAskedMax = 3;

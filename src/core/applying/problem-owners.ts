@@ -1,15 +1,15 @@
-import type { StreamState } from "../../delivery/stream/stream.ts";
-import type { GitRepoRecord } from "../../fleet/record.ts";
-import { nameOf } from "../resolving/context-conflicts.ts";
-import { finalNamesOf } from "../resolving/final-destinations.ts";
-import { compileMatcher } from "../resolving/match.ts";
-import { destinationsIn } from "../resolving/target-set.ts";
-import { isPlatformNamespace } from "../resolving/repository-policy.ts";
-import type { NotificationIdentity } from "../rule.ts";
-import type { NotificationProblem } from "../schema/notification.ts";
-import type { CoreEffect } from "../../state/core-effect.ts";
-import type { CoreState } from "../../state/core-state.ts";
-import { keyOf } from "../../state/notification-set.ts";
+import type { StreamState } from "../delivery/stream/stream.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import { nameOf } from "../notification/resolving/context-conflicts.ts";
+import { finalNamesOf } from "../notification/resolving/final-destinations.ts";
+import { compileMatcher } from "../notification/resolving/match.ts";
+import { destinationsIn } from "../notification/resolving/target-set.ts";
+import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
+import type { NotificationIdentity } from "../notification/rule.ts";
+import type { NotificationProblem } from "../notification/schema/notification.ts";
+import type { CoreEffect } from "../state/core-effect.ts";
+import type { CoreState } from "../state/core-state.ts";
+import { keyOf } from "../state/notification-set.ts";
 
 /**
  * Chooses the object that shows each problem of a GitRepo's rules. A ClusterNotification is everybody's, and a tenant may not even

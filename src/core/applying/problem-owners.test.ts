@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { cluster, shaOf } from "../../../../bench/rollout-objects.ts";
-import { CorePlayer } from "../../../../test/samples/core-player.ts";
-import { modifiedRollout, put } from "../../../../test/samples/rollout-inputs.ts";
-import type { GitRepoRecord } from "../../fleet/record.ts";
-import { repositoryPolicy } from "../resolving/repository-policy.ts";
-import type { CoreInput } from "../../step.ts";
+import { cluster, shaOf } from "../../../bench/rollout-objects.ts";
+import { CorePlayer } from "../../../test/samples/core-player.ts";
+import { modifiedRollout, put } from "../../../test/samples/rollout-inputs.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import { repositoryPolicy } from "../notification/resolving/repository-policy.ts";
+import type { CoreInput } from "../step.ts";
 
 const status = { name: "status", github: { commitStatus: {} } };
 const chat = { name: "chat", events: ["GitRepoDeploying"], webhook: { url: "https://chat.example.com" } };

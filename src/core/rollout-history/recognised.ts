@@ -1,4 +1,4 @@
-import { valuesRemark } from "../../fleet/values-remark.ts";
+import { valuesRemark } from "../fleet/values-remark.ts";
 import type {
   CurrentCommit,
   LastChange,
@@ -7,7 +7,7 @@ import type {
   RolloutHistory,
   RolloutOutcome,
   Version,
-} from "../rollout-history.ts";
+} from "./rollout-history.ts";
 
 type Titled = Recognised & Pick<CurrentCommit, "commit" | "title">;
 

@@ -1,9 +1,9 @@
-import type { CoreState } from "../../state/core-state.ts";
-import type { GitRepoRecord } from "../../fleet/record.ts";
-import { targetOf } from "../../state/cluster-claims.ts";
-import { groupsIn } from "../../state/groups-in.ts";
-import { isGrouping } from "../../group/repository-group.ts";
-import { repositoryKeyOf } from "../../git/parse-repository.ts";
+import type { CoreState } from "../state/core-state.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import { targetOf } from "../state/cluster-claims.ts";
+import { groupsIn } from "../state/groups-in.ts";
+import { isGrouping } from "../group/repository-group.ts";
+import { repositoryKeyOf } from "../git/parse-repository.ts";
 import {
   byAge,
   claimedNameOf,
@@ -14,13 +14,13 @@ import {
   markNameOf,
   type RuleProblem,
   type Settled,
-} from "../resolving/context-conflicts.ts";
-import type { ContextOwner, ContextOwners } from "../resolving/context-owner.ts";
-import { isPlatformNamespace } from "../resolving/repository-policy.ts";
-import { isMutedFor, type Rule } from "../rule.ts";
-import { contextKey } from "../../destination/status-context.ts";
-import { streamsNamed } from "../../delivery/stream/state.ts";
-import { isRuleOf } from "../../state/rule-for-deleted-git-repo.ts";
+} from "../notification/resolving/context-conflicts.ts";
+import type { ContextOwner, ContextOwners } from "../notification/resolving/context-owner.ts";
+import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
+import { isMutedFor, type Rule } from "../notification/rule.ts";
+import { contextKey } from "../destination/status-context.ts";
+import { streamsNamed } from "../delivery/stream/state.ts";
+import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 
 /** A rule's wish to write under a name. */
 interface Claim extends ContextOwner {

@@ -1,20 +1,20 @@
-import { nextAddress } from "../../delivery/sending/next-address.ts";
-import { isLeftover } from "../../delivery/stream/leftover-identity.ts";
-import { markUnsaved } from "../../delivery/stream/state.ts";
-import { type StreamState, isMuted, isPending } from "../../delivery/stream/stream.ts";
-import { isSameValue } from "../../fleet/same-record.ts";
-import { forgetOldest } from "../../git/forget-oldest.ts";
-import type { InquiryAnswer } from "../../git/inquiry-answer.ts";
-import { type Inquiry, isRoutine } from "../../git/inquiry.ts";
-import { repositoryKey, repositoryKeyOf } from "../../git/parse-repository.ts";
-import { limits } from "../../limits.ts";
-import { shortSha } from "../../message/names.ts";
-import type { Rule } from "../rule.ts";
-import type { CoreState } from "../../state/core-state.ts";
-import { tenantOf } from "../../state/known-git-of.ts";
-import { isOnHost } from "../../destination/kinds.ts";
-import { hostTitleOf } from "../../destination/account.ts";
-import { noteHeldBack } from "../../delivery/stream/obstacles.ts";
+import { nextAddress } from "../delivery/sending/next-address.ts";
+import { isLeftover } from "../delivery/stream/leftover-identity.ts";
+import { markUnsaved } from "../delivery/stream/state.ts";
+import { type StreamState, isMuted, isPending } from "../delivery/stream/stream.ts";
+import { isSameValue } from "../fleet/same-record.ts";
+import { forgetOldest } from "../git/forget-oldest.ts";
+import type { InquiryAnswer } from "../git/inquiry-answer.ts";
+import { type Inquiry, isRoutine } from "../git/inquiry.ts";
+import { repositoryKey, repositoryKeyOf } from "../git/parse-repository.ts";
+import { limits } from "../limits.ts";
+import { shortSha } from "../message/names.ts";
+import type { Rule } from "../notification/rule.ts";
+import type { CoreState } from "../state/core-state.ts";
+import { tenantOf } from "../state/known-git-of.ts";
+import { isOnHost } from "../destination/kinds.ts";
+import { hostTitleOf } from "../destination/account.ts";
+import { noteHeldBack } from "../delivery/stream/obstacles.ts";
 
 /** Stable; the label of a metric. */
 export const holdCauses = ["history", "order", "storage", "writeBudget", "receiver"] as const;

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { notification } from "../../../../test/notifications/make-notification.ts";
-import { sampleGitRepo } from "../../../../test/samples/rollout.ts";
-import { newCoreState } from "../../state/core-state.ts";
-import { anyRepository } from "../resolving/repository-policy.ts";
-import { resolveRules } from "../resolving/resolve.ts";
+import { notification } from "../../../test/notifications/make-notification.ts";
+import { sampleGitRepo } from "../../../test/samples/rollout.ts";
+import { newCoreState } from "../state/core-state.ts";
+import { anyRepository } from "../notification/resolving/repository-policy.ts";
+import { resolveRules } from "../notification/resolving/resolve.ts";
 import { rulesOf } from "./notifications.ts";
-import { step } from "../../step.ts";
+import { step } from "../step.ts";
 
 const repo = "https://github.com/acme/app";
 

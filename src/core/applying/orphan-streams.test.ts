@@ -1,9 +1,9 @@
 import { expect, test, vi } from "vitest";
-import { cluster, gitRepo, notification, type Rollout, shaOf } from "../../../../bench/rollout-objects.ts";
-import { CorePlayer } from "../../../../test/samples/core-player.ts";
-import { modifiedRollout, put } from "../../../../test/samples/rollout-inputs.ts";
-import type { GitRepoRecord } from "../../fleet/record.ts";
-import type { CoreInput } from "../../step.ts";
+import { cluster, gitRepo, notification, type Rollout, shaOf } from "../../../bench/rollout-objects.ts";
+import { CorePlayer } from "../../../test/samples/core-player.ts";
+import { modifiedRollout, put } from "../../../test/samples/rollout-inputs.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import type { CoreInput } from "../step.ts";
 
 function rollout(name: string, repository: string): Rollout {
   return { gitRepo: name, commit: shaOf(repository), repo: `https://github.com/acme/${repository}`, clusters: ["c0"] };

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { gitRepo, shaOf } from "../../../../bench/rollout-objects.ts";
-import { put } from "../../../../test/samples/rollout-inputs.ts";
-import type { InquiryAnswer } from "../../git/inquiry-answer.ts";
+import { gitRepo, shaOf } from "../../../bench/rollout-objects.ts";
+import { put } from "../../../test/samples/rollout-inputs.ts";
+import type { InquiryAnswer } from "../git/inquiry-answer.ts";
 import { accountsFor } from "./git-accounts.ts";
-import { limits } from "../../limits.ts";
-import { repositoryPolicy } from "../resolving/repository-policy.ts";
-import { type CoreState, newCoreState } from "../../state/core-state.ts";
-import { knownGitOf } from "../../state/known-git-of.ts";
-import { type CoreInput, step } from "../../step.ts";
+import { limits } from "../limits.ts";
+import { repositoryPolicy } from "../notification/resolving/repository-policy.ts";
+import { type CoreState, newCoreState } from "../state/core-state.ts";
+import { knownGitOf } from "../state/known-git-of.ts";
+import { type CoreInput, step } from "../step.ts";
 
 const repository = { host: "ssh.example.com", owner: "acme", name: "shop" };
 const policy = repositoryPolicy([{ namespace: "team-*", repository: "acme/shop" }]);
