@@ -34,7 +34,7 @@ const commentUpdateMs = 36_000;
 const looseUpdateShare = 0.2;
 
 /**
- * The decision about a rollout in one stream. `follow` in consider.ts carries it out.
+ * The decision about a rollout in one stream. carry-out.ts acts on it.
  *
  * - nothing: the receiver knows, or did not ask. `wakeAtMs`: when to decide again even without a change.
  * - undecided: the rule's `when` could not be evaluated; nothing is sent.

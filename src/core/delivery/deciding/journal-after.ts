@@ -1,0 +1,12 @@
+import { traitsOf } from "../../destination/traits.ts";
+import { type Journal, observe, seenCommitsMax, unmarkedSeenCommitsMax } from "../stream/journal.ts";
+import { withVisits } from "./with-visits.ts";
+import type { Pass } from "./pass.ts";
+import { withLastRun } from "./change/since-last-run.ts";
+
+/** The stream's journal with this rollout in it. It is the same object if the rollout adds nothing. */
+export function journalAfter({ stream, rule, rollout }: Pass, now: number): Journal {
+  const commitsMax = traitsOf(rule.config.type).marksCommits ? seenCommitsMax : unmarkedSeenCommitsMax;
+  const observed = observe(stream.journal, rollout, { seenCommitsMax: commitsMax, ledgerCommit: stream.ledger.commit, now });
+  return withLastRun(withVisits(observed, { stream, rollout }), { before: stream.journal, rollout });
+}
