@@ -10,52 +10,8 @@
  */
 
 import { posix } from "node:path";
+import { coreRooms, edgeRooms } from "./room-order.ts";
 import { checkStreamGroups } from "./stream-groups.js";
-
-/** The folders of `src/core/`: each imports only from those before it. `step.ts` comes last. */
-const coreFolders = [
-  "limits.ts",
-  "fleet",
-  "rollout",
-  "git",
-  "pull-requests",
-  "template",
-  "fields",
-  "destination",
-  "notification",
-  "message",
-  "gate",
-  "rollout-history",
-  "delivery",
-  "group",
-  "shards",
-  "workloads",
-  "state",
-  "follow",
-  "news",
-  "applying",
-  "judging",
-];
-/** The order within the largest folders. No other folder can stand between two of their parts. */
-const innerRooms = {
-  notification: ["conditions", "rule.ts", "schema", "resolving"],
-  delivery: ["stream", "deciding", "storage", "sending", "step.ts"],
-};
-export const coreRooms = coreFolders.flatMap((folder) => innerRooms[folder]?.map((it) => `${folder}/${it}`) ?? [folder]);
-/** The edges, rooms of `src/` beside `core`: each imports only from those before it, so that no two import each other. */
-const edgeRooms = [
-  "clock",
-  "ports",
-  "secrets",
-  "telemetry",
-  "http",
-  "settings",
-  "kubernetes",
-  "destinations",
-  "hosts",
-  "engine",
-  "commands",
-];
 
 const purePackages = new Set(["zod", "handlebars", "@handlebars/parser", "@bufbuild/cel", "@bufbuild/re2", "ipaddr.js"]);
 const pureImports = new Set(["node:crypto hash", "node:zlib deflateRawSync", "node:zlib inflateRawSync"]);
@@ -169,7 +125,7 @@ function forbiddenInCore(room, targetRoom) {
   const to = coreRooms.indexOf(targetRoom);
   if (from === -1)
     return room.includes("/")
-      ? `core/${room} is in no room of the core; add it to \`coreFolders\` or \`innerRooms\` in lint/rooms.js`
+      ? `core/${room} is in no room of the core; add it to \`coreFolders\` or \`innerRooms\` in lint/room-order.ts`
       : null;
   return to === -1 || to > from
     ? `core/${room} may not know core/${targetRoom}; pass the value in, or move the shared part to a room before both`
@@ -212,7 +168,7 @@ function forbiddenEdge(room, targetRoom) {
   if (room.endsWith(".ts") || targetRoom === "core") return null;
   const from = edgeRooms.indexOf(room);
   const to = edgeRooms.indexOf(targetRoom);
-  if (from === -1) return `${room}/ has no place in the order of the edges; add it to \`edgeRooms\` in lint/rooms.js`;
+  if (from === -1) return `${room}/ has no place in the order of the edges; add it to \`edgeRooms\` in lint/room-order.ts`;
   if (to === -1) return `${targetRoom} is in no room that ${room}/ may know; move the shared part to a room before ${room}/`;
   return to > from
     ? `${room}/ may not know ${targetRoom}/; pass the value in, or move the shared part to a room before both`

@@ -65,7 +65,7 @@ export class PrivateRepository {
 
   /** Takes statuses and comments. Destinations ask no history, and without a full grant nobody writes anything else. */
   get writer(): GitHost {
-    const git = { pullRequestSign: "#" } as HostedRepository["git"];
+    const git = { numberPrefix: "#" } as HostedRepository["git"];
     const hosted = { check: async () => {}, git, statuses: this.#statusPort(), comments: this.#commentPort() };
     return {
       title: "GitHub",

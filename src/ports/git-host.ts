@@ -28,7 +28,7 @@ export interface HostedRepository {
 
 export interface HostGit {
   /** The character before a pull request's number: "#" or "!". */
-  readonly pullRequestSign: string;
+  readonly numberPrefix: string;
   /** The relation of `head` to `base`. Unrelated histories are diverged. `commits` are those that the answer happens to name. */
   relation(base: string, head: string): Promise<Comparison>;
   /** No report waits for a routine question. A host with a budget of requests may delay or refuse it. */

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { coreRooms } from "../../lint/rooms.js";
+import { coreRooms } from "../../lint/room-order.ts";
 import { parse } from "yaml";
 import { secretName } from "../../src/commands/setup/app-secret.ts";
 import { limits } from "../../src/core/limits.ts";

@@ -40,7 +40,7 @@ function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms }:
   const range = (base: number, head: number) =>
     history.flatMap((_, it) => (it > base && it <= head ? [landingOf(history, it)] : []));
   const [from, to] = [Number(ledger.commit), { commit: `${at}`, ms, ready: 1, total: 1 }];
-  const reading = { place: () => "inside" as const, sign: "#" };
+  const reading = { place: () => "inside" as const, numberPrefix: "#" };
   const arrived =
     from === at ? ledger : moved(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
   const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold: true });

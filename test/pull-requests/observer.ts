@@ -4,7 +4,7 @@ import { below } from "./files.ts";
 import { type Merged, type Rest, rowsIn, type Said, type Tree, type Webhook } from "./record.ts";
 import { clusters, namespace } from "./staged-fleet.ts";
 import { changeIn } from "./standing.ts";
-import type { Place } from "./story.ts";
+import type { StoryGitRepo } from "./story.ts";
 import type { Team } from "./team.ts";
 import type { Status } from "./team-host.ts";
 import type { VirtualStage } from "./virtual-stage.ts";
@@ -35,7 +35,7 @@ export class Observer {
     this.#moment = moment;
   }
 
-  async restOf(place: Place, before: Rest | undefined): Promise<Rest> {
+  async restOf(place: StoryGitRepo, before: Rest | undefined): Promise<Rest> {
     const { stage, team } = this.#moment;
     const offered = this.#moment.offered.get(place.name) ?? [];
     const commit = offered.at(-1) ?? "";
@@ -63,7 +63,7 @@ export class Observer {
     return ancestors;
   }
 
-  async #tree({ app }: Place, commit: string): Promise<Tree> {
+  async #tree({ app }: StoryGitRepo, commit: string): Promise<Tree> {
     const { team } = this.#moment;
     const ancestors = this.#ancestors(commit);
     return {
@@ -72,7 +72,7 @@ export class Observer {
     };
   }
 
-  async #said(place: Place, merged: Merged): Promise<Said> {
+  async #said(place: StoryGitRepo, merged: Merged): Promise<Said> {
     const { team } = this.#moment;
     const comments = this.#comments.get(merged.number) ?? (await team.host.comments(merged.number));
     this.#comments.set(merged.number, comments);
@@ -86,14 +86,14 @@ export class Observer {
     };
   }
 
-  async #status({ name }: Place, sha: string): Promise<Status | undefined> {
+  async #status({ name }: StoryGitRepo, sha: string): Promise<Status | undefined> {
     const statuses = this.#statuses.get(sha) ?? (await this.#moment.team.host.statuses(sha));
     this.#statuses.set(sha, statuses);
     return statuses.get(`fleet/${namespace}/${name}`);
   }
 
   /** Runs the verb, and stops it at its first words: everything is at rest, so it would find nothing else later. */
-  async #wait({ name, branch }: Place, commit: string): Promise<number> {
+  async #wait({ name, branch }: StoryGitRepo, commit: string): Promise<number> {
     const { team, pin } = this.#moment;
     const { name: host, fullName, apiUrl, token } = team.host;
     const abort = new AbortController();
@@ -110,7 +110,7 @@ export class Observer {
     });
   }
 
-  async #webhooks(place: Place): Promise<readonly Webhook[]> {
+  async #webhooks(place: StoryGitRepo): Promise<readonly Webhook[]> {
     const { stage, webhooksBefore } = this.#moment;
     const events = stage.webhooks.slice(webhooksBefore).map((it) => JSON.parse(it) as Event);
     const found: Webhook[] = [];

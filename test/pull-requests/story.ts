@@ -64,7 +64,7 @@ export const sharedFolder = "values";
 export type Folder = App | typeof sharedFolder | ".github" | "docs" | "README";
 
 /** A GitRepo of a story. */
-export interface Place {
+export interface StoryGitRepo {
   readonly name: string;
   readonly app: string;
   /** "" if it is pinned. */
@@ -73,7 +73,7 @@ export interface Place {
 
 export const firstRelease = { branch: "release-1", tag: "v1.0.0" } as const;
 
-export function placesOf({ flow }: Story): readonly Place[] {
+export function placesOf({ flow }: Story): readonly StoryGitRepo[] {
   const onMain = apps.map((app) => ({ name: app, app, branch: "main" }));
   if (flow === "trunk") return onMain;
   const branch = flow === "release" ? "" : "production";

@@ -23,7 +23,7 @@ export function pathsOf({ files }: Landing): readonly string[] | null {
 /** What a ledger finds left of each pull request after the landings, by title: "whole", or "undone by undo". */
 export function leftAfter(landings: readonly Landing[]): Readonly<Record<string, string>> {
   const move = { to: { commit: "head", ms: 0, ready: 0, total: 0 }, gained: landings, lost: [], isExact: true };
-  const { entries } = moved(emptyLedger, move, { place: () => "inside", sign: "#" });
+  const { entries } = moved(emptyLedger, move, { place: () => "inside", numberPrefix: "#" });
   const titleOf = (name: string) => withCarried(landings).find((it) => `#${it.pullRequest?.number}` === name)?.pullRequest?.title;
   const left = entries.flatMap(({ pullRequest, content, changedBy = "" }) => {
     const text = content === "undone" ? `undone by ${titleOf(changedBy) ?? "a push"}` : content;

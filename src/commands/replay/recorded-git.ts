@@ -13,7 +13,7 @@ export class NotRecordedError extends Error {
 
 interface RecordedRepository {
   readonly commits: RecordedCommits;
-  readonly pullRequestSign: string;
+  readonly numberPrefix: string;
   /** The address of a pull request's page, up to its number. */
   readonly pullRequestsUrl: string;
   /** The head of a branch; null if it is unknown. */
@@ -22,12 +22,12 @@ interface RecordedRepository {
 
 /** One repository's history, from a recording. It has only the facts: what they mean is decided by the code of `run`. */
 export class RecordedGit implements HostGit {
-  readonly pullRequestSign: string;
+  readonly numberPrefix: string;
   readonly #repository: RecordedRepository;
   readonly #commits: RecordedCommits;
 
   constructor(repository: RecordedRepository) {
-    this.pullRequestSign = repository.pullRequestSign;
+    this.numberPrefix = repository.numberPrefix;
     this.#repository = repository;
     this.#commits = repository.commits;
   }

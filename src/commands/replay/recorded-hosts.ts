@@ -53,7 +53,7 @@ function recordedHosts({ commits, settings, headOf }: Omit<Recorded, "clock">): 
         const hosted = await host.open(repository, signal);
         const git = new RecordedGit({
           commits,
-          pullRequestSign: hosted.git.pullRequestSign,
+          numberPrefix: hosted.git.numberPrefix,
           pullRequestsUrl: `https://${repository.host}/${repository.owner}/${repository.name}/${pullRequestPaths[hostNameOf(account)]}/`,
           headOf: (branch) => headOf({ repository, branch }),
         });

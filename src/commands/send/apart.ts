@@ -21,6 +21,6 @@ export function apart({ rule, message, stream, unfit }: Trial, now: number): Tri
 /** The instance is already in the name of a `place`, and of a default environment. */
 function inOwnEnvironment(rule: Rule): Rule {
   const { config } = rule;
-  if (!("environment" in config) || hostKinds[config.type].place !== null || config.environment === "") return rule;
+  if (!("environment" in config) || hostKinds[config.type].naming !== null || config.environment === "") return rule;
   return { ...rule, config: { ...config, environment: `${trialInstance}/${config.environment}` } };
 }

@@ -54,7 +54,7 @@ function traced(landings: readonly Landing[], place: Placing): Traced {
   for (const landing of landings) {
     const { commit } = landing;
     const move = { to: { commit, ms: 0, ready: 0, total: 0 }, gained: [landing], lost: [], isExact: true };
-    const next = moved(ledger, move, { place, sign: "#" });
+    const next = moved(ledger, move, { place, numberPrefix: "#" });
     ledger = { ...next, entries: next.entries.filter((it) => it.number !== 0) };
     for (const { content, changedBy = shortSha(commit) } of ledger.entries) traces.set(commit, { commit, content, changedBy });
   }

@@ -8,7 +8,7 @@ export interface Host {
   /** The name in messages: "GitLab". */
   readonly title: string;
   /** The character before a pull request's number in a text. */
-  readonly pullRequestSign: "#" | "!";
+  readonly numberPrefix: "#" | "!";
   /** The name of its maker's own server: "gitlab.com". */
   readonly publicHost: string;
   /** What stands between a repository's address and `/commit/SHA` or `/compare/A...B`. */

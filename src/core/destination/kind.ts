@@ -14,11 +14,11 @@ export interface HostKind<Schema extends z.ZodType, Config extends { readonly ty
   readonly onByDefault: readonly EventType[];
   readonly traits: DestinationTraits;
   /** null if two destinations of this type cannot overwrite each other. */
-  readonly place: Place<z.output<Schema>, Config> | null;
+  readonly naming: MarkNaming<z.output<Schema>, Config> | null;
 }
 
 /** The name of a mark on a commit. Two marks with the same name overwrite each other. */
-export interface Place<Written, Config> {
+export interface MarkNaming<Written, Config> {
   /** The term for the mark in error messages: "commit status". */
   readonly noun: string;
   /** The mark's name, without `SIGNALMAN_NAME`; "" if its template gives none. Depends only on the two arguments. */

@@ -30,15 +30,15 @@ export function isWebhook(config: DestinationConfig): config is WebhookConfig {
   return "url" in config;
 }
 
-/** The name of this configuration's mark on a commit; "" if its kind has no `place`. */
+/** The name of this configuration's mark on a commit; "" if its kind has no `naming`. */
 export function placeName(config: DestinationConfig, place: CommitPlace): string {
   if (!isOnHost(config)) return "";
-  const nameOf = hostKinds[config.type].place?.nameOf as ((config: HostConfig, place: CommitPlace) => string) | undefined;
+  const nameOf = hostKinds[config.type].naming?.nameOf as ((config: HostConfig, place: CommitPlace) => string) | undefined;
   return nameOf?.(config, place) ?? "";
 }
 
 /** A minimal configuration for closing the marks with this name. "" stands for the default name. */
 export function closingConfig(type: HostKindName, name: string): HostConfig {
-  const { config, place } = hostKinds[type];
-  return config(name === "" ? {} : (place?.written(name) ?? {}));
+  const { config, naming } = hostKinds[type];
+  return config(name === "" ? {} : (naming?.written(name) ?? {}));
 }

@@ -8,7 +8,7 @@ import { isPlatformNamespace } from "./platform-namespace.ts";
 import type {
   BundleDeploymentRecord,
   BundleRecord,
-  Place,
+  DeploymentPlace,
   ClusterGroupRecord,
   ClusterRecord,
   FleetRecord,
@@ -32,7 +32,7 @@ export interface GitRepoView {
   /** Notes the uid of each Bundle and BundleDeployment that was added, changed or deleted. */
   readonly changes: Pick<ChangeLog, "version" | "since">;
   /** The cluster of a BundleDeployment; null if it is not known (yet). */
-  clusterOf(deployment: Place): ClusterRecord | null;
+  clusterOf(deployment: DeploymentPlace): ClusterRecord | null;
   /** The clusters that the GitRepo could target: the platform's, and those of the namespaces that it is seen to reach. */
   clusters(): Iterable<ClusterRecord>;
 }

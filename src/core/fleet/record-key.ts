@@ -1,4 +1,4 @@
-import type { FleetRecord, Place } from "./record.ts";
+import type { FleetRecord, DeploymentPlace } from "./record.ts";
 
 /** The record's key in the inventory's indexes. While it stays the same, an update just replaces the old record. */
 export function placeOf(record: FleetRecord): string {
@@ -20,6 +20,6 @@ export function keyOf(namespace: string, name: string): string {
   return `${namespace}/${name}`;
 }
 
-export function clusterKeyOf({ clusterNamespace, clusterName }: Omit<Place, "bundleName">): string {
+export function clusterKeyOf({ clusterNamespace, clusterName }: Omit<DeploymentPlace, "bundleName">): string {
   return keyOf(clusterNamespace, clusterName);
 }

@@ -187,7 +187,7 @@ export interface BundleDeploymentRecord {
 }
 
 /** Where a BundleDeployment is, or was. */
-export type Place = Pick<BundleDeploymentRecord, "clusterNamespace" | "clusterName" | "bundleName">;
+export type DeploymentPlace = Pick<BundleDeploymentRecord, "clusterNamespace" | "clusterName" | "bundleName">;
 
 export interface ClusterRecord {
   readonly kind: "Cluster";

@@ -32,7 +32,7 @@ export interface Trouble extends Moment {
 }
 
 /** Finds the entries that have failed. `troubles` has the failure of each bundle that fails, or else that of the whole rollout. */
-export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], sign: string): Ledger {
+export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], numberPrefix: string): Ledger {
   return troubles.reduce((before, trouble) => {
     const { commit, ms, ready, total, offline, bundle } = trouble;
     const culprits = culpritsOf(before, trouble);
@@ -43,7 +43,7 @@ export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], sign:
       // A failure that spreads is no news of its own. It goes out with the next update of the rollout's text.
       const hasSpread = failure !== undefined && failure.failed > (state.failure?.failed ?? Infinity);
       if (state.word === "failed") return hasSpread ? { ...entry, state: { ...state, ready, total, failure } } : entry;
-      const words = { word: "failed", hasFailed: true, sharedWith: namesBeside(entry, culprits, sign), failure } as const;
+      const words = { word: "failed", hasFailed: true, sharedWith: namesBeside(entry, culprits, numberPrefix), failure } as const;
       return said(entry, { commit, ms, ready, total, offline, ...words }, ledger.version + 1);
     });
   }, ledger);
@@ -56,7 +56,7 @@ export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], sign:
 export function withHeldUp(
   ledger: Ledger,
   { ofWhole, ofBundles }: { readonly ofWhole: Trouble; readonly ofBundles: readonly Trouble[] },
-  sign: string,
+  numberPrefix: string,
 ): Ledger {
   const present = presentIn(ledger, ofWhole);
   const failed = present.filter(
@@ -77,7 +77,7 @@ export function withHeldUp(
           by: namesBeside(
             entry,
             failed.filter((it) => !isApart || sharesBundle(it, entry)),
-            sign,
+            numberPrefix,
           ),
         };
     // If only one bundle fails, the rollout's own text is about that one.

@@ -18,9 +18,9 @@ export interface Layout {
  * - nowhere: in no app, and plainly not deployed: below `docs/` or a name that begins with a dot, or a page in the root.
  */
 export const places = ["inside", "unclear", "elsewhere", "nowhere"] as const;
-export type Place = (typeof places)[number];
+export type FilePlace = (typeof places)[number];
 
-export type Placing = (file: Pick<ChangedFile, "path" | "oldPath">) => Place;
+export type Placing = (file: Pick<ChangedFile, "path" | "oldPath">) => FilePlace;
 
 const undeployed = /^(?:\.|docs\/|[^/]+\.md$|readme[^/]*$)/i;
 
@@ -30,7 +30,7 @@ export function placing(layout: Layout | undefined): Placing {
   const isOwn = matcherOf(layout.paths);
   const aroundOwn = new Set(layout.paths.flatMap(withParents));
   const isOthers = matcherOf(layout.otherPaths().filter((it) => !aroundOwn.has(it)));
-  const placeOf = (path: string): Place => {
+  const placeOf = (path: string): FilePlace => {
     const folders = withParents(path).slice(0, -1);
     if (folders.some(isOwn)) return "inside";
     if (folders.some(isOthers)) return "elsewhere";
@@ -40,17 +40,17 @@ export function placing(layout: Layout | undefined): Placing {
 }
 
 /** The place of a whole change. It is unclear if its files are not known. */
-export function nearest(found: readonly Place[]): Place {
+export function nearest(found: readonly FilePlace[]): FilePlace {
   return places.find((it) => found.includes(it)) ?? "unclear";
 }
 
 /** True if files in the `closest` place explain a change so well that those in `place` do not count for it. */
-export function isCleared(place: Place, closest: Place): boolean {
+export function isCleared(place: FilePlace, closest: FilePlace): boolean {
   return (place === "nowhere" && closest !== place) || (place === "elsewhere" && closest === "inside");
 }
 
 /** False if a file in this place plainly belongs to something else. */
-export function mayConcern(place: Place): boolean {
+export function mayConcern(place: FilePlace): boolean {
   return place === "inside" || place === "unclear";
 }
 

@@ -2,7 +2,7 @@ import type { PullRequest } from "../git/relation.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { NamedApps } from "../rollout/named-apps.ts";
 import type { BundleFacts, Remedy } from "../rollout/rollout.ts";
-import { type Place, mayConcern } from "./folders.ts";
+import { type FilePlace, mayConcern } from "./folders.ts";
 import type { Trace } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
 
@@ -65,7 +65,7 @@ export interface Entry extends Trace {
   readonly copiedAs?: string | undefined;
   /** The name of the landing that brought it from another branch, if that is not `copiedAs`. */
   readonly carrier?: string | undefined;
-  readonly place: Place;
+  readonly place: FilePlace;
   /** Whether it changed the target. Absent until Fleet has shown that. */
   readonly impact?: "own" | "none" | undefined;
   /** The folders of its files, for as long as `bundles` may still change. */
@@ -202,9 +202,9 @@ export function isCertain({ place, isShared }: Entry): boolean {
   return place === "inside" && isShared !== true;
 }
 
-/** For people: "#2", or a short SHA. `sign` is the host's character before a number. */
-export function nameOf({ number, commit }: Pick<Entry, "number" | "commit">, sign: string): string {
-  return number === 0 ? commit.slice(0, 7) : `${sign}${number}`;
+/** For people: "#2", or a short SHA. `numberPrefix` is the host's character before a number. */
+export function nameOf({ number, commit }: Pick<Entry, "number" | "commit">, numberPrefix: string): string {
+  return number === 0 ? commit.slice(0, 7) : `${numberPrefix}${number}`;
 }
 
 /** Equal for two entries of the same landing. */
@@ -213,8 +213,8 @@ export function idOf(entry: Pick<Entry, "number" | "commit">): string {
 }
 
 /** True if a later landing was seen to take lines from the entry, and did not leave this target alone. */
-export function isEdited({ loss, changedBy }: Entry, { entries }: Ledger, sign: string): boolean {
-  return loss !== undefined && !entries.some((it) => impactOf(it) === "none" && nameOf(it, sign) === changedBy);
+export function isEdited({ loss, changedBy }: Entry, { entries }: Ledger, numberPrefix: string): boolean {
+  return loss !== undefined && !entries.some((it) => impactOf(it) === "none" && nameOf(it, numberPrefix) === changedBy);
 }
 
 /** Returns `ledger` itself if `change` returns every entry itself, so that nothing is stored again. */

@@ -1,5 +1,5 @@
 import { type Landing, type LandingsBetween, withCarried } from "../git/landing.ts";
-import { type Place, type Placing, foldersOf, mayConcern, nearest } from "./folders.ts";
+import { type FilePlace, type Placing, foldersOf, mayConcern, nearest } from "./folders.ts";
 import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts";
 import {
   type Diff,
@@ -21,7 +21,7 @@ export interface Move extends LandingsBetween {
 export interface Reading {
   readonly place: Placing;
   /** The host's character before a pull request's number. */
-  readonly sign: string;
+  readonly numberPrefix: string;
 }
 
 /** Brings the ledger to another commit. No word changes, except that a landing which comes is open. */
@@ -81,9 +81,10 @@ class Moving {
   }
 
   #applyLines({ lost, between, gained }: Omit<LandingsBetween, "isExact">, name: string): void {
-    for (const landing of lost.toReversed()) this.#apply(landing, { diff: wholeDiff(landing), sign: -1, name, isNext: false });
+    for (const landing of lost.toReversed())
+      this.#apply(landing, { diff: wholeDiff(landing), direction: -1, name, isNext: false });
     if (between !== undefined) this.#applyLines(between, name);
-    for (const landing of gained) this.#apply(landing, { diff: wholeDiff(landing), sign: 1, name, isNext: false });
+    for (const landing of gained) this.#apply(landing, { diff: wholeDiff(landing), direction: 1, name, isNext: false });
   }
 
   doubtAll(): void {
@@ -93,14 +94,14 @@ class Moving {
   /** `carrier` is the name of the landing that brought this one from another branch. */
   arrive(landing: Landing, carrier?: string): void {
     const isOfCarrier = landing.isOfCarrier === true && carrier !== undefined;
-    const name = isOfCarrier ? carrier : nameOf(identityOf(landing), this.#reading.sign);
+    const name = isOfCarrier ? carrier : nameOf(identityOf(landing), this.#reading.numberPrefix);
     const diff = wholeDiff(landing);
     const carried = landing.carries.filter((it) => !this.#isHere(it));
     const before = new Map(carried.length === 0 ? [] : this.entries);
     for (const it of carried) this.arrive(it, name);
     const parts = carried.flatMap((it) => wholeDiff(it) ?? []);
     const rest = diff && diffWithout(diff, parts);
-    const restored = this.#apply(landing, { diff: rest, sign: 1, name, isNext: carrier === undefined });
+    const restored = this.#apply(landing, { diff: rest, direction: 1, name, isNext: carrier === undefined });
     if (diff !== null && rest !== null) for (const it of withCarried(carried)) this.#bearOut(it, { diff, rest, before });
     if (!isOfCarrier)
       this.#enter(landing, {
@@ -173,7 +174,7 @@ class Moving {
       const files = landing.files?.filter((it) => isUntied && hasFile(entry, it.path)) ?? null;
       const ties = isUntied && { folders: foldersOf(files, this.#reading.place), bundles: undefined };
       // A change that the other history has too, line for line, has not left.
-      const isBack = change.sign === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
+      const isBack = change.direction === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
       this.#put({ ...entry, changedBy: undefined, loss: undefined, ...trace, ...ties, ...(isBack && { leftWith: undefined }) });
     }
     this.#revertCarried(change.name);
@@ -185,7 +186,7 @@ class Moving {
     const reverted = new Set<string | undefined>();
     for (const entry of [...this.entries.values()].filter((it) => it.content === "undone" && it.changedBy === by).reverse()) {
       if (entry.loss !== "inverse" && !reverted.has(entry.carrier ?? entry.copiedAs)) continue;
-      reverted.add(nameOf(entry, this.#reading.sign));
+      reverted.add(nameOf(entry, this.#reading.numberPrefix));
       this.#put({ ...entry, loss: "inverse" });
     }
   }
@@ -201,7 +202,7 @@ class Moving {
     };
   }
 
-  #placeOf({ files }: Landing): Place {
+  #placeOf({ files }: Landing): FilePlace {
     return nearest(files?.map(this.#reading.place) ?? []);
   }
 

@@ -3,7 +3,7 @@ import { isSameValue } from "../fleet/same-record.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../rollout/rollout.ts";
 import { mayBeOnTarget } from "../rollout/target-bundles.ts";
-import { type Place, anyFolder, isCleared, isUndeployed, nearest, withParents } from "./folders.ts";
+import { type FilePlace, anyFolder, isCleared, isUndeployed, nearest, withParents } from "./folders.ts";
 import { type Entry, type Ledger, type SeenBundle, hasLeft, withEntries } from "./ledger.ts";
 
 // Fleet says which bundles have changed, and git says whose change that was. A lone landing gets every changed bundle. Among
@@ -86,7 +86,8 @@ function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<
     entries.every((it) => it.state.hasFailed !== true || it.bundles !== undefined);
   const tiesFor = ({ entry, named, placeIn }: (typeof files)[number]): Ties => {
     const own = changed.filter((it) => !isCleared(placeIn(it), closest.get(it) ?? "unclear"));
-    const hasRival = (name: string) => files.some((it) => it.entry.marks !== entry.marks && it.placeIn(name) === "inside");
+    const hasRival = (name: string) =>
+      files.some((it) => it.entry.fingerprints !== entry.fingerprints && it.placeIn(name) === "inside");
     const isOwn = (name: string) => placeIn(name) === "inside" && !(differsByTarget(byName.get(name)) && hasRival(name));
     const isShared = (entries.length > 1 && own.length > 0 && !own.some(isOwn)) || undefined;
     if (own.length === 0 && mayClear) return { bundles: [] };
@@ -126,7 +127,7 @@ function placesAmong({ folders = [], place }: Entry, { gitRepo, names }: { gitRe
   const holders = folders.flatMap((folder) => [holdersOf(folder)].filter((it) => it.length > 0 || !isUndeployed(folder)));
   const inside = new Set(holders.flat());
   const around = new Set(holders.map((it) => (it.length === 0 ? "" : `${it.at(-1)}-`)));
-  const placeIn = (name: string): Place => {
+  const placeIn = (name: string): FilePlace => {
     if (names.size === 1) return place;
     if (inside.has(name)) return "inside";
     if ([...around].some((it) => name.startsWith(it))) return "unclear";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { changedFileOf } from "../git/landing.ts";
-import { type Trace, diffOf, marksMax, traceAfter, traceOf, withoutMarks } from "./trace.ts";
+import { type Trace, diffOf, fingerprintsMax, traceAfter, traceOf, withoutFingerprints } from "./trace.ts";
 
 /** A patch for `a.yaml`, or the files of a landing. null: the host did not list them. */
 type Change = string | readonly { path: string; oldPath?: string; patch: string | null }[] | null;
@@ -13,7 +13,14 @@ function diff(change: Change) {
 function after(trace: Trace, ...later: readonly Change[]): string {
   const left = later.reduce<Trace>(
     (it, change, index) =>
-      traceAfter(it, { diff: diff(change), sign: 1, name: `#${index + 2}`, mayConcern: true, own: traceOf(null), isNext: true }),
+      traceAfter(it, {
+        diff: diff(change),
+        direction: 1,
+        name: `#${index + 2}`,
+        mayConcern: true,
+        own: traceOf(null),
+        isNext: true,
+      }),
     trace,
   );
   return `${left.content}${left.changedBy === undefined ? "" : ` by ${left.changedBy}`}`;
@@ -21,7 +28,7 @@ function after(trace: Trace, ...later: readonly Change[]): string {
 
 const bump = "@@ -1 +1 @@\n-tag: 1\n+tag: 2";
 const back = "-tag: 2\n+tag: 1";
-const many = (sign: string) => Array.from({ length: marksMax + 1 }, (_, index) => `${sign}line ${index}`).join("\n");
+const many = (sign: string) => Array.from({ length: fingerprintsMax + 1 }, (_, index) => `${sign}line ${index}`).join("\n");
 const binary = [{ path: "logo.png", patch: null }];
 
 test.each<[string, Change, readonly Change[], string]>([
@@ -48,10 +55,11 @@ test.each<[string, Change, readonly Change[], string]>([
   expect(after(traceOf(diff(change)), ...later)).toBe(expected);
 });
 
-test("a change without marks stays whole only until something may concern it", () => {
-  const trace = withoutMarks(traceOf(diff(bump)));
+test("a change without fingerprints stays whole only until something may concern it", () => {
+  const trace = withoutFingerprints(traceOf(diff(bump)));
   expect(
-    traceAfter(trace, { diff: diff("+more"), sign: 1, name: "#2", mayConcern: false, own: traceOf(null), isNext: true }).content,
+    traceAfter(trace, { diff: diff("+more"), direction: 1, name: "#2", mayConcern: false, own: traceOf(null), isNext: true })
+      .content,
   ).toBe("whole");
   expect(after(trace, "+more")).toBe("unknown by #2");
 });

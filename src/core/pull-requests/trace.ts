@@ -2,12 +2,13 @@ import { hashLength, shortHash } from "../fleet/short-hash.ts";
 import { type Block, type ChangedFile, addCount } from "../git/landing.ts";
 import { type Blocks, meetingOf, spansOf } from "./spans.ts";
 
-// Is a change still there? Its lines decide. The words of a commit are never read, because most undoing is done by hand.
+// A trace says whether a change is still there. It is found from diffs and not from commit messages, because most changes are
+// undone by hand.
 
 /** What is left of a change in a later commit. */
 export interface Trace {
-  /** Its `Mark`s as text, because every stream keeps and stores some hundred of them. */
-  readonly marks: string;
+  /** Its `Fingerprint`s as text, because every stream keeps and stores some hundred of them. */
+  readonly fingerprints: string;
   /** undone: every line that it added is gone, and every line that it removed is back. That holds until a line returns. */
   readonly content: "whole" | "partial" | "undone" | "unknown";
   /** The last landing that took something from it, or the one that undid it: "#14", or a short SHA. */
@@ -26,13 +27,13 @@ export interface Trace {
  */
 export const losses = ["inverse", "overwrite", "bump", "edit"] as const;
 
-/** A landing's files, in the terms of marks. */
+/** A landing's files, in the terms of fingerprints. */
 export interface Diff {
   /** By the hashes of a file and a line: how often the line was added (above 0) or removed (below 0). */
   readonly lines: ReadonlyMap<string, number>;
   /** The hashes of its files. */
   readonly files: ReadonlySet<string>;
-  /** The hashes of all files in which it can change a mark. */
+  /** The hashes of all files in which it can change a fingerprint. */
   readonly reach: readonly string[];
   /** Those whose change lines do not show: binary, too large, moved, or only reordered. */
   readonly opaque: ReadonlySet<string>;
@@ -43,18 +44,21 @@ export interface Diff {
   readonly movesLines: boolean;
 }
 
-/** A line that a change added or removed, or a whole file, which any later change wipes out. `left` begins as `made`. */
-interface Mark {
+/**
+ * The hash of a line that a change added or removed, with its count. Or the hash of a whole file, which any later change of the
+ * file wipes out. `left` begins as `made`.
+ */
+interface Fingerprint {
   readonly key: string;
   readonly made: number;
   readonly left: number;
 }
 
 /** Of a larger change only a sample of lines is kept, and its files. */
-export const marksMax = 32;
-/** The key of a mark for all files at once. Once it is wiped out, the change cannot be found whole any more. */
+export const fingerprintsMax = 32;
+/** The key of a fingerprint for all files at once. Once it is wiped out, the change cannot be found whole any more. */
 const everyFile = "*";
-const doubt: Mark = { key: everyFile, made: 1, left: 0 };
+const doubt: Fingerprint = { key: everyFile, made: 1, left: 0 };
 
 export function diffOf(changed: readonly ChangedFile[]): Diff {
   const [lines, files, opaque] = [new Map<string, number>(), new Set<string>(), new Set<string>()];
@@ -94,22 +98,22 @@ export function diffWithout(diff: Diff, parts: readonly Diff[]): Diff {
 
 /** The trace of a change in its own commit. `diff` is null if it is not known. */
 export function traceOf(diff: Diff | null, { isCarried } = { isCarried: false }): Trace {
-  if (diff === null) return withoutMarks({ marks: "", content: "whole" });
+  if (diff === null) return withoutFingerprints({ fingerprints: "", content: "whole" });
   // The hash of the line chooses the sample, so that it comes from all files.
   const byLine = ([one]: [string, number], [other]: [string, number]) =>
     one.slice(hashLength) < other.slice(hashLength) ? -1 : 1;
-  const sample = [...diff.lines].sort(byLine).slice(0, marksMax);
-  const files = [...(diff.lines.size > marksMax ? diff.files : diff.opaque)];
-  const wholes = (files.length > marksMax ? [everyFile] : files).map((it) => [it, 1] as const);
-  const marks = textOf([...sample, ...wholes].map(([key, made]) => ({ key, made, left: made })));
-  return { marks, content: "whole", spans: spansOf(diff.blocks, { isFollowed: !isCarried }) };
+  const sample = [...diff.lines].sort(byLine).slice(0, fingerprintsMax);
+  const files = [...(diff.lines.size > fingerprintsMax ? diff.files : diff.opaque)];
+  const wholes = (files.length > fingerprintsMax ? [everyFile] : files).map((it) => [it, 1] as const);
+  const fingerprints = textOf([...sample, ...wholes].map(([key, made]) => ({ key, made, left: made })));
+  return { fingerprints, content: "whole", spans: spansOf(diff.blocks, { isFollowed: !isCarried }) };
 }
 
 export interface LaterChange {
   /** null if it cannot be read. */
   readonly diff: Diff | null;
   /** -1 if Fleet has left the landing. */
-  readonly sign: 1 | -1;
+  readonly direction: 1 | -1;
   readonly name: string;
   /** False if all its files plainly belong to something else. */
   readonly mayConcern: boolean;
@@ -121,23 +125,24 @@ export interface LaterChange {
 
 /** Returns `trace` itself if the later change leaves it alone. */
 export function traceAfter(trace: Trace, later: LaterChange): Trace {
-  const { diff, sign, name, mayConcern } = later;
+  const { diff, direction, name, mayConcern } = later;
   if (diff === null) return inDoubt(trace);
   // Most landings are for other files, and must cost little.
-  const mayBeHit = (mayConcern && trace.marks.includes(everyFile)) || diff.reach.some((it) => trace.marks.includes(it));
+  const mayBeHit =
+    (mayConcern && trace.fingerprints.includes(everyFile)) || diff.reach.some((it) => trace.fingerprints.includes(it));
   if (!mayBeHit) return trace;
-  const before = marksIn(trace);
+  const before = fingerprintsIn(trace);
   const { spans, apart, isInPlace, ...meeting } = meetingOf(trace.spans, diff.blocks, later.isNext);
   // Equal lines in another place do not bring a change back.
   if (trace.content === "undone" && trace.loss !== undefined && !isInPlace) return { ...trace, spans };
   // A promotion can list a change that is here already. The revert that it carries too then takes back only that copy.
   const hasCopy = !later.isNext && before.every((it) => it.left / it.made > 1);
   const isInverse = isInPlace && !hasCopy && isInverseOf(before, later);
-  const countFor = (mark: Mark) => {
-    const { key, left } = mark;
-    if (apart.has(fileOf(mark))) return 0;
+  const countFor = (fingerprint: Fingerprint) => {
+    const { key, left } = fingerprint;
+    if (apart.has(fileOf(fingerprint))) return 0;
     const isWiped = isInverse || (key === everyFile ? mayConcern : diff.files.has(key));
-    return isWiped ? -left : sign * (diff.lines.get(key) ?? 0);
+    return isWiped ? -left : direction * (diff.lines.get(key) ?? 0);
   };
   const taken = trace.content === "undone" ? [] : before.filter((it) => countFor(it) * it.made < 0);
   // A span also has the lines that others have put between the change's own.
@@ -147,11 +152,11 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
   const isUnreadable = isUncounted || before.some((it) => diff.opaque.has(fileOf(it)) && !apart.has(fileOf(it)));
   if (!isUnreadable && !isInverse && before.every((it) => countFor(it) === 0))
     return spans === trace.spans ? trace : { ...trace, spans };
-  const marks = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
-  const isOverwrite = meeting.replacesLine && before.every((it) => it.made > 0) && contentOf(marks) === "undone";
+  const fingerprints = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
+  const isOverwrite = meeting.replacesLine && before.every((it) => it.made > 0) && contentOf(fingerprints) === "undone";
   const isBump = trace.loss !== "edit" && taken.length > 0 && taken.every((it) => diff.bumped.has(fileOf(it)));
   const loss = isOverwrite ? "overwrite" : isBump ? "bump" : "edit";
-  return traceWith(isUnreadable ? withDoubt(marks) : marks, {
+  return traceWith(isUnreadable ? withDoubt(fingerprints) : fingerprints, {
     ...trace,
     spans,
     ...(taken.length > 0 && { changedBy: name }),
@@ -161,80 +166,86 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
 }
 
 /** Two large changes that are each other's inverse have the same sample of lines, and the same files. */
-function isInverseOf(marks: readonly Mark[], { own, sign }: LaterChange): boolean {
-  const [mine = [], theirs = []] = [marks, marksIn(own)].map((all) => all.filter((it) => it.key !== everyFile));
-  const isTakenBack = (mark: Mark) => theirs.some((it) => it.key === mark.key && (!isLine(it) || sign * it.made === -mark.made));
+function isInverseOf(fingerprints: readonly Fingerprint[], { own, direction }: LaterChange): boolean {
+  const [mine = [], theirs = []] = [fingerprints, fingerprintsIn(own)].map((all) => all.filter((it) => it.key !== everyFile));
+  const isTakenBack = (fingerprint: Fingerprint) =>
+    theirs.some((it) => it.key === fingerprint.key && (!isLine(it) || direction * it.made === -fingerprint.made));
   return mine.some(isLine) && mine.length === theirs.length && mine.every(isTakenBack);
 }
 
 /** True if none of the lines that the change added is left. */
 export function isOverwritten(trace: Trace): boolean {
-  const added = marksIn(trace).filter((it) => isLine(it) && it.made > 0);
+  const added = fingerprintsIn(trace).filter((it) => isLine(it) && it.made > 0);
   return added.length > 0 && added.every((it) => it.left <= 0);
 }
 
 /** For a change that something may have touched unseen. */
 export function inDoubt(trace: Trace): Trace {
-  return { ...trace, spans: undefined, marks: textOf([doubt]), content: trace.content === "undone" ? "undone" : "unknown" };
+  return {
+    ...trace,
+    spans: undefined,
+    fingerprints: textOf([doubt]),
+    content: trace.content === "undone" ? "undone" : "unknown",
+  };
 }
 
 /** Saves room. What is known stays true until the next landing that may concern it. */
-export function withoutMarks(trace: Trace): Trace {
+export function withoutFingerprints(trace: Trace): Trace {
   return trace.content === "unknown"
     ? inDoubt(trace)
-    : { ...trace, spans: undefined, marks: textOf([{ key: everyFile, made: 1, left: 1 }]) };
+    : { ...trace, spans: undefined, fingerprints: textOf([{ key: everyFile, made: 1, left: 1 }]) };
 }
 
 /** The keys of the lines that the change added or removed, with the count of each. */
-export function linesOf(trace: Trace): readonly Pick<Mark, "key" | "made">[] {
-  return marksIn(trace).filter(isLine);
+export function linesOf(trace: Trace): readonly Pick<Fingerprint, "key" | "made">[] {
+  return fingerprintsIn(trace).filter(isLine);
 }
 
 export function hasFile(trace: Trace, path: string): boolean {
-  return marksIn(trace).some((it) => fileOf(it) === shortHash(path));
+  return fingerprintsIn(trace).some((it) => fileOf(it) === shortHash(path));
 }
 
-export function countMarks({ marks }: Trace): number {
-  return marks.split(" ").length;
+export function countFingerprints({ fingerprints }: Trace): number {
+  return fingerprints.split(" ").length;
 }
 
-function traceWith(marks: readonly Mark[], before: Trace): Trace {
-  const found = contentOf(marks);
-  if (found === "whole") return { marks: textOf(marks), content: found, spans: before.spans };
+function traceWith(fingerprints: readonly Fingerprint[], before: Trace): Trace {
+  const found = contentOf(fingerprints);
+  if (found === "whole") return { fingerprints: textOf(fingerprints), content: found, spans: before.spans };
   if (found === "undone" || before.content === "whole" || before.content === "partial")
-    return { ...before, marks: textOf(marks), content: found };
+    return { ...before, fingerprints: textOf(fingerprints), content: found };
   // A change that was undone must come back as it was. A newer value in its place is not a part of it.
-  const isPartlyBack = marks.some((it) => isLine(it) && it.made > 0 && it.left > 0);
-  return { ...before, marks: textOf(marks), content: isPartlyBack ? "unknown" : before.content };
+  const isPartlyBack = fingerprints.some((it) => isLine(it) && it.made > 0 && it.left > 0);
+  return { ...before, fingerprints: textOf(fingerprints), content: isPartlyBack ? "unknown" : before.content };
 }
 
-function contentOf(marks: readonly Mark[]): Trace["content"] {
-  const lines = marks.filter(isLine);
+function contentOf(fingerprints: readonly Fingerprint[]): Trace["content"] {
+  const lines = fingerprints.filter(isLine);
   if (lines.length > 0 && lines.every(({ made, left }) => left / made <= 0)) return "undone";
-  if (marks.every(({ made, left }) => left / made >= 1)) return "whole";
-  return lines.length === 0 || marks.some(({ key, left }) => key === everyFile && left === 0) ? "unknown" : "partial";
+  if (fingerprints.every(({ made, left }) => left / made >= 1)) return "whole";
+  return lines.length === 0 || fingerprints.some(({ key, left }) => key === everyFile && left === 0) ? "unknown" : "partial";
 }
 
-function withDoubt(marks: readonly Mark[]): readonly Mark[] {
-  return [...marks.filter(({ key }) => key !== everyFile), doubt];
+function withDoubt(fingerprints: readonly Fingerprint[]): readonly Fingerprint[] {
+  return [...fingerprints.filter(({ key }) => key !== everyFile), doubt];
 }
 
-function fileOf({ key }: Mark): string {
+function fileOf({ key }: Fingerprint): string {
   return key.slice(0, hashLength);
 }
 
-function isLine({ key }: Mark): boolean {
+function isLine({ key }: Fingerprint): boolean {
   return key.length > hashLength;
 }
 
-/** `KEY,MADE` for each mark, and `KEY,MADE,LEFT` once the two differ. */
-function textOf(marks: readonly Mark[]): string {
-  return marks.map(({ key, made, left }) => (left === made ? `${key},${made}` : `${key},${made},${left}`)).join(" ");
+/** `KEY,MADE` for each fingerprint, and `KEY,MADE,LEFT` once the two differ. */
+function textOf(fingerprints: readonly Fingerprint[]): string {
+  return fingerprints.map(({ key, made, left }) => (left === made ? `${key},${made}` : `${key},${made},${left}`)).join(" ");
 }
 
-function marksIn({ marks }: Trace): readonly Mark[] {
-  if (marks === "") return [];
-  return marks.split(" ").map((text) => {
+function fingerprintsIn({ fingerprints }: Trace): readonly Fingerprint[] {
+  if (fingerprints === "") return [];
+  return fingerprints.split(" ").map((text) => {
     const [key = "", made, left = made] = text.split(",");
     return { key, made: Number(made), left: Number(left) };
   });

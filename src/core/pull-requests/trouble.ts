@@ -8,7 +8,7 @@ import { formerDigestOf } from "./ties.ts";
 const troubledMax = 10;
 
 /** Notes the trouble of each bundle on the entries that wait for it. Nobody is told. */
-export function withTrouble(ledger: Ledger, { byName }: TargetBundles, sign: string): Ledger {
+export function withTrouble(ledger: Ledger, { byName }: TargetBundles, numberPrefix: string): Ledger {
   const troubled = [...byName.values()].filter((it) => it.trouble !== undefined);
   if (troubled.length === 0) return ledger;
   const noteOf = (bundle: TargetBundle): TroubledBundle => {
@@ -26,7 +26,7 @@ export function withTrouble(ledger: Ledger, { byName }: TargetBundles, sign: str
       bundles?.includes(it.facts.name) ?? (byName.size === 1 || it.trouble?.isStanding === false);
     const found = troubled.filter((it) => isOwn(it) && noted.every(({ name }) => name !== it.facts.name));
     // A revert is meant to make a bundle what it was.
-    const isRevert = () => ledger.entries.some((it) => it.loss === "inverse" && it.changedBy === nameOf(entry, sign));
+    const isRevert = () => ledger.entries.some((it) => it.loss === "inverse" && it.changedBy === nameOf(entry, numberPrefix));
     const added = found
       .slice(0, troubledMax - noted.length)
       .map((it) => ({ ...noteOf(it), ...(isRevert() && { formerDigest: undefined }) }));

@@ -50,7 +50,7 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
 }
 
 /** Every cluster runs the ledger's commit. */
-export function afterSuccess(before: Ledger, success: Success, sign: string): Ledger {
+export function afterSuccess(before: Ledger, success: Success, numberPrefix: string): Ledger {
   const { departureFrom, targetBundles, isByBundle = false, hasSettled, failingBeside, ...moment } = success;
   const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
   const ledger = withEntries(whileUnderWay(before, moment), (it) => {
@@ -73,7 +73,8 @@ export function afterSuccess(before: Ledger, success: Success, sign: string): Le
     }
     if (word === "reverted") return state.isUnderWay && revertedBy(entry);
     const isIdle = (entry.impact !== "own" || (isByBundle && changesNoBundle(entry))) && !isUndone(entry);
-    if (isOpen(state)) return isIdle ? { word: "unchanged" } : { ...onceRunning(entry, { arriving, sign }), failingBeside };
+    if (isOpen(state))
+      return isIdle ? { word: "unchanged" } : { ...onceRunning(entry, { arriving, numberPrefix }), failingBeside };
     const wasIncomplete = isGreen(state) && !isIdle && (state.offline !== undefined || state.total === 0);
     return wasIncomplete && hasClusterReturned(state, momentFor(entry)) ? state : undefined;
   };
@@ -90,12 +91,16 @@ export function afterSuccess(before: Ledger, success: Success, sign: string): Le
  * Tells a pull request that ran, once, that a later landing has changed its lines. Its success stays as it was. A newer version is
  * not worth that: nearly every release is followed by one, and each would cost an edit.
  */
-export function withLaterEdits(ledger: Ledger, hasSettled: Success["hasSettled"], sign: string): Ledger {
+export function withLaterEdits(ledger: Ledger, hasSettled: Success["hasSettled"], numberPrefix: string): Ledger {
   return withEntries(ledger, (entry) => {
     const { state, loss, changedBy, number, version } = entry;
     const showsDeployed = state.word === "deployed" && state.changedSince === undefined && number !== 0 && version !== 0;
     const isDue =
-      showsDeployed && loss !== "bump" && !hasLeft(entry) && hasSettled?.(entry) !== false && isEdited(entry, ledger, sign);
+      showsDeployed &&
+      loss !== "bump" &&
+      !hasLeft(entry) &&
+      hasSettled?.(entry) !== false &&
+      isEdited(entry, ledger, numberPrefix);
     return isDue ? said(entry, { ...state, changedSince: changedBy }, ledger.version + 1) : entry;
   });
 }
@@ -116,11 +121,11 @@ export function withoutNews(ledger: Ledger, { commit, isLeftOut }: Pick<Entry, "
 interface Arrival {
   /** The entries whose change runs for the first time, or again after a failure. */
   readonly arriving: readonly Entry[];
-  readonly sign: string;
+  readonly numberPrefix: string;
 }
 
 function onceRunning(entry: Entry, arrival: Arrival): Said {
-  const { arriving, sign } = arrival;
+  const { arriving, numberPrefix } = arrival;
   if (entry.content !== "whole") return withLostLines(entry, arrival);
   const later = entry.state.hasFailed === true ? arriving.slice(arriving.indexOf(entry) + 1) : [];
   const fixes = later.filter((it) => it.state.word === "open" && sharesBundle(it, entry));
@@ -128,20 +133,23 @@ function onceRunning(entry: Entry, arrival: Arrival): Said {
   const together = isCertain(entry) ? [] : arriving.filter((it) => it.cameWith === entry.cameWith && sharesBundle(it, entry));
   return {
     word: "deployed",
-    sharedWith: namesBeside(entry, together, sign),
-    by: namesBeside(entry, fix === undefined ? [] : [fix], sign),
+    sharedWith: namesBeside(entry, together, numberPrefix),
+    by: namesBeside(entry, fix === undefined ? [] : [fix], numberPrefix),
   };
 }
 
 /** Lines that are all gone without any trouble may have been moved or tuned, or may be equal lines of another key. */
-function withLostLines(entry: Entry, { arriving, sign }: Arrival): Said {
+function withLostLines(entry: Entry, { arriving, numberPrefix }: Arrival): Said {
   const { content, changedBy } = entry;
   const { hasFailed } = entry.state;
   const by = changedBy === undefined ? undefined : [changedBy];
   if (content === "unknown" || (content === "undone" && hasFailed !== true)) return { word: "unconfirmed", hasFailed, by };
-  const heir = arriving.reduce((last, it) => (nameOf(it, sign) === last.changedBy && isOverwritten(last) ? it : last), entry);
+  const heir = arriving.reduce(
+    (last, it) => (nameOf(it, numberPrefix) === last.changedBy && isOverwritten(last) ? it : last),
+    entry,
+  );
   if (hasFailed === true || heir.content !== "whole") return { word: "changed", hasFailed, by };
-  return { word: "changed", by: [nameOf(heir, sign)], isSuperseded: true };
+  return { word: "changed", by: [nameOf(heir, numberPrefix)], isSuperseded: true };
 }
 
 function revertedBy({ changedBy, state }: Entry): Said {
@@ -169,8 +177,8 @@ function hasClusterReturned(then: Moment, { commit, total, offline: now = { coun
 }
 
 /** A cherry-picked original is no further change: it is the change of its copy. undefined if no name is left. */
-export function namesBeside(entry: Entry, others: readonly Entry[], sign: string): readonly string[] | undefined {
-  const names = others.filter((it) => it !== entry && it.copiedAs === undefined).map((it) => nameOf(it, sign));
+export function namesBeside(entry: Entry, others: readonly Entry[], numberPrefix: string): readonly string[] | undefined {
+  const names = others.filter((it) => it !== entry && it.copiedAs === undefined).map((it) => nameOf(it, numberPrefix));
   const beside = names.filter((it) => it !== entry.copiedAs);
   return beside.length === 0 ? undefined : beside;
 }

@@ -3,7 +3,7 @@ import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Withheld } from "../fleet/withheld.ts";
 import { limits } from "../limits.ts";
 import { type EarlierTrouble, type Symptom, afterSymptom, beforeNewWork } from "./earlier-trouble.ts";
-import { type Finding, type Health, type Trouble, awaitFirstOk, follow, newHealth } from "./health.ts";
+import { type Finding, type Health, type StoredHealth, awaitFirstOk, follow, newHealth } from "./health.ts";
 import { reasonCodes } from "./reason-codes.ts";
 
 /**
@@ -63,7 +63,7 @@ export interface TroubleRow {
 
 /** What an earlier process knew about an object. */
 export interface Recalled extends Pick<Assignment, "changedBy" | "staged" | "hasRun" | "givenBy" | "givenOrder" | "earlier"> {
-  readonly trouble: Trouble | undefined;
+  readonly trouble: StoredHealth | undefined;
 }
 
 type Ids = Pick<Assignment, "wantedId" | "givenId" | "key">;

@@ -46,7 +46,7 @@ interface Fields {
 }
 
 /** The stored times of a Bundle or BundleDeployment that was broken when an earlier process ended. */
-export interface Trouble extends Readonly<Pick<Health, "brokenMs" | "codeMs" | "errorMs" | "permanentMs">> {
+export interface StoredHealth extends Readonly<Pick<Health, "brokenMs" | "codeMs" | "errorMs" | "permanentMs">> {
   /** 0 unless the BundleDeployment had relapsed. */
   readonly unhealthyMs: number;
   /** See `RolloutMemory.unanswered`; Infinity if the agent has answered. */
@@ -76,7 +76,7 @@ export function awaitFirstOk(health: Fields): void {
 }
 
 /** Continues the deadlines of an earlier process, for the problems that still show. */
-export function resumeDeadlines(health: Fields, trouble: Trouble): void {
+export function resumeDeadlines(health: Fields, trouble: StoredHealth): void {
   health.unhealthyMs = trouble.unhealthyMs;
   health.hasRelapsed = trouble.unhealthyMs > 0;
   health.hasBeenOk ||= health.hasRelapsed;

@@ -1,8 +1,8 @@
-import type { BundleRecord, GitRepoRecord, Place } from "../fleet/record.ts";
+import type { BundleRecord, GitRepoRecord, DeploymentPlace } from "../fleet/record.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
 import { type Assignment, type Recalled, carryOver } from "./assignment.ts";
-import type { Trouble } from "./health.ts";
+import type { StoredHealth } from "./health.ts";
 import { type ReadyRule, readyRule } from "./ready-rule.ts";
 import type { ReasonCode } from "./reason-codes.ts";
 import type { RolloutKey } from "./rollout.ts";
@@ -41,7 +41,7 @@ interface Fields {
   /** The start of the first attempt at this commit. A problem that is older is not the commit's. */
   commitMs: number;
   /** What the rollout has taken away: by `namespace/name` the clusters that lost a bundle, and the names of those bundles. */
-  readonly removed: { readonly clusters: Map<string, Place>; readonly bundles: Set<string> };
+  readonly removed: { readonly clusters: Map<string, DeploymentPlace>; readonly bundles: Set<string> };
   /** True if something changed, but a restart has lost on which clusters. */
   isChangedEverywhere: boolean;
   /** True once an object has vanished while this process watched, or since the last one stored the memory. */
@@ -84,7 +84,7 @@ interface Fields {
 
   /** By uid. */
   readonly bundles: Map<string, Assignment>;
-  readonly deployments: Map<string, Assignment & { readonly place: Place }>;
+  readonly deployments: Map<string, Assignment & { readonly place: DeploymentPlace }>;
   readonly bundlesByName: Map<string, BundleRecord>;
   /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-answers.ts). */
   readonly unanswered: Map<string, number>;
@@ -101,7 +101,7 @@ interface Recollection {
   readonly assignments: ReadonlyMap<string, Recalled>;
   readonly errorKeys: ReadonlySet<string>;
   /** `assignments` in the format of 0.1.0, by the first eight characters of the uid. */
-  readonly troubles: ReadonlyMap<string, Trouble>;
+  readonly troubles: ReadonlyMap<string, StoredHealth>;
 }
 
 const nothingRecalled: Recollection = { assignments: new Map(), errorKeys: new Set(), troubles: new Map() };

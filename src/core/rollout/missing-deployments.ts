@@ -1,6 +1,6 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
-import type { ClusterRecord, Place } from "../fleet/record.ts";
+import type { ClusterRecord, DeploymentPlace } from "../fleet/record.ts";
 import { type Judged, judgeAbsent } from "./judged.ts";
 import type { Division } from "./scope.ts";
 import { type Blockers, waitOfMissing } from "./waits.ts";
@@ -17,7 +17,7 @@ interface IncompleteBundle {
   readonly partition: string | undefined;
 }
 
-interface Lacking extends Place {
+interface Lacking extends DeploymentPlace {
   readonly cluster: ClusterRecord;
 }
 

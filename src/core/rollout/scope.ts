@@ -1,5 +1,5 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
-import type { BundleDeploymentRecord, BundleRecord, Place } from "../fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord, DeploymentPlace } from "../fleet/record.ts";
 import type { RolloutMemory } from "./memory.ts";
 import type { Timing } from "./rollout.ts";
 
@@ -40,7 +40,7 @@ export interface Division extends Subject {
   /** Each target once. */
   readonly targets: readonly TargetSettings[];
   /** The claim on a BundleDeployment's cluster; null if the cluster was never seen: then any target may have it. */
-  readonly claimOn: (deployment: Place) => Claim | null;
+  readonly claimOn: (deployment: DeploymentPlace) => Claim | null;
 }
 
 export type JudgeTiming = Omit<Timing, "maxHoldMs">;

@@ -4,7 +4,7 @@ import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { type RolloutMemory, newMemory } from "./memory.ts";
-import type { Trouble } from "./health.ts";
+import type { StoredHealth } from "./health.ts";
 import type { ReasonCode } from "./reason-codes.ts";
 import { recallAssignments, splitKeys, storeAssignments, storedAssignments } from "./stored-assignments.ts";
 import { parseJson } from "../fleet/raw-value.ts";
@@ -154,9 +154,9 @@ export function restoreMemory(text: string): RolloutMemory | null {
   };
 }
 
-function formerTroubles({ troubles, relapses, unanswered }: z.infer<typeof stored>): ReadonlyMap<string, Trouble> {
+function formerTroubles({ troubles, relapses, unanswered }: z.infer<typeof stored>): ReadonlyMap<string, StoredHealth> {
   return new Map(
-    [troubles, relapses, unanswered].flatMap(Object.keys).map((key): [string, Trouble] => {
+    [troubles, relapses, unanswered].flatMap(Object.keys).map((key): [string, StoredHealth] => {
       const [brokenMs, errorMs] = troubles[key] ?? [Infinity, null];
       const times = { brokenMs, codeMs: brokenMs, errorMs: errorMs ?? Infinity, permanentMs: Infinity };
       return [key, { ...times, unhealthyMs: relapses[key] ?? 0, givenMs: unanswered[key] ?? Infinity }];

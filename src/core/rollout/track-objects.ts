@@ -16,7 +16,7 @@ import {
 } from "./assignment.ts";
 import { firstBroken } from "./clause.ts";
 import { symptomOf } from "./earlier-trouble.ts";
-import { type Trouble, resumeDeadlines } from "./health.ts";
+import { type StoredHealth, resumeDeadlines } from "./health.ts";
 import { isOnlyModified } from "./is-deployed-on-cluster.ts";
 import { isPermanent } from "./is-permanent.ts";
 import { type RolloutMemory, forgetObject, noteCounted, noteProgress } from "./memory.ts";
@@ -121,7 +121,7 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
 }
 
 /** A problem that no process stored began at the agent's report, or earlier. */
-function since(ms: number): Trouble {
+function since(ms: number): StoredHealth {
   return { brokenMs: ms, codeMs: ms, errorMs: ms, permanentMs: ms, unhealthyMs: 0, givenMs: Infinity };
 }
 
@@ -140,7 +140,7 @@ function assign(
   { memory, isFirst, now }: Pass,
   assignment: Assignment,
   { uid, name, wantedId, givenId, label }: Seen,
-): { isNewWork: boolean; trouble?: Trouble | undefined } {
+): { isNewWork: boolean; trouble?: StoredHealth | undefined } {
   noteRun(assignment, now);
   const isNewWork = assignment.givenId !== givenId;
   if (!isNewWork && assignment.wantedId === wantedId) return { isNewWork };

@@ -1,6 +1,6 @@
 import { clusterKeyOf, keyOf } from "../fleet/record-key.ts";
 import type { Inventory } from "../fleet/inventory.ts";
-import type { Place, ClusterRecord } from "../fleet/record.ts";
+import type { DeploymentPlace, ClusterRecord } from "../fleet/record.ts";
 import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import { type Claim, wholeClaim } from "../rollout/scope.ts";
@@ -26,7 +26,11 @@ export class ClusterClaims {
   readonly #claims = new Map<string, Map<string, Known>>();
 
   /** null: the cluster was never seen. */
-  claimOn(set: TargetSet, { deployment, inventory }: { deployment: Place; inventory: Inventory }, now: number): Claim | null {
+  claimOn(
+    set: TargetSet,
+    { deployment, inventory }: { deployment: DeploymentPlace; inventory: Inventory },
+    now: number,
+  ): Claim | null {
     if (set.targets.length === 1) return wholeClaim;
     const { clusterNamespace, clusterName } = deployment;
     const cluster = inventory.cluster(clusterNamespace, clusterName);

@@ -18,7 +18,7 @@ const causeKnownMs = 30_000;
 const troublesMax = 4;
 
 /** The clusters on which the same workload of a bundle is not ready. */
-export interface Trouble {
+export interface UnreadyWorkload {
   readonly bundle: TargetBundle;
   readonly clusters: readonly JudgedDeployment[];
   readonly cause: PodCause | undefined;
@@ -29,7 +29,7 @@ export interface Trouble {
 export function troublesOf(
   { bundle, own, rollout }: { bundle: TargetBundle; own: readonly JudgedDeployment[]; rollout: Rollout },
   sampling: Sampling,
-): readonly Trouble[] {
+): readonly UnreadyWorkload[] {
   const unready = own.filter((it) => isUnready(it) && isAllowed(it, sampling)).sort(byCluster);
   // The rest of Fleet's message is left out, because it changes at the deadline, just when the failure needs its cause.
   const alike = Map.groupBy(unready, ({ deployment }) => `${workloadNamedBy(deployment)?.name} ${deployment.variant}`);
@@ -83,7 +83,7 @@ function pageOf(
 }
 
 /** Puts the Pods' causes in the place of Fleet's messages. The phase, the counts and the blame stay as they are. */
-export function withCauses(rollout: Rollout, troubles: readonly Trouble[], { reads, alarm }: Sampling): Rollout {
+export function withCauses(rollout: Rollout, troubles: readonly UnreadyWorkload[], { reads, alarm }: Sampling): Rollout {
   if (troubles.length === 0) return rollout;
   const troubleAt = (place: Pick<Reason, "bundle" | "cluster"> | undefined) =>
     troubles.find((it) => it.bundle.facts.name === place?.bundle && it.clusters.some(({ cluster }) => cluster === place.cluster));
@@ -108,7 +108,7 @@ export function withCauses(rollout: Rollout, troubles: readonly Trouble[], { rea
 }
 
 /** A cause is news if it is this commit's, or if the commit came too soon after the one that brought it. */
-function newsIn({ bundle, clusters, cause }: Trouble, { startedMs }: Rollout): readonly { id: string; reason: Reason }[] {
+function newsIn({ bundle, clusters, cause }: UnreadyWorkload, { startedMs }: Rollout): readonly { id: string; reason: Reason }[] {
   if (cause === undefined || cause.kind === "slow") return [];
   const isNew = (it: JudgedDeployment) =>
     it.standingSinceMs === Infinity || (bundle.isKnown && it.standingSinceMs > startedMs - causeKnownMs);

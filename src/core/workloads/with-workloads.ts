@@ -1,6 +1,6 @@
 import type { Judgement } from "../rollout/judge.ts";
 import type { BundleFacts, Rollout, TargetBundle } from "../rollout/rollout.ts";
-import { type Trouble, troublesOf, withCauses } from "./causes.ts";
+import { type UnreadyWorkload, troublesOf, withCauses } from "./causes.ts";
 import { runningImagesOf } from "./images.ts";
 import type { Sampling } from "./sample.ts";
 
@@ -25,7 +25,7 @@ export function withWorkloads(
     stored.filter((it) => it.running !== undefined),
     (it) => it.name,
   );
-  const allTroubles: Trouble[] = [];
+  const allTroubles: UnreadyWorkload[] = [];
   const byName = new Map<string, TargetBundle>();
   for (const [name, bundle] of targetBundles.byName) {
     const own = byBundle.get(name) ?? [];

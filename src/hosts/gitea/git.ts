@@ -10,19 +10,19 @@ import type { MergedRequest } from "../shared/merged-request.ts";
 import { path } from "../shared/path.ts";
 import { peopleOf } from "../shared/people.ts";
 import * as answers from "./answers.ts";
-import { explained, getCommit, type Place, plainCommits } from "./place.ts";
+import { explained, getCommit, type RepositoryApi, plainCommits } from "./repository-api.ts";
 
 type Answer = z.output<typeof answers.pullRequest>;
 
-export function gitOnGitea(place: Place, defaultBranch: string, recall = forgetful): HostGit {
-  const { api, root } = place;
+export function gitOnGitea(repository: RepositoryApi, defaultBranch: string, recall = forgetful): HostGit {
+  const { api, root } = repository;
   return {
-    ...commitByCommit(giteaCommits(place, recall), recall),
-    remembering: (next) => gitOnGitea(place, defaultBranch, next),
-    pullRequestSign: hosts.gitea.pullRequestSign,
+    ...commitByCommit(giteaCommits(repository, recall), recall),
+    remembering: (next) => gitOnGitea(repository, defaultBranch, next),
+    numberPrefix: hosts.gitea.numberPrefix,
     // Gitea's own comparison gives the same answer for equal and for unrelated commits.
     async relation(base, head) {
-      const [isAhead, isBehind] = [await hasMore(place, head, base), await hasMore(place, base, head)];
+      const [isAhead, isBehind] = [await hasMore(repository, head, base), await hasMore(repository, base, head)];
       if (isAhead) return { relation: isBehind ? "diverged" : "ahead", commits: [] };
       return { relation: isBehind ? "behind" : "same", commits: [] };
     },
@@ -37,52 +37,53 @@ export function gitOnGitea(place: Place, defaultBranch: string, recall = forgetf
     async mergedPullRequest(number) {
       const found = await api.get(`${root}/pulls/${number}`, answers.pullRequest).catch(nullIfMissing);
       if (!found?.merged_at || !found.merge_commit_sha) return null;
-      const headSha = (await recall(`head ${number}`, () => mergedHead(place, number))) ?? found.merge_commit_sha;
+      const headSha = (await recall(`head ${number}`, () => mergedHead(repository, number))) ?? found.merge_commit_sha;
       return { ...toPullRequest(found, found.merge_commit_sha), headSha };
     },
-    diff: (sha) => diff(place, sha),
+    diff: (sha) => diff(repository, sha),
   };
 }
 
-async function diff(place: Place, sha: string): Promise<readonly FileDiff[] | null> {
+async function diff(repository: RepositoryApi, sha: string): Promise<readonly FileDiff[] | null> {
   try {
-    const text = await place.api.text(place.root + path`/git/commits/${sha}.diff`, isGitDiff);
+    const text = await repository.api.text(repository.root + path`/git/commits/${sha}.diff`, isGitDiff);
     // Gitea passes git's output on as it comes, so the status cannot tell that git broke off.
     if (text !== "" && !text.endsWith("\n")) throw new Error("the diff was cut off");
     return parseGitDiff(text);
   } catch (error) {
-    return nullIfOversized(await explained(error, place, sha));
+    return nullIfOversized(await explained(error, repository, sha));
   }
 }
 
 /** True if `sha` contains a commit that `other` lacks. */
-async function hasMore(place: Place, sha: string, other: string): Promise<boolean> {
+async function hasMore(repository: RepositoryApi, sha: string, other: string): Promise<boolean> {
   try {
     return (
-      (await place.api.get(`${place.root}/commits`, answers.commits, { sha, not: other, limit: "1", ...plainCommits })).length > 0
+      (await repository.api.get(`${repository.root}/commits`, answers.commits, { sha, not: other, limit: "1", ...plainCommits }))
+        .length > 0
     );
   } catch (error) {
-    throw await explained(error, place, sha, other);
+    throw await explained(error, repository, sha, other);
   }
 }
 
-function giteaCommits(place: Place, recall: Recall): Commits {
-  const { api, root } = place;
+function giteaCommits(repository: RepositoryApi, recall: Recall): Commits {
+  const { api, root } = repository;
   return {
     async *list(base, head) {
       try {
         yield* api.list(`${root}/commits`, answers.commits, { sha: head, not: base, ...plainCommits });
       } catch (error) {
-        throw await explained(error, place, base, head);
+        throw await explained(error, repository, base, head);
       }
     },
-    get: (sha) => getCommit(place, sha),
+    get: (sha) => getCommit(repository, sha),
     async *ownCommits(number) {
       try {
         yield* api.list(`${root}/pulls/${number}/commits`, answers.commits, plainCommits);
       } catch (error) {
         // An imported pull request can lack its commits for ever.
-        if (!isAnswer(error, 500) || (await mergedHead(place, number)) !== null) throw error;
+        if (!isAnswer(error, 500) || (await mergedHead(repository, number)) !== null) throw error;
       }
     },
     async requestsOf({ sha }) {
@@ -107,14 +108,14 @@ function giteaCommits(place: Place, recall: Recall): Commits {
       const { number, headSha: tip } = request.pullRequest;
       if (tip === sha || tip === parents[1]) return request;
       const last = parents.length > 1 ? undefined : (await own(request)).at(-1)?.sha;
-      const headSha = last ?? (await recall(`head ${number}`, () => mergedHead(place, number))) ?? sha;
+      const headSha = last ?? (await recall(`head ${number}`, () => mergedHead(repository, number))) ?? sha;
       return { ...request, pullRequest: { ...request.pullRequest, headSha } };
     },
   };
 }
 
 /** The head that was merged: Gitea stops moving this reference with the merge. */
-async function mergedHead({ api, root }: Place, number: number): Promise<string | null> {
+async function mergedHead({ api, root }: RepositoryApi, number: number): Promise<string | null> {
   const found = await api.get(`${root}/git/refs/pull/${number}/head`, answers.references).catch(nullIfMissing);
   return found?.[0]?.object.sha ?? null;
 }

@@ -4,7 +4,7 @@ import { path } from "../shared/path.ts";
 import type { Dialect } from "../shared/rest-host.ts";
 import * as answers from "./answers.ts";
 import { gitOnGitea } from "./git.ts";
-import type { Place } from "./place.ts";
+import type { RepositoryApi } from "./repository-api.ts";
 import { giteaStatuses } from "./statuses.ts";
 
 export const gitea: Dialect = {
@@ -19,12 +19,12 @@ export const gitea: Dialect = {
   async open(api, name) {
     // A renamed repository takes writes only under its new name.
     const { full_name, default_branch } = await api.recall(rootOf(name), answers.repository);
-    const place = { api, root: rootOf(full_name) };
+    const repository = { api, root: rootOf(full_name) };
     return {
-      check: async () => void (await api.get(place.root, answers.repository)),
-      git: gitOnGitea(place, default_branch),
-      statuses: giteaStatuses(place),
-      comments: giteaComments(place),
+      check: async () => void (await api.get(repository.root, answers.repository)),
+      git: gitOnGitea(repository, default_branch),
+      statuses: giteaStatuses(repository),
+      comments: giteaComments(repository),
     };
   },
   assume({ pathname }, posted) {
@@ -43,7 +43,7 @@ function rootOf(name: string): string {
   return path`/repos/${name.slice(0, slash)}/${name.slice(slash + 1)}`;
 }
 
-function giteaComments({ api, root }: Place): HostComments {
+function giteaComments({ api, root }: RepositoryApi): HostComments {
   return {
     asText: (body) => body,
     async *own(pullRequest) {

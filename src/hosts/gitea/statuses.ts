@@ -3,13 +3,13 @@ import type { HostStatuses } from "../../ports/git-host.ts";
 import { type ListedStatus, listedStatuses } from "../shared/listed-statuses.ts";
 import { path } from "../shared/path.ts";
 import * as answers from "./answers.ts";
-import { explained, type Place } from "./place.ts";
+import { explained, type RepositoryApi } from "./repository-api.ts";
 
 /** Gitea stores any word as a state. All others count as "error", so that none is taken for a success. */
 const states = ["pending", "success", "failure"] as const;
 
-export function giteaStatuses(place: Place): HostStatuses {
-  const { api, root } = place;
+export function giteaStatuses(repository: RepositoryApi): HostStatuses {
+  const { api, root } = repository;
   async function* listed(sha: string): AsyncIterable<ListedStatus> {
     try {
       for await (const { id, context, status, description, target_url } of api.list(
@@ -21,7 +21,7 @@ export function giteaStatuses(place: Place): HostStatuses {
           status: { context, state: states.find((it) => it === status) ?? "error", description, targetUrl: target_url },
         };
     } catch (error) {
-      throw await explained(error, place, sha);
+      throw await explained(error, repository, sha);
     }
   }
   return {
@@ -36,7 +36,7 @@ export function giteaStatuses(place: Place): HostStatuses {
       try {
         return await api.write("POST", root + path`/statuses/${sha}`, body);
       } catch (error) {
-        throw await explained(error, place, sha);
+        throw await explained(error, repository, sha);
       }
     },
   };

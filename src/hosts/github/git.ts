@@ -17,7 +17,7 @@ export type KnownHeads = Map<string, { readonly etag: string; readonly sha: stri
 export function gitOnGitHub(access: Access, heads: KnownHeads, recall = forgetful): HostGit {
   const { octokit } = access;
   return {
-    pullRequestSign: hosts.github.pullRequestSign,
+    numberPrefix: hosts.github.numberPrefix,
     relation: (base, head) => compare(access, `${base}...${head}`),
     branchHead: (branch, options) => branchHead(access, { branch, ...options }, heads),
     defaultBranch: async () => (await octokit.rest.repos.get(parametersOf(access))).data.default_branch,

@@ -19,7 +19,7 @@ export function gitOnGitLab(project: Project, recall = forgetful): HostGit {
   return {
     ...commitByCommit(gitLabCommits(project), recall),
     remembering: (next) => gitOnGitLab(project, next),
-    pullRequestSign: hosts.gitlab.pullRequestSign,
+    numberPrefix: hosts.gitlab.numberPrefix,
     relation: async (base, head) => ({ relation: await relation(project, base, head), commits: [] }),
     branchHead: async (branch) => (await api.get(root + path`/repository/branches/${branch}`, answers.branch)).commit.id,
     defaultBranch: async () => defaultBranch,

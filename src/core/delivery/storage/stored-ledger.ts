@@ -36,7 +36,7 @@ const unusual = z.object({
   ran: z.object({ version: number, ms: number }).nullish(),
   isLeftOut: z.literal(true).optional(),
   state: storedEntryState.partial().optional(),
-} satisfies Record<Exclude<keyof Entry, "number" | "commit" | "version" | "marks" | "pullRequest">, z.ZodType>);
+} satisfies Record<Exclude<keyof Entry, "number" | "commit" | "version" | "fingerprints" | "pullRequest">, z.ZodType>);
 
 /** A list, because a Delivery holds up to some hundred entries, and their fields' names would take more room than their values. */
 const storedEntry = z.tuple([number, text, z.enum(words), number, number, number, text, unusual]);
@@ -106,15 +106,35 @@ export function restoreLedger(
 }
 
 /** Most entries changed the GitRepo's own files, and got their word with their own commit, on every cluster. */
-function usualEntry([number, commit, word, version, ms, total, marks]: StoredEntry): Entry {
+function usualEntry([number, commit, word, version, ms, total, fingerprints]: StoredEntry): Entry {
   const state = { word, commit, ms, ready: total, total };
   const ran = isGreen(state) ? { version, ms } : undefined;
-  return { number, commit, version, marks, content: "whole", place: "inside", impact: "own", cameWith: commit, ran, state };
+  return {
+    number,
+    commit,
+    version,
+    fingerprints,
+    content: "whole",
+    place: "inside",
+    impact: "own",
+    cameWith: commit,
+    ran,
+    state,
+  };
 }
 
 function storeEntry(entry: Entry): unknown {
   const { pullRequest: _pullRequest, state, ...fields } = entry;
-  const list: StoredEntry = [entry.number, entry.commit, state.word, entry.version, state.ms, state.total, entry.marks, {}];
+  const list: StoredEntry = [
+    entry.number,
+    entry.commit,
+    state.word,
+    entry.version,
+    state.ms,
+    state.total,
+    entry.fingerprints,
+    {},
+  ];
   const { state: usualState, ...usual } = usualEntry(list);
   const ofState = differences(state, usualState);
   const text = [

@@ -4,7 +4,7 @@ import { tokenHost } from "./token-host.ts";
 
 export const gitea = tokenHost({
   title: "Gitea",
-  pullRequestSign: "#",
+  numberPrefix: "#",
   publicHost: "gitea.com",
   pagesPath: "",
   kinds: { commitStatus, pullRequestComment },

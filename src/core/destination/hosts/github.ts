@@ -10,7 +10,7 @@ import { siteOfApi } from "./github-site.ts";
 
 export const github: Host = {
   title: "GitHub",
-  pullRequestSign: "#",
+  numberPrefix: "#",
   publicHost: "github.com",
   pagesPath: "",
   kinds: { commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch },

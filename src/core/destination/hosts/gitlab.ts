@@ -11,7 +11,7 @@ const statusSchema = commitStatus.schema
 
 export const gitlab = tokenHost({
   title: "GitLab",
-  pullRequestSign: "!",
+  numberPrefix: "!",
   publicHost: "gitlab.com",
   pagesPath: "/-",
   kinds: {

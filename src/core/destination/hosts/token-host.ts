@@ -2,7 +2,7 @@ import { z } from "zod";
 import { apiUrlSchema } from "../../fields/url-schema.ts";
 import type { Host } from "../host.ts";
 
-interface TokenHost extends Pick<Host, "title" | "pullRequestSign" | "publicHost" | "pagesPath" | "kinds"> {
+interface TokenHost extends Pick<Host, "title" | "numberPrefix" | "publicHost" | "pagesPath" | "kinds"> {
   /** The path of the API below the address of the web pages: "/api/v1". */
   readonly apiPath: string;
   readonly exampleUrl: string;

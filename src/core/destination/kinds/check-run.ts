@@ -25,5 +25,5 @@ export const checkRun: HostKind<typeof schema, CheckRunConfig> = {
   config: ({ detailsUrl = "" }) => ({ type: "checkRun", detailsUrl }),
   onByDefault: markEvents,
   traits: { ...noTraits, marksCommits: true, followsText: "closely", namesPullRequests: true },
-  place: { noun: "check run", nameOf: (_, place) => `${plainContext(place)} rollout`, written: () => ({}) },
+  naming: { noun: "check run", nameOf: (_, place) => `${plainContext(place)} rollout`, written: () => ({}) },
 };

@@ -98,7 +98,7 @@ export const commitStatus: HostKind<typeof schema, CommitStatusConfig> = {
   },
   onByDefault: markEvents,
   traits: { ...noTraits, marksCommits: true, announcesCommits: true, followsText: "closely", namesPullRequests: true },
-  place: { noun: "commit status", nameOf: contextOf, written: (context) => ({ context }) },
+  naming: { noun: "commit status", nameOf: contextOf, written: (context) => ({ context }) },
 };
 
 /** True if the context would differ between the GitRepos of a group. */

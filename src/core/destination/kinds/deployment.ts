@@ -58,5 +58,5 @@ export const deployment: HostKind<typeof schema, DeploymentConfig> = {
   },
   onByDefault: markEvents,
   traits: { ...noTraits, marksCommits: true, showsEnvironment: true, followsText: "loosely", skipsUnchanged: true },
-  place: null,
+  naming: null,
 };

@@ -35,7 +35,7 @@ export const environment: HostKind<typeof schema, EnvironmentConfig> = {
   config: ({ environment = "" }) => ({ type: "environment", environment }),
   onByDefault: hostEvents,
   traits: { ...deployment.traits, showsEnvironment: false },
-  place: { noun: "environment", nameOf, written: (name) => ({ environment: name }) },
+  naming: { noun: "environment", nameOf, written: (name) => ({ environment: name }) },
 };
 
 /** The default has no "/", because GitLab links no merge requests to such an environment. */

@@ -69,5 +69,5 @@ export const pullRequestComment: HostKind<typeof schema, PullRequestCommentConfi
   config: ({ body = "", ...options }) => ({ type: "pullRequestComment", body, ...options }),
   onByDefault: hostEvents,
   traits: { ...noTraits, followsText: "loosely", keepsRow: true, namesPullRequests: true },
-  place: null,
+  naming: null,
 };

@@ -30,5 +30,5 @@ export const repositoryDispatch: HostKind<typeof schema, RepositoryDispatchConfi
   config: ({ eventType = "fleet" }) => ({ type: "repositoryDispatch", eventType }),
   onByDefault: markEvents.filter((it) => it !== "GitRepoDeploying"),
   traits: { ...noTraits, repeatsMessage: true, namesPullRequests: true },
-  place: null,
+  naming: null,
 };

@@ -83,7 +83,7 @@ export function placeOfProblem({ namedAt, notification }: Rule): Origin {
 function nameOfPlace(rule: Rule, place: string): string {
   const { config } = rule;
   if (isHistory(rule)) return "the history";
-  const noun = isOnHost(config) ? (hostKinds[config.type].place?.noun ?? "") : "";
+  const noun = isOnHost(config) ? (hostKinds[config.type].naming?.noun ?? "") : "";
   return `the ${noun} "${place}"`;
 }
 

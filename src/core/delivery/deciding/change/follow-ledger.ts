@@ -15,7 +15,7 @@ import { receivedBy } from "../../stream/received.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { type Following, judgeEntries } from "./judge-entries.ts";
 import { withApps } from "./name-apps.ts";
-import { namesPullRequests, signOf } from "./pull-request-news.ts";
+import { namesPullRequests, numberPrefixOf } from "./pull-request-news.ts";
 import { limits } from "../../../limits.ts";
 import { namedLate } from "../../../pull-requests/named-late.ts";
 
@@ -80,7 +80,7 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   // A git host may still be given access, and then hears of all that it missed. That ends once it has the success without them.
   const mayGiveUp = isOnHost(rule.config) ? hasRun(turn) && isDeliveredOrLeftOut(turn) : !isUnderWay;
   if (move === "unknownEver" && !mayGiveUp) return "later";
-  const reading = { place: placing(knowledge.layout), sign: signOf(rule) };
+  const reading = { place: placing(knowledge.layout), numberPrefix: numberPrefixOf(rule) };
   const known = move === "unknownEver" ? { gained: [], lost: [], isExact: false } : move;
   const tags = tagsAfterMove(ledger.tags, known, reading.place);
   const next = moved(
@@ -121,7 +121,7 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
   if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger) : ledger;
   const unheard = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
-  const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unheard, signOf(rule));
+  const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unheard, numberPrefixOf(rule));
   // Until a commit is replaced, `when` may still let its success through.
   return turn.isLeftOut === true && turn.shows !== "ended" ? withoutNews(ran, { commit, isLeftOut: true }) : ran;
 }

@@ -14,7 +14,7 @@ import type { Failure, Rollout, TargetBundles } from "../../../rollout/rollout.t
 import type { Journal } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Pass } from "../pass.ts";
-import { followsBundles, signOf } from "./pull-request-news.ts";
+import { followsBundles, numberPrefixOf } from "./pull-request-news.ts";
 import { isShown, withValueTags } from "./versions.ts";
 
 export interface Following extends Pass {
@@ -42,10 +42,12 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   if (ran === null || rollout.phase === "ready") return ran;
   const ofWhole = failure && asTrouble({ ...rollout, failure }, now);
   const ofBundles = failure !== null || followsBundles(rule) ? bundleTroubles(following) : [];
-  const blamed = withCulprits(ran, ofBundles.length > 0 || ofWhole === null ? ofBundles : [ofWhole], signOf(rule));
+  const blamed = withCulprits(ran, ofBundles.length > 0 || ofWhole === null ? ofBundles : [ofWhole], numberPrefixOf(rule));
   const held =
-    ofWhole === null ? blamed : withHeldUp(blamed, { ofWhole, ofBundles: followsBundles(rule) ? ofBundles : [] }, signOf(rule));
-  return targetBundles?.isWritten === true ? withTrouble(held, targetBundles, signOf(rule)) : held;
+    ofWhole === null
+      ? blamed
+      : withHeldUp(blamed, { ofWhole, ofBundles: followsBundles(rule) ? ofBundles : [] }, numberPrefixOf(rule));
+  return targetBundles?.isWritten === true ? withTrouble(held, targetBundles, numberPrefixOf(rule)) : held;
 }
 
 /** A GitRepo whose bundle stays sick has no success. The tags of its other bundles go on all the same. */
@@ -67,8 +69,8 @@ function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Le
   const departures = departuresTo(moment.commit, ledger, following);
   if (departures === null) return null;
   const success = { ...moment, ...part, targetBundles, isByBundle, departureFrom: (from: string) => departures.get(from) };
-  const ran = afterSuccess(ledger, success, signOf(rule));
-  return isByBundle && traitsOf(rule.config.type).keepsRow ? withLaterEdits(ran, part?.hasSettled, signOf(rule)) : ran;
+  const ran = afterSuccess(ledger, success, numberPrefixOf(rule));
+  return isByBundle && traitsOf(rule.config.type).keepsRow ? withLaterEdits(ran, part?.hasSettled, numberPrefixOf(rule)) : ran;
 }
 
 function runningPart({ byName, leaving }: TargetBundles): Pick<Success, "hasSettled" | "failingBeside"> {

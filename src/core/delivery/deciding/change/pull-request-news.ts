@@ -59,8 +59,8 @@ export function followsBundles(rule: Rule): boolean {
   return keepsRollouts || (keepsRow && rule.events.has("GitRepoReady"));
 }
 
-export function signOf({ account }: Pick<Rule, "account">): string {
-  return hosts[account?.host ?? "github"].pullRequestSign;
+export function numberPrefixOf({ account }: Pick<Rule, "account">): string {
+  return hosts[account?.host ?? "github"].numberPrefix;
 }
 
 /** True if the destination shows a word on each pull request, and corrects it. The others get lists with each success. */

@@ -11,7 +11,7 @@ import type { Rollout, TargetBundle } from "../../../rollout/rollout.ts";
 import { runningImages, versionsOnCluster } from "../../../rollout/running-images.ts";
 import { mayBeOnTarget } from "../../../rollout/target-bundles.ts";
 import type { Draft } from "../pass.ts";
-import { signOf } from "./pull-request-news.ts";
+import { numberPrefixOf } from "./pull-request-news.ts";
 import { versionsByBundle } from "./versions.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
@@ -46,7 +46,8 @@ export function reportBundles(draft: Draft, landings: BundlesReport["landings"])
   const whole = contentOf(bundles, draft);
   const edits = ledger.entries
     .filter(
-      (it) => (isGreen(it.state) || isOpen(it.state)) && (it.content === "whole" || isEdited(it, ledger, signOf(draft.rule))),
+      (it) =>
+        (isGreen(it.state) || isOpen(it.state)) && (it.content === "whole" || isEdited(it, ledger, numberPrefixOf(draft.rule))),
     )
     .map(editOf);
   return {

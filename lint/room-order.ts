@@ -1,0 +1,47 @@
+/** The folders of `src/core/`: each imports only from those before it. `step.ts` comes last. */
+const coreFolders = [
+  "limits.ts",
+  "fleet",
+  "rollout",
+  "git",
+  "pull-requests",
+  "template",
+  "fields",
+  "destination",
+  "notification",
+  "message",
+  "gate",
+  "rollout-history",
+  "delivery",
+  "group",
+  "shards",
+  "workloads",
+  "state",
+  "follow",
+  "news",
+  "applying",
+  "judging",
+];
+
+/** The order within the largest folders. No other folder can stand between two of their parts. */
+const innerRooms: Readonly<Record<string, readonly string[]>> = {
+  notification: ["conditions", "rule.ts", "schema", "resolving"],
+  delivery: ["stream", "deciding", "storage", "sending", "step.ts"],
+};
+
+export const coreRooms = coreFolders.flatMap((folder) => innerRooms[folder]?.map((it) => `${folder}/${it}`) ?? [folder]);
+
+/** The edges, rooms of `src/` beside `core`: each imports only from those before it, so that no two import each other. */
+export const edgeRooms = [
+  "clock",
+  "ports",
+  "secrets",
+  "telemetry",
+  "http",
+  "settings",
+  "kubernetes",
+  "destinations",
+  "hosts",
+  "engine",
+  "commands",
+];
