@@ -1,13 +1,18 @@
 # The form that Rancher shows for this chart. It takes its defaults from values.yaml.
 questions:
+  - variable: recommended
+    group: Install
+    label: Write commit statuses and pull-request comments, with the recommended settings
+    description: Also keeps a history of what runs where. Notifications can then use only Secrets with the label signalman.dev/secret=true.
+    type: boolean
   - variable: image.repository
-    group: Image
-    label: Repository
+    group: Install
+    label: Image repository
     description: Where you pushed the image, such as registry.example.com/signalman.
     type: string
     required: true
   - variable: image.pullSecrets
-    group: Image
+    group: Install
     label: Pull Secrets
     type: array[string]
   - variable: github.enabled
@@ -25,18 +30,12 @@ questions:
     label: Report to this GitLab instead
     description: Such as https://gitlab.example.com. Put its token into the Secret signalman-gitlab, with the key `token`.
     type: string
-  - variable: clusterNotification.enabled
+  - variable: clusterNotification.unchanged
     group: Git host
-    label: Write commit statuses and pull-request comments
-    type: boolean
-  - variable: clusterNotification.announceFailures
-    group: Git host
-    label: Mention a pull request's author in a new comment if its change fails
-    type: boolean
-  - variable: clusterNotification.history
-    group: Git host
-    label: Keep a history of what runs where
-    type: boolean
+    label: GitRepos that a commit does not change
+    description: With report, each gets the status "No changes". With skip, none does. The recommended settings skip them.
+    type: enum
+    options: [auto, skip, report]
   - variable: repositoryPolicy
     group: Git host
     label: Repositories that a workspace may report to
@@ -47,11 +46,11 @@ questions:
     label: Public URL
     description: Creates an Ingress for GitHub's webhooks. Signalman also works without them.
     type: string
-  - variable: secrets.requireLabel
+  - variable: secrets.namespaces
     group: Security
-    label: Use only the Secrets that have the label signalman.dev/secret=true
-    description: Without it, an editor of Notifications can have most Secrets of that namespace sent to any address.
-    type: boolean
+    label: Workspaces whose Secrets Notifications may use
+    description: If you leave this untouched, it is fleet-default with the recommended settings, and all without them.
+    type: array[string]
   - variable: workloads.rancherUrl
     group: Workloads
     label: Address of this Rancher

@@ -1,5 +1,10 @@
 # All values, with their defaults. values.schema.json rejects any other value.
 
+# true: the install that the README shows. A commit that changes a GitRepo gets a status, a comment and an entry in the history.
+# Signalman uses only labelled Secrets of fleet-default, and no role is bound to system:authenticated.
+# It decides each value below that is `auto` (files/auto-values.yaml). A value that you set yourself overrides it.
+recommended: false
+
 image:
   # Used if the repository names no registry.
   registry: ""
@@ -51,9 +56,9 @@ repositoryPolicy: []
 
 secrets:
   # Namespaces in which Signalman may read the Secrets that Notifications refer to. ["*"]: all.
-  namespaces: ["*"]
+  namespaces: auto
   # true: Notifications can use only the Secrets that have the label signalman.dev/secret=true.
-  requireLabel: false
+  requireLabel: auto
 
 egress:
   # true: webhooks to private addresses are refused too.
@@ -79,7 +84,7 @@ workloads:
   rancherTokenSecretName: ""
   kubeconfigSecretName: ""
 
-# Additional certificate authorities to trust: a ConfigMap in the release's namespace, and its key.
+# The certificates of private CAs to trust: a ConfigMap in the release's namespace, and its key.
 certificateAuthorities:
   configMapName: ""
   key: ca.crt
@@ -121,7 +126,7 @@ logLevel: info
 env: {}
 
 # The groups that may read Signalman's Leases. `status`, `history` and the board tell by them whether Signalman is running.
-leaseReaderGroups: ["system:authenticated"]
+leaseReaderGroups: auto
 
 board:
   # Runs the board as a Deployment of its own, for all namespaces. It has no login and no Ingress: docs/guide/security.md.
@@ -170,15 +175,15 @@ rancherBackup:
 # The first install also creates its CRD, so use `--wait`. The object is kept if you uninstall or set this to false again.
 # To remove it: `kubectl delete clusternotification NAME`.
 clusterNotification:
-  enabled: false
+  enabled: auto
   name: deployments
   # `unchanged` for each destination that does not set it. skip: a GitRepo that a commit does not change is left out.
-  unchanged: ""
+  unchanged: auto
   # `announceFailures` for each pullRequestComment that does not set it: a failure gets a new comment that mentions the author.
-  announceFailures: false
+  announceFailures: auto
   # Adds the destination `history`, which keeps what runs where and the last rollouts, unless `spec` has one.
   # It also selects all HelmOps, unless `spec` has `gitRepos`, `helmOps` or a webhook.
-  history: false
+  history: auto
   # With gitea.apiUrl or gitlab.apiUrl, each git host destination without `apiUrl` and `auth` gets that server and its token.
   spec:
     destinations:

@@ -61,11 +61,9 @@ function installed() {
   const { clusterNotification } = parse(textOf("deploy/chart/values.yaml")) as {
     clusterNotification: { name: string; spec: { destinations: object[] } };
   };
-  const [, unchanged] = /clusterNotification\.unchanged=(\w+)/.exec(textOf("README.md")) ?? [];
-  const destinations = clusterNotification.spec.destinations.map((it) => ({
-    ...it,
-    ...(unchanged !== undefined && { unchanged }),
-  }));
+  const auto = parse(textOf("deploy/chart/files/auto-values.yaml")) as Record<string, { recommended: unknown }>;
+  const unchanged = auto["clusterNotification.unchanged"]?.recommended;
+  const destinations = clusterNotification.spec.destinations.map((it) => ({ ...it, unchanged }));
   return { apiVersion, kind: "ClusterNotification", metadata: { name: clusterNotification.name }, spec: { destinations } };
 }
 

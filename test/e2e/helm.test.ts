@@ -90,7 +90,9 @@ test("for Gitea it asks for the token and not for an App, and may read that Secr
 test("an upgrade says that the board is closed, and the flags in the notes open it", async () => {
   const policy = "kubectl get networkpolicy signalman-board --namespace=signalman --output=jsonpath={.spec.ingress}";
   const notes = await shell(`${install} --reuse-values --set board.enabled=true`);
-  expect(notes).toMatch(/The board is closed.*\nEarlier versions let every Pod in/);
+  expect(notes).toMatch(/The board is closed.*\nRancher's menu entry.* time out/);
+  // A new user turns the board on by an upgrade too.
+  expect(notes).not.toMatch(/version/i);
   expect(await shell(policy)).toBe("");
   await shell(/kubectl get nodes .*/.exec(notes)?.[0] ?? "false");
   await shell(`${install} ${/--reset-then-reuse-values .*/.exec(notes)?.[0] ?? "--none"}`);
@@ -98,4 +100,19 @@ test("an upgrade says that the board is closed, and the flags in the notes open 
   expect(JSON.parse(await shell(policy))).toMatchObject([{ from: [{ ipBlock: { cidr: "10.42.0.0/32" } }] }]);
   expect(await shell(`${install} --reuse-values --set-json 'board.from=[]'`)).toContain("The board is closed");
   expect(await shell(policy)).toBe("");
+});
+
+test("the notes of a first install lead to the recommended settings, and name the values that override them", async () => {
+  await shell("helm uninstall signalman --namespace=signalman && kubectl delete clusternotification/deployments");
+  const notes = await shell(install);
+  expect(notes).not.toMatch(/version/i);
+  const advised = `${install} ${/There is no Notification.*: (--.*)/.exec(notes)?.[1] ?? "--none"}`;
+  await expect(shell(advised)).rejects.toThrow(/no such namespace.*secrets.namespaces=\{fleet-local\}/);
+  await shell("kubectl create namespace fleet-default");
+  expect(await shell(advised)).not.toMatch(/There is no Notification|requireLabel|override/);
+  expect(await shell("kubectl get clusternotification deployments --output=jsonpath={..unchanged}")).toBe("skip skip");
+  expect(await shell("kubectl get rolebindings --namespace=signalman --output=yaml")).not.toContain("system:authenticated");
+  expect(await shell(`${advised} --set clusterNotification.history=false`)).toContain(
+    "These values override `recommended`: clusterNotification.history.",
+  );
 });

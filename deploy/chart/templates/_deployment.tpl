@@ -45,7 +45,7 @@ spec:
             {{- if or .shard (not $values.publicUrl) }}
             - --no-app
             {{- end }}
-            {{- if $values.secrets.requireLabel }}
+            {{- if (include "signalman.values" .root | fromJson).secrets.requireLabel }}
             - --require-secret-label
             {{- end }}
             {{- if $values.egress.strict }}

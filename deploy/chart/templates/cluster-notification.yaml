@@ -1,8 +1,9 @@
-{{- if .Values.clusterNotification.enabled }}
+{{- $values := include "signalman.values" . | fromJson -}}
+{{- if $values.clusterNotification.enabled }}
 apiVersion: signalman.dev/v1alpha1
 kind: ClusterNotification
 metadata:
-  name: {{ .Values.clusterNotification.name }}
+  name: {{ $values.clusterNotification.name }}
   labels:
     {{- include "signalman.labels" . | nindent 4 }}
     app.kubernetes.io/managed-by: {{ .Release.Service }}
@@ -17,19 +18,19 @@ metadata:
     meta.helm.sh/release-name: {{ .Release.Name }}
     meta.helm.sh/release-namespace: {{ .Release.Namespace }}
     {{- end }}
-{{- $spec := deepCopy .Values.clusterNotification.spec }}
-{{- with $unchanged := .Values.clusterNotification.unchanged }}
+{{- $spec := deepCopy $values.clusterNotification.spec }}
+{{- with $unchanged := $values.clusterNotification.unchanged }}
 {{- range $spec.destinations }}{{ if not (hasKey . "history") }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}{{ end }}
 {{- end }}
-{{- $lacksHistory := .Values.clusterNotification.history }}
+{{- $lacksHistory := $values.clusterNotification.history }}
 {{- range $spec.destinations }}{{ if hasKey . "history" }}{{ $lacksHistory = false }}{{ end }}{{ end }}
 {{- if $lacksHistory }}
 {{- $_ := set $spec "destinations" (append ($spec.destinations | default list) (dict "name" "history" "history" dict)) }}
 {{- end }}
 {{- /* A webhook would begin to report HelmOps too, so beside one they are selected only by hand. */}}
-{{- $selectsHelmOps := and .Values.clusterNotification.history (not (hasKey $spec "helmOps")) (not (hasKey $spec "gitRepos")) }}
+{{- $selectsHelmOps := and $values.clusterNotification.history (not (hasKey $spec "helmOps")) (not (hasKey $spec "gitRepos")) }}
 {{- if and $selectsHelmOps (not (contains "\"webhook\":" (toJson $spec))) }}{{ $_ := set $spec "helmOps" dict }}{{ end }}
-{{- if .Values.clusterNotification.announceFailures }}
+{{- if $values.clusterNotification.announceFailures }}
 {{- range $destination := $spec.destinations }}
 {{- range $name := list "github" "gitea" "gitlab" }}
 {{- $comment := get (get $destination $name | default dict) "pullRequestComment" }}

@@ -1,3 +1,4 @@
+{{- $values := include "signalman.values" . | fromJson -}}
 # `status`, `history` and the board read the Leases to see whether Signalman is running. A Lease shows a Pod's name and two times.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -9,9 +10,9 @@ metadata:
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
-    resourceNames: [signalman{{ range .Values.shards }}, signalman-shard-{{ . }}{{ end }}]
+    resourceNames: [signalman{{ range $values.shards }}, signalman-shard-{{ . }}{{ end }}]
     verbs: [get]
-{{- if or .Values.leaseReaderGroups (.Values.board).enabled }}
+{{- if or $values.leaseReaderGroups ($values.board).enabled }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -25,12 +26,12 @@ roleRef:
   kind: Role
   name: signalman-lease-reader
 subjects:
-  {{- range .Values.leaseReaderGroups }}
+  {{- range $values.leaseReaderGroups }}
   - apiGroup: rbac.authorization.k8s.io
     kind: Group
     name: {{ quote . }}
   {{- end }}
-  {{- if (.Values.board).enabled }}
+  {{- if ($values.board).enabled }}
   - kind: ServiceAccount
     name: signalman-board
     namespace: {{ .Release.Namespace }}

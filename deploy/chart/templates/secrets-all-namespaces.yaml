@@ -1,4 +1,5 @@
-{{- if has "*" .Values.secrets.namespaces }}
+{{- $values := include "signalman.values" . | fromJson -}}
+{{- if has "*" $values.secrets.namespaces }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

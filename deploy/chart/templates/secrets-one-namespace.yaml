@@ -1,4 +1,5 @@
-{{- range without (.Values.secrets.namespaces | default list) "*" }}
+{{- $values := include "signalman.values" . | fromJson -}}
+{{- range without ($values.secrets.namespaces | default list) "*" }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

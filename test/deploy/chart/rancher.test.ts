@@ -36,10 +36,27 @@ test("the ResourceSet follows the namespace and the Secret's name, and stops eve
   );
 });
 
-test("each question of Rancher's form sets a value of its type", () => {
-  const { questions } = read("questions.yaml") as { questions: readonly { variable: string; type: string }[] };
-  const types: Readonly<Record<string, unknown>> = { string: String, boolean: Boolean, "array[string]": Array };
-  for (const { variable, type } of questions) expect(read("values.yaml")).toHaveProperty(variable, expect.any(types[type]));
+const { questions } = read("questions.yaml") as {
+  questions: readonly { variable: string; type: string; options?: readonly string[] }[];
+};
+
+test.each(questions)("Rancher's form can show the default of $variable", ({ variable, type, options = [] }) => {
+  // A list shows `auto` as no entries, but a checkbox cannot show it.
+  const shown: Readonly<Record<string, unknown[]>> = {
+    string: [expect.any(String)],
+    boolean: [true, false],
+    enum: [...options],
+    "array[string]": [expect.any(Array), "auto"],
+  };
+  expect(read("values.yaml")).toHaveProperty(variable, expect.toBeOneOf(shown[type] ?? []));
+  for (const option of options) expect(render({ set: [`${variable}=${option}`] }).size).toBeGreaterThan(0);
+});
+
+test("the form begins with the recommended settings, and has no other way to turn on statuses", () => {
+  const variables = questions.map((it) => it.variable);
+  expect(variables[0]).toBe("recommended");
+  expect(variables).toEqual(expect.arrayContaining(["clusterNotification.unchanged", "secrets.namespaces"]));
+  expect(variables).not.toContain("clusterNotification.enabled");
 });
 
 test("the catalog offers the chart in Rancher's own cluster, on the Kubernetes versions that Helm accepts", () => {

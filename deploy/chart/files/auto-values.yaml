@@ -1,0 +1,8 @@
+# What `auto` in values.yaml stands for. Installations rely on both sides, so a change here changes them at their next upgrade.
+secrets.namespaces: { recommended: [fleet-default], otherwise: ["*"] }
+secrets.requireLabel: { recommended: true, otherwise: false }
+leaseReaderGroups: { recommended: [], otherwise: ["system:authenticated"] }
+clusterNotification.enabled: { recommended: true, otherwise: false }
+clusterNotification.unchanged: { recommended: skip, otherwise: "" }
+clusterNotification.announceFailures: { recommended: true, otherwise: false }
+clusterNotification.history: { recommended: true, otherwise: false }
