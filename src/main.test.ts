@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import manifest from "../package.json" with { type: "json" };
-import { verbs } from "./settings/verbs.ts";
+import { subcommands } from "./settings/subcommands.ts";
 import { patienceMs } from "../test/patience.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -22,14 +22,14 @@ function signalman(args: readonly string[], options: { input?: string; program?:
   return { status, stdout, stderr };
 }
 
-test("every verb has its command", () => {
-  for (const verb of verbs) expect(existsSync(join(root, `src/commands/${verb}.ts`)), verb).toBe(true);
+test("every subcommand has its command", () => {
+  for (const subcommand of subcommands) expect(existsSync(join(root, `src/commands/${subcommand}.ts`)), subcommand).toBe(true);
 });
 
-test("--help succeeds; a missing or unknown verb is an error", () => {
+test("--help succeeds; a missing or unknown subcommand is an error", () => {
   expect(signalman(["--help"])).toMatchObject({ status: 0, stderr: "" });
   expect(signalman([])).toMatchObject({ status: 2, stdout: "" });
-  expect(signalman(["chekc"]).stderr).toMatch(/^signalman: there is no verb "chekc"\. Did you mean check\?\n/);
+  expect(signalman(["chekc"]).stderr).toMatch(/^signalman: there is no subcommand "chekc"\. Did you mean check\?\n/);
 });
 
 test("--version prints the version of package.json", () => {

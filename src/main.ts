@@ -1,33 +1,35 @@
 import { overview } from "./settings/settings-help.ts";
-import { type Verb, verbs } from "./settings/verbs.ts";
+import { type Subcommand, subcommands } from "./settings/subcommands.ts";
 import { stopOnSignals } from "./stop-on-signals.ts";
 import { nearest } from "./core/template/suggest.ts";
 import { version } from "./telemetry/version.ts";
 import type { Command, Invocation } from "./commands/invocation.ts";
 
-/** Finds the command of a verb and runs it; returns the exit code. */
-async function main([verb = "", ...args]: readonly string[], surroundings: Omit<Invocation, "args">): Promise<number> {
+/** Finds the command of a subcommand and runs it; returns the exit code. */
+async function main([subcommand = "", ...args]: readonly string[], surroundings: Omit<Invocation, "args">): Promise<number> {
   const { stdout, stderr } = surroundings;
-  const known = verbs.find((it) => it === verb);
+  const known = subcommands.find((it) => it === subcommand);
   if (known !== undefined) return (await commands[known]())({ ...surroundings, args });
-  if (["help", "--help", "-h"].includes(verb)) {
+  if (["help", "--help", "-h"].includes(subcommand)) {
     stdout.write(overview());
     return 0;
   }
-  if (["version", "--version"].includes(verb)) {
+  if (["version", "--version"].includes(subcommand)) {
     stdout.write(`signalman ${version}\n`);
     return 0;
   }
-  const meant = nearest(verb, verbs);
-  if (verb !== "") {
-    stderr.write(`signalman: there is no verb ${JSON.stringify(verb)}.${meant === null ? "" : ` Did you mean ${meant}?`}\n\n`);
+  const meant = nearest(subcommand, subcommands);
+  if (subcommand !== "") {
+    stderr.write(
+      `signalman: there is no subcommand ${JSON.stringify(subcommand)}.${meant === null ? "" : ` Did you mean ${meant}?`}\n\n`,
+    );
   }
   stderr.write(overview());
   return 2;
 }
 
 /** Each command's libraries are loaded when it is called: `check` needs neither Kubernetes nor GitHub. */
-const commands: Readonly<Record<Verb, () => Promise<Command>>> = {
+const commands: Readonly<Record<Subcommand, () => Promise<Command>>> = {
   run: async () => (await import("./commands/run.ts")).run,
   demo: async () => (await import("./commands/demo.ts")).demo,
   check: async () => (await import("./commands/check.ts")).check,

@@ -1,6 +1,6 @@
 /** The program of action.yml. */
 import { globSync } from "node:fs";
-import { input, runVerb } from "./run-verb.ts";
+import { input, runSubcommand } from "./run-subcommand.ts";
 
 /** Expands wildcards as a shell does: `**` means `*`, and a name without a match stays, so that `check` reports it. */
 function expand(name: string): readonly string[] {
@@ -9,4 +9,4 @@ function expand(name: string): readonly string[] {
 }
 
 const names = input("files").match(/\S+/g) ?? [];
-await runVerb(["check", "--output=github", "--", ...names.flatMap(expand)]);
+await runSubcommand(["check", "--output=github", "--", ...names.flatMap(expand)]);

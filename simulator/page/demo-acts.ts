@@ -25,11 +25,11 @@ export function demoActs({ world, product }: ActsOn): ReadonlyMap<string, DemoAc
       pushable();
       await world.mergeChange(`Set the price of tea to ${10 + changes}`, files());
     },
-    breakOrMend: async () => {
+    breakOrFix: async () => {
       pushable();
       const isBroken = world.isBroken(headOf(world));
       const change = isBroken ? brokenFilesGone : { "web/nothing.yaml": "kind: Nothing\n" };
-      await world.push(change, { message: isBroken ? "Mend the web bundle" : "Add a kind that no cluster knows" });
+      await world.push(change, { message: isBroken ? "Fix the web bundle" : "Add a kind that no cluster knows" });
     },
     rollBack: async () => rollBackOrFollow(world),
     forcePush: async () => {

@@ -8,7 +8,7 @@ import { gitRepo, shaOf } from "../../bench/rollout-objects.ts";
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import { type Verb, verbs } from "../settings/verbs.ts";
+import { type Subcommand, subcommands } from "../settings/subcommands.ts";
 import { readSettings } from "../settings/settings.ts";
 import { Connections } from "./connections.ts";
 import { explain } from "./explain.ts";
@@ -61,7 +61,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-/** Runs a verb. Returns the addresses that it asked, and those of the requests to GitHub that it printed. */
+/** Runs a subcommand. Returns the addresses that it asked, and those of the requests to GitHub that it printed. */
 async function addressesOf(command: Command, args: readonly string[], more: object = {}): Promise<readonly string[]> {
   let printed = "";
   const output = new Writable({ write: (chunk, _, done) => ((printed += String(chunk)), done()) });
@@ -80,8 +80,8 @@ async function addressesOfRun(): Promise<readonly string[]> {
 
 const kubeconfig = () => `--kubeconfig=${join(folder, "kubeconfig")}`;
 
-/** A new verb needs a line here: how it comes to call GitHub, or null if it never does. */
-const calls: Readonly<Record<Verb, (() => Promise<readonly string[]>) | null>> = {
+/** A new subcommand needs a line here: how it comes to call GitHub, or null if it never does. */
+const calls: Readonly<Record<Subcommand, (() => Promise<readonly string[]>) | null>> = {
   run: addressesOfRun,
   demo: null,
   status: null,
@@ -104,13 +104,13 @@ async function recordingOnHost(): Promise<string> {
   return file;
 }
 
-test.each(verbs)("with GHE_HOST, %s turns to that host alone, or reads no token at all", async (verb) => {
-  const call = calls[verb];
-  expect(call, `Say in "calls" whether ${verb} calls GitHub`).toBeDefined();
+test.each(subcommands)("with GHE_HOST, %s turns to that host alone, or reads no token at all", async (subcommand) => {
+  const call = calls[subcommand];
+  expect(call, `Say in "calls" whether ${subcommand} calls GitHub`).toBeDefined();
   if (call === null) {
     const settings = { gitHubToken: "", appId: 0, gitHubApiUrl: "" };
     const given = { GITHUB_TOKEN: "token", APP_ID: "1", GITHUB_API_URL: "https://api.github.com" };
-    expect(readSettings(verb, { args: [], env: given })).toMatchObject({ settings });
+    expect(readSettings(subcommand, { args: [], env: given })).toMatchObject({ settings });
     return;
   }
   expect([...new Set((await call()).map((it) => new URL(it).host))]).toEqual([host]);

@@ -5,7 +5,7 @@ import type { Readable, Writable } from "node:stream";
  * them too.
  */
 export interface Invocation {
-  /** Everything after the verb. */
+  /** Everything after the subcommand. */
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly stdin: Readable;
@@ -15,5 +15,5 @@ export interface Invocation {
   readonly signal?: AbortSignal;
 }
 
-/** Runs a verb to its end and returns the exit code: 0 done, 1 failed or refused, 2 misuse. */
+/** Runs a subcommand to its end and returns the exit code: 0 done, 1 failed or refused, 2 misuse. */
 export type Command = (invocation: Invocation) => Promise<number>;

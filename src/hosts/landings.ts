@@ -4,7 +4,7 @@ import type { CommitNode, CommitText, LandedText, PullRequest } from "../core/gi
 import type { FoundCommit } from "../ports/git-host.ts";
 import type { CherryPicks, CommitSource } from "./cherry-picks.ts";
 
-// Only this file knows the ways of merging: by a merge commit, a squash, a rebase or a fast-forward, in a stack, or as a copy.
+// This file makes landings of each way of merging: a merge commit, a squash, a rebase or a fast-forward, a stack, or a copy.
 
 type Source = Pick<CommitSource, "range" | "describe">;
 

@@ -1,12 +1,12 @@
 import { parseCommitAsTyped, parsePullRequest } from "./change-values.ts";
 import type { Setting } from "./setting.ts";
 import { parseInteger, parseName, parseOneOf, parseUrl } from "./setting-values.ts";
-import type { Verb } from "./verbs.ts";
+import type { Subcommand } from "./subcommands.ts";
 
-/** The verbs that read the history of rollouts with the user's kubeconfig. */
-export const historyReaders: readonly Verb[] = ["status", "history", "board"];
+/** The subcommands that read the history of rollouts with the user's kubeconfig. */
+export const historyReaders: readonly Subcommand[] = ["status", "history", "board"];
 
-/** The part of `settingsTable` for those verbs, and for links to the board. Its flags are spelled as kubectl spells them. */
+/** The part of `settingsTable` for those subcommands, and for links to the board. Its flags are spelled as in kubectl. */
 export const historySettings = {
   boardUrl: {
     flag: "board-url",

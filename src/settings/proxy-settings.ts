@@ -1,10 +1,10 @@
 import { parseNoProxy } from "../http/proxy-choice.ts";
 import type { Setting } from "./setting.ts";
 import { parseProxy } from "./setting-values.ts";
-import type { Verb } from "./verbs.ts";
+import type { Subcommand } from "./subcommands.ts";
 
-/** The verbs that call GitHub or a webhook's receiver. */
-const usedBy: readonly Verb[] = ["run", "render", "send", "explain", "setup", "wait"];
+/** The subcommands that call GitHub or a webhook's receiver. */
+const usedBy: readonly Subcommand[] = ["run", "render", "send", "explain", "setup", "wait"];
 
 /** The part of `settingsTable` about proxies. */
 export const proxySettings = {

@@ -1,4 +1,4 @@
-import type { Verb } from "./verbs.ts";
+import type { Subcommand } from "./subcommands.ts";
 
 /** One setting of a command, given by a flag, an environment variable, or both (the flag wins). */
 export interface Setting {
@@ -18,6 +18,6 @@ export interface Setting {
   /** The value if the setting is not given. Default: "". */
   readonly fallback?: unknown;
   readonly isSecret?: boolean;
-  readonly usedBy: readonly Verb[];
+  readonly usedBy: readonly Subcommand[];
   readonly description: string;
 }

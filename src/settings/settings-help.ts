@@ -1,22 +1,24 @@
 import type { Setting } from "./setting.ts";
 import { settingsTable } from "./settings-table.ts";
-import { type Verb, verbs, verbTexts } from "./verbs.ts";
+import { type Subcommand, subcommands, subcommandTexts } from "./subcommands.ts";
 
 const entries: readonly Setting[] = Object.values(settingsTable);
 const width = 100;
 
 /** `signalman --help`. */
 export function overview(): string {
-  const rows = verbs.map((verb) => [`${verb} ${verbTexts[verb].operands}`.trim(), verbTexts[verb].does] as const);
-  return `Usage: signalman VERB [FLAGS] …\n\n${rows.map(row).join("")}\nsignalman VERB --help lists a verb's flags and variables. signalman --version prints the version.\n`;
+  const rows = subcommands.map(
+    (subcommand) => [`${subcommand} ${subcommandTexts[subcommand].operands}`.trim(), subcommandTexts[subcommand].does] as const,
+  );
+  return `Usage: signalman SUBCOMMAND [FLAGS] …\n\n${rows.map(row).join("")}\nsignalman SUBCOMMAND --help lists a subcommand's flags and variables. signalman --version prints the version.\n`;
 }
 
-/** `signalman VERB --help`: every flag and variable of the verb. */
-export function helpOf(verb: Verb): string {
-  const { operands, does } = verbTexts[verb];
-  const rows = entries.filter((it) => it.usedBy.includes(verb)).map((it) => [callOf(it), it.description] as const);
+/** `signalman SUBCOMMAND --help`: every flag and variable of the subcommand. */
+export function helpOf(subcommand: Subcommand): string {
+  const { operands, does } = subcommandTexts[subcommand];
+  const rows = entries.filter((it) => it.usedBy.includes(subcommand)).map((it) => [callOf(it), it.description] as const);
   const all = [...rows, ["-h, --help", "Shows this help."] as const];
-  return `Usage: signalman ${verb} [FLAGS] ${operands}`.trimEnd() + `\n\n${wrap(does, 0)}\n\n${all.map(row).join("")}`;
+  return `Usage: signalman ${subcommand} [FLAGS] ${operands}`.trimEnd() + `\n\n${wrap(does, 0)}\n\n${all.map(row).join("")}`;
 }
 
 /** `--port NUMBER, PORT`. */

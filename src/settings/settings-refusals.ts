@@ -1,24 +1,29 @@
 import { siteAtHost, siteOfApi } from "../core/destination/hosts/github-site.ts";
 import { generatesCode } from "./generates-code.ts";
 import { ownPrivateKey } from "../secrets/private-key.ts";
-import type { Verb } from "./verbs.ts";
+import type { Subcommand } from "./subcommands.ts";
 import type { SettingProblem } from "./setting-problem.ts";
 import { trialInstance } from "./trial-instance.ts";
 import type { Settings } from "./settings-table.ts";
 
 /** Problems that prevent the start although each setting is valid by itself. */
-export function refusals(verb: Verb, settings: Settings): readonly SettingProblem[] {
+export function refusals(subcommand: Subcommand, settings: Settings): readonly SettingProblem[] {
   const ofRun =
-    verb === "run"
+    subcommand === "run"
       ? [...partRefusals(settings), ...nameRefusals(settings), ...proxyRefusals(settings), ...runtimeRefusals()]
       : [];
   // Only run answers hooks.
-  const app = verb === "run" && settings.app;
-  return [...gitHubRefusals({ ...settings, app }, verb), ...ofRun, ...hostRefusals(settings), ...workloadRefusals(settings)];
+  const app = subcommand === "run" && settings.app;
+  return [
+    ...gitHubRefusals({ ...settings, app }, subcommand),
+    ...ofRun,
+    ...hostRefusals(settings),
+    ...workloadRefusals(settings),
+  ];
 }
 
 /** `run` may start without an App or WEBHOOK_SECRET, because they can be added later (commands/run/github-access.ts). */
-function gitHubRefusals(settings: Settings, verb: Verb): readonly SettingProblem[] {
+function gitHubRefusals(settings: Settings, subcommand: Subcommand): readonly SettingProblem[] {
   const { app, appId, privateKey, privateKeyPath, webhookSecret, gitHubToken } = settings;
   const problems: SettingProblem[] = [];
   const hasKey = privateKey !== "" || privateKeyPath !== "";
@@ -34,7 +39,7 @@ function gitHubRefusals(settings: Settings, verb: Verb): readonly SettingProblem
     problems.push(conflict("PRIVATE_KEY and PRIVATE_KEY_PATH are both set. Keep one."));
   else if (needsApp && hasKey) problems.push(...keyRefusals(settings));
   if (gitHubToken !== "" && needsApp) {
-    const withoutApp = verb === "run" ? " and start with --no-app" : "";
+    const withoutApp = subcommand === "run" ? " and start with --no-app" : "";
     problems.push(conflict(`GITHUB_TOKEN is set and the GitHub App is on. Remove GITHUB_TOKEN, or unset APP_ID${withoutApp}.`));
   }
   return problems;

@@ -12,19 +12,19 @@ import {
   parseUrl,
   parseHostName,
 } from "./setting-values.ts";
-import { verbSettings } from "./verb-settings.ts";
-import type { Verb } from "./verbs.ts";
+import { subcommandSettings } from "./subcommand-settings.ts";
+import type { Subcommand } from "./subcommands.ts";
 import { workloadSettings } from "./workload-settings.ts";
 
 /** A day. A cluster is reported offline only after three intervals. */
 const checkinIntervalMaxMs = 86_400_000;
 
-const kubernetes: readonly Verb[] = ["run", "render", "send", "explain", "record", "setup", ...historyReaders];
-const gitHub: readonly Verb[] = ["run", "render", "send", "explain"];
-/** The verbs that must know where GitHub is. */
-const gitHubHosts: readonly Verb[] = [...gitHub, "replay", "setup"];
-/** The verbs that call addresses from Notifications. */
-const egressGuarded: readonly Verb[] = ["run", "send", "explain"];
+const kubernetes: readonly Subcommand[] = ["run", "render", "send", "explain", "record", "setup", ...historyReaders];
+const gitHub: readonly Subcommand[] = ["run", "render", "send", "explain"];
+/** The subcommands that must know where GitHub is. */
+const gitHubHosts: readonly Subcommand[] = [...gitHub, "replay", "setup"];
+/** The subcommands that call addresses from Notifications. */
+const egressGuarded: readonly Subcommand[] = ["run", "send", "explain"];
 export const logLevels = ["trace", "debug", "info", "warn", "error", "fatal"] as const;
 
 /**
@@ -150,7 +150,8 @@ export const settingsTable = {
     variable: "NODE_EXTRA_CA_CERTS",
     placeholder: "FILE",
     usedBy: [...gitHub, "setup", "wait"],
-    description: "PEM file with additional CA certificates to trust for GitHub and webhook receivers. Node reads it at startup.",
+    description:
+      "PEM file with the certificates of private CAs, to trust for GitHub and webhook receivers. Node reads it at startup.",
   },
   agentCheckinIntervalMs: {
     flag: "agent-checkin-interval",
@@ -231,7 +232,7 @@ export const settingsTable = {
     usedBy: ["run", "demo"],
     description: `Log level: ${logLevels.join(", ")}. Default: info.`,
   },
-  ...verbSettings,
+  ...subcommandSettings,
   ...historySettings,
 } as const satisfies Readonly<Record<string, Setting>>;
 

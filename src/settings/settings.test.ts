@@ -8,7 +8,7 @@ import { readSettings, type Settings } from "./settings.ts";
 import { refusals } from "./settings-refusals.ts";
 import type { Setting } from "./setting.ts";
 import { settingsTable } from "./settings-table.ts";
-import { verbs } from "./verbs.ts";
+import { subcommands } from "./subcommands.ts";
 
 const app = { APP_ID: "7", PRIVATE_KEY: samplePrivateKey, WEBHOOK_SECRET: "hush" };
 
@@ -107,7 +107,7 @@ describe("where a value comes from", () => {
     },
   );
 
-  test("a verb does not look at variables that are not its own", () => {
+  test("a subcommand does not look at variables that are not its own", () => {
     expect(readSettings("check", { args: ["-"], env: { PORT: "x", LOG_LEVEL: "loud" } })).toMatchObject({
       kind: "settings",
       operands: ["-"],
@@ -135,7 +135,7 @@ describe("refusal to start", () => {
     ["an API URL that is none", ["--no-app"], { GITHUB_API_URL: "api.github.com" }],
     ["a name that no status context can have", ["--no-app"], { SIGNALMAN_NAME: "prod eu" }],
     ["an unknown flag", ["--no-ap"], {}],
-    ["a flag of another verb", ["--no-app", "--commits=x"], {}],
+    ["a flag of another subcommand", ["--no-app", "--commits=x"], {}],
     ["a flag without its value", ["--no-app", "--port"], {}],
     ["a switch with a value", ["--no-app=false"], {}],
     ["a secret as a flag", ["--no-app", "--webhook-secret=hush"], {}],
@@ -181,7 +181,7 @@ describe("refusal to start", () => {
       InvalidSetting: SIGNALMAN_NAME "prod eu" is not a valid name. Use at most 40 letters, digits, "-", "_" or ".", with a letter or digit at both ends.
       # an unknown flag
       UnknownFlag: there is no flag --no-ap. Did you mean --no-app?
-      # a flag of another verb
+      # a flag of another subcommand
       UnknownFlag: there is no flag --commits. See "signalman run --help".
       # a flag without its value
       InvalidSetting: --port needs a value. Write --port=VALUE.
@@ -205,9 +205,9 @@ describe("refusal to start", () => {
   });
 
   test("render and send refuse an App without a key, and two ways to GitHub at once, and need none", () => {
-    for (const verb of ["render", "send"] as const) {
+    for (const subcommand of ["render", "send"] as const) {
       const said = (env: Readonly<Record<string, string>>) => {
-        const read = readSettings(verb, { args: [], env });
+        const read = readSettings(subcommand, { args: [], env });
         return read.kind === "refused" ? read.problems.map((it) => it.message) : [];
       };
       expect(said({})).toEqual([]);
@@ -221,12 +221,12 @@ describe("refusal to start", () => {
     }
   });
 
-  test("a verb that takes only flags refuses operands", () => {
+  test("a subcommand that takes only flags refuses operands", () => {
     expect(refusedFor(["--no-app", "--allow-egress", "10.0.0.0/8", "fd00::/8"])).toEqual([
       'WrongArguments: takes flags only, and found "fd00::/8". Repeat the flag for each value, or see "signalman run --help".',
     ]);
-    for (const verb of ["demo", "setup"] as const) {
-      expect(readSettings(verb, { args: ["x"], env: {} })).toMatchObject({ problems: [{ code: "WrongArguments" }] });
+    for (const subcommand of ["demo", "setup"] as const) {
+      expect(readSettings(subcommand, { args: ["x"], env: {} })).toMatchObject({ problems: [{ code: "WrongArguments" }] });
     }
   });
 
@@ -250,7 +250,7 @@ describe("refusal to start", () => {
     expect(told).not.toContain("hush");
   });
 
-  test("run refuses where code can be made from strings, as here; other verbs do not", () => {
+  test("run refuses where code can be made from strings, as here; other subcommands do not", () => {
     const read = readSettings("run", { args: ["--no-app"], env: {} });
     expect(read).toMatchObject({ kind: "refused", problems: [{ code: "UnsafeRuntime" }] });
     expect(refusals("check", settingsOf([]))).toEqual([]);
@@ -258,14 +258,14 @@ describe("refusal to start", () => {
 });
 
 describe("help", () => {
-  test("names every flag and variable of the verb", () => {
+  test("names every flag and variable of the subcommand", () => {
     const all: readonly Setting[] = Object.values(settingsTable);
-    for (const verb of verbs) {
-      for (const { flag, variable } of all.filter((it) => it.usedBy.includes(verb))) {
-        if (flag !== undefined) expect(helpOf(verb)).toContain(`--${flag}`);
-        if (variable !== undefined) expect(helpOf(verb)).toContain(variable);
+    for (const subcommand of subcommands) {
+      for (const { flag, variable } of all.filter((it) => it.usedBy.includes(subcommand))) {
+        if (flag !== undefined) expect(helpOf(subcommand)).toContain(`--${flag}`);
+        if (variable !== undefined) expect(helpOf(subcommand)).toContain(variable);
       }
-      expect(overview()).toContain(verb);
+      expect(overview()).toContain(subcommand);
     }
   });
 

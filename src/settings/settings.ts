@@ -5,7 +5,7 @@ import type { SettingProblem } from "./setting-problem.ts";
 import { type SettingName, type Settings, settingsTable } from "./settings-table.ts";
 import { refusals } from "./settings-refusals.ts";
 import { withoutLastLineEnd } from "../secrets/without-last-line-end.ts";
-import { type Verb, verbTexts } from "./verbs.ts";
+import { type Subcommand, subcommandTexts } from "./subcommands.ts";
 
 export type { Settings };
 
@@ -23,22 +23,24 @@ interface Source {
 const entries = Object.entries(settingsTable) as readonly (readonly [SettingName, Setting])[];
 
 /**
- * Reads the settings of a verb from its arguments and the environment.
- * - Flags win over variables. Variables that the verb does not use are ignored.
+ * Reads the settings of a subcommand from its arguments and the environment.
+ * - Flags win over variables. Variables that the subcommand does not use are ignored.
  * - An empty variable counts as unset. A trailing newline in a variable is dropped.
  * - Operands (files, names) are returned unchanged, including `-` and everything after `--`.
  */
-export function readSettings(verb: Verb, { args, env }: Source): ReadSettings {
-  const { flags, operands, wantsHelp, problems } = readFlags(verb, args);
+export function readSettings(subcommand: Subcommand, { args, env }: Source): ReadSettings {
+  const { flags, operands, wantsHelp, problems } = readFlags(subcommand, args);
   if (wantsHelp) return { kind: "help" };
   const settings: Record<string, unknown> = {};
   for (const [name, setting] of entries) {
-    const source = setting.usedBy.includes(verb) ? { given: flags[setting.flag ?? ""], env } : { given: undefined, env: {} };
+    const source = setting.usedBy.includes(subcommand)
+      ? { given: flags[setting.flag ?? ""], env }
+      : { given: undefined, env: {} };
     const read = readSetting(setting, source);
     if ("problem" in read) problems.push(read.problem);
     else settings[name] = read.value;
   }
-  if (problems.length === 0) problems.push(...refusals(verb, settings as Settings));
+  if (problems.length === 0) problems.push(...refusals(subcommand, settings as Settings));
   if (problems.length > 0) return { kind: "refused", problems };
   return { kind: "settings", settings: settings as Settings, operands };
 }
@@ -52,10 +54,10 @@ interface ReadFlags {
   readonly problems: SettingProblem[];
 }
 
-function readFlags(verb: Verb, args: readonly string[]): ReadFlags {
+function readFlags(subcommand: Subcommand, args: readonly string[]): ReadFlags {
   const options: Record<string, ParseArgsOptionDescriptor> = { help: { type: "boolean", short: "h" } };
   for (const [, { flag, short, placeholder, isList = false, usedBy }] of entries) {
-    if (flag === undefined || !usedBy.includes(verb)) continue;
+    if (flag === undefined || !usedBy.includes(subcommand)) continue;
     options[flag] = {
       type: placeholder === undefined ? "boolean" : "string",
       multiple: isList,
@@ -77,7 +79,7 @@ function readFlags(verb: Verb, args: readonly string[]): ReadFlags {
   for (const token of tokens) {
     if (token.kind !== "option") continue;
     const option = Object.hasOwn(options, token.name) ? options[token.name] : undefined;
-    if (option === undefined) problems.push(unknownFlag(token.rawName, { verb, known: Object.keys(options) }));
+    if (option === undefined) problems.push(unknownFlag(token.rawName, { subcommand, known: Object.keys(options) }));
     else if (option.type === "string" && token.value === undefined) {
       problems.push({ code: "InvalidSetting", message: `${token.rawName} needs a value. Write ${token.rawName}=VALUE.` });
     } else if (option.type === "boolean" && token.value !== undefined) {
@@ -85,21 +87,24 @@ function readFlags(verb: Verb, args: readonly string[]): ReadFlags {
     }
   }
   // An argument after an unknown flag is probably its value, so do not report it as well.
-  if (problems.length === 0) problems.push(...strays(verb, positionals));
+  if (problems.length === 0) problems.push(...strays(subcommand, positionals));
   return { flags: values, operands: positionals, wantsHelp: values["help"] === true, problems };
 }
 
-/** Reports operands of a verb that takes only flags. Usually they are a flag's second value, which would be silently ignored. */
-function strays(verb: Verb, operands: readonly string[]): readonly SettingProblem[] {
-  if (operands.length === 0 || verbTexts[verb].operands !== "") return [];
+/** Reports operands of a subcommand that takes only flags. Usually they are a flag's second value, which would be ignored. */
+function strays(subcommand: Subcommand, operands: readonly string[]): readonly SettingProblem[] {
+  if (operands.length === 0 || subcommandTexts[subcommand].operands !== "") return [];
   const found = operands.map((it) => JSON.stringify(it.slice(0, 100))).join(", ");
-  const remedy = `Repeat the flag for each value, or see "signalman ${verb} --help".`;
+  const remedy = `Repeat the flag for each value, or see "signalman ${subcommand} --help".`;
   return [{ code: "WrongArguments", message: `takes flags only, and found ${found}. ${remedy}` }];
 }
 
-function unknownFlag(rawName: string, { verb, known }: { verb: Verb; known: readonly string[] }): SettingProblem {
+function unknownFlag(
+  rawName: string,
+  { subcommand, known }: { subcommand: Subcommand; known: readonly string[] },
+): SettingProblem {
   const meant = nearest(rawName.replace(/^-+/, ""), known);
-  const remedy = meant === null ? `See "signalman ${verb} --help".` : `Did you mean --${meant}?`;
+  const remedy = meant === null ? `See "signalman ${subcommand} --help".` : `Did you mean --${meant}?`;
   return { code: "UnknownFlag", message: `there is no flag ${rawName}. ${remedy}` };
 }
 

@@ -1,8 +1,8 @@
 import { parseName, parseUrl } from "./setting-values.ts";
 import type { Setting } from "./setting.ts";
-import type { Verb } from "./verbs.ts";
+import type { Subcommand } from "./subcommands.ts";
 
-const usedBy: readonly Verb[] = ["run", "explain"];
+const usedBy: readonly Subcommand[] = ["run", "explain"];
 
 /** The part of `settingsTable` about the workloads on downstream clusters. */
 export const workloadSettings = {

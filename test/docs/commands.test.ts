@@ -4,7 +4,7 @@ import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
 import type { Setting } from "../../src/settings/setting.ts";
-import { verbs } from "../../src/settings/verbs.ts";
+import { subcommands } from "../../src/settings/subcommands.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
 import { type Block, parseDocument, readDocuments, root } from "./markdown.ts";
 import { patienceMs } from "../patience.ts";
@@ -32,7 +32,7 @@ describe("a block that says `sh test` is run", () => {
   });
 });
 
-describe("the scripts, verbs, flags and paths in commands exist", () => {
+describe("the scripts, subcommands, flags and paths in commands exist", () => {
   test.each(placed)("$place", (block) => {
     expect(wrongIn(block)).toEqual([]);
   });
@@ -50,7 +50,7 @@ describe("the scripts, verbs, flags and paths in commands exist", () => {
 
   test.each([
     ["npm run dmo", ['package.json has no script "dmo"']],
-    ["bin/signalman chek x.yaml", ['there is no verb "chek"']],
+    ["bin/signalman chek x.yaml", ['there is no subcommand "chek"']],
     ["bin/signalman replay f --comits x", ["replay has no flag --comits"]],
     ["kubectl apply -k deply/", ["there is no deply/"]],
     ["npm ci && npm run demo -- --twice", ["demo has no flag --twice"]],
@@ -60,41 +60,41 @@ describe("the scripts, verbs, flags and paths in commands exist", () => {
   });
 });
 
-/** Lists the npm scripts, verbs, flags and repository paths that a code block names and that do not exist. */
+/** Lists the npm scripts, subcommands, flags and repository paths that a code block names and that do not exist. */
 function wrongIn({ text }: Block): string[] {
   const commands = text.replaceAll("\\\n", " ").split(/\n|&&|\||;/);
   return commands.flatMap((command) => {
     const words = command.trim().split(/\s+/);
-    return [...wrongScript(words), ...wrongVerb(words), ...wrongPath(words)];
+    return [...wrongScript(words), ...wrongSubcommand(words), ...wrongPath(words)];
   });
 }
 
 function wrongScript(words: readonly string[]): string[] {
-  const [program, verb, ...rest] = words;
+  const [program, subcommand, ...rest] = words;
   if (program !== "npm") return [];
-  const script = verb === "run" ? rest.find((it) => !it.startsWith("-")) : verb === "test" ? "test" : undefined;
+  const script = subcommand === "run" ? rest.find((it) => !it.startsWith("-")) : subcommand === "test" ? "test" : undefined;
   return script === undefined || Object.hasOwn(scripts, script) ? [] : [`package.json has no script "${script}"`];
 }
 
-function wrongVerb(words: readonly string[]): string[] {
+function wrongSubcommand(words: readonly string[]): string[] {
   const start = words.findIndex((it) => ["bin/signalman", "signalman", "demo"].includes(it));
   const isCalled = start === 0 || (words[0] === "npm" && start > 0);
   if (!isCalled) return [];
   const [program, ...rest] = words.slice(start).filter((it) => it !== "--");
   const [name = "", ...args] = program === "demo" ? ["demo", ...rest] : rest;
-  if (["--help", "--version", "VERB"].includes(name)) return [];
-  const verb = verbs.find((it) => it === name);
-  if (verb === undefined) return [`there is no verb "${name}"`];
-  const usable = Object.values<Setting>(settingsTable).filter((it) => it.usedBy.includes(verb));
+  if (["--help", "--version", "SUBCOMMAND"].includes(name)) return [];
+  const subcommand = subcommands.find((it) => it === name);
+  if (subcommand === undefined) return [`there is no subcommand "${name}"`];
+  const usable = Object.values<Setting>(settingsTable).filter((it) => it.usedBy.includes(subcommand));
   const known = new Set([...usable.map((it) => it.flag), "help"]);
   const flags = args.filter((it) => it.startsWith("--")).map((it) => it.slice(2).split("=")[0] ?? "");
-  return flags.filter((it) => !known.has(it)).map((it) => `${verb} has no flag --${it}`);
+  return flags.filter((it) => !known.has(it)).map((it) => `${subcommand} has no flag --${it}`);
 }
 
 /** Reports repository paths and `kubectl apply` files that do not exist. `-` means standard input. */
 function wrongPath(words: readonly string[]): string[] {
-  const [program, verb] = words;
-  const isApplied = program === "kubectl" && verb === "apply";
+  const [program, subcommand] = words;
+  const isApplied = program === "kubectl" && subcommand === "apply";
   return words
     .filter(
       (it, index) =>

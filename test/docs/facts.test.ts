@@ -29,7 +29,7 @@ import { helperNames } from "../../src/core/template/syntax.ts";
 import { hooksPath } from "../../src/hosts/github/start-github.ts";
 import { readSettings } from "../../src/settings/settings.ts";
 import type { Setting } from "../../src/settings/setting.ts";
-import { verbs } from "../../src/settings/verbs.ts";
+import { subcommands } from "../../src/settings/subcommands.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
 import { samplePrivateKey } from "../samples/private-key.ts";
 import { readDocuments, root } from "./markdown.ts";
@@ -202,9 +202,9 @@ test("the Secret that setup creates, and that github.md creates by hand, is the 
   expect(readFileSync(join(root, "deploy/signalman.yaml"), "utf8")).toContain(`name: ${secretName}`);
 });
 
-test("the index has every verb", () => {
-  const told = [...textOf("docs/README.md").matchAll(/^\| `([a-z]+)[^`]*` \|/gm)].map(([, verb]) => verb);
-  expect(told).toEqual([...verbs]);
+test("the index has every subcommand", () => {
+  const told = [...textOf("docs/README.md").matchAll(/^\| `([a-z]+)[^`]*` \|/gm)].map(([, subcommand]) => subcommand);
+  expect(told).toEqual([...subcommands]);
 });
 
 test("every variable in the documents is a real setting", () => {

@@ -24,7 +24,7 @@ test("the index has every document", () => {
 });
 
 test("every source file that a page names exists", () => {
-  const files = globSync("{src,simulator,test,scripts,bench}/**/*.ts", { cwd: root }).map((it) => `/${it}`);
+  const files = globSync("{src,simulator,test,scripts,bench,lint}/**/*.ts", { cwd: root }).map((it) => `/${it}`);
   const missing = documents.flatMap(({ file, prose, blocks }) => {
     const named = [...prose, ...blocks].flatMap(({ text }) => text.match(/(?<=^|[\s`])\w[\w./-]*\.ts\b/g) ?? []);
     return named.filter((name) => !files.some((it) => it.endsWith(`/${name}`))).map((it) => `${file}: ${it}`);

@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { overview } from "../../src/settings/settings-help.ts";
 import { root } from "./markdown.ts";
 
 const textsOf = (...patterns: string[]) => globSync(patterns, { cwd: root }).map((it) => readFileSync(join(root, it), "utf8"));
@@ -30,4 +31,44 @@ test("the README installs with the commands that the first hour begins with", ()
     return commands.filter((it) => !it.startsWith("npm "));
   };
   expect(commandsOf("README.md")).toEqual(commandsOf("docs/guide/first-hour.md").slice(0, 3));
+});
+
+const forUsers = [
+  ...textsOf("README.md", "docs/{README,guarantees}.md", "docs/guide/*.md", "docs/reference/{guarantees-in-detail,settings}.md"),
+  overview(),
+].join("\n");
+
+test.each([
+  ["subcommand", /\bverbs?\b/gi],
+  ["offline", /\baway\b/gi],
+  ["fix", /\bmend(?:s|ed)?\b/gi],
+  ["private CA", /\bauthorit(?:y|ies)\b/gi],
+  ["soak time", /gate's\s+time|healthy\s+time/gi],
+])("the guide and the help say %s, which is what operators search for", (word, other) => {
+  expect(forUsers).toContain(word);
+  expect(forUsers.match(other)).toBeNull();
+});
+
+test("only the page about upgrading speaks of earlier versions", () => {
+  const files = globSync(["README.md", "docs/{.,guide,reference}/*.md", "deploy/chart/templates/NOTES.txt"], { cwd: root });
+  const mention = /earlier\s+(?:version|release)|upgrade\s+from|6f65138b|18933d9d/i;
+  expect(files.filter((it) => mention.test(textsOf(it).join("")))).toEqual(["docs/guide/upgrading.md"]);
+});
+
+test("every install of the guide uses the recommended settings, and none of their single values", () => {
+  const installs = forUsers.match(/^helm upgrade --install[^`]+/gm) ?? [];
+  expect(installs.length).toBeGreaterThan(3);
+  expect(installs.filter((it) => !it.includes("--set recommended=true") || /clusterNotification|secrets\./.test(it))).toEqual([]);
+});
+
+test("install.md has the chart's recommended settings", () => {
+  const rows = [
+    ...textsOf("docs/reference/install.md")
+      .join("")
+      .matchAll(/^\| `(.+?)` \| `(.+?)` \| `(.+?)` \|/gm),
+  ];
+  const told = rows.map(
+    ([, name, recommended, otherwise]) => `${name}: { recommended: ${recommended}, otherwise: ${otherwise} }`,
+  );
+  expect(told).toEqual(textsOf("deploy/chart/files/auto-values.yaml").join("").match(/^\w.*/gm));
 });

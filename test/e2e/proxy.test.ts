@@ -67,15 +67,19 @@ const waiting = () => [
   "--timeout=20s",
 ];
 
-test.each(["wait", "render", "send"])("%s calls GitHub through HTTPS_PROXY, unless a range in NO_PROXY has it", async (verb) => {
-  const { proxy, env } = await behindProxy();
-  const args = verb === "wait" ? waiting() : [verb, "shop.json", "--event=GitRepoReady", "--gitrepo=fleet-default/shop"];
-  const excepted = { ...env, NO_PROXY: "<local>,127.0.0.0/8", NODE_USE_ENV_PROXY: "1" };
-  expect(await signalman(args, excepted).ended).toMatchObject({ code: 0 });
-  expect(proxy.asked).toEqual([]);
-  expect(await signalman(args, env).ended).toMatchObject({ code: 0 });
-  expect(proxy.asked).toContain(new URL(gitHub.url).host);
-});
+test.each(["wait", "render", "send"])(
+  "%s calls GitHub through HTTPS_PROXY, unless a range in NO_PROXY has it",
+  async (subcommand) => {
+    const { proxy, env } = await behindProxy();
+    const args =
+      subcommand === "wait" ? waiting() : [subcommand, "shop.json", "--event=GitRepoReady", "--gitrepo=fleet-default/shop"];
+    const excepted = { ...env, NO_PROXY: "<local>,127.0.0.0/8", NODE_USE_ENV_PROXY: "1" };
+    expect(await signalman(args, excepted).ended).toMatchObject({ code: 0 });
+    expect(proxy.asked).toEqual([]);
+    expect(await signalman(args, env).ended).toMatchObject({ code: 0 });
+    expect(proxy.asked).toContain(new URL(gitHub.url).host);
+  },
+);
 
 test("the proxy gets GitHub's name, which only the proxy may be able to resolve", async () => {
   const { proxy, env } = await behindProxy();

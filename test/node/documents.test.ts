@@ -5,10 +5,8 @@ import { Reader } from "./reader.ts";
 import { Stage } from "./stage.ts";
 
 let stage: Stage;
-let operations: Reader;
 beforeAll(async () => {
   stage = await Stage.start();
-  operations = new Reader("docs/guide/operating.md", "Update, go back, uninstall", { TAG: "0.1.0" });
 });
 afterAll(async () => stage?.stop());
 
@@ -37,15 +35,18 @@ test("README.md installs it: by its chart, under restricted Pod Security, also i
   await expectReported();
 });
 
-test("docs/guide/operating.md updates it and goes back", async () => {
+test("docs/guide/upgrading.md upgrades it and rolls it back", async () => {
+  const upgrading = new Reader("docs/guide/upgrading.md", "Upgrade and roll back", { TAG: "0.1.0" });
   for (const command of ["helm upgrade", "helm rollback"]) {
-    await operations.runs(command);
+    await upgrading.runs(command);
     await shell(rolledOut);
     await expectReported();
   }
+  upgrading.isDone();
 });
 
 test("docs/guide/operating.md uninstalls it: Notifications and Deliveries are kept at first, then removed too", async () => {
+  const operations = new Reader("docs/guide/operating.md", "Uninstall");
   await operations.runs("helm uninstall");
   // Helm returns while the Pods are still ending.
   await until("the Pods have ended", async () => !(await left()).some((it) => it.startsWith("pod/")));

@@ -83,6 +83,8 @@ test("an editor writes only the Notifications of the workspace, and a viewer onl
     ["shop-team", "delete notifications", "yes"],
     ["shop-team", "create notifications --namespace=fleet-local", "no"],
     ["shop-team", "update deliveries", "no"],
+    ["shop-team", "get lease/signalman --namespace=signalman", "yes"],
+    ["viewers", "get lease/signalman --namespace=signalman", "no"],
     ["viewers", "list notifications", "yes"],
     ["viewers", "list deliveries", "yes"],
     ["viewers", "patch notifications", "no"],

@@ -103,7 +103,7 @@ describe("the page of demo, in a browser", () => {
     await press("Break a bundle");
     await shows("#git li.head", /failed/);
     expect(status()).toMatch(/^failure: [1-3]\/3 clusters failed: .*no matches for kind/);
-    await press("Mend the bundle");
+    await press("Fix the bundle");
     await headIsDeployed();
   });
 

@@ -17,13 +17,13 @@ export interface Asked {
 }
 
 /** The answer of `status` or `history` about these histories, without a cluster to read them from. */
-export function askHistory(verb: "status" | "history", all: readonly RolloutHistory[], asked: Asked = {}): Answer {
+export function askHistory(subcommand: "status" | "history", all: readonly RolloutHistory[], asked: Asked = {}): Answer {
   const { name = "", pullRequest: number, cluster = "", at = "", present = nothingPresent } = asked;
   const now = Math.max(...all.map((it) => it.current.sinceMs)) + 3_600_000;
   const view = { now, offsetAt: () => 0, width: Infinity, showsNamespaces: false, ...asked.view };
   const askedPullRequest = number === undefined ? null : { number, repository: "" };
   const settings = { askedPullRequest, askedCommit: null, askedCluster: cluster, askedTime: at } as Settings;
-  const question = { status: statusQuestion, history: historyQuestion }[verb](settings, view);
+  const question = { status: statusQuestion, history: historyQuestion }[subcommand](settings, view);
   const found = { ...foundOf(all, { name, cluster, mayBeCluster: true }), present };
   const answer = typeof question === "function" ? question(found) : question.message;
   if (typeof answer === "string") throw new Error(answer);

@@ -10,7 +10,7 @@ export function updateControls({ world, clusters, fleet }: DemoView): void {
   const switches: Record<string, boolean> = { gitHub: world.isGitHubUp, receiver: world.isReceiverUp };
   for (const { name, isOnline } of clusters) switches[`cluster-${name}`] = isOnline;
   const names: Record<string, string> = {
-    breakOrMend: world.isBroken ? "Mend the bundle" : "Break a bundle",
+    breakOrFix: world.isBroken ? "Fix the bundle" : "Break a bundle",
     rollBack: fleet.pinnedTo === "" ? "Roll back" : "Follow main again",
     crash: world.pid === 0 ? "Signalman is down" : "Crash Signalman",
   };

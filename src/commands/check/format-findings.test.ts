@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkOutputs } from "../../settings/verb-settings.ts";
+import { checkOutputs } from "../../settings/subcommand-settings.ts";
 import type { Finding } from "./check-source.ts";
 import { formatFindings } from "./format-findings.ts";
 

@@ -1,4 +1,4 @@
-import type { checkOutputs } from "../../settings/verb-settings.ts";
+import type { checkOutputs } from "../../settings/subcommand-settings.ts";
 import type { Finding } from "./check-source.ts";
 
 /**

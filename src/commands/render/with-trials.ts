@@ -5,7 +5,7 @@ import { oneLine } from "../../core/template/one-line.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import type { Instance } from "../../destinations/destination.ts";
 import type { Settings } from "../../settings/settings.ts";
-import type { Verb } from "../../settings/verbs.ts";
+import type { Subcommand } from "../../settings/subcommands.ts";
 import { validOf } from "../check/check-source.ts";
 import { readNotifications } from "../check/read-notifications.ts";
 import { clusterProblem } from "../cluster-problem.ts";
@@ -29,7 +29,7 @@ export interface TrialCall extends Call {
  * - 1 if a Notification is invalid or the cluster cannot be read
  * - 2 for wrong usage or an unreadable file
  */
-export function withTrials(verb: Verb, use: (call: TrialCall) => Promise<number>): Command {
+export function withTrials(subcommand: Subcommand, use: (call: TrialCall) => Promise<number>): Command {
   const perform = async (call: Call) => {
     const { settings, operands, say, misuse } = call;
     const { event, gitRepo } = settings;
@@ -54,7 +54,7 @@ export function withTrials(verb: Verb, use: (call: TrialCall) => Promise<number>
     const exitCode = await use({ ...call, trials: asked, instance });
     return exitCode === 0 && problems.length > 0 ? 1 : exitCode;
   };
-  return command(verb, perform, clusterProblem);
+  return command(subcommand, perform, clusterProblem);
 }
 
 /** Gives the trial the installation's name, as `run` does with its rules and messages. */

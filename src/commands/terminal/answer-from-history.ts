@@ -33,22 +33,22 @@ export interface Found {
   readonly present: Present;
 }
 
-/** Reads a verb's own settings. It refuses them before the cluster is asked, or returns how to answer, or why that cannot be done. */
+/** Reads a subcommand's own settings before the cluster is asked. It refuses them, or returns how to answer or why it cannot. */
 export type Question = (settings: Settings, view: View) => SettingProblem | ((found: Found) => Answer | string);
 
 /** What `status` and `history` share. Exit codes: 0 answered, also with "not known"; 1 not readable, or no such GitRepo; 2 wrong usage. */
-export function answerFromHistory(verb: "status" | "history", question: Question): Command {
-  return command(verb, (call) => ask(verb, call, question));
+export function answerFromHistory(subcommand: "status" | "history", question: Question): Command {
+  return command(subcommand, (call) => ask(subcommand, call, question));
 }
 
-async function ask(verb: "status" | "history", call: Call, question: Question): Promise<number> {
+async function ask(subcommand: "status" | "history", call: Call, question: Question): Promise<number> {
   const { settings, operands, connections, signal, stdout, stderr, refuse } = call;
   const asked = askedGitRepo(operands, settings);
   if ("code" in asked) return refuse(asked);
   const view = viewOf(settings, stdout);
   const answerOf = question(settings, view);
   if (typeof answerOf !== "function") return refuse(answerOf);
-  const say = (message: string) => stderr.write(line(`signalman ${verb}: ${message}`));
+  const say = (message: string) => stderr.write(line(`signalman ${subcommand}: ${message}`));
   let { namespace } = asked;
   try {
     const [client, { listRolloutHistories }] = await Promise.all([
@@ -56,8 +56,8 @@ async function ask(verb: "status" | "history", call: Call, question: Question): 
       import("../../kubernetes/rollout-histories.ts"),
     ]);
     namespace ||= shownNamespace(settings, client);
-    const mayBeCluster = verb === "status" && settings.askedPullRequest === null && settings.askedCommit === null;
-    const counting = verb === "status" ? listFleetCounts(client, namespace, signal) : nothingPresent.counts;
+    const mayBeCluster = subcommand === "status" && settings.askedPullRequest === null && settings.askedCommit === null;
+    const counting = subcommand === "status" ? listFleetCounts(client, namespace, signal) : nothingPresent.counts;
     const all = await listRolloutHistories(client, { namespace }, signal);
     const [counts, { silent, doubt }] = await Promise.all([counting, writersOf(all, { client, now: view.now, signal })]);
     const found = foundOf(all, { ...asked, cluster: settings.askedCluster, mayBeCluster });

@@ -93,7 +93,7 @@ export class StatusReader {
       const { commit } = successor;
       const found = await this.#find(hosted, commit);
       if (found === null) continue;
-      // The newer commit may have mended this one.
+      // The newer commit may have fixed this one.
       if (isPassedText(found.description))
         return { kind: "shown", state: "error", description: `Only the newer ${shortSha(commit)} passed this gate` };
       const shared = { ...found, description: `${shortSha(commit)}, which contains this commit: ${found.description}` };

@@ -23,9 +23,9 @@ export function hostSchema(name: HostName, secret: SecretSchema): z.ZodType<Writ
     sshHost,
     tls: z
       .strictObject({
-        caSecretRef: secret.describe("Certificates (PEM) of the authorities that are trusted, in place of the system's."),
+        caSecretRef: secret.describe("The CA certificates (PEM) to trust, in place of the system's."),
       })
-      .describe("The certificate authorities to trust for apiUrl."),
+      .describe("The private CA to trust for apiUrl."),
   };
   return checked(z.strictObject(fields).partial(), {
     complain: (written) =>

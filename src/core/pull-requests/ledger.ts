@@ -43,7 +43,7 @@ export interface SeenBundle extends BundleFacts {
   readonly formerDigest?: string | undefined;
 }
 
-/** A bundle as it was when a change of it was in trouble. It shows later whether the change was mended, or only switched off. */
+/** A bundle as it was when a change of it was in trouble. It shows later whether the change was fixed, or only switched off. */
 export interface TroubledBundle extends Pick<SeenBundle, "name" | "formerDigest"> {
   readonly cluster: string;
   /** 0 if it is not known, or the trouble is older than the change. */
@@ -117,7 +117,7 @@ export const words = [
 /** An entry's word, with all that a text about it needs. */
 export interface EntryState extends Moment {
   readonly word: (typeof words)[number];
-  /** The landings that reverted it, changed it, hold it up, or mended its failure: "#14", or a short SHA. */
+  /** The landings that reverted it, changed it, hold it up, or fixed its failure: "#14", or a short SHA. */
   readonly by?: readonly string[] | undefined;
   /** The other landings that the change, or the failure, may belong to. */
   readonly sharedWith?: readonly string[] | undefined;

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import type { Broken } from "./clause.ts";
 import type { Health } from "./health.ts";
 
-// New work restarts every deadline, because it may be the fix. These values say whose trouble it is if the work mends nothing.
+// New work restarts every deadline, because it may be the fix. These values say whose trouble it is if the work fixes nothing.
 
 /** What an object reports, without the parts that change by themselves. The texts are digests, so they can be stored. */
 export interface Symptom {

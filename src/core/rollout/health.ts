@@ -37,7 +37,7 @@ interface Fields {
   /** Infinity while nothing fails. */
   errorMs: number;
   errorMessage: string;
-  /** Since when it shows an error that no retry mends; Infinity if it does not. */
+  /** Since when it shows an error that no retry fixes; Infinity if it does not. */
   permanentMs: number;
   /** A resource has failed and is not progressing (`nonReadyStatus[].summary.error`). */
   isResourceError: boolean;

@@ -18,7 +18,7 @@ const fixedSchema = [
   /cannot be handled as a (?:Deployment|StatefulSet|DaemonSet|Job|CronJob|Pod|Service|Ingress|ConfigMap|Secret):/,
 ];
 
-/** True if no retry mends the error, so that a grace period only delays the news. An unknown error may pass. */
+/** True if no retry fixes the error, so that a grace period only delays the news. An unknown error may pass. */
 export function isPermanent(message: string): boolean {
   if (unknownField.test(message) && !fixedSchema.some((it) => it.test(message))) return false;
   return permanent.some((it) => it.test(message)) && !passing.test(message);

@@ -83,7 +83,7 @@ function judgeScopes({ view, memory, targets, claimOn }: Division, now: number) 
 function judgeScope(scope: Scope, { tally, findings }: { tally: Tally; findings: Findings }, alarm: Alarm): Judgement {
   const { view, memory, timing, target } = scope;
   const found = findFailure(scope, { tally, findings }, alarm);
-  // A change that did not mend the failure has had its own grace, and a failure that began later has no change to wait for.
+  // A change that did not fix the failure has had its own grace, and a failure that began later has no change to wait for.
   const isFound = found?.standingSinceMs !== undefined && found.hasOpenChange !== true && found.beganLater !== true;
   const { failure, isConfirming } =
     isFound && found.kind !== "job"

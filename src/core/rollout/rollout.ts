@@ -40,7 +40,7 @@ export interface Failure {
   readonly clusters: readonly ClusterFailure[];
   /**
    * Set if nothing that fails is this commit's doing: the time when the trouble began. That was before the commit, which left it
-   * alone or did not mend it, or else the commit changed nothing.
+   * alone or did not fix it, or else the commit changed nothing.
    */
   readonly standingSinceMs?: number;
   /** With `standingSinceMs`: the commit that had last changed what fails when the trouble began, if that is known. */
@@ -242,7 +242,7 @@ export interface FormerCommit {
 export interface Timing {
   readonly settleMs: number;
   readonly errorGraceMs: number;
-  /** Set if a user chose the grace. It then covers also the errors that no retry mends. */
+  /** Set if a user chose the grace. It then covers also the errors that no retry fixes. */
   readonly isErrorGraceChosen?: true;
   readonly notReadyDeadlineMs: number;
   readonly maxHoldMs: number;

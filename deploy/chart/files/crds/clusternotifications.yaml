@@ -55,7 +55,7 @@ spec:
                           message: expected 0s to 10m
                     errorGrace:
                       description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
-                        Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an invalid
+                        Values below 10s count as 10s. Default 3m, and 10s for errors that no retry fixes, such as an invalid
                         manifest.
                       type: string
                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
@@ -490,8 +490,8 @@ spec:
                                   - gitRepo
                                   - repository
                               healthyFor:
-                                description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                  3d. Its default name is gate/<namespace>/<gitrepo>."
+                                description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                  long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -501,8 +501,8 @@ spec:
                                       duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
                               unreadyGrace:
-                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                  Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                  time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -697,13 +697,13 @@ spec:
                             minLength: 1
                             maxLength: 253
                           tls:
-                            description: The certificate authorities to trust for apiUrl.
+                            description: The private CA to trust for apiUrl.
                             type: object
                             required:
                               - caSecretRef
                             properties:
                               caSecretRef:
-                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                description: The CA certificates (PEM) to trust, in place of the system's.
                                 type: object
                                 required:
                                   - namespace
@@ -762,8 +762,8 @@ spec:
                                   - gitRepo
                                   - repository
                               healthyFor:
-                                description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                  3d. Its default name is gate/<namespace>/<gitrepo>."
+                                description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                  long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -773,8 +773,8 @@ spec:
                                       duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
                               unreadyGrace:
-                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                  Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                  time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -881,13 +881,13 @@ spec:
                             minLength: 1
                             maxLength: 253
                           tls:
-                            description: The certificate authorities to trust for apiUrl.
+                            description: The private CA to trust for apiUrl.
                             type: object
                             required:
                               - caSecretRef
                             properties:
                               caSecretRef:
-                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                description: The CA certificates (PEM) to trust, in place of the system's.
                                 type: object
                                 required:
                                   - namespace
@@ -946,8 +946,8 @@ spec:
                                   - gitRepo
                                   - repository
                               healthyFor:
-                                description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                  3d. Its default name is gate/<namespace>/<gitrepo>."
+                                description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                  long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -957,8 +957,8 @@ spec:
                                       duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
                               unreadyGrace:
-                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                  Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                  time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -1074,13 +1074,13 @@ spec:
                             minLength: 1
                             maxLength: 253
                           tls:
-                            description: The certificate authorities to trust for apiUrl.
+                            description: The private CA to trust for apiUrl.
                             type: object
                             required:
                               - caSecretRef
                             properties:
                               caSecretRef:
-                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                description: The CA certificates (PEM) to trust, in place of the system's.
                                 type: object
                                 required:
                                   - namespace
@@ -1465,14 +1465,14 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                           tls:
-                            description: The certificate authorities to trust for the receiver, and the client certificate.
+                            description: The private CA to trust for the receiver, and the client certificate.
                             type: object
                             x-kubernetes-validations:
                               - rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
                                 message: caSecretRef or clientCertSecretRef is needed
                             properties:
                               caSecretRef:
-                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                description: The CA certificates (PEM) to trust, in place of the system's.
                                 type: object
                                 required:
                                   - namespace
@@ -1717,7 +1717,7 @@ spec:
                                 message: expected 0s to 10m
                           errorGrace:
                             description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
-                              Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an
+                              Values below 10s count as 10s. Default 3m, and 10s for errors that no retry fixes, such as an
                               invalid manifest.
                             type: string
                             pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
@@ -2034,8 +2034,8 @@ spec:
                                         - gitRepo
                                         - repository
                                     healthyFor:
-                                      description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                        3d. Its default name is gate/<namespace>/<gitrepo>."
+                                      description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                        long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2045,8 +2045,8 @@ spec:
                                             duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
                                     unreadyGrace:
-                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                        Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                        time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2241,13 +2241,13 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                                 tls:
-                                  description: The certificate authorities to trust for apiUrl.
+                                  description: The private CA to trust for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
                                   properties:
                                     caSecretRef:
-                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      description: The CA certificates (PEM) to trust, in place of the system's.
                                       type: object
                                       required:
                                         - namespace
@@ -2306,8 +2306,8 @@ spec:
                                         - gitRepo
                                         - repository
                                     healthyFor:
-                                      description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                        3d. Its default name is gate/<namespace>/<gitrepo>."
+                                      description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                        long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2317,8 +2317,8 @@ spec:
                                             duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
                                     unreadyGrace:
-                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                        Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                        time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2425,13 +2425,13 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                                 tls:
-                                  description: The certificate authorities to trust for apiUrl.
+                                  description: The private CA to trust for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
                                   properties:
                                     caSecretRef:
-                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      description: The CA certificates (PEM) to trust, in place of the system's.
                                       type: object
                                       required:
                                         - namespace
@@ -2490,8 +2490,8 @@ spec:
                                         - gitRepo
                                         - repository
                                     healthyFor:
-                                      description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                        3d. Its default name is gate/<namespace>/<gitrepo>."
+                                      description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                        long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2501,8 +2501,8 @@ spec:
                                             duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
                                     unreadyGrace:
-                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                        Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                        time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2618,13 +2618,13 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                                 tls:
-                                  description: The certificate authorities to trust for apiUrl.
+                                  description: The private CA to trust for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
                                   properties:
                                     caSecretRef:
-                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      description: The CA certificates (PEM) to trust, in place of the system's.
                                       type: object
                                       required:
                                         - namespace
@@ -3009,14 +3009,14 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                 tls:
-                                  description: The certificate authorities to trust for the receiver, and the client certificate.
+                                  description: The private CA to trust for the receiver, and the client certificate.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
                                       message: caSecretRef or clientCertSecretRef is needed
                                   properties:
                                     caSecretRef:
-                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      description: The CA certificates (PEM) to trust, in place of the system's.
                                       type: object
                                       required:
                                         - namespace

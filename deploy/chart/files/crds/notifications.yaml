@@ -52,7 +52,7 @@ spec:
                           message: expected 0s to 10m
                     errorGrace:
                       description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
-                        Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an invalid
+                        Values below 10s count as 10s. Default 3m, and 10s for errors that no retry fixes, such as an invalid
                         manifest.
                       type: string
                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
@@ -363,8 +363,8 @@ spec:
                                   - gitRepo
                                   - repository
                               healthyFor:
-                                description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                  3d. Its default name is gate/<namespace>/<gitrepo>."
+                                description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                  long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -374,8 +374,8 @@ spec:
                                       duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
                               unreadyGrace:
-                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                  Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                  time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -556,13 +556,13 @@ spec:
                             minLength: 1
                             maxLength: 253
                           tls:
-                            description: The certificate authorities to trust for apiUrl.
+                            description: The private CA to trust for apiUrl.
                             type: object
                             required:
                               - caSecretRef
                             properties:
                               caSecretRef:
-                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                description: The CA certificates (PEM) to trust, in place of the system's.
                                 type: object
                                 required:
                                   - name
@@ -614,8 +614,8 @@ spec:
                                   - gitRepo
                                   - repository
                               healthyFor:
-                                description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                  3d. Its default name is gate/<namespace>/<gitrepo>."
+                                description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                  long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -625,8 +625,8 @@ spec:
                                       duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
                               unreadyGrace:
-                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                  Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                  time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -726,13 +726,13 @@ spec:
                             minLength: 1
                             maxLength: 253
                           tls:
-                            description: The certificate authorities to trust for apiUrl.
+                            description: The private CA to trust for apiUrl.
                             type: object
                             required:
                               - caSecretRef
                             properties:
                               caSecretRef:
-                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                description: The CA certificates (PEM) to trust, in place of the system's.
                                 type: object
                                 required:
                                   - name
@@ -784,8 +784,8 @@ spec:
                                   - gitRepo
                                   - repository
                               healthyFor:
-                                description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                  3d. Its default name is gate/<namespace>/<gitrepo>."
+                                description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                  long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -795,8 +795,8 @@ spec:
                                       duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
                               unreadyGrace:
-                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                  Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                  time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -905,13 +905,13 @@ spec:
                             minLength: 1
                             maxLength: 253
                           tls:
-                            description: The certificate authorities to trust for apiUrl.
+                            description: The private CA to trust for apiUrl.
                             type: object
                             required:
                               - caSecretRef
                             properties:
                               caSecretRef:
-                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                description: The CA certificates (PEM) to trust, in place of the system's.
                                 type: object
                                 required:
                                   - name
@@ -1233,14 +1233,14 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                           tls:
-                            description: The certificate authorities to trust for the receiver, and the client certificate.
+                            description: The private CA to trust for the receiver, and the client certificate.
                             type: object
                             x-kubernetes-validations:
                               - rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
                                 message: caSecretRef or clientCertSecretRef is needed
                             properties:
                               caSecretRef:
-                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                description: The CA certificates (PEM) to trust, in place of the system's.
                                 type: object
                                 required:
                                   - name
@@ -1470,7 +1470,7 @@ spec:
                                 message: expected 0s to 10m
                           errorGrace:
                             description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
-                              Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an
+                              Values below 10s count as 10s. Default 3m, and 10s for errors that no retry fixes, such as an
                               invalid manifest.
                             type: string
                             pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
@@ -1715,8 +1715,8 @@ spec:
                                         - gitRepo
                                         - repository
                                     healthyFor:
-                                      description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                        3d. Its default name is gate/<namespace>/<gitrepo>."
+                                      description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                        long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -1726,8 +1726,8 @@ spec:
                                             duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
                                     unreadyGrace:
-                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                        Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                        time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -1908,13 +1908,13 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                                 tls:
-                                  description: The certificate authorities to trust for apiUrl.
+                                  description: The private CA to trust for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
                                   properties:
                                     caSecretRef:
-                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      description: The CA certificates (PEM) to trust, in place of the system's.
                                       type: object
                                       required:
                                         - name
@@ -1966,8 +1966,8 @@ spec:
                                         - gitRepo
                                         - repository
                                     healthyFor:
-                                      description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                        3d. Its default name is gate/<namespace>/<gitrepo>."
+                                      description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                        long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -1977,8 +1977,8 @@ spec:
                                             duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
                                     unreadyGrace:
-                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                        Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                        time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2078,13 +2078,13 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                                 tls:
-                                  description: The certificate authorities to trust for apiUrl.
+                                  description: The private CA to trust for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
                                   properties:
                                     caSecretRef:
-                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      description: The CA certificates (PEM) to trust, in place of the system's.
                                       type: object
                                       required:
                                         - name
@@ -2136,8 +2136,8 @@ spec:
                                         - gitRepo
                                         - repository
                                     healthyFor:
-                                      description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                        3d. Its default name is gate/<namespace>/<gitrepo>."
+                                      description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
+                                        long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2147,8 +2147,8 @@ spec:
                                             duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
                                     unreadyGrace:
-                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
-                                        Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
+                                        time. Errors and crash loops get no grace. Default 0s: they restart it at once."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2257,13 +2257,13 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                                 tls:
-                                  description: The certificate authorities to trust for apiUrl.
+                                  description: The private CA to trust for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
                                   properties:
                                     caSecretRef:
-                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      description: The CA certificates (PEM) to trust, in place of the system's.
                                       type: object
                                       required:
                                         - name
@@ -2585,14 +2585,14 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                 tls:
-                                  description: The certificate authorities to trust for the receiver, and the client certificate.
+                                  description: The private CA to trust for the receiver, and the client certificate.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
                                       message: caSecretRef or clientCertSecretRef is needed
                                   properties:
                                     caSecretRef:
-                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      description: The CA certificates (PEM) to trust, in place of the system's.
                                       type: object
                                       required:
                                         - name

@@ -106,7 +106,7 @@ function turnAfter(turn: SeenCommit, rollout: Rollout, turns: readonly SeenCommi
   if (outcome !== "ran") return { ...turn, outcome, change };
   const { isRecovery: _isRecovery, isLeftOut: _isLeftOut, hadTrouble: _hadTrouble, ...kept } = turn;
   if (!isFailing(turns)) return { ...kept, outcome, change };
-  // A commit that mends a broken fleet.yaml may change no cluster, but its author waits for the outcome.
+  // A commit that fixes a broken fleet.yaml may change no cluster, but its author waits for the outcome.
   const sinceFailure = turns.slice(turns.findLastIndex((it) => it.outcome !== "open") + 1);
   const isTheFix = turn.outcome === "open" && sinceFailure.every((it) => it.change !== "some");
   return { ...kept, outcome, change: isTheFix ? "some" : change, isRecovery: true };

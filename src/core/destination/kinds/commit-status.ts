@@ -65,12 +65,12 @@ const schema = z
     healthyFor: durationText({ minMs: 1_000, maxMs: 720 * 3_600_000 })
       .optional()
       .describe(
-        "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>.",
+        "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>.",
       ),
     unreadyGrace: durationText({ minMs: 0, maxMs: 3_600_000 })
       .optional()
       .describe(
-        "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock. Errors and crash loops get no grace. Default 0s: every dip starts the time again.",
+        "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak time. Errors and crash loops get no grace. Default 0s: they restart it at once.",
       ),
     pullRequestHeads: z
       .boolean()

@@ -15,7 +15,7 @@ export const timingSchema = z
       "How long everything must stay ready before a success is reported. Default 15s.",
     ),
     errorGrace: durationText({ minMs: 0, maxMs: deadlineMaxMs }).describe(
-      "How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself. Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an invalid manifest.",
+      "How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself. Values below 10s count as 10s. Default 3m, and 10s for errors that no retry fixes, such as an invalid manifest.",
     ),
     notReadyDeadline: durationText({ minMs: notReadyDeadlineMinMs, maxMs: deadlineMaxMs }).describe(
       "How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.",

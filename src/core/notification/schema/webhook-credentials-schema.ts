@@ -59,7 +59,7 @@ export function signingSchema(secret: SecretSchema) {
 
 export function tlsSchema(secret: SecretSchema) {
   const fields = {
-    caSecretRef: secret.describe("Certificates (PEM) of the authorities that are trusted, in place of the system's."),
+    caSecretRef: secret.describe("The CA certificates (PEM) to trust, in place of the system's."),
     clientCertSecretRef: secretWithoutKey(secret).describe(
       "A Secret of type kubernetes.io/tls with the client certificate (tls.crt) and its key (tls.key).",
     ),
@@ -69,7 +69,7 @@ export function tlsSchema(secret: SecretSchema) {
     cel: [
       { rule: "has(self.caSecretRef) || has(self.clientCertSecretRef)", message: "caSecretRef or clientCertSecretRef is needed" },
     ],
-  }).describe("The certificate authorities to trust for the receiver, and the client certificate.");
+  }).describe("The private CA to trust for the receiver, and the client certificate.");
 }
 
 const emptyTls: Complaint = {

@@ -14,7 +14,7 @@ export function input(name: string): string {
  * Runs Signalman in this process, on the runner's own Node, and exits with its code. A release's tag has the built program. Any
  * other commit has only the source, which needs its libraries.
  */
-export async function runVerb(args: readonly string[]): Promise<void> {
+export async function runSubcommand(args: readonly string[]): Promise<void> {
   const built = join(root, "dist/src/main.js");
   const isBuilt = existsSync(built);
   // npm writes this file last, so a job's second action knows that the libraries are complete.

@@ -1,12 +1,12 @@
-/** The purpose of each verb, and the arguments that it takes after its flags. */
-export const verbTexts = {
+/** The purpose of each subcommand, and the arguments that it takes after its flags. */
+export const subcommandTexts = {
   run: {
     operands: "",
     does: "Watches Fleet, reports what was deployed where, and receives GitHub's webhooks. Runs until it is stopped.",
   },
   demo: {
     operands: "",
-    does: "Runs the whole product against a simulated cluster, Fleet and GitHub, with a page in the browser.",
+    does: "Runs Signalman against a simulated cluster, Fleet and GitHub, with a page in the browser.",
   },
   check: {
     operands: "FILE…",
@@ -22,13 +22,13 @@ export const verbTexts = {
     operands: "FILE…",
     does:
       "Tests a receiver by sending the requests that render prints, for a sample rollout or a GitRepo's current state. " +
-      "Prints each result, and exits with 1 if a message was not delivered. Does not affect the streams of signalman run.",
+      "Prints each result, and exits with 1 if a message was not delivered. Does not change what signalman run sends.",
   },
   explain: {
     operands: "NAMESPACE/GITREPO",
     does:
       "Shows whether a GitRepo's commit is deployed. If not, shows what it waits for and since when, and exits with 1. " +
-      "If it can ask the git host, also shows a head of the branch that Fleet has not seen. " +
+      "If it can ask the git host, also shows a newer commit of the branch that Fleet has not seen. " +
       "With --notifications, shows what is sent for the GitRepo, and by which Notification.",
   },
   status: {
@@ -54,16 +54,16 @@ export const verbTexts = {
   record: { operands: "FILE", does: "Writes a recording of the cluster's Fleet objects: no Secrets, no contents of bundles." },
   replay: {
     operands: "FILE…",
-    does: "Plays recordings through the product under a virtual clock and prints every request that would be sent, one JSON line each.",
+    does: "Runs Signalman on recordings, without waiting in real time, and prints every request that would be sent, one JSON line each.",
   },
   setup: {
     operands: "",
     does:
-      "Creates the GitHub App and stores its keys in the Secret that deploy/ reads. Serves a local page where you review " +
+      "Creates the GitHub App and stores its keys in the Secret signalman-github-app. Serves a local page where you review " +
       "the App's permissions and continue to GitHub. Prints no secrets.",
   },
 };
 
-export type Verb = keyof typeof verbTexts;
+export type Subcommand = keyof typeof subcommandTexts;
 
-export const verbs = Object.keys(verbTexts) as readonly Verb[];
+export const subcommands = Object.keys(subcommandTexts) as readonly Subcommand[];

@@ -12,7 +12,7 @@ import {
   parseGitHost,
 } from "./setting-values.ts";
 import { hostNames } from "../core/destination/host-names.ts";
-import type { Verb } from "./verbs.ts";
+import type { Subcommand } from "./subcommands.ts";
 
 /** GitHub ends a job on its hosted runners after 6 h; on a self-hosted runner a job may run for days. */
 const waitMaxMs = 86_400_000;
@@ -20,13 +20,13 @@ const waitDefaultMs = 1_200_000;
 
 /** How `check` prints what it found. */
 export const checkOutputs = ["text", "json", "github"] as const;
-/** The verbs that take a Notification and an event. */
-const trying: readonly Verb[] = ["render", "send"];
+/** The subcommands that take a Notification and an event. */
+const trying: readonly Subcommand[] = ["render", "send"];
 /** "": not given. */
 const parseEvent: (text: string) => EventType | "" = parseOneOf(eventTypes);
 
 /** The part of `settingsTable` that `run` does not use. */
-export const verbSettings = {
+export const subcommandSettings = {
   output: {
     flag: "output",
     placeholder: "FORM",
