@@ -2,7 +2,7 @@
 # Builds the images of this clone and of two releases, and prints their names. A second run reuses the layers of the first.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-# The first release and the latest, as update.test.ts names them.
+# The first release and the latest, as releases.ts names them.
 releases=(de42d83 6f65138b)
 
 build() {

@@ -4,14 +4,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { until } from "../e2e/until.ts";
 import { apply, get, namespace, pods, rolledOut, shell } from "./cluster.ts";
+import { first, imageOf, isKnown, latest } from "./releases.ts";
 import { Stage } from "./stage.ts";
 import { Rollouts } from "./rollouts.ts";
-
-/** The first release and the latest. Their manifests and images come from git, so a shallow clone skips these tests. */
-const [first, latest] = ["de42d83", "6f65138b"];
-const isKnown =
-  (await shell(`git cat-file -e ${first}^{commit} && git cat-file -e ${latest}^{commit} && echo known || true`)) !== "";
-const imageOf = (release: string) => `registry.example.com/signalman:release-${release}`;
 
 let stage: Stage;
 let rollouts: Rollouts;
