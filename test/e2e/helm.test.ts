@@ -116,3 +116,10 @@ test("the notes of a first install lead to the recommended settings, and name th
     "These values override `recommended`: clusterNotification.history.",
   );
 });
+
+test("a list that null has emptied stays empty in an upgrade with --reuse-values", async () => {
+  await shell(`${install} --set secrets.namespaces=null,leaseReaderGroups=null`);
+  await shell(`${install} --reuse-values`);
+  const bindings = await shell("kubectl get rolebindings,clusterrolebindings --all-namespaces --output=name");
+  expect(bindings).not.toMatch(/signalman-(secrets|lease-reader)/);
+});
