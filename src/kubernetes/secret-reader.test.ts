@@ -64,7 +64,7 @@ describe("reading Secrets for many messages", () => {
 
   test("a Secret that may not be read gives an error that names the missing permission", async () => {
     cluster().api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" } });
-    await expect(newReader().read(token)).rejects.toThrow('Grant "get" on it');
+    await expect(newReader().read(token)).rejects.toThrow(/Grant "get" on it.* add [\w-]+ to secrets\.namespaces/);
   });
 
   test("reads in flight are aborted when the Lease is lost", async () => {

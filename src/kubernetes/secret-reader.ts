@@ -42,7 +42,7 @@ export class SecretReader {
     } catch (error) {
       if (hasStatus(error, 404)) throw new SecretMissingError(reference);
       if (!hasStatus(error, 403)) throw error;
-      const message = `Secret ${namespace}/${name} may not be read. Grant "get" on it to Signalman's ServiceAccount.`;
+      const message = `Secret ${namespace}/${name} may not be read. Grant "get" on it to Signalman's ServiceAccount: with Helm, add ${namespace} to secrets.namespaces.`;
       throw new KubernetesError({ status: 403, reason: "Forbidden", message });
     }
   }
