@@ -92,7 +92,7 @@ function causeOf(reason: Reason): string {
     case "Modified":
       return bundleErrorLine(reason) || "live resources differ";
     case "AwaitingAgent":
-      return `last error, from before this commit: ${errorLine(message)}`;
+      return message === "" ? "" : `last error, from before this commit: ${errorLine(message)}`;
     case "DependencyWait":
       return oneLine(dependencyOf(message));
     case "OffSchedule":

@@ -77,6 +77,7 @@ describe("pending says what the commit waits for", () => {
       pending({ clusters, waitingFor: [waiting("OffSchedule")] }),
       pending({ clusters, waitingFor: [waiting("WaitingForValues")] }),
       pending({ clusters, waitingFor: [waiting("Modified")] }),
+      pending({ clusters, waitingFor: [waiting("AwaitingAgent")] }),
     ];
     expect(texts).toMatchInlineSnapshot(`
       [
@@ -84,6 +85,7 @@ describe("pending says what the commit waits for", () => {
         "pending: 39/40 clusters ready, 1 updating: d2: outside of the schedule",
         "pending: 39/40 clusters ready, 1 updating: d2: waiting for Helm values",
         "pending: 39/40 clusters ready, 1 updating: d2: live resources differ",
+        "pending: 39/40 clusters ready, 1 updating: d2",
       ]
     `);
   });
