@@ -23,7 +23,7 @@ export interface Receiver {
   readonly arrivals: Arrival[];
   answer: (path: string, response: ServerResponse) => void;
   /** Which requests count as arrivals; all by default. */
-  counts: (path: string) => boolean;
+  counts: (path: string, body: string) => boolean;
   /** Resolves once `count` requests have arrived in total, or after `withinMs`. Returns the number of arrivals. */
   untilArrived(count: number, withinMs: number): Promise<number>;
   close(): Promise<void>;
@@ -37,7 +37,8 @@ export async function startReceiver(): Promise<Receiver> {
     const parts: Buffer[] = [];
     request.on("data", (part: Buffer) => parts.push(part));
     request.on("end", () => {
-      if (receiver.counts(path)) arrivals.push({ atMs, path, body: Buffer.concat(parts).toString() });
+      const body = Buffer.concat(parts).toString();
+      if (receiver.counts(path, body)) arrivals.push({ atMs, path, body });
       receiver.answer(path, response);
       for (const it of waiting) if (arrivals.length >= it.count) it.resolve();
     });

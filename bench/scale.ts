@@ -65,6 +65,8 @@ export function measureScale(scale: Scale, program?: string): Promise<ScaleResul
       readonly Rollout[],
       readonly Rollout[],
     ];
+    // A new GitRepo's first commit can be reported too, and that is not the end of the measured rollout.
+    receiver.counts = (_path, body) => second.some(({ commit }) => body.includes(commit));
     await prepare(stand, first);
     showReady(api, first);
     const begunMs = performance.now();
