@@ -44,7 +44,7 @@ Checks that values.schema.json cannot express, such as values that contradict ea
     {{- fail (printf "env.%s cannot be changed: the chart manages this variable. Remove it (to configure shards, use the value shards)." .) -}}
   {{- end -}}
 {{- end -}}
-{{- if and $values.clusterNotification.enabled (not $values.github.enabled) (not $other) -}}
+{{- if and $values.clusterNotification.enabled (not (include "signalman.hasGitHost" .)) -}}
   {{- range $values.clusterNotification.spec.destinations -}}
     {{- if and .github (not .github.auth) -}}
       {{- fail (printf "clusterNotification has the destination %s on GitHub, but github.enabled is false. Set gitea.apiUrl or gitlab.apiUrl, replace it with a webhook in clusterNotification.spec.destinations, or give it github.auth." .name) -}}

@@ -43,6 +43,11 @@ matchExpressions:
 {{- if and .Values.github.enabled (not (include "signalman.otherHost" . | fromJson)) }}true{{ end -}}
 {{- end }}
 
+{{/* "true" if Signalman has an account on any git host, or else "". */}}
+{{- define "signalman.hasGitHost" -}}
+{{- if or .Values.github.enabled (include "signalman.otherHost" . | fromJson) }}true{{ end -}}
+{{- end }}
+
 {{/* Variables of `run`, by name. */}}
 {{- define "signalman.variables" -}}
 {{- $values := .root.Values -}}

@@ -6,7 +6,7 @@ The values as JSON, with each `auto` replaced as files/auto-values.yaml says. `o
 {{- $values := .Values | toJson | fromJson -}}
 {{- $table := .Files.Get "files/auto-values.yaml" | fromYaml -}}
 {{- /* The ClusterNotification writes statuses and comments, so it needs a git host. */ -}}
-{{- if not (or $values.github.enabled (include "signalman.otherHost" . | fromJson)) -}}
+{{- if not (include "signalman.hasGitHost" .) -}}
   {{- $_ := set (get $table "clusterNotification.enabled") "recommended" false -}}
 {{- end -}}
 {{- $overrides := list -}}

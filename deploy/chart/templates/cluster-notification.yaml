@@ -18,7 +18,7 @@ metadata:
     meta.helm.sh/release-name: {{ .Release.Name }}
     meta.helm.sh/release-namespace: {{ .Release.Namespace }}
     {{- end }}
-{{- $spec := deepCopy $values.clusterNotification.spec }}
+{{- $spec := $values.clusterNotification.spec }}
 {{- with $unchanged := $values.clusterNotification.unchanged }}
 {{- range $spec.destinations }}{{ if not (hasKey . "history") }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}{{ end }}
 {{- end }}
