@@ -12,6 +12,7 @@ import { type KeptHistory, historyName } from "../../src/core/rollout-history/ke
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../src/ports/ports.ts";
+import { bundles, startEstate } from "../bundles/estate.ts";
 import { furtherStories, knownStories } from "../pull-requests/known-stories.ts";
 import { playVirtually, simulatedHosts } from "../pull-requests/play-virtually.ts";
 import { besideGitea } from "../replay/beside-gitea.ts";
@@ -40,10 +41,22 @@ const inSlot = mock.method(SlotMemories.prototype, "inSlot");
 for (const name of ["ren", "vers"]) await besideGitea(name, "audit", "history");
 await besideGitea("tags", "targets");
 await keepReplayedHistories();
+await playManyBundles();
 keepStreams(save.mock.calls.flatMap(({ arguments: [document] }) => document.spec.streams));
 
 write(join("stored", `${version}.jsonl`), streams);
 write(join("stored", "histories", `${version}.jsonl`), histories);
+
+/** A list of more than four bundles is stored packed. One of these is sick, and another changes beside it. */
+async function playManyBundles(): Promise<void> {
+  const apps = ["cart", "disks", "mail", "pay", "radio", "wiki"];
+  await using estate = await startEstate({
+    files: bundles(Object.fromEntries(apps.map((it) => [`apps/${it}`, `acme/${it}:1`]))),
+  });
+  estate.stage.fleet.setWhole({ gitRepo: "house", path: "apps/disks", cluster: "c1" }, false);
+  await estate.stage.checkIn();
+  await estate.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }));
+}
 
 /** A replay prints only the newest rollout of a history. The whole of it is in the memory of its slot. */
 async function keepReplayedHistories(): Promise<void> {
