@@ -91,6 +91,13 @@ spec:
                   pattern: ^[0-9]{1,2}%$
                   minimum: 0
                   x-kubernetes-int-or-string: true
+                targetsFrom:
+                  description: The name of a Notification of this namespace, or of a ClusterNotification, whose targets this one has too, with their
+                    match, timing, maxOffline and modified. An entry of targets changes the one of the same name.
+                  type: string
+                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                  minLength: 1
+                  maxLength: 253
                 modified:
                   description: "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore the
                     difference. Default failure."
@@ -338,7 +345,7 @@ spec:
                           GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 17
+                        maxItems: 25
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -360,6 +367,14 @@ spec:
                             - GitRepoReadable
                             - GitRepoBehind
                             - GitRepoCaughtUp
+                            - BundleRemoved
+                            - AppDeploying
+                            - AppWaiting
+                            - AppDeployed
+                            - AppRolledBack
+                            - AppFailed
+                            - AppRecovered
+                            - AppRemoved
                       when:
                         description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
                           were not in `events`.
@@ -1628,7 +1643,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 17
+                        maxItems: 25
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1650,11 +1665,19 @@ spec:
                             - GitRepoReadable
                             - GitRepoBehind
                             - GitRepoCaughtUp
+                            - BundleRemoved
+                            - AppDeploying
+                            - AppWaiting
+                            - AppDeployed
+                            - AppRolledBack
+                            - AppFailed
+                            - AppRecovered
+                            - AppRemoved
                       "true":
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 17
+                        maxItems: 25
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1676,6 +1699,14 @@ spec:
                             - GitRepoReadable
                             - GitRepoBehind
                             - GitRepoCaughtUp
+                            - BundleRemoved
+                            - AppDeploying
+                            - AppWaiting
+                            - AppDeployed
+                            - AppRolledBack
+                            - AppFailed
+                            - AppRecovered
+                            - AppRemoved
                 targets:
                   description: Groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready.
                     Clusters that match no target form the unnamed target.
@@ -1882,7 +1913,7 @@ spec:
                                 GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 17
+                              maxItems: 25
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1904,6 +1935,14 @@ spec:
                                   - GitRepoReadable
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
+                                  - BundleRemoved
+                                  - AppDeploying
+                                  - AppWaiting
+                                  - AppDeployed
+                                  - AppRolledBack
+                                  - AppFailed
+                                  - AppRecovered
+                                  - AppRemoved
                             when:
                               description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
                                 were not in `events`.
@@ -3172,7 +3211,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 17
+                              maxItems: 25
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -3194,11 +3233,19 @@ spec:
                                   - GitRepoReadable
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
+                                  - BundleRemoved
+                                  - AppDeploying
+                                  - AppWaiting
+                                  - AppDeployed
+                                  - AppRolledBack
+                                  - AppFailed
+                                  - AppRecovered
+                                  - AppRemoved
                             "true":
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 17
+                              maxItems: 25
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -3220,6 +3267,14 @@ spec:
                                   - GitRepoReadable
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
+                                  - BundleRemoved
+                                  - AppDeploying
+                                  - AppWaiting
+                                  - AppDeployed
+                                  - AppRolledBack
+                                  - AppFailed
+                                  - AppRecovered
+                                  - AppRemoved
             status:
               description: Written by Signalman.
               type: object

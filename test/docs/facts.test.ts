@@ -48,7 +48,7 @@ describe("configuration.md", () => {
   const rows = rowsOf("docs/reference/configuration.md");
 
   test("lists the default events of each destination type", () => {
-    expect([...rows.keys()].filter((it) => /^(?:GitRepo|Bundle|Cluster)[A-Z]/.test(it))).toEqual([...eventTypes]);
+    expect([...rows.keys()].filter((it) => /^(?:GitRepo|Bundle|Cluster|App)[A-Z]/.test(it))).toEqual([...eventTypes]);
     for (const event of eventTypes) {
       const [, gitHub, webhook] = rows.get(event) ?? [];
       expect([event, gitHub?.replace("comments: ", "")]).toEqual([

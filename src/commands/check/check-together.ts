@@ -25,7 +25,10 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
     const isCluster = notification.identity.kind === "ClusterNotification";
     if (!isCluster && broken.has(notification.identity.name)) return [];
     const { problems } = resolveRules(isCluster ? [notification] : [...upper, notification]);
-    const own = problems.filter((it) => it.notification === notification.identity).map(({ problem }) => problem);
+    const ofNotification = problems.filter((it) => it.notification === notification.identity).map(({ problem }) => problem);
+    // The Notification that has the targets need not be in any file.
+    const isOfTargets = ({ path }: Problem) => path.at(-1) === "targetsFrom" || path.at(-1) === "match";
+    const own = ofNotification.filter((it) => notification.spec.targetsFrom === undefined || !isOfTargets(it));
     const above = isCluster ? null : (upper.find((it) => it.identity.name === notification.identity.name) ?? null);
     // Such an override has nothing to check above it, and the chart's ClusterNotification is in no file.
     const found = overridesOnlySettings(notification) ? own.filter((it) => it.path.join(".") !== "spec.destinations") : own;

@@ -24,5 +24,6 @@ export async function inSteps(trial: Trial, perform: (step: Trial) => Promise<Ou
 /** The failure that comes before a recovery, which begins nothing itself. */
 function asFailure({ endsFailure: _endsFailure, ...message }: Message): Message {
   const failure = { kind: "job", message: "This is only a trial.", clusters: [] } as const;
-  return { ...message, event: "GitRepoFailed", rolledBackTo: "", rollout: { ...message.rollout, phase: "failed", failure } };
+  const event = message.appNews === undefined ? "GitRepoFailed" : "AppFailed";
+  return { ...message, event, rolledBackTo: "", rollout: { ...message.rollout, phase: "failed", failure } };
 }

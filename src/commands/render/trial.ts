@@ -1,5 +1,6 @@
+import { appPrefix } from "../../core/delivery/stream/told-apps.ts";
 import { behindIdentity, bundleIdentity, clusterIdentity, gitRepoIdentity } from "../../core/news/news-identity.ts";
-import { streamKey } from "../../core/delivery/stream/stream.ts";
+import { streamKey, identityOf } from "../../core/delivery/stream/stream.ts";
 import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
 import type { Thread } from "../../core/message/webhook-thread.ts";
@@ -30,7 +31,8 @@ export interface Trials {
 }
 
 /** The key of the stream that `run` would use. Assumes that a cluster's display name is its object name. */
-export function streamKeyOf(rule: Rule, { event, gitRepo, cluster, bundle }: MessageSubject): string {
+export function streamKeyOf(rule: Rule, { event, gitRepo, cluster, bundle, appNews }: MessageSubject): string {
+  if (appNews !== undefined) return streamKey(identityOf(rule, gitRepo, appPrefix + (appNews.listed[0]?.bundle ?? "")));
   if (cluster !== undefined && bundle !== undefined) {
     return streamKey(bundleIdentity(rule, { gitRepo, bundleName: bundle.name, cluster }));
   }
@@ -42,7 +44,7 @@ export function streamKeyOf(rule: Rule, { event, gitRepo, cluster, bundle }: Mes
   return streamKey({ notification, destination, target, ...named, subject: "" });
 }
 
-interface MessageSubject extends Pick<Message, "event" | "cluster" | "bundle"> {
+interface MessageSubject extends Pick<Message, "event" | "cluster" | "bundle" | "appNews"> {
   readonly gitRepo: Pick<Message["gitRepo"], "namespace" | "name">;
 }
 

@@ -24,7 +24,7 @@ function notification(changes: object = {}): string {
 }
 
 async function tried(command: typeof send, ...flags: string[]) {
-  const { exitCode, stdout, stderr } = await runCommand(command, ["-", "--event=GitRepoReady", ...flags], notification());
+  const { exitCode, stdout, stderr } = await runCommand(command, ["-", "--event=AppRecovered", ...flags], notification());
   const lines = stdout.replaceAll(face.url, "").replaceAll(/^### .*"issue"/gm, "###");
   return { exitCode, stderr, lines: lines.match(/^(#|POST|PATCH).*/gm)?.join(" · ") };
 }
@@ -48,7 +48,7 @@ test("send opens an issue for a recovery, and closes it with the number from the
   expect(receiver.requests.map((it) => `${it.path} ${it.body.replaceAll(/\s+/g, " ")}`)).toEqual([
     expect.stringMatching(/^\/issues .*only a trial/),
     '/issues/7 { "state": "closed" } ',
-    expect.stringMatching(/^\/issues\/7\/comments .*deployed/),
+    expect.stringMatching(/^\/issues\/7\/comments .*stopped failing/),
   ]);
 });
 

@@ -86,7 +86,10 @@ function rowOf(app: App, stage: Stage, view: View): Row {
 
 /** The state is that of Fleet's commit, and must not be read as that of an older one that still runs. */
 function stateText({ state, history }: Stage, running: string | undefined): string {
-  const { commit } = history.current;
+  const { current, whole } = history;
+  // The commits that have come since a bundle's last change are those of its neighbours.
+  const [own] = whole === undefined || current.state === "deployed" ? [] : history.rollouts;
+  const { commit } = own !== undefined && own.deployedMs === undefined ? own : current;
   if (state === "unknown") return "not known";
   if (state === "behind") return "not up to date";
   if (state === "unready") return "not ready now";

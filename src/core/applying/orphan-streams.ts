@@ -1,17 +1,20 @@
+import { asksForApps, holdsApps } from "../delivery/stream/told-apps.ts";
+import { endApps } from "../news/apps/app-removal.ts";
+import { holdingRule } from "../news/apps/held-apps.ts";
 import { asksForBehind } from "../news/behind-news.ts";
 import { asksForBundles } from "../news/bundle-news.ts";
 import { isOfCluster } from "../news/cluster-news.ts";
 import type { CoreState } from "../state/core-state.ts";
 import type { Knowledge } from "../delivery/deciding/knowledge.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
-import { reportFailureGone } from "../news/failure-gone.ts";
+import { reportFailureGone, reportBundleGone } from "../news/failure-gone.ts";
 import { takeRule } from "../news/news.ts";
 import { setFinalRule, orphan, resume } from "../delivery/deciding/orphan.ts";
 import { withdrawWaiting } from "../delivery/stream/queue.ts";
 import { asksToFollow, isAboutRollouts, isFollowed } from "../delivery/stream/followed.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
 import { isLeftover } from "../delivery/stream/leftover-identity.ts";
-import { behindSubject, gitRepoSubject, pollingSubject } from "../news/news-identity.ts";
+import { behindSubject, gitRepoSubject, pollingSubject, bundlePrefix } from "../news/news-identity.ts";
 import { type StreamState, gitRepoNameOf } from "../delivery/stream/stream.ts";
 import { traitsOf } from "../destination/traits.ts";
 import { helmOpNameOf } from "../fleet/helm-op.ts";
@@ -80,12 +83,19 @@ function check(
     const isUnwanted = hadNoListener(stream);
     const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
     if (isUnwanted) withdrawWaiting(stream);
-    setFinalRule(ruleForDeletedGitRepo(state, stream), stream);
+    const rule = ruleForDeletedGitRepo(state, stream);
+    setFinalRule(rule && holdsApps(stream.identity) ? holdingRule(rule) : rule, stream);
+    if (!isUnwanted) endApps(state.delivery, { stream, rule, reason }, now);
     if (isNews) reportRemoved(state, stream, now);
+    if (isNews && rule !== null && stream.identity.subject.startsWith(bundlePrefix))
+      reportBundleGone(state.delivery, { stream, rule }, now);
     reportFailureGone(state.delivery, { stream, rule: stream.rule, isDeleted: true }, now);
   }
-  if (reason === "unreported")
-    reportFailureGone(state.delivery, { stream, rule: ruleOfLostTarget(state, stream, gitRepos), isStillDeployed: true }, now);
+  if (reason === "unreported") {
+    const rule = ruleOfLostTarget(state, stream, gitRepos);
+    reportFailureGone(state.delivery, { stream, rule, isStillDeployed: true }, now);
+    endApps(state.delivery, { stream, rule, reason }, now);
+  }
   if (reason !== null) orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
   // A GitRepo of this name exists again but is not judged yet. Keep the stream's pending marks and messages until then.
   else if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
@@ -110,6 +120,7 @@ export function orphanEmptyTarget(state: CoreState, vacancy: Vacancy, now: numbe
     // After a restart only this line gives the stream a rule for the rest of its queue.
     if (rule.order === "every") finishByRule(stream, rule);
     reportFailureGone(state.delivery, { stream, rule, isStillDeployed: reason === "unreported" }, now);
+    endApps(state.delivery, { stream, rule, reason }, now);
     orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
   }
 }
@@ -137,7 +148,9 @@ function wasDivided({ orphanedFor, rule: former }: StreamState, { rule, hasLostO
 function ruleOfLostTarget(state: CoreState, { identity, rule }: StreamState, gitRepos: readonly GitRepoRecord[]): Rule | null {
   const spec = state.notifications.known.get(keyOf(identity.notification))?.notification?.spec;
   if (spec === undefined || spec.suspend === true || identity.target === "") return null;
-  if (spec.targets?.some((it) => it.name === identity.target) === true) return null;
+  const rules = state.notifications.resolution.clusterRulesOf(identity.gitRepoNamespace);
+  const isTaken = rules.some((it) => isRuleOf(it, identity));
+  if (isTaken || spec.targets?.some((it) => it.name === identity.target) === true) return null;
   return rule ?? gitRepos.flatMap((it) => rulesOf(state, it)).find((it) => isRuleOf(it, { ...identity, target: "" })) ?? null;
 }
 
@@ -188,6 +201,7 @@ function hadNoListener(stream: StreamState): boolean {
 function asksAbout(rule: Rule, subject: string): boolean {
   if (subject === "") return true;
   if (isFollowed(subject)) return asksToFollow(rule, subject);
+  if (holdsApps({ subject })) return asksForApps(rule);
   if (subject === behindSubject) return asksForBehind(rule);
   if (subject === pollingSubject) return asksForPolling(rule);
   return subject === gitRepoSubject ? asksForGitRepos(rule) : asksForBundles(rule);

@@ -4,7 +4,7 @@ import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { gitValuesOf } from "./helm-values.ts";
 import { readMetadata } from "./metadata.ts";
 import { bundleVersionOf } from "./project-helm-op.ts";
-import { type RawObject, flagOf, nameOf, numberOf, objectOf } from "./raw-value.ts";
+import { type RawObject, flagOf, nameOf, numberOf, objectOf, textsOf } from "./raw-value.ts";
 import type { BundleRecord } from "./record.ts";
 import { sourceLabelsOf } from "./source-labels.ts";
 import { withheldOf } from "./withheld.ts";
@@ -34,6 +34,7 @@ export function projectBundle(
     ...(helmOpNameOf(gitRepoName) === null
       ? { commit: nameOf(metadata.labels["fleet.cattle.io/commit"]) }
       : bundleVersionOf(spec)),
+    ...writtenLabelsOf(metadata.labels),
     ...sourceLabelsOf(metadata.labels),
     ...contentOf?.(object),
     ...releaseOf(spec),
@@ -56,4 +57,13 @@ export function releaseOf(spec: RawObject): Pick<BundleRecord, "releaseName" | "
   const releaseName = plainName(objectOf(spec["helm"])["releaseName"]);
   const releaseNamespace = plainName(spec["namespace"] || spec["defaultNamespace"]);
   return { ...(releaseName !== "" && { releaseName }), ...(releaseNamespace !== "" && { releaseNamespace }) };
+}
+
+/** Each app's labels are stored, so that a filter can read them after its Bundle is deleted. */
+const labelsMax = 20;
+
+/** The labels of Fleet and Rancher are left out. One of them changes with every commit. */
+function writtenLabelsOf(labels: RawObject): Pick<BundleRecord, "labels"> {
+  const written = Object.entries(textsOf(labels)).filter(([name]) => !/(?:^|\.)cattle\.io\//.test(name));
+  return written.length === 0 ? {} : { labels: Object.fromEntries(written.slice(0, labelsMax)) };
 }

@@ -100,6 +100,8 @@ export interface BundleRecord {
   readonly commit: string | null;
   /** Set if a HelmOp's Bundle has a range in place of a version. */
   readonly awaitsVersion?: true;
+  /** The labels that people wrote, in its fleet.yaml or on its GitRepo. Absent if there are none. Untrusted. */
+  readonly labels?: Readonly<Record<string, string>>;
   /** See `source-labels.ts`. */
   readonly sourceLabels?: Readonly<Record<string, string>>;
   /** Absent if its files show none, or nobody has asked (`ProjectOptions.contentOf`). */

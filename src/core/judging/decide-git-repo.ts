@@ -1,3 +1,4 @@
+import { reportApps } from "../news/apps/report-apps.ts";
 import { reportBehind } from "../news/behind-news.ts";
 import { asksForBundles, forgetBundles, reportBundles } from "../news/bundle-news.ts";
 import type { CoreEffect } from "../state/core-effect.ts";
@@ -97,8 +98,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     const knowledge = knowledgeOf(state, { repo, branch, namespace, paths, rule }, now);
     const gate = gateTimeFor(state, { rule, rules, rollout });
     const pass = { rule, rollout, memory: kept, knowledge, judgement, view, gate, eachCluster };
-    const considered =
-      healthyForMsOf(rule) > 0 ? decideGate(state, pass, now) : considerConcerned(state, { ...pass, rules, division }, now);
+    const considered = passToStreams(state, { ...pass, rules, division }, now);
     kept = "";
     effects.push(...considered.effects);
     state.isReportDue ||= considered.isReportDue;
@@ -111,6 +111,16 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   // Everything due was just judged. Wake strictly later, or the loop would never rest.
   state.wakes.set(uid, Math.max(Math.min(wakeAtMs, news.wakeAtMs), now + 1));
   return [...effects, ...news.effects];
+}
+
+type Judged = Parameters<typeof decideGate>[1] & Parameters<typeof considerConcerned>[1];
+
+/** The apps come after the GitRepo's own stream, whose journal and ledger they read. */
+function passToStreams(state: CoreState, judged: Judged, now: number): ReturnType<typeof considerConcerned> {
+  if (healthyForMsOf(judged.rule) > 0) return decideGate(state, judged, now);
+  const { wakeAtMs, isReportDue, effects } = considerConcerned(state, judged, now);
+  const ofApps = reportApps(state.delivery, judged, now);
+  return { wakeAtMs: Math.min(wakeAtMs, ofApps.wakeAtMs), isReportDue, effects: [...effects, ...ofApps.effects] };
 }
 
 /** Histories come last, because they show what the gates have found. */

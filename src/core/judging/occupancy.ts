@@ -1,5 +1,6 @@
 import { isDeliveredOrLeftOut } from "../delivery/stream/journal.ts";
 import { identityOf, streamKey, type StreamState } from "../delivery/stream/stream.ts";
+import { asksOnlyForApps } from "../delivery/stream/told-apps.ts";
 import { traitsOf } from "../destination/traits.ts";
 import { keyOf } from "../fleet/record-key.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
@@ -20,7 +21,7 @@ import type { CoreState } from "../state/core-state.ts";
  * - unsettled: no cluster is seen, but Fleet is still working (bundles come and go with a commit). No message is queued or
  *   withdrawn meanwhile.
  *
- * If a commit takes the GitRepo off a target, a comment and a history first get that as a success on 0 clusters (`isRemoval`). For
+ * If a commit takes the GitRepo off a target, a comment, a history and a receiver of apps first get that as a success on 0 clusters (`isRemoval`). For
  * other destinations the target is vacant at once, because their success would read as a deployment.
  */
 export type Occupancy =
@@ -85,6 +86,10 @@ function failedOn(lost: readonly ClusterRecord[], rollout: Rollout): Occupancy {
 /** True from the commit that empties the target until the stream has told it, also if other commits come meanwhile. */
 function owesRemoval(stream: StreamState | undefined, { rule, division, rollout }: Occupant): boolean {
   const { keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
+  if (stream?.orphanedFor === "" && asksOnlyForApps(rule)) {
+    const hasApps = [...(stream.apps?.records.values() ?? [])].some((it) => it.isGone !== true);
+    return hasApps && hasLostBundles(rollout.target, stream, division);
+  }
   if (stream?.orphanedFor !== "" || !(keepsRow || keepsRollouts)) return false;
   const { runs, lastRun, turns } = stream.journal;
   if (runs === "" || lastRun?.bundles?.length !== 0)

@@ -44,14 +44,13 @@ export function composeNews(content: NewsContent, now: number): Message {
     ...(content.bundle !== undefined && { bundle: content.bundle }),
     rollout: {
       key: content.key ?? { gitRepoUid: gitRepo.uid, commit: "", generation: 0, forceSyncGeneration: 0 },
-      phase:
-        content.event === "GitRepoRemoved"
-          ? "removed"
-          : hasFailed
-            ? "failed"
-            : content.event === "BundleDeployed"
-              ? "ready"
-              : "deploying",
+      phase: content.event.endsWith("Removed")
+        ? "removed"
+        : hasFailed
+          ? "failed"
+          : content.event === "BundleDeployed"
+            ? "ready"
+            : "deploying",
       applied: content.bundle !== undefined,
       confirming: false,
       changed: content.bundle !== undefined,

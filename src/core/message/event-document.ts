@@ -2,6 +2,7 @@ import { parseRepository, projectOf } from "../git/parse-repository.ts";
 import type { BundleChange, Changes } from "../rollout/bundle-changes.ts";
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../template/event-data.ts";
+import { appData } from "./app-news.ts";
 import { briefOf } from "./brief.ts";
 import type { Message, MessageGitRepo } from "./message.ts";
 import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
@@ -18,6 +19,7 @@ export function eventDocument(message: Message, installation = message.installat
   const pullRequestsPending = message.pullRequestsPending === true;
   return {
     ...sent,
+    ...appData(message.appNews),
     installation,
     pullRequestsPending,
     gitRepo: { ...sent.gitRepo, project, annotations: openRecord(annotations) },
@@ -96,6 +98,7 @@ export function sentDocument(message: Message): EventData {
       author: it.author ?? "",
     })),
     ...(message.pullRequestsPending && { pullRequestsPending: true }),
+    ...(message.appNews && appData(message.appNews)),
   };
 }
 

@@ -38,3 +38,8 @@ export function namesText(names: readonly string[] | undefined): string | undefi
 export function sharedWithText(sharedWith: string | undefined): string {
   return sharedWith === undefined ? "" : ` (in one rollout with ${sharedWith})`;
 }
+
+/** The message's pull requests, without those of other apps than it names. */
+export function ownPullRequests({ pullRequests, apps }: Message): readonly NamedPullRequest[] {
+  return pullRequests.filter((it) => apps?.landings?.includes(it.number) !== false);
+}

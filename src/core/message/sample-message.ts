@@ -1,6 +1,8 @@
 import type { EventType } from "../notification/rule.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { ClusterCounts } from "../rollout/rollout.ts";
+import { type AppEvent, isAppEvent } from "../template/event-types.ts";
+import { alertKeyOf } from "./app-news.ts";
 import type { Message, MessageRollout } from "./message.ts";
 
 const commit = "4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f";
@@ -61,6 +63,7 @@ export interface SampleChanges extends Partial<Omit<Message, "rollout">> {
  * GitRepo is named.
  */
 export function sampleMessage(event: EventType, changes: SampleChanges = {}): Message {
+  if (isAppEvent(event)) return sampleOfApp(event, changes);
   const { rollout: rolloutChanges = {}, ...messageChanges } = changes;
   const sampled = { ...sampleRollout(event), ...(withChanges.has(event) && { changes: sampleChanges }) };
   const isOfRollout = withChanges.has(event) || event === "GitRepoDeploying" || event === "GitRepoRolledBack";
@@ -123,7 +126,35 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}): Me
   };
 }
 
-function sampleRollout(event: EventType): MessageRollout {
+/** The events of a GitRepo whose rollouts look like those of these events. */
+const likeEvents = {
+  AppDeploying: "GitRepoDeploying",
+  AppWaiting: "GitRepoWaiting",
+  AppDeployed: "GitRepoReady",
+  AppRolledBack: "GitRepoReady",
+  AppFailed: "GitRepoFailed",
+  AppRecovered: "GitRepoReady",
+  AppRemoved: "GitRepoRemoved",
+} as const satisfies Record<AppEvent, EventType>;
+
+function sampleOfApp(event: AppEvent, changes: SampleChanges): Message {
+  const like = sampleMessage(likeEvents[event], changes);
+  const { gitRepo, target } = like;
+  const app = { bundle: "shop-web", name: "web", namespace: "shop", labels: { team: "shop" } };
+  const alertKey = alertKeyOf({ gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, target }, app.bundle);
+  return {
+    ...like,
+    event,
+    apps: like.apps ?? { commit, listed: [{ name: app.name }] },
+    appNews: { alertKey, listed: [app], count: 1, pushes: [], ...(event === "AppRemoved" && { removal: "uninstalled" }) },
+    ...((event === "AppRecovered" || event === "AppRemoved") && { endsFailure: true }),
+    ...(event === "AppRolledBack" && { commit: olderCommit, previousCommit: commit, rolledBackFrom: commit, relation: "behind" }),
+    ...changes,
+    rollout: like.rollout,
+  };
+}
+
+function sampleRollout(event: Exclude<EventType, AppEvent>): MessageRollout {
   const rollout: MessageRollout = {
     key: { gitRepoUid: "5c6f0f4e-8f6e-4a55-9d6e-0d2f4f0b7c11", commit, generation: 3, forceSyncGeneration: 0 },
     phase: "ready",
@@ -156,6 +187,7 @@ function sampleRollout(event: EventType): MessageRollout {
     }
     case "BundleFailed":
       return { ...rollout, phase: "failed", failure };
+    case "BundleRemoved":
     case "GitRepoRemoved":
       return { ...rollout, phase: "removed" };
     case "GitRepoFailed":

@@ -2,6 +2,7 @@ import { followedBranch } from "../fleet/followed-branch.ts";
 import { rewordForHelmOp, sourceKindOf } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
+import { isAppEvent } from "../template/event-types.ts";
 import { oneLine } from "../template/one-line.ts";
 import { errorLine } from "./error-text.ts";
 import { degradedSentence, failureSentence } from "./failure-sentence.ts";
@@ -10,6 +11,7 @@ import { shortSha } from "./names.ts";
 import { countReady, offlineText, progress } from "./progress.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
+import { appsInStage, statementOf, verdictIn } from "./verdict.ts";
 
 /**
  * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`. A named target is added in
@@ -35,10 +37,11 @@ function subject({ gitRepo, cluster, target }: Message): string {
 }
 
 function happened(message: Message): Sentence {
-  const { rollout } = message;
+  const { rollout, event } = message;
+  if (isAppEvent(event)) return happenedToApps(message);
   const { ready, total } = rollout.clusters;
   const commit = shortSha(message.commit);
-  switch (message.event) {
+  switch (event) {
     case "GitRepoAdded":
       return { opening: `${sourceKindOf(message.gitRepo.name)} added` };
     case "GitRepoRemoved":
@@ -61,6 +64,8 @@ function happened(message: Message): Sentence {
       return { opening: `bundle ${bundleOn(message)} runs ${commit}` };
     case "BundleFailed":
       return { opening: `bundle ${bundleOn(message)} failed`, ...reasonOf(message) };
+    case "BundleRemoved":
+      return { opening: `bundle ${bundleOn(message)} ${message.endsFailure === true ? "no longer fails: it " : ""}is gone` };
     case "BundleDrifted":
       return { opening: `bundle ${bundleOn(message)} was modified`, ...reasonOf(message) };
     case "ClusterOffline":
@@ -84,6 +89,14 @@ function happened(message: Message): Sentence {
         opening: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${offlineText(rollout)}`,
       };
   }
+}
+
+/** The headline for a chat, without its icon, and the cause. */
+function happenedToApps(message: Message): Sentence {
+  const verdict = verdictIn(message);
+  if (verdict === undefined) throw new Error(`${message.event} has no verdict`);
+  const opening = statementOf(message, { ...verdict, ...appsInStage(message) }) + (verdict.rest ?? "");
+  return { opening, ...(verdict.cause && asReason(message, verdict.cause)) };
 }
 
 function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string {

@@ -44,8 +44,10 @@ export function mayBegin({ per }: FollowUp, message: Message): boolean {
  */
 export function threadAfter(config: Following, message: Message, remembered: Remembered): Thread | null {
   const { per } = config.followUp;
-  const isUnderWay = message.event === "GitRepoDeploying" || message.event === "GitRepoWaiting";
-  if (per === "failure" && !isUnderWay && !isFailure(message)) return null;
+  const isUnderWay = ["GitRepoDeploying", "GitRepoWaiting", "AppDeploying", "AppWaiting"].includes(message.event);
+  // The failure of several apps goes on after some of them have recovered.
+  const isOver = message.appNews === undefined ? !isUnderWay && !isFailure(message) : message.endsFailure === true;
+  if (per === "failure" && isOver) return null;
   const commit = per === "failure" || isUnderWay ? "" : runningCommitOf(message);
   return { place: placeOf(config), per, commit, remembered };
 }

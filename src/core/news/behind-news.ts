@@ -1,5 +1,5 @@
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
-import { type ReceiverPosition, isAttemptAt, positionAfter, possiblePositions } from "../delivery/stream/receiver-position.ts";
+import { type ReceiverPosition, isAttemptAt } from "../delivery/stream/receiver-position.ts";
 import { type StreamIdentity, streamKey } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
@@ -15,7 +15,7 @@ import { noteBehind } from "../rollout/track.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { explainedByPollingMs, shouldFollowBranch, watchHead } from "./branch-watch.ts";
 import { behindIdentity } from "./news-identity.ts";
-import { reportOrRemember } from "./news.ts";
+import { reportOrRemember, lastTold } from "./news.ts";
 
 interface Subject {
   readonly gitRepo: GitRepoRecord;
@@ -65,9 +65,7 @@ function listenerOf({ delivery }: CoreState, rule: Rule, gitRepo: GitRepoRecord)
   const identity = behindIdentity(rule, gitRepo);
   const stream = delivery.streams.get(streamKey(identity));
   if (stream?.gitRepoUid !== gitRepo.uid) return { rule, identity, isKnown: stream !== undefined, told: null };
-  const last = stream.queue.at(-1);
-  const told = last === undefined ? (possiblePositions(stream).at(-1) ?? null) : positionAfter(last);
-  return { rule, identity, isKnown: true, told };
+  return { rule, identity, isKnown: true, told: lastTold(stream) };
 }
 
 /** The time from which another head is news; Infinity if no other head is known. */

@@ -1,10 +1,11 @@
 import type { CoreState } from "../state/core-state.ts";
-import { takeRule, reportNews } from "./news.ts";
+import { reportBundleGone } from "./failure-gone.ts";
+import { takeRule, reportNews, lastTold } from "./news.ts";
 import { bundleIdentity, bundlePrefix } from "./news-identity.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { orphan } from "../delivery/deciding/orphan.ts";
 import { closeStream } from "../delivery/stream/state.ts";
-import { type ReportingRule, identityOf, streamKey } from "../delivery/stream/stream.ts";
+import { type ReportingRule, identityOf, streamKey, type StreamState } from "../delivery/stream/stream.ts";
 import { attemptOf, possiblePositions } from "../delivery/stream/receiver-position.ts";
 import { withdraw } from "../delivery/deciding/withdraw.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
@@ -84,7 +85,9 @@ function reportBundle(
   const isKnown = state.delivery.streams.has(key);
   if (!isKnown && !isNews) return [];
   if (!isKnown && reported.open.size >= limits.newsStreamsMax) return "full";
-  const message = bundle.state === "open" ? null : messageOf({ rule, division, bundle, event: eventOf[bundle.state] }, now);
+  const current = bundle.state === "open" ? null : messageOf({ rule, division, bundle, event: eventOf[bundle.state] }, now);
+  const message =
+    current && !bundle.hasMoved && bundle.state !== "deployed" ? asTold(current, state.delivery.streams.get(key)) : current;
   const { isOpen, effects } = reportNews(state.delivery, { identity, rule, message, isQuiet: bundle.state === "deployed" }, now);
   if (bundle.state === "deployed") {
     reported.deployed.add(uid);
@@ -95,6 +98,12 @@ function reportBundle(
     present.add(key);
   } else reported.open.delete(key);
   return effects;
+}
+
+/** Trouble that was told keeps its commit, so that a commit which leaves the bundle alone is no news. */
+function asTold(message: Message, stream: StreamState | undefined): Message {
+  const told = stream?.gitRepoUid === message.gitRepo.uid ? lastTold(stream) : null;
+  return told?.event === message.event ? { ...message, commit: told.commit } : message;
 }
 
 /**
@@ -112,6 +121,12 @@ function leaveOthers(
     if (present.has(key)) continue;
     const stream = state.delivery.streams.get(key);
     if (stream?.front.phase === "sending") continue;
+    const removal = stream && reportBundleGone(state.delivery, { stream, rule }, now);
+    if (removal !== undefined) {
+      effects.push(...removal.effects);
+      if (!removal.isOpen) reported.open.delete(key);
+      continue;
+    }
     if (stream !== undefined && rule.order === "every" && stream.queue.length > 0) {
       // After a restart the stream has no rule yet.
       takeRule(state.delivery, { stream, rule }, now);

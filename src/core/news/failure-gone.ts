@@ -1,6 +1,7 @@
 import { closingMessage } from "../delivery/deciding/orphan.ts";
 import { meansUnsettled } from "../delivery/stream/event-meaning.ts";
 import { possiblePositions } from "../delivery/stream/receiver-position.ts";
+import { composeNews } from "../message/compose-news.ts";
 import { isLivingMessage } from "../message/webhook-thread.ts";
 import { enqueue } from "../delivery/stream/queue.ts";
 import { receivedBy } from "../delivery/stream/received.ts";
@@ -11,6 +12,8 @@ import type { Rule } from "../notification/rule.ts";
 import { isOnHost } from "../destination/kinds.ts";
 import { finishByRule } from "../delivery/stream/attachment.ts";
 import { isHistory } from "../notification/resolving/context-conflicts.ts";
+import { bundlePrefix } from "./news-identity.ts";
+import { lastTold, reportNews } from "./news.ts";
 
 interface Gone {
   readonly stream: StreamState;
@@ -60,4 +63,33 @@ export function reportFailureGone(
 export function showsRollout(stream: StreamState, rule: Rule): boolean {
   const last = stream.queue.at(-1) ?? possiblePositions(stream).at(-1);
   return isLivingMessage(rule.config) && last !== undefined && meansUnsettled(last.event);
+}
+
+/** Ends the failure or drift of a bundle that has left its cluster; undefined if there is none, or the rule does not ask for its end. */
+export function reportBundleGone(
+  state: DeliveryState,
+  { stream, rule }: { stream: StreamState; rule: Rule },
+  now: number,
+): ReturnType<typeof reportNews> | undefined {
+  const { identity, gitRepoUid: uid, repo, shownCluster } = stream;
+  const told = lastTold(stream);
+  const isOwed = told?.event === "BundleRemoved" || receivedBy(stream, rule).hasOpenFailure;
+  if (!isOwed || !mayAskFor(rule, { type: "BundleRemoved", endsFailure: true })) return undefined;
+  const { gitRepoNamespace: namespace, gitRepoName: name, target, subject } = identity;
+  const [bundleName = "", clusterNamespace = "", clusterName = ""] = subject.slice(bundlePrefix.length).split("/");
+  const message = composeNews(
+    {
+      event: "BundleRemoved",
+      target,
+      gitRepo: { uid, namespace, name, repo, branch: "", revision: "" },
+      key: { gitRepoUid: uid, commit: told?.commit ?? "", generation: 0, forceSyncGeneration: 0 },
+      startedMs: now,
+      cluster: { namespace: clusterNamespace, name: shownCluster ?? clusterName },
+      bundle: { namespace, name: bundleName },
+      failure: "",
+    },
+    now,
+  );
+  // `when` has let the failure through. It is not asked about the GitRepo again, whose labels may be gone with it.
+  return reportNews(state, { identity, rule: { ...rule, when: null }, message, isQuiet: true }, now);
 }

@@ -70,7 +70,7 @@ export function reportOrRemember(state: DeliveryState, news: News, now: number):
 }
 
 /** Records an error of `when`. One for each destination and namespace is enough to show the user the problem. */
-function noteUndecided(
+export function noteUndecided(
   state: DeliveryState,
   { identity, rule, message, error }: CertainNews & { error: string },
 ): DeliveryEffect[] {
@@ -133,4 +133,10 @@ function settle(
   const isOpen = stream.queue.length > 0 || !isQuiet;
   if (!isOpen) closeStream(state, stream, now);
   return { isOpen, effects };
+}
+
+/** The last news that the receiver has, may have, or is about to get; null if there is none. */
+export function lastTold(stream: StreamState): ReceiverPosition | null {
+  const last = stream.queue.at(-1);
+  return last === undefined ? (possiblePositions(stream).at(-1) ?? null) : positionAfter(last);
 }

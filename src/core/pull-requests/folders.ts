@@ -73,3 +73,21 @@ export function isUndeployed(folder: string): boolean {
 export function withParents(path: string): readonly string[] {
   return path.split("/").map((_, index, names) => names.slice(0, index + 1).join("/"));
 }
+
+export interface MovedFolder {
+  readonly from: string;
+  readonly to: string;
+}
+
+const movedFoldersMax = 10;
+
+/** The folders whose files went from inside the GitRepo's folders to outside, the outermost first. undefined if there are none. */
+export function movedOutOf(files: readonly ChangedFile[] | null, placeOf: Placing): readonly MovedFolder[] | undefined {
+  const isInside = (path: string) => placeOf({ path, oldPath: path }) === "inside";
+  const folderOf = (path: string) => withParents(path).at(-2) ?? ".";
+  const left = (files ?? []).filter((it) => it.path !== it.oldPath && isInside(it.oldPath) && !isInside(it.path));
+  const moves = [...new Map(left.map((it) => [folderOf(it.oldPath), folderOf(it.path)]))].map(([from, to]) => ({ from, to }));
+  return moves.length === 0
+    ? undefined
+    : moves.sort((one, other) => one.from.length - other.from.length).slice(0, movedFoldersMax);
+}

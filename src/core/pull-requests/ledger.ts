@@ -2,7 +2,7 @@ import type { PullRequest } from "../git/relation.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { NamedApps } from "../rollout/named-apps.ts";
 import type { BundleFacts, Remedy } from "../rollout/rollout.ts";
-import { type FilePlace, mayConcern } from "./folders.ts";
+import { type FilePlace, mayConcern, type MovedFolder } from "./folders.ts";
 import type { Trace } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
 
@@ -70,6 +70,8 @@ export interface Entry extends Trace {
   readonly impact?: "own" | "none" | undefined;
   /** The folders of its files, for as long as `bundles` may still change. */
   readonly folders?: readonly string[] | undefined;
+  /** The first few folders whose files it moved out of the GitRepo's own folders, and where they went. */
+  readonly movedOut?: readonly MovedFolder[] | undefined;
   /** The bundles that it changed on the target. Absent if it counts for all, as in a GitRepo of one bundle. */
   readonly bundles?: readonly string[] | undefined;
   /** Set if the change of its bundles may be that of another landing alone. */

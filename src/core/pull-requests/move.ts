@@ -1,5 +1,5 @@
 import { type Landing, type LandingsBetween, withCarried } from "../git/landing.ts";
-import { type FilePlace, type Placing, foldersOf, mayConcern, nearest } from "./folders.ts";
+import { type FilePlace, type Placing, foldersOf, mayConcern, nearest, movedOutOf } from "./folders.ts";
 import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts";
 import {
   type Diff,
@@ -138,10 +138,12 @@ class Moving {
   /** A landing that returns keeps its word until the next is given. One that restores lines which have failed shares that failure. */
   #enter(landing: Landing, { carrier, restoresFailure }: { carrier: string | undefined; restoresFailure: boolean }): void {
     const entry = this.#entryOf(landing, { isCarried: carrier !== undefined });
+    const movedOut = movedOutOf(landing.files, this.#reading.place);
     const fresh: Entry = {
       ...entry,
       ...(landing.pullRequest?.isCopy ? { copiedAs: carrier } : { carrier }),
       folders: foldersOf(landing.files, this.#reading.place),
+      ...(movedOut && { movedOut }),
       ...(restoresFailure && { state: { ...entry.state, hasFailed: true } }),
     };
     const known = this.entries.get(idOf(fresh));

@@ -19,6 +19,8 @@ export interface BundleState {
   readonly deployment: BundleDeploymentRecord;
   readonly state: "deployed" | "failed" | "drifted" | "open";
   readonly isNew: boolean;
+  /** True if the rollout gave it other content or options. */
+  readonly hasMoved: boolean;
   /** Fleet's message, or "". Untrusted. */
   readonly message: string;
 }
@@ -46,7 +48,7 @@ export function bundleStates(
     const isCorrected = correcting.has(deployment.bundleName);
     const state = stateOf({ deployment, assignment, scope }, { isSettled, isCorrected, alarm });
     const message = healthMessage(health);
-    states.get(scope.target)?.push({ deployment, state, isNew: hasMoved || hasWorked, message });
+    states.get(scope.target)?.push({ deployment, state, isNew: hasMoved || hasWorked, hasMoved, message });
   }
   return { states, wakeAtMs: alarm.nextMs };
 }

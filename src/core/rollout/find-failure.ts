@@ -40,7 +40,7 @@ function failedJob(scope: Scope, { ofRollout }: Findings, alarm: Alarm): Failure
   return jobFailure(scope, failed);
 }
 
-function clusterFailure(scope: Scope, tally: Tally): Failure | null {
+export function clusterFailure(scope: Scope, tally: Pick<Tally, "failing" | "judged" | "change">): Failure | null {
   const { failing } = tally;
   const own = failing.filter((it) => it.standingSinceMs === Infinity);
   const ordered = [...own, ...failing.filter((it) => it.standingSinceMs !== Infinity)];
@@ -57,7 +57,7 @@ function clusterFailure(scope: Scope, tally: Tally): Failure | null {
       bundle: deployment.bundleName,
       message: healthMessage({
         ...health,
-        message: own?.message ?? health.message,
+        message: own === null || own.code === "ClusterCommit" ? health.message : own.message,
         brokenMs: Math.min(health.brokenMs, standingSinceMs),
       }),
     }));

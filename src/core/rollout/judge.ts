@@ -64,8 +64,8 @@ export function judgeTargets(division: Division, now: number): ReadonlyMap<strin
         alarm.passed(wakeAtMs);
         return rollout;
       };
-      const { phase } = judgement.rollout;
-      const targetBundles = targetBundlesOf(tally.ofAllScopes[index] ?? [], { ...whole, phase, judgeAlone });
+
+      const targetBundles = targetBundlesOf(tally.ofAllScopes[index] ?? [], { ...whole, rollout: judgement.rollout, judgeAlone });
       const rollout = withOwnVersion({ ...judgement.rollout, targetBundles }, tally, division);
       return [scope.target, { ...judgement, rollout, wakeAtMs: alarm.nextMs }];
     }),

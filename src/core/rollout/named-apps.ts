@@ -2,7 +2,7 @@ import { shortNaming } from "../fleet/bundle-name.ts";
 import { shortImageName, type Version } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import type { BundleChange, Changes } from "./bundle-changes.ts";
-import type { BundleFacts, ClusterCounts, Rollout } from "./rollout.ts";
+import type { BundleFacts, ClusterCounts, Rollout, TargetBundle } from "./rollout.ts";
 
 /** The apps that a first line names. All texts are untrusted. */
 export interface NamedApps {
@@ -17,7 +17,9 @@ export interface NamedApps {
   /** Set if the target has one cluster. */
   readonly cluster?: string | undefined;
   /** Only in a message about some of several bundles, whose rollout counts the clusters of all. */
-  readonly counts?: Pick<ClusterCounts, "ready" | "total"> | undefined;
+  readonly counts?: (Pick<ClusterCounts, "ready" | "total"> & { readonly failed?: number | undefined }) | undefined;
+  /** Only in a message about the failure of some of several bundles: the message's landings that changed them. 0 is its commit. */
+  readonly landings?: readonly number[] | undefined;
   /** Only in a message: set if Fleet's ids have changed, but no file that the target's clusters read. */
   readonly isUnchanged?: true | undefined;
 }
@@ -47,19 +49,33 @@ interface Naming {
 }
 
 /** As on the board, a GitRepo is one app if it has one bundle or the label of an app. Otherwise each bundle is one. */
-export function namedApps({ rollout, bundles, count, changes, labels, versionsOf }: Naming): NamedApps {
+function isOneAppWith(bundles: readonly string[], { rollout, labels }: Pick<Naming, "rollout" | "labels">): boolean {
+  return labels?.app !== undefined || new Set([...(rollout.targetBundles?.byName.keys() ?? []), ...bundles]).size <= 1;
+}
+
+/** Returns a function that gives the name of a bundle's app. `bundles` are those that will be asked for, if some of them may be gone. */
+export function appNaming(naming: Pick<Naming, "rollout" | "labels" | "bundles">): (bundle: string) => string {
+  const { gitRepo, targetBundles } = naming.rollout;
+  if (isOneAppWith(naming.bundles, naming)) return () => naming.labels?.app ?? gitRepo.name;
+  const shortNameOf = shortNaming(gitRepo);
+  let holders: ReadonlyMap<string, readonly TargetBundle[]> | undefined;
+  return (bundle) => {
+    const release = targetBundles?.byName.get(bundle)?.record.releaseName;
+    if (release === undefined) return shortNameOf(bundle);
+    holders ??= Map.groupBy(targetBundles?.byName.values() ?? [], (it) => it.record.releaseName ?? shortNameOf(it.facts.name));
+    return holders.get(release)?.length === 1 ? release : shortNameOf(bundle);
+  };
+}
+
+export function namedApps(naming: Naming): NamedApps {
+  const { rollout, bundles, count, changes, labels, versionsOf } = naming;
   const { gitRepo, targetBundles, key } = rollout;
   const all = [...(targetBundles?.byName.values() ?? [])];
   const moved = [...(changes?.changed ?? []), ...(changes?.added ?? [])];
-  const isOneApp = labels?.app !== undefined || new Set([...all.map((it) => it.facts.name), ...bundles]).size <= 1;
-  const shortNameOf = shortNaming(gitRepo);
+  const isOneApp = isOneAppWith(bundles, naming);
+  const nameOf = appNaming(naming);
   const ofBundle = (bundle: string): NamedApp => {
-    const found = targetBundles?.byName.get(bundle);
-    const release = found?.record.releaseName;
-    const isTaken =
-      release !== undefined &&
-      all.some((it) => it !== found && (it.record.releaseName ?? shortNameOf(it.facts.name)) === release);
-    const name = (isTaken ? undefined : release) ?? shortNameOf(bundle);
+    const [found, name] = [targetBundles?.byName.get(bundle), nameOf(bundle)];
     if (found === undefined || (found.isKnown && !found.isOnTarget)) return { name, isRemoved: true };
     const own = moved.filter((it) => it.name === bundle);
     return withVersion(name, found.isKnown ? versionsOf(found.facts) : [], own);

@@ -179,6 +179,10 @@ export interface BundleOnCluster {
   readonly variant: string;
   readonly stagedDeploymentId: string;
   readonly resourceCount: number;
+  /** Since when it runs well there, whichever commit its label names; Infinity if it does not. */
+  readonly okMs: number;
+  /** What its agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
+  readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
 }
 
 export interface TargetBundle {
@@ -191,6 +195,12 @@ export interface TargetBundle {
   readonly phase: RolloutPhase;
   /** The verdict on it alone. Set if it is one of several, and some cluster does not run it well. */
   readonly alone?: Rollout | undefined;
+  /**
+   * Its own failure, from the end of its grace period. Unlike `alone`, this also shows while Fleet applies another commit, or cannot.
+   */
+  readonly failed?: Rollout | undefined;
+  /** The commit whose change of it has not run yet, or has run only in this rollout; "" if there is none. */
+  readonly changedBy: string;
   readonly trouble?: BundleTrouble | undefined;
   readonly clusterCount: number;
   /** The list is made on request, because most passes do not need it. */

@@ -61,7 +61,10 @@ function isWithheldBy({ waitsFor, deployment }: JudgedDeployment, failedBundles:
  * Clears a commit that changed nothing of trouble that began after it arrived. A commit that changed anything is not cleared,
  * because one bundle can break another. Nor is one that stands in for a change that has not run yet. Drift has words of its own.
  */
-export function laterFailure({ failing, judged, change }: Tally, memory: RolloutMemory): Standing {
+export function laterFailure(
+  { failing, judged, change }: Pick<Tally, "failing" | "judged" | "change">,
+  memory: RolloutMemory,
+): Standing {
   if (change !== "none" || judged.some((it) => it.labelledMs === Infinity)) return {};
   const later = failing.filter((it) => it.standingSinceMs === Infinity);
   if (later.some((it) => it.changedBy !== "") || later.every((it) => it.assignment.health.code === "Modified")) return {};

@@ -54,7 +54,7 @@ export function tallyClusters(
   const ofAllScopes = explained.map((it) => it.judged);
   const emptied = new Set([...memory.removed.clusters.values()].map((it) => claimOn(it)?.target));
   return explained.map(({ scope, alarm, judged: all, movedMs }) => {
-    const failing = failingOf(all, { scope, alarm });
+    const failing = failingOf(all.filter(isLabelled), { scope, alarm });
     const lacking = missingDeployments.judge(scope.target);
     const counts = countClusters([...lacking, ...all], new Set(failing));
     const judged = leaveOutOffline(all, counts, scope);
@@ -113,8 +113,8 @@ function someOfEachCode(judged: readonly Judged[]): readonly Judged[] {
 const notStartingMs = 30_000;
 
 /** Once one cluster has failed, every cluster that shows an error counts: a webhook is not corrected a second later. */
-function failingOf(judged: readonly JudgedDeployment[], { scope, alarm }: Counted): readonly JudgedDeployment[] {
-  const failed = judged.filter((it) => it.verdict.status === "failed").filter(isLabelled);
+export function failingOf(judged: readonly JudgedDeployment[], { scope, alarm }: Counted): readonly JudgedDeployment[] {
+  const failed = judged.filter((it) => it.verdict.status === "failed");
   if (failed.length === 0) return [];
   const isUnready = (it: JudgedDeployment) => it.assignment.health.code === "NotReady";
   const unready = new Set(failed.filter(isUnready).map((it) => it.deployment.bundleName));
@@ -125,7 +125,6 @@ function failingOf(judged: readonly JudgedDeployment[], { scope, alarm }: Counte
   const isLeftAlone = (it: JudgedDeployment) => it.standingSinceMs !== Infinity && it.changedBy !== scope.memory.key?.commit;
   const isOnlyStanding = failed.every(isLeftAlone);
   const alike = judged
-    .filter(isLabelled)
     .filter((it) => it.verdict.status === "updating" && (!isOnlyStanding || isLeftAlone(it)))
     .filter((it) => it.verdict.showsError || failsAlike(it));
   return [...failed, ...alike].sort(

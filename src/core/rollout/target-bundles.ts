@@ -2,12 +2,13 @@ import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { BundleRecord } from "../fleet/record.ts";
 import type { Alarm } from "./alarm.ts";
 import { factsOf } from "./bundle-facts.ts";
+import { bundleFailure } from "./bundle-failure.ts";
 import { troubleOf } from "./bundle-trouble.ts";
 import { countClusters } from "./count-clusters.ts";
 import type { Findings } from "./find-reasons.ts";
 import { type JudgedDeployment, hasFormerIds, isLabelled, okMsOf } from "./judged.ts";
 import { reasonCodes } from "./reason-codes.ts";
-import type { BundleOnCluster, Rollout, RolloutPhase, TargetBundle, TargetBundles } from "./rollout.ts";
+import type { BundleOnCluster, Rollout, TargetBundle, TargetBundles } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 import type { Tally } from "./tally-clusters.ts";
 import { bringsChange } from "./whose-change.ts";
@@ -18,14 +19,15 @@ interface Whole {
   readonly alarm: Alarm;
   readonly tally: Tally;
   readonly findings: Findings;
-  readonly phase: RolloutPhase;
+  readonly rollout: Rollout;
   /** Judges the target as if the GitRepo had only this bundle. */
   readonly judgeAlone: (bundle: BundleRecord) => Rollout | undefined;
 }
 
 /** Sums up a target's BundleDeployments by bundle. `judged` has all of them, also those that `maxOffline` leaves out. */
 export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whole): TargetBundles {
-  const { scope, alarm, findings, phase } = whole;
+  const { scope, alarm, findings, rollout } = whole;
+  const { phase } = rollout;
   const { view, memory, timing } = scope;
   const present = [...view.bundles.values()].filter((it) => !it.deleting);
   const names = new Set(present.map((it) => it.name));
@@ -42,9 +44,13 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     const isKnown =
       made === null || (isWritten && (made.get(record.name) ?? 0) === record.desiredReady && isPassedOn(record, own, scope));
     const isApart = made !== null && present.length > 1 && isWritten;
+    const verdict = isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase };
+    const alone = present.length === 1 ? rollout : verdict.alone;
     return {
       ...factsOf(record, own, { isKnown }),
-      ...(isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase }),
+      ...verdict,
+      failed: made === null ? undefined : bundleFailure({ own, alone: isWritten ? alone : undefined }, whole),
+      changedBy: own.find((it) => it.changedBy !== "")?.changedBy ?? "",
       record,
       isKnown,
       isOnTarget: own.length > 0,
@@ -99,9 +105,13 @@ function countsByBundle({ ofAllScopes }: Tally): ReadonlyMap<string, number> {
   return counts;
 }
 
-function onCluster({ cluster: name, deployment, verdict }: JudgedDeployment): BundleOnCluster {
+function onCluster({ cluster: name, deployment, verdict, assignment }: JudgedDeployment): BundleOnCluster {
   const { variant = "", stagedDeploymentId, resourceCount = 0 } = deployment;
-  return { name, key: clusterKeyOf(deployment), status: verdict.status, variant, stagedDeploymentId, resourceCount };
+  const { status, okMs, showsError } = verdict;
+  const { code } = assignment.health;
+  const shown = code === "NotReady" || code === "Modified" ? code : showsError ? "error" : undefined;
+  const symptom = status === "updating" || status === "failed" ? shown : undefined;
+  return { name, key: clusterKeyOf(deployment), status, variant, stagedDeploymentId, resourceCount, okMs, symptom };
 }
 
 /** True once Fleet has written every Bundle of the commit, and made all their BundleDeployments. */

@@ -8,7 +8,8 @@ export const briefSchema = z
       .describe(
         "The verdict: `✅ shop 2.4.0 → 2.4.1 is deployed to prod`. For an event that is not about a rollout, the summary",
       ),
-    cause: z.string().describe('Why the rollout fails or waits; else ""'),
+    cause: z.string().describe('Why it fails, waits or was uninstalled; else ""'),
+    names: z.string().describe('The apps of an App event, if the headline has no room for all; else ""'),
     links: z
       .array(
         z.strictObject({
@@ -22,7 +23,7 @@ export const briefSchema = z
       ),
     text: z
       .string()
-      .describe("The headline, the cause, and the titles with their authors in one line, for a phone's notification"),
+      .describe("The headline, the cause, the names, and the titles with their authors in one line, for a phone's notification"),
     apps: z
       .array(
         z.strictObject({

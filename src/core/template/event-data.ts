@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { appDataSchema } from "./app-data.ts";
 import { briefSchema } from "./brief-data.ts";
 import { changesSchema } from "./changes-data.ts";
 import { eventTypes } from "./event-types.ts";
@@ -96,7 +97,7 @@ const pullRequest = z.strictObject({
 const pullRequestsPending = z
   .boolean()
   .describe(
-    "True if the git host has not named the pull requests yet. A later GitRepoReady lists them. format: event sends it only if it is true",
+    "True if the git host has not named the pull requests yet. A later GitRepoReady lists them; an App event does not come again. format: event sends it only if it is true",
   );
 
 const installation = z.string().describe('The name of the installation that reports (SIGNALMAN_NAME); "" if it has none');
@@ -158,7 +159,7 @@ export const eventDataSchema = z.strictObject({
     .describe('For events about the older commit during a rollback, the newer commit that was rolled back; else ""'),
   endsFailure: z
     .boolean()
-    .describe("True if a failure is over: the commit recovered, another commit runs, or the failing GitRepo or target is gone"),
+    .describe("True if a failure is over: the commit recovered, another commit runs, or what failed is gone"),
   rollout,
   target: z
     .strictObject({ name: z.string().describe('The target\'s name; "" for the clusters that match no target') })
@@ -175,11 +176,13 @@ export const eventDataSchema = z.strictObject({
     .array(pullRequest)
     .describe("The pull requests that came in with the rollout (or went away with a rollback); at most 100"),
   pullRequestsPending: pullRequestsPending.optional(),
+  ...appDataSchema.partial().shape,
 });
 export type EventData = z.infer<typeof eventDataSchema>;
 
 /** The data that templates and CEL read: the event plus the annotations, which are sent only if a template names them. */
 export const seenDataSchema = eventDataSchema.extend({
+  ...appDataSchema.shape,
   installation,
   pullRequestsPending,
   gitRepo: eventDataSchema.shape.gitRepo

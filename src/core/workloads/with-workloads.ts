@@ -32,7 +32,8 @@ export function withWorkloads(
     const troubles = troublesOf({ bundle, own, rollout }, sampling);
     const running = reads.access.covers && runningImagesOf({ bundle, own, stored: storedByName.get(name) ?? [] }, sampling);
     const facts = running === undefined ? bundle.facts : { ...bundle.facts, running };
-    byName.set(name, { ...bundle, facts, alone: bundle.alone && withCauses(bundle.alone, troubles, sampling) });
+    const [alone, failed] = [bundle.alone, bundle.failed].map((it) => it && withCauses(it, troubles, sampling));
+    byName.set(name, { ...bundle, facts, alone, failed });
     allTroubles.push(...troubles);
   }
   return { ...withCauses(rollout, allTroubles, sampling), targetBundles: { ...targetBundles, byName } };

@@ -88,6 +88,13 @@ spec:
                   pattern: ^[0-9]{1,2}%$
                   minimum: 0
                   x-kubernetes-int-or-string: true
+                targetsFrom:
+                  description: The name of a Notification of this namespace, or of a ClusterNotification, whose targets this one has too, with their
+                    match, timing, maxOffline and modified. An entry of targets changes the one of the same name.
+                  type: string
+                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                  minLength: 1
+                  maxLength: 253
                 modified:
                   description: "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore the
                     difference. Default failure."
@@ -283,7 +290,7 @@ spec:
                           GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 17
+                        maxItems: 25
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -305,6 +312,14 @@ spec:
                             - GitRepoReadable
                             - GitRepoBehind
                             - GitRepoCaughtUp
+                            - BundleRemoved
+                            - AppDeploying
+                            - AppWaiting
+                            - AppDeployed
+                            - AppRolledBack
+                            - AppFailed
+                            - AppRecovered
+                            - AppRemoved
                       when:
                         description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
                           were not in `events`.
@@ -1382,7 +1397,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 17
+                        maxItems: 25
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1404,11 +1419,19 @@ spec:
                             - GitRepoReadable
                             - GitRepoBehind
                             - GitRepoCaughtUp
+                            - BundleRemoved
+                            - AppDeploying
+                            - AppWaiting
+                            - AppDeployed
+                            - AppRolledBack
+                            - AppFailed
+                            - AppRecovered
+                            - AppRemoved
                       "true":
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 17
+                        maxItems: 25
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1430,6 +1453,14 @@ spec:
                             - GitRepoReadable
                             - GitRepoBehind
                             - GitRepoCaughtUp
+                            - BundleRemoved
+                            - AppDeploying
+                            - AppWaiting
+                            - AppDeployed
+                            - AppRolledBack
+                            - AppFailed
+                            - AppRecovered
+                            - AppRemoved
                 targets:
                   description: Groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready.
                     Clusters that match no target form the unnamed target.
@@ -1635,7 +1666,7 @@ spec:
                                 GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 17
+                              maxItems: 25
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1657,6 +1688,14 @@ spec:
                                   - GitRepoReadable
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
+                                  - BundleRemoved
+                                  - AppDeploying
+                                  - AppWaiting
+                                  - AppDeployed
+                                  - AppRolledBack
+                                  - AppFailed
+                                  - AppRecovered
+                                  - AppRemoved
                             when:
                               description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
                                 were not in `events`.
@@ -2734,7 +2773,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 17
+                              maxItems: 25
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2756,11 +2795,19 @@ spec:
                                   - GitRepoReadable
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
+                                  - BundleRemoved
+                                  - AppDeploying
+                                  - AppWaiting
+                                  - AppDeployed
+                                  - AppRolledBack
+                                  - AppFailed
+                                  - AppRecovered
+                                  - AppRemoved
                             "true":
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 17
+                              maxItems: 25
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2782,6 +2829,14 @@ spec:
                                   - GitRepoReadable
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
+                                  - BundleRemoved
+                                  - AppDeploying
+                                  - AppWaiting
+                                  - AppDeployed
+                                  - AppRolledBack
+                                  - AppFailed
+                                  - AppRecovered
+                                  - AppRemoved
             status:
               description: Written by Signalman.
               type: object

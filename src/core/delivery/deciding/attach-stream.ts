@@ -2,6 +2,7 @@ import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";
 import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
 import { withoutShownStates } from "../stream/shown-states.ts";
+import { recordApps } from "../stream/told-apps.ts";
 import { handMarksToLeftover } from "./leftovers.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { hasMarkPlaceChanged, resume } from "./orphan.ts";
@@ -58,6 +59,7 @@ function resetForRepository(stream: StreamState, commit: string): void {
   forgetCommits(stream);
   forgetStoredIntents(stream);
   forgetRows(stream);
+  if (stream.apps !== undefined) recordApps(stream, { ...stream.apps, commit: "", rolledBackFrom: "" });
   // Unplaced messages are about the former repository's commits, and were never stored.
   dropUnplaced(stream);
 }

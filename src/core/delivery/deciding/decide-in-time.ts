@@ -41,6 +41,6 @@ export function decideInTime(
   return { decision: bare.kind === "say" ? bare : { ...whole, wakeAtMs }, lacksDetails: true };
 }
 
-function withoutWait<Answer>(answer: Answer | Unknown): Answer | "unknownEver" {
+export function withoutWait<Answer>(answer: Answer | Unknown): Answer | "unknownEver" {
   return answer === "unknownYet" ? "unknownEver" : answer;
 }

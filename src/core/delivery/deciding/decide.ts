@@ -7,6 +7,7 @@ import { pendingFromMs } from "../../message/pending-from.ts";
 import { isCreatedSince, isMutedFor, type Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { isSkipped } from "./change/commit-change.ts";
+import { failureFocus, furtherDueMs } from "./change/failure-focus.ts";
 import type { Followed } from "./change/follow-ledger.ts";
 import { isNaming, namesPullRequests, withEvidence } from "./change/pull-request-news.ts";
 import { bareMessage, withPullRequests } from "./draft.ts";
@@ -69,7 +70,7 @@ export function silenceAtFirst({ stream, rule, rollout }: Pass, now: number): De
   if (isMutedFor(rule, rollout.gitRepo)) return nothing("suspended");
   if (rollout.key.commit === "") return nothing("firstSight");
   // The stream of a preview or an application may begin after its rollout has ended.
-  if (stream.origin !== "" || isFollowed(stream.identity.subject) || isNew(rollout, rule, now)) return null;
+  if (stream.origin !== "" || isFollowed(stream.identity.subject) || isNewGitRepo(rollout, rule, now)) return null;
   if (possiblePositions(receivedBy(stream, rule)).length > 0) return null;
   if (rollout.phase === "ready" && !traitsOf(rule.config.type).keepsRollouts) return { kind: "settled" };
   return rollout.phase === "deploying" && looksSettled(rollout) ? nothing("firstSight") : null;
@@ -96,7 +97,8 @@ export function decide(
   if (admission.kind === "unconfirmed") return admission;
   const back = stepBack(received, { ...admission, commit }, { relation });
   if (back === null) return { kind: "awaitGit", wakeAtMs: knowledge.deadlineMs };
-  const news = nextEvent({ stream, received, rule, rollout, journal, ledger }, back, now);
+  const focus = failureFocus({ rule, rollout, ledger, received });
+  const news = nextEvent({ stream, received, rule, rollout, journal, ledger, focus }, back, now);
   const isReady = rollout.phase === "ready";
   const all = marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
@@ -123,10 +125,11 @@ export function decide(
     ledger,
     fates: withEvidence(fates, ledger),
     isRestated,
+    focus,
     ...others,
   };
-  const pendingWakeAtMs = pendingDueMs(draft, now);
-  if (pendingWakeAtMs > now) return nothing("tooSoon", pendingWakeAtMs);
+  const dueMs = earliestMs(draft, now);
+  if (dueMs > now) return nothing("tooSoon", dueMs);
   const awaitsLedger = isBehind && !isBare && (isNaming(draft) || fates.some(isSuccess));
   return decideDraft(draft, { knowledge: details ?? knowledge, awaitsLedger }, now);
 }
@@ -148,7 +151,7 @@ function askForRange({ stream, rule, rollout, ledger }: Pass & Pick<Followed, "l
 }
 
 /** Every state of a newly created GitRepo is news: its rollout may have started between two passes. */
-function isNew({ gitRepo }: Rollout, rule: Rule, now: number): boolean {
+export function isNewGitRepo({ gitRepo }: Rollout, rule: Rule, now: number): boolean {
   return isCreatedSince(rule, gitRepo) && now - gitRepo.creationMs <= limits.newGitRepoMs;
 }
 
@@ -208,8 +211,10 @@ const restating = {
   never: { pauseMs: Infinity, share: 0, ofPullRequestMs: 0 },
 } as const;
 
-/** The earliest time to show a commit as pending. A rollback, and any message that is not a pending mark, is due at once. */
-function pendingDueMs({ event, rule, rollout, rolledBackFrom }: Draft, now: number): number {
+/** The earliest time to show a commit as pending, or to tell of a further failure. Any other message is due at once. */
+function earliestMs({ event, rule, rollout, rolledBackFrom, focus, stream, received }: Draft, now: number): number {
+  if (focus?.isFurther === true && received.acknowledged?.commit === rollout.key.commit)
+    return furtherDueMs({ stream, rule }, focus);
   const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
   if (event !== "GitRepoDeploying" || !(marksCommits || keepsRollouts) || rolledBackFrom !== "") return now;
   return pendingFromMs(rollout);

@@ -1,10 +1,11 @@
 import { isWebhook } from "../../destination/kinds.ts";
-import { limits } from "../../limits.ts";
 import { compose, reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
 import { isPreview } from "../stream/followed.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
+import { withFocus } from "./change/failure-focus.ts";
 import { appsOfMessage } from "./change/name-apps.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { isNaming, withNews } from "./change/pull-request-news.ts";
@@ -17,7 +18,8 @@ import { awaitsList } from "../stream/received.ts";
 
 /** The message without the parts that the host must be asked for. */
 export function bareMessage(draft: Draft, now: number): Message {
-  const { received, rollout, admission, event, rolledBackFrom, journal, isRestated } = draft;
+  const { received, admission, event, rolledBackFrom, journal, isRestated, focus } = draft;
+  const rollout = withFocus(draft.rollout, focus);
   const { epoch, relation, base: previousCommit } = admission;
   const { changed, isOwed, isUnchanged } = commitChangeOf(draft);
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
@@ -41,6 +43,7 @@ export function bareMessage(draft: Draft, now: number): Message {
     ...withPagesOf(draft.rule, withShownParts(withChanges(composed, draft), draft)),
     ...(isStanding && isOwed && { blamed: [] }),
     ...(endsFailure && { endsFailure }),
+    ...(focus && { failing: focus.failing }),
     ...(draft.pullRequestsPending && { pullRequestsPending: true }),
     ...(isUnchanged && { isUnchanged }),
   };
@@ -49,13 +52,20 @@ export function bareMessage(draft: Draft, now: number): Message {
 /** Adds the parts that only some destinations show. The others need not store them. */
 function withShownParts(message: Message, draft: Draft): Message {
   const { config } = draft.rule;
-  const remedies = traitsOf(config.type).keepsRow ? draft.rollout.remedies?.slice(0, limits.namesInDescriptionMax) : undefined;
+  const remedies = traitsOf(config.type).keepsRow ? remediesForCause(draft.rollout) : undefined;
   const namesApps = isWebhook(config) ? config.format === "template" : isPreview(draft.stream.identity.subject);
   return {
     ...message,
     ...(remedies && { rollout: { ...message.rollout, remedies } }),
     ...(namesApps && { apps: appsOfMessage(message, draft) }),
   };
+}
+
+/** A row quotes the cause of one bundle. The advice for another, which is Modified, would read as the answer to that. */
+function remediesForCause({ remedies, failure, waitingFor }: Rollout): Rollout["remedies"] {
+  const { bundle } = (failure === null ? waitingFor[0] : failure.clusters[0]) ?? {};
+  const own = remedies?.filter((it) => it.bundle === bundle);
+  return own?.length === 0 ? undefined : own;
 }
 
 /** Completes the bare message from git history. null: an answer is missing. */

@@ -40,7 +40,7 @@ const holdAgainMs = 15_000;
 /** After `maxHold`, a webhook stops waiting, and uses the order that Fleet showed (docs/reference/guarantees-in-detail.md#order). */
 export function withGitDeadline(
   knowledge: Knowledge,
-  { stream: { guessed, awaitsGitSinceMs }, rule }: { stream: StreamState; rule: Rule },
+  { stream: { guessed, awaitsGitSinceMs }, rule }: { stream: Pick<StreamState, "guessed" | "awaitsGitSinceMs">; rule: Rule },
   now: number,
 ): KnowledgeWithDeadline {
   const isSameOutage = guessed !== undefined && knowledge.relation(guessed.base, guessed.head) === "unknownYet";

@@ -13,7 +13,7 @@ import { isEditedInPlace, waitingTimes } from "./waiting.ts";
 
 /** The event that brings the receiver to the rollout's state; null if it is there already. */
 export function nextEvent(
-  { stream, received, rule, rollout, journal, ledger }: Pass & Pick<Draft, "received" | "journal" | "ledger">,
+  { stream, received, rule, rollout, journal, ledger, focus }: Pass & Pick<Draft, "received" | "journal" | "ledger" | "focus">,
   back: StepBack,
   now: number,
 ): EventType | null {
@@ -21,7 +21,7 @@ export function nextEvent(
   const { acknowledged } = received;
   const { phase, key } = rollout;
   // Without an acknowledged position the receiver may know nothing, so every phase is news.
-  const isKnown = acknowledged !== null && !positions.some((it) => isNews(rollout, it));
+  const isKnown = acknowledged !== null && focus?.isFurther !== true && !positions.some((it) => isNews(rollout, it));
   const { slowMs, longMs } = waitingTimes({ rule, rollout, journal });
   if ((!isKnown || acknowledged.event === "GitRepoDeploying") && Math.min(slowMs, longMs) <= now) return "GitRepoWaiting";
   if (acknowledged?.event === "GitRepoWaiting" && longMs !== Infinity) {

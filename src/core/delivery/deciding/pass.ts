@@ -4,7 +4,7 @@ import type { GateTime } from "../../message/for-history.ts";
 import type { Fate } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { ClusterVerdict } from "../../rollout/count-clusters.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout, TargetBundle } from "../../rollout/rollout.ts";
 import type { Journal } from "../stream/journal.ts";
 import type { Received } from "../stream/received.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -30,10 +30,21 @@ export interface Draft extends Pass {
   readonly fates: readonly Fate[];
   /** True if the event was already reported, and only its text or another commit's fate may have changed. */
   readonly isRestated: boolean;
+  readonly focus?: FailureFocus | undefined;
   /** Set if the message goes without its pull requests. `ledger` is empty then. */
   readonly pullRequestsPending?: true;
   /** Only for a history: the gate of its target. */
   readonly gate?: GateTime | undefined;
   /** Only a history asks for the clusters of its target. */
   readonly eachCluster?: (() => readonly ClusterVerdict[]) | undefined;
+}
+
+/** The bundles that a webhook's message about a failing GitRepo names. Its cause, links and mentions are theirs. */
+export interface FailureFocus {
+  /** The first is the one whose cause is quoted. Empty if the failure is that of the whole GitRepo. */
+  readonly named: readonly TargetBundle[];
+  /** True if the receiver knows that the GitRepo fails, but not that these do. */
+  readonly isFurther: boolean;
+  /** See `Received.failing`. */
+  readonly failing: readonly string[];
 }

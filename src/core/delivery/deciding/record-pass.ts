@@ -1,4 +1,6 @@
+import { noteFailing } from "../stream/received.ts";
 import type { Decided } from "./carry-out.ts";
+import { failingAfter } from "./change/failure-focus.ts";
 import { type Decision } from "./decide.ts";
 import { type KnowledgeWithDeadline } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
@@ -58,6 +60,11 @@ function recordRollout(
     markUnsaved(state, stream, { isUrgent: false, flushMs: flushMs ?? acknowledgementFlushMs, now });
   const isUnaskedSuccess = rollout.phase === "ready" && decision.kind === "nothing" && decision.reason === "notAsked";
   if (isUnaskedSuccess && noteReady({ stream, rule, rollout })) saveWithin(quietMs);
+  const failing = failingAfter({ stream, rule, rollout });
+  if (failing !== undefined) {
+    noteFailing(stream, failing);
+    saveWithin(null);
+  }
   if (stream.origin === "" && !isSuspendedOrBaseline(decision)) {
     beginAt(stream, rollout.key.commit);
     // Urgent: after a restart without `origin`, the outcome would look old and would not be reported.

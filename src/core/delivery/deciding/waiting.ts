@@ -35,7 +35,7 @@ export function waitingTimes({ rule, rollout, journal }: Waiting): WaitingTimes 
 }
 
 /** A bundle that depends on one which does not exist is no slow start, and is told sooner. */
-function slowFromMs(rollout: Rollout): number {
+export function slowFromMs(rollout: Rollout): number {
   const { startedMs, waitingFor } = rollout;
   if (waitingFor.slice(0, 1).some(isMissingDependency)) return Math.max(startedMs, causeSinceMs(rollout)) + missingDependencyMs;
   return Math.max(startedMs + slowStartMs, causeSinceMs(rollout) + causeAgeMs);

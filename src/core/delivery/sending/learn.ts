@@ -115,8 +115,9 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
   // A word that came while the message was on its way is still to be told.
   if (stream.queue.length === 0 && stream.ledger.version > (message.ledgerVersion ?? Infinity))
     state.toJudge.add(stream.gitRepoUid);
-  // The stream ends after a removal.
-  if (isRemoval(message.rollout)) state.toJudge.add(stream.gitRepoUid);
+  // The stream ends after a removal. One that holds apps may end now, and other news about them may have waited.
+  if (isRemoval(message.rollout) || (message.appNews !== undefined && stream.queue.length === 0))
+    state.toJudge.add(stream.gitRepoUid);
   // The next message was made before this one arrived, so it may repeat fates that are settled now.
   if (stream.queue.some((it) => it.fates.length > 0)) state.toJudge.add(stream.gitRepoUid);
 }

@@ -81,7 +81,8 @@ function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, numb
 /** Among several bundles, a pull request is shown what happened to its own, and not all that the rollout did. */
 function withOwnBundles(whole: CommentRow, { entries }: Ledger, number: number): CommentRow {
   const entry = entries.find((it) => it.number === number);
-  const row = entry?.apps === undefined ? whole : { ...whole, apps: entry.apps };
+  const remedies = whole.remedies?.filter((it) => entry?.bundles?.includes(it.bundle) !== false);
+  const row = { ...whole, ...(entry?.apps && { apps: entry.apps }), ...(remedies && { remedies }) };
   if (entry?.bundles === undefined || hasLeft(entry)) return row;
   if (entry.state.word === "heldUp" || (row.state === "failed" && entry.state.failure === undefined))
     return { ...row, changes: undefined };

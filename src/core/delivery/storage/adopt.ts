@@ -5,6 +5,7 @@ import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import { digest, type Part } from "../stream/part.ts";
 import { append, isSameEvent, dropQueue, forgetUnanswered, adoptMerged } from "../stream/queue.ts";
 import { addRestored, type DeliveryState } from "../stream/state.ts";
+import { adoptApps } from "../stream/told-apps.ts";
 import { restoreStream } from "./stored-stream.ts";
 import { awaitOtherProcess } from "../stream/front.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -44,6 +45,8 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   raiseRevision(stream, other.revision);
   // An old copy of our own state was restored. All its messages were sent since.
   if (isOlder) return;
+  adoptApps(stream, other);
+  if (other.apps !== undefined) state.toJudge.add(stream.gitRepoUid);
   const isSending = stream.front.phase === "sending";
   const isElsewhere = repositoryKeyOf(stream.repo) !== repositoryKeyOf(other.repo);
   const isFurther = !isSending && (isElsewhere || lastFinishedSequence(other) > lastFinishedSequence(stream));
@@ -107,8 +110,9 @@ function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }:
   const [front] = stream.queue;
   const inFlight = stream.front.phase === "sending" && front !== undefined ? [front] : [];
   const isOwn = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
+  // The former holder's records of apps count now. What they lack is decided again.
   const own = stream.queue
-    .filter(isOwn)
+    .filter((it) => isOwn(it) && it.appNews === undefined)
     .map((it): Message => ({ ...(isLedgerTheirs ? ofOtherLedger(it) : it), id: "", sequence: 0 }));
   const theirs = other.queue
     .filter((it) => !inFlight.some(({ id }) => id === it.id))

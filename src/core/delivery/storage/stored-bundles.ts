@@ -46,9 +46,3 @@ export function differenceTo(base: Bundles, bundles: readonly SeenBundle[]): rea
   const gone = [...known.keys()].filter((it) => !names.has(it)).map((name) => ({ name, revision: "" }));
   return [...bundles.filter((it) => !isSameValue(it, known.get(it.name))), ...gone];
 }
-
-export function withDifference(base: Bundles, difference: Bundles): Bundles {
-  if (difference === undefined) return base;
-  const all = new Map([...(base ?? []), ...difference].map((it) => [it.name, it]));
-  return [...all.values()].filter((it) => it.revision !== "").sort((one, other) => (one.name < other.name ? -1 : 1));
-}

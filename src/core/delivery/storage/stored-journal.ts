@@ -11,6 +11,7 @@ const lastRun = z.object({
   bundles: z.array(bundleFacts).optional(),
   changes: storedChanges.optional(),
   touched: z.array(z.string()).optional(),
+  beside: z.object({ commit: z.string(), bundles: packedBundles }).optional(),
 } satisfies Record<keyof LastRun, z.ZodType>);
 
 export const storedJournal = z.object({
@@ -49,9 +50,11 @@ export function storeJournal(journal: Journal): unknown {
   return known;
 }
 
-function packLastRun({ lastRun }: Journal): object {
-  const { bundles = [], touched } = lastRun ?? {};
-  if (bundles.length <= plainBundlesMax) return {};
+function packLastRun(journal: Journal): object {
+  const { bundles = [], touched, beside } = journal.lastRun ?? {};
+  const packedBeside = beside && packBundles(beside.bundles);
+  const lastRun = journal.lastRun && { ...journal.lastRun, beside: packedBeside && { ...beside, bundles: packedBeside } };
+  if (bundles.length <= plainBundlesMax) return { lastRun };
   const names = new Set(touched);
   return {
     lastRun: { ...lastRun, bundles: undefined, touched: touched && [] },

@@ -8,10 +8,12 @@ import { inDoubt, losses } from "../../pull-requests/trace.ts";
 import type { ValueTags } from "../../pull-requests/value-tags.ts";
 import type { BundleFacts } from "../../rollout/rollout.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
+import { withDifference } from "../stream/last-run.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 import { deflated, inflated } from "./deflated.ts";
-import { differenceTo, packBundles, packedBundles, plainBundlesMax, withDifference } from "./stored-bundles.ts";
-import { storedApps, storedChanges, storedEntryState, storedVersion } from "./stored-message.ts";
+import { differenceTo, packBundles, packedBundles, plainBundlesMax } from "./stored-bundles.ts";
+import { storedChanges, storedEntryState, storedVersion } from "./stored-message.ts";
+import { storedApps } from "./stored-named-apps.ts";
 
 const [text, number] = [z.string(), z.number()];
 
@@ -22,6 +24,7 @@ const unusual = z.object({
   loss: z.enum(losses).optional(),
   spans: text.optional(),
   folders: z.array(text).optional(),
+  movedOut: z.array(z.object({ from: text, to: text })).optional(),
   bundles: z.array(text).optional(),
   isShared: z.literal(true).optional(),
   changes: storedChanges.optional(),

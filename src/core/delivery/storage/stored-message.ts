@@ -5,13 +5,11 @@ import { type ForHistory, type GateTime, storedPartOf } from "../../message/for-
 import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { type EntryState, words } from "../../pull-requests/ledger.ts";
 import type { BundleChange, Changes } from "../../rollout/bundle-changes.ts";
-import type { NamedApp, NamedApps } from "../../rollout/named-apps.ts";
 import { eventTypes } from "../../template/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, Remedy, RolloutKey } from "../../rollout/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
-
-/** Requires a schema for every field, so none is forgotten. A field that an earlier version did not store must be optional. */
-export type Shape<Stored> = Readonly<Record<keyof Stored, z.ZodType>>;
+import { storedAppNews, storedApps } from "./stored-named-apps.ts";
+import type { Shape } from "./shape.ts";
 
 const text = z.string();
 const number = z.number();
@@ -20,25 +18,6 @@ const named = z.looseObject({ namespace: text, name: text });
 const event = z.enum(eventTypes);
 
 export const storedRemedies = z.array(z.object({ bundle: text, yaml: text } satisfies Shape<Remedy>));
-
-const namedApp = z.object({
-  name: text,
-  version: text.optional(),
-  before: text.optional(),
-  of: text.optional(),
-  isSetInValues: z.literal(true).optional(),
-  isRemoved: z.literal(true).optional(),
-} satisfies Shape<NamedApp>);
-
-export const storedApps = z.object({
-  commit: text,
-  listed: z.array(namedApp).min(1),
-  more: number.optional(),
-  stage: text.optional(),
-  cluster: text.optional(),
-  counts: z.object({ ready: number, total: number }).optional(),
-  isUnchanged: z.literal(true).optional(),
-} satisfies Shape<NamedApps>);
 
 export const storedEntryState = z.object({
   word: z.enum(words),
@@ -224,6 +203,8 @@ export const storedMessage = z.looseObject({
   bundle: named.optional(),
   rollout,
   apps: storedApps.optional(),
+  appNews: storedAppNews.optional(),
+  failing: texts.optional(),
   pullRequests: z.array(namedPullRequest),
   pullRequestsPending: z.literal(true).optional(),
   alsoConcerned: z.array(namedPullRequest).optional(),

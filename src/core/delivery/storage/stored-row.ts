@@ -1,6 +1,8 @@
 import * as z from "zod";
 import type { CommentRow } from "../../message/comment-row.ts";
-import { type Shape, namedPullRequest, storedApps, storedChanges, storedRemedies } from "./stored-message.ts";
+import { namedPullRequest, storedChanges, storedRemedies } from "./stored-message.ts";
+import { storedApps } from "./stored-named-apps.ts";
+import type { Shape } from "./shape.ts";
 
 const [text, number] = [z.string(), z.number()];
 const texts = z.array(text);

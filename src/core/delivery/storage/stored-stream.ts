@@ -9,6 +9,7 @@ import type { Message } from "../../message/message.ts";
 import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
+import { restoreApps, storeApps, storedToldApps } from "./stored-apps.ts";
 import { journalOf, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
 import { rereadErrors } from "./stored-errors.ts";
 import { restoreMessage, storeMessage, storedMessage } from "./stored-message.ts";
@@ -69,6 +70,9 @@ const storedStream = z.object({
   triedSinceMs: z.number().default(0),
   shownText: z.string(),
   shownCauseId: z.string().optional(),
+  failing: z.array(z.string()).optional(),
+  shownCluster: z.string().optional(),
+  apps: storedToldApps.optional(),
   row: storedRow.nullable(),
   // These two are only in an earlier version's data; `ledgerOf` then builds the ledger.
   missed: z.array(z.object({ after: z.string() })).default([]),
@@ -120,6 +124,9 @@ export function storeStream(stream: StreamState): string {
     triedSinceMs: stream.triedSinceMs,
     shownText: stream.shownText,
     shownCauseId: stream.shownCauseId,
+    failing: stream.failing,
+    shownCluster: stream.shownCluster,
+    apps: stream.apps && storeApps(stream.apps, stream.journal.lastRun?.bundles),
     // The stored format has no state "removed". That row is no longer needed anyway.
     row: stream.row?.state === "removed" ? null : stream.row,
     ledger: isAboutRollouts(stream.identity) ? storeLedger(stream.ledger, stream.journal.lastRun?.bundles) : undefined,
@@ -158,12 +165,13 @@ export function storedNow(stream: StreamState): StreamState["stored"] {
 export function restoreStream(text: string): StreamState | null {
   const parsed = parseStored(text);
   if (parsed === null) return null;
-  const { deployed, missed, touched, ledger, told, ...rest } = parsed;
+  const { deployed, missed, touched, ledger, told, apps, ...rest } = parsed;
   const { unheard, rollout, queue, unanswered, errorsRead, history, ...stored } = rest;
   const journal = history === undefined ? journalOf(JSON.parse(text)) : restoreJournal(history);
   const stream: StreamState = {
     ...newStream(stored.identity),
     ...({ ...stored, journal } as Pick<StreamState, keyof typeof stored | "journal">),
+    ...(apps && { apps: restoreApps(apps, journal.lastRun?.bundles) }),
     deployedCommit: deployed,
     toldVersion: told,
     runningUnreported: unheard,
@@ -202,10 +210,10 @@ function parseStored(text: string): z.infer<typeof storedStream> | null {
 /**
  * The messages to store: all under `every`, or if the rule is unknown (after a restart while it is suspended). Under `latest`,
  * a git host's slots are derived again, so only `repeatsMessage` destinations store any: the front that may be in flight, to repeat
- * its id and body, and GitRepoRemoved, which cannot be composed again.
+ * its id and body, and a removal, which cannot be composed again.
  */
 function keptQueue(stream: StreamState): readonly Message[] {
   if (stream.rule === null || stream.rule.order === "every") return stream.queue;
   if (!traitsOf(stream.destinationType).repeatsMessage) return [];
-  return stream.queue.filter((it, index) => (index === 0 && it.id !== "") || it.event === "GitRepoRemoved");
+  return stream.queue.filter((it, index) => (index === 0 && it.id !== "") || it.event.endsWith("Removed"));
 }

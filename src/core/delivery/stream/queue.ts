@@ -108,6 +108,13 @@ export function append(stream: Queuing, message: Message): void {
   change(stream, { queue: [...stream.queue, message].map((it) => numbered(stream, it)) });
 }
 
+/** Takes the last message out of the queue, unless it is in flight. Returns true if it did. */
+export function withdrawLast(stream: Queuing): boolean {
+  if (stream.queue.length <= 1) return withdrawWaiting(stream) > 0;
+  change(stream, { queue: stream.queue.slice(0, -1) });
+  return true;
+}
+
 /** Appends a message that gets its number when its turn comes. */
 export function appendUnnumbered(stream: Queue, message: Message): void {
   change(stream, { queue: [...stream.queue, message] });
@@ -241,6 +248,9 @@ function reportsTheSame(a: Message, b: Message, rule: Rule): boolean {
 
 /** Ignores the attempt: the same event after a forceSync or a changed spec is not news. */
 export function isSameEvent(a: Message, b: Message): boolean {
+  // A message about apps is made once, from a change of their records.
+  if (a.appNews !== undefined) return false;
+  if (a.failing !== undefined && b.failing?.some((it) => a.failing?.includes(it) !== true) === true) return false;
   if (a.gitRepo.uid !== b.gitRepo.uid || a.event !== b.event || a.commit !== b.commit) return false;
   return isSamePosition(positionOf(a), positionOf(b));
 }

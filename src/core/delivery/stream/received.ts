@@ -27,6 +27,13 @@ interface Fields {
   readonly hasOpenFailure: boolean;
   /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
   readonly shownText: string;
+  /**
+   * For a webhook: the bundles whose failure it was told, and that have not run well since. Absent without an open failure, and if
+   * an earlier version has told that.
+   */
+  readonly failing?: readonly string[] | undefined;
+  /** With an open failure of a bundle: the name by which the receiver knows its cluster, which may be deleted before the end. */
+  readonly shownCluster?: string | undefined;
   /** `Rollout.causeId` in the last message. */
   readonly shownCauseId?: string | undefined;
 }
@@ -36,7 +43,7 @@ export type Received = Fields & Pick<Attachment, "destinationType">;
 const change: Change<Fields> = changeStream;
 
 export function receivedAfter(
-  { destinationType, possible, deployedCommit, toldVersion, hasOpenFailure }: Received,
+  { destinationType, possible, deployedCommit, toldVersion, hasOpenFailure, failing }: Received,
   message: Message,
 ): Received {
   const position = positionOf(message);
@@ -55,6 +62,7 @@ export function receivedAfter(
     hasOpenFailure: !hasRecovered && (hasOpenFailure || message.rollout.failure !== null),
     shownText: isOpen && !isUnderWayShown(destinationType, message) ? "" : shownText(destinationType, message),
     shownCauseId: message.rollout.causeId,
+    failing: hasRecovered ? undefined : (message.failing ?? failing),
   };
 }
 
@@ -79,7 +87,10 @@ export function lacksCause({ shownCauseId }: Received, { causeId }: Pick<Rollout
 /** The receiver may get `message` from now on. `position` replaces the possible one of its epoch. */
 export function makePossible(stream: Received, position: ReceiverPosition, message: Message): void {
   const possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), position].slice(-possibleMax);
-  change(stream, { possible, hasOpenFailure: stream.hasOpenFailure || message.rollout.failure !== null });
+  // Without a list, an open failure would look like one that an earlier version has told.
+  const failing = stream.failing ?? (message.failing && !stream.hasOpenFailure ? [] : undefined);
+  const { shownCluster = message.bundle && message.cluster?.name } = stream;
+  change(stream, { possible, failing, shownCluster, hasOpenFailure: stream.hasOpenFailure || message.rollout.failure !== null });
 }
 
 export function acknowledge(stream: Received, message: Message): void {
@@ -103,7 +114,17 @@ export function endAcknowledged(stream: Received, event: ReceiverPosition["event
 }
 
 export function endFailure(stream: Received): void {
-  change(stream, { hasOpenFailure: false });
+  change(stream, { hasOpenFailure: false, failing: undefined });
+}
+
+export function noteFailing(stream: Received, failing: readonly string[]): void {
+  change(stream, { failing });
+}
+
+/** For a stream that sends nothing itself: the next commit is compared with this one, and the ledger may forget what it has. */
+export function assumeTold(stream: Received, { commit, version }: { commit: string; version: number }): void {
+  const acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt: "", rolledBackFrom: "" } as const;
+  change(stream, { acknowledged, possible: [], runningUnreported: "", toldVersion: version });
 }
 
 export function runUnreported(stream: Received, commit: string): void {
@@ -152,6 +173,7 @@ export function adoptReceived(stream: Received, other: Received): void {
     hasOpenFailure,
     shownText,
     shownCauseId,
+    failing: other.failing,
   });
 }
 

@@ -12,6 +12,7 @@ import type { Saves } from "./saves.ts";
 import type { Rows } from "./rows.ts";
 import type { Threaded } from "./thread.ts";
 import { traitsOf } from "../../destination/traits.ts";
+import type { Apps } from "./told-apps.ts";
 
 /** Names a stream: the ordered messages for one (Notification, destination, GitRepo, target, subject). */
 export interface StreamIdentity {
@@ -21,12 +22,13 @@ export interface StreamIdentity {
   readonly gitRepoName: string;
   /** "" for the unnamed target. */
   readonly target: string;
-  /** "" for rollouts. Else the GitRepo itself, a bundle on a cluster or a cluster (core/news/news.ts), or a leftover's place. */
+  /** "" for rollouts. Else the GitRepo itself, apps, a bundle on a cluster or a cluster (core/news), or a leftover's place. */
   readonly subject: string;
 }
 
 /** All fields are read-only. Each group has a file beside this one, and only the functions of that file change it. */
-export interface StreamState extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Received, Rows, Threaded {
+export interface StreamState
+  extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Received, Rows, Threaded, Apps {
   readonly key: string;
   readonly identity: StreamIdentity;
 }
@@ -48,7 +50,7 @@ export function isMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphane
   const isLeft = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
   // The end of a failure or of a living message is still sent for a target that is gone (core/news/failure-gone.ts).
   const { event, endsFailure, endsRollout } = queue.at(-1) ?? {};
-  return isLeft && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
+  return isLeft && event !== "AppRemoved" && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
 }
 
 export type ReportingRule = Pick<StreamIdentity, "notification" | "destination" | "target">;

@@ -22,6 +22,7 @@ const openFields: ReadonlySet<string> = new Set([
   "helmOps",
   "match",
   "targets",
+  "targetsFrom",
   "destinations",
 ]);
 

@@ -14,6 +14,7 @@ import type { NotificationIdentity, Rule } from "../rule.ts";
 import type { IsOwnHost } from "../../destination/account.ts";
 import type { Site } from "../../destination/host.ts";
 import { gitHubCom } from "../../destination/hosts/github-site.ts";
+import { type Completed, withTargetsFrom } from "./targets-from.ts";
 import { withBoard } from "./with-board.ts";
 import { withheldSecrets } from "./withheld-secrets.ts";
 import { withPages } from "./with-pages.ts";
@@ -42,8 +43,7 @@ interface HostAccess extends Omit<Reservations, "finalRulesOf"> {
   readonly boardUrl: string;
 }
 
-interface Level {
-  readonly notification: Notification;
+interface Level extends Completed {
   readonly selects: GitRepoMatcher;
 }
 
@@ -77,6 +77,7 @@ interface Level {
  * 16. A destination with `final: true` is exempt from 3 to 7 and 15: only the ClusterNotification makes its rules.
  * 17. A context that belongs to another namespace, or to a final gate, makes no rule (`settleReserved`).
  * 18. A tenant's override that changes a field which is not open to it inherits nothing secret (`inherit`).
+ * 19. Before all this, `targetsFrom` gives a level the targets of another (`withTargetsFrom`).
  *
  * An overridden destination keeps the ClusterNotification's identity, so its streams continue when the override is added or
  * removed. A Secret is read from the namespace given by the level that names it.
@@ -111,8 +112,8 @@ function resolve(
   access: HostAccess,
   invalid: readonly NotificationIdentity[],
 ): Resolution {
-  const upper = levelsOf(notifications, "ClusterNotification");
-  const lower = levelsOf(notifications, "Notification");
+  const completed = notifications.map((it) => withTargetsFrom(it, notifications));
+  const [upper, lower] = [levelsOf(completed, "ClusterNotification"), levelsOf(completed, "Notification")];
   const upperByName = new Map(upper.map((it) => [it.notification.identity.name, it]));
   const lowerByNamespace = Map.groupBy(lower, (it) => it.notification.identity.namespace);
   // Many rules share a condition.
@@ -136,8 +137,9 @@ function resolve(
   };
   return {
     problems: [
-      ...upper.flatMap(({ notification }) => problemsOf(notification, null)),
-      ...lower.flatMap(({ notification }) => {
+      ...completed.flatMap((it) => it.problems),
+      ...upper.flatMap(({ asWritten }) => problemsOf(asWritten, null)),
+      ...lower.flatMap(({ asWritten: notification }) => {
         const above = upperByName.get(notification.identity.name)?.notification ?? null;
         const trust = trustOf(notification.identity.namespace, policy);
         return [...problemsOf(notification, above), ...withheldSecrets(notification, { upper: above, trust })];
@@ -220,10 +222,10 @@ function rulesOfLevels(
   return [...rules, ...own.flatMap((it) => rulesOfPair([null, it.notification], merging))];
 }
 
-function levelsOf(notifications: readonly Notification[], kind: "Notification" | "ClusterNotification"): readonly Level[] {
+function levelsOf(notifications: readonly Completed[], kind: "Notification" | "ClusterNotification"): readonly Level[] {
   return notifications
-    .filter((it) => it.identity.kind === kind)
-    .map((notification) => ({ notification, selects: compileMatcher(notification) }));
+    .filter((it) => it.notification.identity.kind === kind)
+    .map((it) => ({ ...it, selects: compileMatcher(it.notification) }));
 }
 
 /** Calls `make` once for each key. The results are kept until a Notification changes. */

@@ -48,10 +48,10 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.destination: There is no field "destination" here. Did you mean "destinations"?
 
     # a field of nobody
-    UnknownField spec.slack: There is no field "slack" here. Allowed: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
+    UnknownField spec.slack: There is no field "slack" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, gitRepos, helmOps, destinations, targets.
 
     # spec is a text
-    WrongType spec: Found "yes please"; expected an object. Write one of its fields under it: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
+    WrongType spec: Found "yes please"; expected an object. Write one of its fields under it: suspend, timing, maxOffline, targetsFrom, modified, gitRepos, helmOps, destinations, targets.
 
     # suspend in quotes
     WrongType spec.suspend: Found "true"; expected true or false. Remove the quotes.
@@ -138,7 +138,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.destinations[0].true: There is no field "true" here. It is the former name of "events", which is also set. Remove it.
 
     # on with an event of nobody
-    UnknownValue spec.destinations[0].on[1]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind" or "GitRepoCaughtUp".
+    UnknownValue spec.destinations[0].on[1]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppFailed", "AppRecovered" or "AppRemoved".
 
     # on with one event, not in a list
     WrongType spec.destinations[0].on: Found "GitRepoReady"; expected a list. Begin each entry with "- ".
@@ -193,11 +193,11 @@ test("the error for every bad Notification says where, what was found, what is a
     MissingField spec.targets[0].match: "match" is required. Add it: an object.
 
     # names of JavaScript as fields
-    UnknownField spec.__proto__: There is no field "__proto__" here. Allowed: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
-    UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
+    UnknownField spec.__proto__: There is no field "__proto__" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, gitRepos, helmOps, destinations, targets.
+    UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, gitRepos, helmOps, destinations, targets.
 
     # an invisible letter
-    UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind" or "GitRepoCaughtUp". Did you mean "GitRepoReady"?
+    UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppFailed", "AppRecovered" or "AppRemoved". Did you mean "GitRepoReady"?
 
     # a text of 1 MB
     UnknownValue spec.modified: Found "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…"; expected "failure" or "ignore".

@@ -7,7 +7,12 @@ import { historyEvents } from "../../destination/kinds/history-config.ts";
 import { chosenHost } from "../../destination/written-host.ts";
 
 /** Events about one bundle on one cluster, and about one cluster. They have their own streams. */
-export const bundleEvents = ["BundleDeployed", "BundleFailed", "BundleDrifted"] as const satisfies readonly EventType[];
+export const bundleEvents = [
+  "BundleDeployed",
+  "BundleFailed",
+  "BundleDrifted",
+  "BundleRemoved",
+] as const satisfies readonly EventType[];
 export const clusterEvents = ["ClusterOffline", "ClusterOnline"] as const satisfies readonly EventType[];
 
 /** Whether Fleet can read a GitRepo's repository. */

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { clusterDestinationSchema, destinationSchema } from "./destination-schema.ts";
 import { clusterGitReposSchema, clusterHelmOpsSchema, gitReposSchema, helmOpsSchema } from "./git-repos-schema.ts";
-import { checked } from "../../fields/shared-schemas.ts";
+import { checked, objectName } from "../../fields/shared-schemas.ts";
 import { complainOfComments } from "./one-comment.ts";
 import { clusterTargetsSchema, targetsSchema } from "./target-schema.ts";
 import { maxOfflineSchema } from "./max-offline-schema.ts";
@@ -19,6 +19,11 @@ const common = {
     .optional()
     .describe(
       'How many offline clusters an outcome may leave out: a number, or a percentage such as "10%" (rounded down). Never all, and never one that failed. Default 0.',
+    ),
+  targetsFrom: objectName("the name of a Notification")
+    .optional()
+    .describe(
+      "The name of a Notification of this namespace, or of a ClusterNotification, whose targets this one has too, with their match, timing, maxOffline and modified. An entry of targets changes the one of the same name.",
     ),
   modified: z
     .enum(["failure", "ignore"])

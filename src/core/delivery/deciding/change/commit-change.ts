@@ -29,7 +29,7 @@ export function commitChangeOf(draft: Draft): CommitChange {
   const isMarkedEarlier = isSuccess && traitsOf(rule.config.type).marksCommits && haveMarkedRun(journal.turns);
   const changed = arrivesNow || (isOwed && event !== "GitRepoDeploying" && !isMarkedEarlier);
   const isForwards = rolledBackFrom === "" && admission.relation !== "diverged";
-  const wasFailing = received.hasOpenFailure && rollout.failure?.standingSinceMs !== undefined;
+  const wasFailing = received.hasOpenFailure && draft.focus?.isFurther !== true && rollout.failure?.standingSinceMs !== undefined;
   const isAsBefore = { deploying: true, ready: !received.hasOpenFailure, failed: wasFailing }[rollout.phase];
   const isQuiet = !changed && !isOwed && !hasNews(draft);
   return { changed, isOwed, isUnchanged: isQuiet && isForwards && isAsBefore };

@@ -5,7 +5,7 @@ import { type Ledger, changesNoBundle, hasLeft, isOpen, withEntries, type Entry 
 import { bundlesWithFiles } from "../../../pull-requests/ties.ts";
 import type { Changes, BundleChange } from "../../../rollout/bundle-changes.ts";
 import { type NamedApps, namedApps } from "../../../rollout/named-apps.ts";
-import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
+import type { BundleFacts, Rollout, TargetBundle } from "../../../rollout/rollout.ts";
 import { withConfirmedImages } from "../../../rollout/running-images.ts";
 import type { Draft } from "../pass.ts";
 import { rolloutChanges } from "./since-last-run.ts";
@@ -14,8 +14,9 @@ import { versionsByBundle, versionsOf } from "./versions.ts";
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
 /** The apps that a message is about: those that fail, or else those that its rollout changes. */
-export function appsOfMessage({ rollout: { changes } }: Message, sources: Sources): NamedApps {
-  const { rollout, ledger } = sources;
+export function appsOfMessage({ rollout: { changes } }: Message, sources: Sources & Pick<Draft, "focus">): NamedApps {
+  const { rollout, ledger, focus } = sources;
+  if (focus !== undefined && focus.named.length > 0) return failingApps(focus.named, { changes, sources });
   const failing = rollout.phase === "failed" ? failingBundles(rollout) : [];
   const { bundles, count } = failing.length > 0 ? { bundles: failing, count: failing.length } : changedBundles(rollout, changes);
   const isPart = rollout.bundles > 1 && bundles.length > 0 && bundles.length === count;
@@ -24,9 +25,26 @@ export function appsOfMessage({ rollout: { changes } }: Message, sources: Source
     (it) => it.impact === "own" && (isOpen(it.state) || it.state.commit === rollout.key.commit),
   );
   return {
-    ...appsOf({ bundles, count, changes }, sources),
+    ...namedAppsOf({ bundles, count, changes }, sources),
     ...(counts && { counts: { ready: counts.ready, total: counts.total } }),
     ...(arrived.length > 0 && arrived.every(changesNoBundle) && { isUnchanged: true }),
+  };
+}
+
+function failingApps(
+  named: readonly TargetBundle[],
+  { changes, sources }: { changes: Changes | undefined; sources: Sources },
+): NamedApps {
+  const { rollout, ledger } = sources;
+  const bundles = named.map((it) => it.facts.name);
+  const own = named.length === 1 ? named[0]?.failed?.clusters : undefined;
+  const { ready, total } = own ?? rollout.targetBundles?.countsOf(bundles) ?? rollout.clusters;
+  const tied = ledger.entries.filter((it) => it.number !== 0 && it.bundles?.some((name) => bundles.includes(name)) !== false);
+  const isOfCommit = named.some((it) => it.changedBy === rollout.key.commit);
+  return {
+    ...namedAppsOf({ bundles, changes }, sources),
+    counts: { ready, total, ...(own && { failed: own.failed }) },
+    landings: [...tied.map((it) => it.number), ...(isOfCommit ? [0] : [])],
   };
 }
 
@@ -53,7 +71,7 @@ export function withApps(before: Ledger, sources: Sources): Ledger {
     const failing = state.word === "failed" ? failingBundles(rollout).filter((it) => own.includes(it)) : [];
     const ownChanges = withRunningImages(entry, sources);
     const changes = ownChanges ?? rolloutChanges(sources);
-    const apps = appsOf({ bundles: failing.length > 0 ? failing : own, changes }, sources);
+    const apps = namedAppsOf({ bundles: failing.length > 0 ? failing : own, changes }, sources);
     return isSameValue([apps, ownChanges], [entry.apps, entry.changes])
       ? entry
       : { ...entry, apps, ...(ownChanges && { changes: ownChanges }) };
@@ -80,7 +98,7 @@ function failingBundles({ targetBundles }: Rollout): readonly string[] {
   return (fresh.length > 0 ? fresh : failing).map((it) => it.facts.name);
 }
 
-function appsOf(
+export function namedAppsOf(
   { bundles, count = bundles.length, changes }: { bundles: readonly string[]; count?: number; changes: Changes | undefined },
   sources: Sources,
 ): NamedApps {

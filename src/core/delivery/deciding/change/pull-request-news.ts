@@ -19,6 +19,7 @@ import {
 import type { Rollout } from "../../../rollout/rollout.ts";
 import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
 import { isWithoutSuccess } from "../../stream/journal.ts";
+import { asksForApps, asksOnlyForApps } from "../../stream/told-apps.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Draft } from "../pass.ts";
 import { awaitsList } from "../../stream/received.ts";
@@ -39,7 +40,7 @@ const namingRules = new WeakMap<Rule, boolean>();
 /** True if some message of the rule can name pull requests. */
 export function namesPullRequests(rule: Rule): boolean {
   if (!traitsOf(rule.config.type).namesPullRequests) return false;
-  const names = namingRules.get(rule) ?? namingEvents.some((type) => mayAskFor(rule, { type }));
+  const names = namingRules.get(rule) ?? (asksForApps(rule) || namingEvents.some((type) => mayAskFor(rule, { type })));
   namingRules.set(rule, names);
   return names;
 }
@@ -53,10 +54,10 @@ export function isNaming(draft: Draft): boolean {
   );
 }
 
-/** A comment and a history give a pull request the outcome of its own bundles. All others give it that of the whole GitRepo. */
+/** A comment, a history and a receiver of apps give a pull request the outcome of its own bundles. All others give it that of the whole GitRepo. */
 export function followsBundles(rule: Rule): boolean {
   const { keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
-  return keepsRollouts || (keepsRow && rule.events.has("GitRepoReady"));
+  return keepsRollouts || asksOnlyForApps(rule) || (keepsRow && rule.events.has("GitRepoReady"));
 }
 
 export function numberPrefixOf({ account }: Pick<Rule, "account">): string {

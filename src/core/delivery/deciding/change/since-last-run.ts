@@ -5,13 +5,14 @@ import type { Message } from "../../../message/message.ts";
 import type { Changes } from "../../../rollout/bundle-changes.ts";
 import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
 import { type Journal, ranBefore } from "../../stream/journal.ts";
-import type { LastRun } from "../../stream/last-run.ts";
+import { type LastRun, withDifference } from "../../stream/last-run.ts";
 import type { Draft } from "../pass.ts";
 import { bundlesOnTarget, isShown, withValueTags } from "./versions.ts";
 
 /** Carries `lastRun` from a stream's journal, `before`, into its next one. That is returned itself if it needs no change. */
 export function withLastRun(journal: Journal, { before, rollout }: { before: Journal; rollout: Rollout }): Journal {
-  const known = followed(before.lastRun ?? firstSeen(before, rollout), { runs: before.runs, rollout });
+  const stored = withBesideTaken(before.lastRun ?? firstSeen(before, rollout), rollout.key.commit);
+  const known = withBeside(followed(stored, { runs: before.runs, rollout }), rollout);
   const hasAnotherRun = journal.runs !== before.runs;
   const previous = hasAnotherRun ? before.runs : known.previous;
   let lastRun = known;
@@ -71,7 +72,7 @@ function firstSeen(journal: Journal, { gitRepo, bundles, startedMs, targetBundle
  * outcome. `keepsResources` follows what the agents have applied, because they go by that when the bundle is removed.
  */
 function followed(known: LastRun, { runs, rollout }: { runs: string; rollout: Rollout }): LastRun {
-  const { previous, bundles, touched } = known;
+  const { previous, bundles, touched, beside } = known;
   if (touched === undefined && rollout.key.commit === runs) return known;
   const byName = rollout.targetBundles?.byName;
   const names = new Set(touched);
@@ -83,6 +84,37 @@ function followed(known: LastRun, { runs, rollout }: { runs: string; rollout: Ro
       return now?.isApplied === true && keepsResources !== it.keepsResources ? { ...it, keepsResources } : it;
     }),
     touched: (bundles ?? []).map((it) => it.name).filter((it) => names.has(it) || byName?.get(it)?.isChanged === true),
+    ...(beside && { beside }),
+  };
+}
+
+/** A GitRepo with a sick bundle may have no success for weeks. Its other bundles go on from version to version meanwhile. */
+function withBeside(known: LastRun, { phase, key, targetBundles }: Rollout): LastRun {
+  if (phase !== "failed" || known.bundles === undefined || known.touched === undefined || targetBundles?.isSettled !== true)
+    return known;
+  const { byName, leaving } = targetBundles;
+  const revisions = new Map([...known.bundles, ...(known.beside?.bundles ?? [])].map((it) => [it.name, it.revision]));
+  const ran = [...byName.values()].filter(
+    (it) => it.phase === "ready" && it.isOnTarget && it.facts.revision !== revisions.get(it.facts.name),
+  );
+  const removed = [...revisions].filter(([name, revision]) => revision !== "" && !byName.has(name) && !leaving.has(name));
+  if (ran.length + removed.length === 0) return known;
+  const bundles = [
+    ...(known.beside?.bundles ?? []),
+    ...ran.map((it) => it.facts),
+    ...removed.map(([name]) => ({ name, revision: "" })),
+  ];
+  return { ...known, beside: { commit: key.commit, bundles } };
+}
+
+function withBesideTaken(known: LastRun, commit: string): LastRun {
+  const { beside, ...rest } = known;
+  if (beside === undefined || beside.commit === commit) return known;
+  const names = new Set(beside.bundles.map((it) => it.name));
+  return {
+    ...rest,
+    bundles: withDifference(known.bundles, beside.bundles),
+    touched: known.touched?.filter((it) => !names.has(it)),
   };
 }
 
@@ -102,6 +134,7 @@ function bundlesOf(rollout: Rollout, known: LastRun): readonly BundleFacts[] | u
 /** A stored value lacks the fields that are undefined, so the fields are compared one by one. */
 function isSameRun(one: LastRun, other: LastRun | undefined): boolean {
   return (
-    other !== undefined && (["previous", "bundles", "changes", "touched"] as const).every((it) => isSameValue(one[it], other[it]))
+    other !== undefined &&
+    (["previous", "bundles", "changes", "touched", "beside"] as const).every((it) => isSameValue(one[it], other[it]))
   );
 }

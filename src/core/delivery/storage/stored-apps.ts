@@ -1,0 +1,67 @@
+import { z } from "zod";
+import { isSameValue } from "../../fleet/same-record.ts";
+import type { BundleFacts } from "../../rollout/rollout.ts";
+import type { ToldApp, ToldApps, ToldFailure } from "../stream/told-apps.ts";
+import { deflated, inflated } from "./deflated.ts";
+import { bundleFacts, packBundles } from "./stored-bundles.ts";
+import { storedIdentity } from "./stored-named-apps.ts";
+import type { Shape } from "./shape.ts";
+
+const text = z.string();
+const texts = z.array(text);
+
+const storedApp = z.object({
+  identity: storedIdentity,
+  serial: z.number(),
+  /** true stands for the bundle's facts in the stream's last success. */
+  ran: z.union([z.literal(true), bundleFacts]).optional(),
+  landings: texts,
+  failure: z
+    .object({
+      stamp: text,
+      cause: text,
+      clusters: texts.optional(),
+      expected: texts.optional(),
+      isUnheard: z.literal(true).optional(),
+    } satisfies Shape<ToldFailure>)
+    .optional(),
+  underWay: z.object({ stamp: text, cause: text }).optional(),
+  isGone: z.literal(true).optional(),
+} satisfies Shape<ToldApp>);
+
+export const storedToldApps = z.object({
+  commit: text,
+  rolledBackFrom: text,
+  records: text.transform(inflated).pipe(z.array(storedApp)),
+} satisfies Shape<ToldApps>);
+
+type Ran = readonly BundleFacts[] | undefined;
+
+/** Room for some 2,000 apps with versions of their own. The API server refuses a stream at 256 KiB. */
+const packedLengthMax = 65_536;
+
+/** Every save serializes each stream of a Delivery, and most records have not changed. */
+const packed = new WeakMap<ToldApps["records"], { readonly ran: Ran; readonly text: string }>();
+
+/** `ran`: the bundles of the stream's last success. Nearly every record has the same facts, which are not stored again. */
+export function storeApps(apps: ToldApps, ran: Ran): unknown {
+  const known = packed.get(apps.records);
+  const records = known !== undefined && known.ran === ran ? known.text : pack([...apps.records.values()], ran);
+  packed.set(apps.records, { ran, text: records });
+  return { ...apps, records };
+}
+
+/** A list that is too long loses its versions. The next message about such an app does not say which version it replaces. */
+function pack(records: readonly ToldApp[], ran: Ran): string {
+  const base = new Map(ran === undefined || packBundles(ran) === undefined ? [] : ran.map((it) => [it.name, it]));
+  const packWith = (kept: (facts: BundleFacts) => BundleFacts) =>
+    deflated(records.map((it) => ({ ...it, ran: it.ran && (isSameValue(it.ran, base.get(it.ran.name)) || kept(it.ran)) })));
+  const whole = packWith((it) => it);
+  return whole.length <= packedLengthMax ? whole : packWith(({ name, revision, digest }) => ({ name, revision, digest }));
+}
+
+export function restoreApps({ records, ...apps }: z.infer<typeof storedToldApps>, ran: Ran): ToldApps {
+  const base = new Map(ran?.map((it) => [it.name, it]));
+  const restored = records.map((it): ToldApp => ({ ...it, ran: it.ran === true ? base.get(it.identity.bundle) : it.ran }));
+  return { ...apps, records: new Map(restored.map((it) => [it.identity.bundle, it])) };
+}

@@ -1,0 +1,114 @@
+import { hostEvents } from "../../destination/event-types.ts";
+import type { AppIdentity } from "../../message/app-news.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { BundleFacts } from "../../rollout/rollout.ts";
+import { appEvents } from "../../template/event-types.ts";
+import { type Change, changeStream } from "./change.ts";
+
+/*
+ * What a receiver knows of each app of a GitRepo in a target. The GitRepo's own stream keeps the apps that are at rest. An app with a
+ * waiting message, an open failure or a message that says "on the way" is **held** by another stream, which exists only for that time.
+ *
+ * Two streams may be stored in different Deliveries, so no change may need both writes. A record is therefore stored with the message
+ * that it results from, and of an app's records the one with the greatest `serial` counts.
+ */
+
+export interface ToldApp {
+  readonly identity: AppIdentity;
+  /** Grows with each change of the app's state. */
+  readonly serial: number;
+  /** The content that last ran well. Absent if none has. */
+  readonly ran?: BundleFacts | undefined;
+  /** The landings that changed it and are no news any more, by `idOf`. */
+  readonly landings: readonly string[];
+  readonly failure?: ToldFailure | undefined;
+  /** Set while the last message says that this content is on its way. `cause` is "" until one has said why it takes long. */
+  readonly underWay?: { readonly stamp: string; readonly cause: string } | undefined;
+  /** Set once it is removed. Such a record only keeps the older ones from counting. */
+  readonly isGone?: true | undefined;
+}
+
+export interface ToldFailure {
+  /** The content that fails; "" while Fleet has not shown it. */
+  readonly stamp: string;
+  /** Equal for apps that fail for one reason. */
+  readonly cause: string;
+  /** Hashes of the clusters on which it has failed. Absent if the failure is that of all. */
+  readonly clusters?: readonly string[] | undefined;
+  /** The apps that were about to fail for the same reason, by their bundles. Only the first app of an alert has them. */
+  readonly expected?: readonly string[] | undefined;
+  /** Set if the rule did not ask for the failure. It is told if the rule does so later. */
+  readonly isUnheard?: true | undefined;
+}
+
+export interface ToldApps {
+  /** The last commit that the order has admitted; "" in a stream that holds apps. */
+  readonly commit: string;
+  /** The newer commit that Fleet has left for `commit`; "" outside a rollback. */
+  readonly rolledBackFrom: string;
+  /** By the name of the Bundle. */
+  readonly records: ReadonlyMap<string, ToldApp>;
+}
+
+export interface Apps {
+  /** Absent if the rule asks for no events about apps, and before the first sight. */
+  readonly apps?: ToldApps | undefined;
+  /** Since when each piece of news has waited for other apps or for the git host. Never stored. */
+  readonly appWaits?: ReadonlyMap<string, number> | undefined;
+}
+
+const change: Change<Apps> = changeStream;
+
+export const noApps: ToldApps = { commit: "", rolledBackFrom: "", records: new Map() };
+
+export function recordApps(stream: Apps, apps: ToldApps | undefined): void {
+  change(stream, { apps });
+}
+
+/** Adds or replaces records, and drops those of the bundles in `dropped`. */
+export function putApps(stream: Apps, records: readonly ToldApp[], dropped: readonly string[] = []): void {
+  const { apps = noApps } = stream;
+  const all = new Map(apps.records);
+  for (const it of records) all.set(it.identity.bundle, it);
+  for (const it of dropped) all.delete(it);
+  change(stream, { apps: { ...apps, records: all } });
+}
+
+export function noteAppWaits(stream: Apps, appWaits: ReadonlyMap<string, number>): void {
+  if (appWaits.size > 0 || stream.appWaits !== undefined)
+    change(stream, { appWaits: appWaits.size === 0 ? undefined : appWaits });
+}
+
+/** Takes the records of another process that are as late as ours, or later. */
+export function adoptApps(stream: Apps, { apps }: Apps): void {
+  if (apps === undefined) return;
+  if (stream.apps === undefined) return recordApps(stream, apps);
+  const own = stream.apps.records;
+  putApps(
+    stream,
+    [...apps.records.values()].filter((it) => it.serial >= (own.get(it.identity.bundle)?.serial ?? 0)),
+  );
+}
+
+/** True if the receiver waits for another message about the app. */
+export function isUnsettled({ failure, underWay }: ToldApp): boolean {
+  return underWay !== undefined || (failure !== undefined && failure.isUnheard !== true);
+}
+
+/** The start of the subject of a stream that holds apps. */
+export const appPrefix = "app/";
+
+export function holdsApps({ subject }: { readonly subject: string }): boolean {
+  return subject.startsWith(appPrefix);
+}
+
+export function asksForApps({ events }: Pick<Rule, "events">): boolean {
+  return appEvents.some((it) => events.has(it));
+}
+
+/** True if the rule leaves the GitRepo's own stream nothing to send. That stream then only follows the commits for the apps. */
+export function asksOnlyForApps(rule: Pick<Rule, "events">): boolean {
+  return asksForApps(rule) && !rolloutEvents.some((it) => rule.events.has(it));
+}
+
+const rolloutEvents = [...hostEvents, "GitRepoDegraded"] as const;

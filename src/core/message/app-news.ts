@@ -1,0 +1,67 @@
+import { shortHash } from "../fleet/short-hash.ts";
+import type { CommitText } from "../git/relation.ts";
+import type { AppData } from "../template/app-data.ts";
+import { openRecord } from "../template/open-record.ts";
+
+/** What filters and templates read of an app. All texts are untrusted. */
+export interface AppIdentity {
+  /** The Bundle's name; "" stands for the whole GitRepo. */
+  readonly bundle: string;
+  readonly name: string;
+  readonly namespace: string;
+  /** Set if its name or its GitRepo names a stage. */
+  readonly stage?: string | undefined;
+  readonly labels?: Readonly<Record<string, string>> | undefined;
+}
+
+/** The apps that a message lists. They take a third of the room that a queue has. */
+export const listedAppsMax = 200;
+
+/**
+ * Why an app has left a stage.
+ *
+ * - uninstalled: Fleet has taken it off the clusters.
+ * - unmanaged: Fleet has let go of it, and its resources stay (`keepResources`).
+ * - unreported: the stage is gone, or no longer has the app's clusters.
+ */
+export const removals = ["uninstalled", "unmanaged", "unreported"] as const;
+
+/** What only a message about apps has. */
+export interface AppNews {
+  readonly alertKey: string;
+  /** Never empty. Only the first has its labels. */
+  readonly listed: readonly AppIdentity[];
+  readonly count: number;
+  /** The commits without a pull request that changed the apps. */
+  readonly pushes: readonly (CommitText & { readonly commit: string })[];
+  /** Set if a failure is that of content which has run before. */
+  readonly isLater?: true | undefined;
+  /** Set with AppRemoved. */
+  readonly removal?: (typeof removals)[number] | undefined;
+  /** A sentence that explains a message which has no failure. */
+  readonly remark?: string | undefined;
+}
+
+/** The fields that templates and CEL read. They are empty for a message that is not about apps. */
+export function appData({ alertKey = "", listed = [], count = 0 }: Partial<AppNews> = {}): AppData {
+  const { name = "", namespace = "", bundle = "", labels = {} } = listed[0] ?? {};
+  return {
+    app: { name, namespace, bundle, labels: openRecord(labels) },
+    apps: listed.map((it) => ({ name: it.name, namespace: it.namespace, bundle: it.bundle })),
+    appCount: count,
+    alertKey,
+  };
+}
+
+/** PagerDuty takes 255 characters, and a recipe puts the installation's name before the key. */
+const alertKeyMax = 180;
+
+/** `name` tells the alerts of one GitRepo and target apart. */
+export function alertKeyOf(
+  { gitRepoNamespace, gitRepoName, target }: Readonly<Record<"gitRepoNamespace" | "gitRepoName" | "target", string>>,
+  name: string,
+): string {
+  const key = [gitRepoNamespace, gitRepoName, target, name].join("/");
+  const end = `-${shortHash(key)}`;
+  return key.length <= alertKeyMax ? key : key.slice(0, alertKeyMax - end.length) + end;
+}

@@ -1,0 +1,118 @@
+import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
+import { type AppsInStage, appText, clustersText, stageNaming, statementText } from "./app-words.ts";
+import { degradedSentence, failureSentence } from "./failure-sentence.ts";
+import type { Message, MessageRollout } from "./message.ts";
+import { shortSha } from "./names.ts";
+import { offlineText, progress } from "./progress.ts";
+import type { Sentence } from "./sentence.ts";
+import { failedCommit, withoutBlame } from "./standing-failure.ts";
+
+/** What a first line says of its apps. */
+export interface Verdict {
+  readonly icon: string;
+  /** See `Statement.verb`. */
+  readonly verb: string;
+  /** The number of clusters that it is true of. */
+  readonly count: number;
+  readonly rest?: string;
+  readonly cause?: Sentence | undefined;
+}
+
+const removalVerbs = {
+  uninstalled: "is uninstalled from",
+  unmanaged: "is no longer managed in",
+  unreported: "is no longer reported in",
+} as const;
+
+/** undefined for an event that is about neither apps nor a rollout. */
+export function verdictIn(message: Message): Verdict | undefined {
+  const { event, rollout, endsFailure, appNews } = message;
+  const { ready, total } = countsOf(message);
+  const over = endsFailure === true ? "; the failure is over" : "";
+  const remark = appNews?.remark === undefined ? undefined : { opening: appNews.remark };
+  const success = { count: ready, rest: `${offlineText(rollout)}${over}`, cause: remark };
+  switch (event) {
+    case "GitRepoDeploying":
+    case "AppDeploying":
+      return { icon: "⏳", verb: "is on the way to", count: total };
+    case "GitRepoWaiting":
+    case "AppWaiting":
+      return { icon: "⏳", verb: "is not yet deployed to", count: total - ready, cause: progress(rollout) };
+    case "GitRepoFailed":
+    case "GitRepoDegraded":
+    case "AppFailed":
+      return troubleIn(message);
+    case "GitRepoRolledBack":
+    case "AppRolledBack":
+      return {
+        ...success,
+        icon: "↩️",
+        verb: "was rolled back in",
+        rest: ` to ${shortSha(message.rolledBackTo || message.commit)}${success.rest}`,
+      };
+    case "GitRepoReady":
+      return { ...success, ...successIn(message) };
+    case "AppDeployed":
+      return { ...success, icon: "✅", verb: "is deployed to" };
+    case "AppRecovered":
+      return { icon: "✅", verb: "has stopped failing in", count: ready === total ? total : 0, cause: remark };
+    case "AppRemoved":
+      return { icon: "🗑️", verb: removalVerbs[appNews?.removal ?? "unreported"], count: 0, rest: over, cause: remark };
+    default:
+      return undefined;
+  }
+}
+
+export function countsOf({ apps, rollout }: Message): NonNullable<NamedApps["counts"]> {
+  return apps?.counts ?? rollout.clusters;
+}
+
+/** True for trouble that comes later. It is about the version that runs, and not about the step to it. */
+export function isLaterTrouble({ event, rollout, appNews }: Message): boolean {
+  return event === "GitRepoDegraded" || rollout.failure?.isDrift === true || appNews?.isLater === true;
+}
+
+function successIn({ rollout, apps, endsFailure }: Message): Pick<Verdict, "icon" | "verb"> {
+  if (rollout.clusters.total === 0 && apps?.listed[0]?.isRemoved !== true) return { icon: "🗑️", verb: "has no clusters in" };
+  const isChanged = rollout.changed && (apps?.isUnchanged !== true || apps.listed.some((it) => it.before !== undefined));
+  return isChanged || endsFailure === true ? { icon: "✅", verb: "is deployed to" } : { icon: "➖", verb: "has no changes in" };
+}
+
+function troubleIn(message: Message): Verdict {
+  const rollout = ofNamedApps(message);
+  const count = Math.min(rollout.clusters.failed, countsOf(message).total);
+  const cause = message.event === "GitRepoDegraded" ? degradedSentence(rollout) : failureSentence(rollout);
+  if (rollout.failure?.isDrift === true) return { icon: "⚠️", verb: "was changed outside git in", count, cause };
+  if (isLaterTrouble(message)) return { icon: "❌", verb: "is no longer healthy in", count, cause };
+  if (failedCommit(message) !== undefined) return { icon: "❌", verb: "failed in", count, cause };
+  return { icon: "⚠️", verb: "is failing in", count, cause: withoutBlame(message, cause) };
+}
+
+/** The clusters on which other bundles fail must not stand before the cause of this one. */
+function ofNamedApps({ rollout, apps }: Message): MessageRollout {
+  const { failure } = rollout;
+  if (failure === null || apps?.counts?.failed === undefined) return rollout;
+  const clusters = failure.clusters.filter((it) => it.bundle === failure.clusters[0]?.bundle);
+  const { failed, total } = apps.counts;
+  return { ...rollout, failure: { ...failure, clusters }, clusters: { ...rollout.clusters, failed, total } };
+}
+
+/** `shop 2.4.0 → 2.4.1 is deployed to prod`. */
+export function statementOf(message: Message, { verb, count, apps, more, stage }: Verdict & AppsInStage): string {
+  // Several GitRepos may have this bundle, and without a stage only their names tell them apart.
+  const ofGitRepo = message.apps?.counts === undefined ? "" : ` (${message.gitRepo.name})`;
+  const clusters = count === 0 ? "" : (message.apps?.cluster ?? clustersText(count, countsOf(message).total) + ofGitRepo);
+  const places = [stage || clusters].filter(Boolean);
+  // The version that runs again after a rollback must not read as the one that was rolled back.
+  const isBack = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
+  const subjects = apps.map((it) =>
+    appText(isBack(it) ? { name: it.name } : isLaterTrouble(message) ? { ...it, before: undefined } : it),
+  );
+  return statementText({ subjects, more, verb, places, isOnClusters: stage === "" });
+}
+
+/** The message's apps, parted from their stage. */
+export function appsInStage({ gitRepo, target, apps }: Message): AppsInStage {
+  const deployed = { gitRepo: gitRepo.name, target, apps };
+  return stageNaming([deployed])(deployed);
+}

@@ -1,0 +1,89 @@
+import type { Knowledge } from "../../delivery/deciding/knowledge.ts";
+import type { StreamState } from "../../delivery/stream/stream.ts";
+import type { ToldApp } from "../../delivery/stream/told-apps.ts";
+import type { BundleRecord } from "../../fleet/record.ts";
+import type { AppIdentity, AppNews } from "../../message/app-news.ts";
+import { stageNaming } from "../../message/app-words.ts";
+import { stageLabelsOf } from "../../message/placement.ts";
+import { type Entry, type Ledger, mayHaveChanged } from "../../pull-requests/ledger.ts";
+import type { Alarm } from "../../rollout/alarm.ts";
+import { appNaming } from "../../rollout/named-apps.ts";
+import type { Rollout, TargetBundles } from "../../rollout/rollout.ts";
+import type { AppEvent } from "../../template/event-types.ts";
+import type { Held, HeldApps } from "./held-apps.ts";
+
+/** One look at a GitRepo's apps in one target, for one rule. */
+export interface AppPass {
+  readonly held: HeldApps;
+  /** The GitRepo's own stream, whose journal and ledger have seen the rollout. */
+  readonly stream: StreamState;
+  readonly rollout: Rollout;
+  readonly targetBundles: TargetBundles;
+  readonly knowledge: Knowledge;
+  readonly alarm: Alarm;
+  /** False while the order of Fleet's commit is in doubt. Only what that commit has not changed can be news then. */
+  readonly isAdmitted: boolean;
+  readonly identityOf: (bundle: BundleRecord) => AppIdentity;
+  /** The ledger's entries that changed a bundle, oldest first. */
+  readonly entriesOf: (bundle: string) => readonly Entry[];
+}
+
+/** What has happened to one app, compared with what the receiver knows. */
+export interface AppChange {
+  readonly event: AppEvent;
+  readonly before: Held | undefined;
+  /** Its record once this is told. */
+  readonly after: ToldApp;
+  /** Equal for changes that have one cause, and so may share a message. */
+  readonly cause: string;
+  /**
+   * - due: it is certain.
+   * - early: it is true, but a moment later there may be more to say.
+   * - expected: it has not happened yet. Changes of the same cause wait for it for a short time.
+   */
+  readonly timing: "due" | "early" | "expected";
+  /** The landings to link to. */
+  readonly entries: readonly Entry[];
+  /** The commit to link to if the ledger has no landing; "" if no commit has changed the app. */
+  readonly changedBy: string;
+  /** The verdict that explains a failure or a wait. */
+  readonly verdict?: Rollout | undefined;
+  /** The apps to name, if the change is about the whole GitRepo. */
+  readonly names?: readonly string[] | undefined;
+  readonly details?: Pick<AppNews, "isLater" | "removal" | "remark">;
+}
+
+/** The app's record with these fields, as its next state. */
+export function nextRecord(before: Held | undefined, fields: Partial<ToldApp> & Pick<ToldApp, "identity">): ToldApp {
+  const { serial = 0, isGone, ...kept } = before?.record ?? {};
+  return { landings: [], ...(isGone !== true && kept), ...fields, serial: serial + 1 };
+}
+
+/** Returns a function that says who a bundle's app is. */
+export function identifying(rollout: Rollout): AppPass["identityOf"] {
+  const labels = stageLabelsOf(rollout.gitRepo);
+  const nameOf = appNaming({ rollout, labels, bundles: [] });
+  return ({ name: bundle, releaseNamespace: namespace = "", labels: written }) => {
+    const deployed = {
+      gitRepo: rollout.gitRepo.name,
+      target: "",
+      apps: { commit: "", listed: [{ name: nameOf(bundle) }], stage: labels?.stage },
+    };
+    const { apps, stage } = stageNaming([deployed])(deployed);
+    return {
+      bundle,
+      name: apps[0]?.name ?? bundle,
+      namespace,
+      ...(stage !== "" && { stage }),
+      ...(written && { labels: written }),
+    };
+  };
+}
+
+/** Returns a function that finds a bundle's entries. One without ties counts for all bundles, but not before Fleet has shown its commit. */
+export function findingEntries({ entries }: Ledger, { isWritten }: TargetBundles): AppPass["entriesOf"] {
+  const changing = entries.filter((it) => mayHaveChanged(it) && it.copiedAs === undefined);
+  const ofAll = changing.filter((it) => it.bundles === undefined && (isWritten || it.folders === undefined));
+  const tied = new Set(changing.flatMap((it) => it.bundles ?? []));
+  return (bundle) => (tied.has(bundle) ? changing.filter((it) => it.bundles?.includes(bundle) ?? ofAll.includes(it)) : ofAll);
+}

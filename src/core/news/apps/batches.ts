@@ -1,0 +1,63 @@
+import type { StreamState } from "../../delivery/stream/stream.ts";
+import { type Apps, isUnsettled } from "../../delivery/stream/told-apps.ts";
+import { limits } from "../../limits.ts";
+import type { Alarm } from "../../rollout/alarm.ts";
+import type { AppEvent } from "../../template/event-types.ts";
+import type { AppChange } from "./app-pass.ts";
+
+/** An outcome is at most a minute late. The rest of that minute is for storing and sending. */
+const gatherMs = 45_000;
+
+/** The changes of one kind and cause. If a stream holds their apps for a further message, it is the same for all. */
+export interface Batch {
+  readonly event: AppEvent;
+  readonly holder: StreamState | undefined;
+  /** Sorted by bundle. Never empty. */
+  readonly changes: readonly AppChange[];
+  /** The apps that are likely to follow. */
+  readonly expected: readonly AppChange[];
+}
+
+export function batchesOf(changes: readonly AppChange[]): readonly Batch[] {
+  const holderOf = ({ before }: AppChange) => (before && isUnsettled(before.record) ? before.stream : undefined);
+  const sorted = changes.toSorted((one, other) => (one.after.identity.bundle < other.after.identity.bundle ? -1 : 1));
+  const alike = Map.groupBy(sorted, (it) => JSON.stringify([it.event, it.cause, holderOf(it)?.key]));
+  return [...alike.values()].flatMap((same) => {
+    const { expected = [], due = [] } = Object.groupBy(same, (it) => (it.timing === "expected" ? "expected" : "due"));
+    return due.slice(0, 1).map((first) => ({ event: first.event, holder: holderOf(first), changes: due, expected }));
+  });
+}
+
+/** True if so many apps fail for one reason that they share an alert. Fewer get one each. */
+export function isMass({ changes, expected }: Pick<Batch, "changes" | "expected">): boolean {
+  return changes.length + expected.length > limits.namesInDescriptionMax;
+}
+
+/** Lets news wait for a short time, so that apps which change together get one message, with its pull requests. */
+export class Gathering {
+  /** The next value of `Apps.appWaits`. */
+  readonly waits = new Map<string, number>();
+  readonly #before: Apps["appWaits"];
+  readonly #alarm: Alarm;
+
+  constructor({ appWaits }: Apps, alarm: Alarm) {
+    this.#before = appWaits;
+    this.#alarm = alarm;
+  }
+
+  /** The time at which the wait of this name began. It goes on for as long as each pass asks for it. */
+  sinceMs(name: string): number {
+    const sinceMs = this.#before?.get(name) ?? this.#alarm.now;
+    this.waits.set(name, sinceMs);
+    return sinceMs;
+  }
+
+  /** `lacksDetails`: an answer of the git host is missing. */
+  isDue(batch: Batch, { lacksDetails }: { readonly lacksDetails: boolean }): boolean {
+    const { event, changes, expected } = batch;
+    const awaitsOthers = expected.length > 0 && (event !== "AppFailed" || isMass(batch));
+    if (!lacksDetails && !awaitsOthers && changes.every((it) => it.timing === "due")) return true;
+    const sinceMs = changes.reduce((ms, it) => Math.min(ms, this.sinceMs(`${event} ${it.after.identity.bundle}`)), Infinity);
+    return this.#alarm.passed(sinceMs + gatherMs);
+  }
+}

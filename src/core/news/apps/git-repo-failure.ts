@@ -1,0 +1,61 @@
+import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { type AppIdentity, appData } from "../../message/app-news.ts";
+import { mayAskFor } from "../../message/asks-for.ts";
+import { shortSha } from "../../message/names.ts";
+import { hasLeft, mayHaveChanged } from "../../pull-requests/ledger.ts";
+import { bundlesWithFiles } from "../../pull-requests/ties.ts";
+import { isOfGitRepo } from "../../rollout/bundle-failure.ts";
+import type { Failure } from "../../rollout/rollout.ts";
+import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
+import type { Held } from "./held-apps.ts";
+
+/**
+ * The failure of a commit that no bundle is known to be at fault for, such as that of Fleet's Job, and its end. It has the record of
+ * the bundle "". The apps that run meanwhile keep their own records.
+ */
+export function changeOfGitRepo(pass: AppPass): AppChange | undefined {
+  const { held, rollout, targetBundles, stream } = pass;
+  const before = held.byBundle.get("");
+  const told = before?.record.failure;
+  const failure = failureOfGitRepo(pass);
+  if (!pass.isAdmitted) return undefined;
+  const common = { before, cause: "GitRepo", entries: [], changedBy: "" };
+  if (failure === null) {
+    if (before === undefined || told === undefined || !targetBundles.isWritten) return undefined;
+    const after = nextRecord(before, { identity: before.record.identity, failure: undefined, isGone: true });
+    const details = { remark: `Fleet has applied ${shortSha(rollout.key.commit)}` };
+    return { ...common, event: "AppRecovered", after, timing: targetBundles.isSettled ? "due" : "early", details };
+  }
+  // A later commit that fails in the same way has the same `causeCommit`.
+  const stamp = failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : "";
+  if (told !== undefined && told.isUnheard !== true && (stamp === "" || stamp === told.stamp)) return undefined;
+  const entries = stream.ledger.entries.filter(
+    (it) => it.cameWith === (stamp || rollout.key.commit) && mayHaveChanged(it) && !hasLeft(it),
+  );
+  const bundles = new Set(entries.flatMap((it) => bundlesWithFiles(it, rollout) ?? []));
+  const apps = [...bundles].flatMap((it) => targetBundles.byName.get(it)?.record ?? []).map(pass.identityOf);
+  const identity = told === undefined || told.isUnheard === true ? blamedApp(apps, pass) : (before as Held).record.identity;
+  const after = nextRecord(before, { identity, failure: { stamp, cause: common.cause } });
+  const names = apps.length > 0 ? apps.map((it) => it.name) : undefined;
+  return { ...common, event: "AppFailed", after, timing: "due", entries, changedBy: stamp, verdict: rollout, names };
+}
+
+function failureOfGitRepo({ rollout: { failure }, targetBundles }: AppPass): Failure | null {
+  if (failure === null || isOfGitRepo(failure)) return failure;
+  const isOfApp =
+    failure.kind !== "deadline" || [...targetBundles.byName.values()].some((it) => it.failed?.failure?.kind === "deadline");
+  return isOfApp ? null : failure;
+}
+
+/** The team whose app was changed hears of it. But no app gets another commit until the fix, so muting that app must not hide it. */
+function blamedApp(changed: readonly AppIdentity[], { held, rollout, targetBundles, identityOf }: AppPass): AppIdentity {
+  const [only, ...others] =
+    targetBundles.byName.size === 1 ? [...targetBundles.byName.values()].map((it) => identityOf(it.record)) : changed;
+  const isOwn =
+    only !== undefined &&
+    others.length === 0 &&
+    mayAskFor(held.rule, { type: "AppFailed", app: appData({ listed: [only] }).app });
+  return isOwn
+    ? { ...only, bundle: "" }
+    : { bundle: "", name: helmOpNameOf(rollout.gitRepo.name) ?? rollout.gitRepo.name, namespace: "" };
+}

@@ -1,0 +1,52 @@
+import { isSameValue } from "../../fleet/same-record.ts";
+import type { Notification, NotificationProblem } from "../schema/notification.ts";
+import type { WrittenTarget } from "../schema/written-target.ts";
+
+/** A Notification with the targets that it takes from another, and the problem if there are none to take. */
+export interface Completed {
+  readonly notification: Notification;
+  /** The same with only its own targets, in their written order, so that a problem's path is right. */
+  readonly asWritten: Notification;
+  readonly problems: readonly NotificationProblem[];
+}
+
+/** Applies `targetsFrom`. Without the other's targets a Notification reports all clusters together, which is better than silence. */
+export function withTargetsFrom(own: Notification, all: readonly Notification[]): Completed {
+  const { targetsFrom: name, targets: written = [] } = own.spec;
+  if (name === undefined) return { notification: own, asWritten: own, problems: [] };
+  const levels = (["ClusterNotification", "Notification"] as const).flatMap((kind) => {
+    const namespace = kind === "Notification" ? own.identity.namespace : "";
+    return all.filter((it) => it !== own && isSameValue(it.identity, { kind, namespace, name }));
+  });
+  // The destinations of another Notification, and whether it is muted, are its own business.
+  const taken = joined(
+    levels.flatMap((it) => it.spec.targets ?? []).map(({ destinations: _destinations, suspend: _suspend, ...it }) => it),
+  );
+  const targets = joined([...taken.filter((it) => it.match !== undefined), ...written]);
+  const withTargets = (list: readonly WrittenTarget[]) => ({ ...own, spec: { ...own.spec, targets: list } }) as Notification;
+  const found =
+    levels.length === 0
+      ? `No valid Notification or ClusterNotification is called "${name}".`
+      : `"${name}" has no targets of its own.`;
+  const message = `${found} Write the name of the one that lists the targets, or remove targetsFrom.`;
+  const problem = { code: "MissingField", path: ["spec", "targetsFrom"], message };
+  return {
+    notification: withTargets(targets),
+    asWritten: withTargets(written.map((it) => targets.find((one) => one.name === it.name) ?? it)),
+    problems: taken.length === 0 ? [{ notification: own.identity, problem }] : [],
+  };
+}
+
+/** A later target changes the earlier one of its name, which keeps its place. */
+function joined(targets: readonly WrittenTarget[]): readonly WrittenTarget[] {
+  const byName = new Map<string, WrittenTarget>();
+  for (const target of targets) {
+    const earlier = byName.get(target.name);
+    byName.set(target.name, {
+      ...earlier,
+      ...target,
+      ...(earlier?.timing && { timing: { ...earlier.timing, ...target.timing } }),
+    });
+  }
+  return [...byName.values()];
+}

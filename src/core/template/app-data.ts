@@ -1,0 +1,29 @@
+import { z } from "zod";
+
+const listedApp = z.strictObject({
+  name: z.string().describe("The app's name, as in brief and on the board"),
+  namespace: z.string().describe('The namespace that its fleet.yaml or GitRepo names; "" if none does'),
+  bundle: z.string().describe('The name of its Bundle; "" if the message is about the whole GitRepo'),
+});
+
+/** The fields of an event about apps. */
+export const appDataSchema = z.strictObject({
+  app: listedApp
+    .extend({
+      labels: z
+        .record(z.string(), z.string())
+        .describe("Up to 20 labels of its Bundle, from fleet.yaml and the GitRepo, read in the same way as gitRepo.labels"),
+    })
+    .describe(
+      "The app of an App event; among several, the first. For other events its fields are empty, and format: event leaves it out",
+    ),
+  apps: z.array(listedApp).describe("The first 200 apps of an App event, sorted by bundle"),
+  appCount: z.number().int().describe("How many apps an App event is about"),
+  alertKey: z
+    .string()
+    .describe(
+      'The same in an AppFailed and in the message that ends it: `fleet-default/shop/prod/shop-cart`; "" for other events',
+    ),
+});
+
+export type AppData = z.infer<typeof appDataSchema>;
