@@ -1,4 +1,4 @@
-# Discord: one message for each commit, edited as the rollout goes on. An edit notifies nobody, and a webhook cannot reply, so
+# Discord: one message for each change of an app, edited as the rollout goes on. An edit notifies nobody, and a webhook cannot reply, so
 # a failure is also a message of its own.
 # The Secret "discord" has the webhook URL under the key "url". It must end with ?wait=true, or Discord does not answer with
 # the message's id. Discord requires a User-Agent of this form; use your own URL and version.
@@ -9,10 +9,11 @@ metadata:
   name: discord-one-message
   namespace: fleet-default
 spec:
+  # For a message in each stage, name the Notification that has your targets.
+  # targetsFrom: deployments
   destinations:
     - name: discord
-      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]
-      unchanged: skip
+      events: [AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: discord, key: url }
         headers:
@@ -23,7 +24,7 @@ spec:
         format: template
         body: |
           {
-            "content": "**{{discord brief.headline}}**{{#if brief.cause}}\n{{discord brief.cause}}{{/if}}{{#each brief.links}}\n[{{discord title}}](<{{url}}>) {{discord byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
+            "content": "**{{discord brief.headline}}**{{#if brief.cause}}\n{{discord brief.cause}}{{/if}}{{#if brief.names}}\n{{discord brief.names}}{{/if}}{{#each brief.links}}\n[{{discord title}}](<{{url}}>) {{discord byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
             "allowed_mentions": { "parse": []{{#if mentions}}, "users": [{{#each mentions}}{{json id}}{{#unless @last}}, {{/unless}}{{/each}}]{{/if}} }
           }
         remember:

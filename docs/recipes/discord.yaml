@@ -8,9 +8,11 @@ metadata:
   name: discord
   namespace: fleet-default
 spec:
+  # For a message in each stage, name the Notification that has your targets.
+  # targetsFrom: deployments
   destinations:
     - name: discord
-      unchanged: skip
+      events: [AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: discord, key: url }
         headers:
@@ -21,6 +23,6 @@ spec:
         format: template
         body: |
           {
-            "content": "**{{discord brief.headline}}**{{#if brief.cause}}\n{{discord brief.cause}}{{/if}}{{#each brief.links}}\n[{{discord title}}](<{{url}}>) {{discord byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
+            "content": "**{{discord brief.headline}}**{{#if brief.cause}}\n{{discord brief.cause}}{{/if}}{{#if brief.names}}\n{{discord brief.names}}{{/if}}{{#each brief.links}}\n[{{discord title}}](<{{url}}>) {{discord byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
             "allowed_mentions": { "parse": []{{#if mentions}}, "users": [{{#each mentions}}{{json id}}{{#unless @last}}, {{/unless}}{{/each}}]{{/if}} }
           }

@@ -1,4 +1,4 @@
-# An issue that opens when a GitRepo or target fails, gets a comment for each further failure, and closes when the failure ends.
+# An issue that opens when an app fails in a stage, gets a comment for each further failure, and closes when the failure ends.
 # This is Gitea's URL. For GitHub, write https://api.github.com/repos/acme/operations/issues.
 # The Secret "issues" has a token that may write issues under the key "token".
 apiVersion: signalman.dev/v1alpha1
@@ -7,9 +7,11 @@ metadata:
   name: issue
   namespace: fleet-default
 spec:
+  # For an issue in each stage, name the Notification that has your targets.
+  # targetsFrom: deployments
   destinations:
     - name: issue
-      events: [GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]
+      events: [AppFailed, AppRecovered, AppRemoved]
       when: rollout.failure != null || endsFailure
       webhook:
         url: https://gitea.example.com/api/v1/repos/acme/operations/issues
@@ -19,13 +21,10 @@ spec:
         format: template
         body: |
           {
-            "title": "{{#if installation}}{{installation}}: {{/if}}{{gitRepo.namespace}}/{{gitRepo.name}}{{#if target.name}} ({{target.name}}){{/if}} fails",
+            "title": "{{brief.headline}}",
             "body": "{{md summary}}\n
-            {{~#if commitUrl}}\n- Commit: [{{short commit}}]({{commitUrl}}){{/if}}
-            {{~#if compareUrl}}\n- Last deployed: {{short lastDeployedCommit}} ([compare]({{compareUrl}})){{/if}}
-            {{~#each rollout.changes.added}}\n- Added: {{md name}}{{/each}}
-            {{~#each rollout.changes.changed}}\n- Changed: {{md name}}{{/each}}
-            {{~#each rollout.changes.removed}}\n- Removed: {{md name}}{{/each}}"
+            {{~#if brief.names}}\n- Apps: {{md brief.names}}{{/if}}
+            {{~#each brief.links}}\n- [{{md title}}]({{url}}) {{md byline}}{{/each}}"
           }
         remember:
           number: answer.number

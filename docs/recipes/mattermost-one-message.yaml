@@ -1,4 +1,4 @@
-# Mattermost: one message for each commit, edited as the rollout goes on. An edit notifies nobody, so a failure is also a reply.
+# Mattermost: one message for each change of an app, edited as the rollout goes on. An edit notifies nobody, so a failure is also a reply.
 # An incoming webhook cannot edit, so this needs a bot. The Secret "mattermost" has its token under the key "token".
 # Add the bot to the channel, and write the channel's id below. Mattermost renders Markdown, so md escapes the text.
 apiVersion: signalman.dev/v1alpha1
@@ -7,10 +7,11 @@ metadata:
   name: mattermost-one-message
   namespace: fleet-default
 spec:
+  # For a message in each stage, name the Notification that has your targets.
+  # targetsFrom: deployments
   destinations:
     - name: mattermost
-      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]
-      unchanged: skip
+      events: [AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
       webhook:
         url: https://mattermost.example.com/api/v4/posts
         auth:
@@ -23,7 +24,7 @@ spec:
         body: |
           {
             "channel_id": "YOUR-CHANNEL-ID",
-            "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}"
+            "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#if brief.names}}\n{{md brief.names}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}"
           }
         remember:
           id: answer.id
@@ -35,11 +36,11 @@ spec:
             - method: PUT
               path: "{{remembered.id}}/patch"
               body: |
-                { "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}" }
+                { "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#if brief.names}}\n{{md brief.names}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}" }
             - when: rollout.failure != null
               body: |
                 {
                   "channel_id": "{{remembered.channel}}",
                   "root_id": "{{remembered.id}}",
-                  "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}"
+                  "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#if brief.names}}\n{{md brief.names}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}"
                 }

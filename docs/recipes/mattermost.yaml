@@ -6,9 +6,11 @@ metadata:
   name: mattermost
   namespace: fleet-default
 spec:
+  # For a message in each stage, name the Notification that has your targets.
+  # targetsFrom: deployments
   destinations:
     - name: mattermost
-      unchanged: skip
+      events: [AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: mattermost, key: url }
         # A failure mentions its authors: their logins on the git host, and their user names in Mattermost.
@@ -16,4 +18,4 @@ spec:
           YOUR-LOGIN: your.name
         format: template
         body: |
-          { "username": "Fleet", "text": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}" }
+          { "username": "Fleet", "text": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#if brief.names}}\n{{md brief.names}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}" }

@@ -1,4 +1,4 @@
-# Slack: one message for each commit, edited as the rollout goes on. An edit notifies nobody, so a failure is also a reply
+# Slack: one message for each change of an app, edited as the rollout goes on. An edit notifies nobody, so a failure is also a reply
 # that is shown in the channel.
 # The Secret "slack" has a bot's token (xoxb-…, with the scope chat:write) under the key "token". Invite the bot to the channel.
 # "text" is what a notification shows. In a rich_text block, titles and errors cannot become mentions or markup.
@@ -8,10 +8,11 @@ metadata:
   name: slack-one-message
   namespace: fleet-default
 spec:
+  # For a message in each stage, name the Notification that has your targets.
+  # targetsFrom: deployments
   destinations:
     - name: slack
-      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]
-      unchanged: skip
+      events: [AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
       webhook:
         url: https://slack.com/api/chat.postMessage
         deliveredWhen: answer.ok
@@ -29,6 +30,7 @@ spec:
             "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
               {"type": "text", "text": "{{brief.headline}}", "style": {"bold": true} }
               {{#if brief.cause}}, {"type": "text", "text": "\n{{brief.cause}}"}{{/if}}
+              {{#if brief.names}}, {"type": "text", "text": "\n{{brief.names}}"}{{/if}}
               {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
             ]}]}{{#if rollout.failure}}{{#if mentions}},
               {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
@@ -53,6 +55,7 @@ spec:
                   "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
                     {"type": "text", "text": "{{brief.headline}}", "style": {"bold": true} }
                     {{#if brief.cause}}, {"type": "text", "text": "\n{{brief.cause}}"}{{/if}}
+                    {{#if brief.names}}, {"type": "text", "text": "\n{{brief.names}}"}{{/if}}
                     {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
                   ]}]}{{#if rollout.failure}}{{#if mentions}},
                     {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
@@ -68,6 +71,7 @@ spec:
                   "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
                     {"type": "text", "text": "{{brief.headline}}", "style": {"bold": true} }
                     {{#if brief.cause}}, {"type": "text", "text": "\n{{brief.cause}}"}{{/if}}
+                    {{#if brief.names}}, {"type": "text", "text": "\n{{brief.names}}"}{{/if}}
                     {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
                   ]}]}{{#if rollout.failure}}{{#if mentions}},
                     {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}

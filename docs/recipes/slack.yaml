@@ -6,9 +6,11 @@ metadata:
   name: slack
   namespace: fleet-default
 spec:
+  # For a message in each stage, name the Notification that has your targets.
+  # targetsFrom: deployments
   destinations:
     - name: slack
-      unchanged: skip
+      events: [AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: slack, key: url }
         # A failure mentions its authors: their logins on the git host, and their member ids in Slack.
@@ -21,6 +23,7 @@ spec:
             "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
               {"type": "text", "text": "{{brief.headline}}", "style": {"bold": true} }
               {{#if brief.cause}}, {"type": "text", "text": "\n{{brief.cause}}"}{{/if}}
+              {{#if brief.names}}, {"type": "text", "text": "\n{{brief.names}}"}{{/if}}
               {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
             ]}]}{{#if rollout.failure}}{{#if mentions}},
               {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}

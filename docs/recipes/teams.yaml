@@ -7,9 +7,11 @@ metadata:
   name: teams
   namespace: fleet-default
 spec:
+  # For a message in each stage, name the Notification that has your targets.
+  # targetsFrom: deployments
   destinations:
     - name: teams
-      unchanged: skip
+      events: [AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: teams, key: url }
         # A failure mentions its authors: their logins on the git host, and their user principal names.
@@ -30,6 +32,7 @@ spec:
                   "body": [
                     { "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "weight": "Bolder", "text": "{{brief.headline}}" }] }
                     {{#if brief.cause}}, { "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": "{{brief.cause}}" }] }{{/if}}
+                    {{#if brief.names}}, { "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": "{{brief.names}}" }] }{{/if}}
                     {{#each brief.links}}, { "type": "RichTextBlock", "inlines": [
                       { "type": "TextRun", "text": "{{title}}", "selectAction": { "type": "Action.OpenUrl", "url": "{{url}}" } },
                       { "type": "TextRun", "text": " {{byline}}" }

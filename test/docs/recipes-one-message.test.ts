@@ -15,7 +15,7 @@ import type {
 import type { CreateIssueCommentOption, CreateIssueOption, EditIssueOption, Issue } from "gitea-js";
 import { expect, test } from "vitest";
 import { render } from "../../src/commands/render.ts";
-import { sampleMessage } from "../../src/core/message/sample-message.ts";
+
 import { recipe } from "../samples/recipe.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
@@ -29,11 +29,9 @@ async function requestsOf(name: string, event: string): Promise<readonly unknown
   return requests.map(({ method, url, body }) => [`${method} ${url}`, JSON.parse(body) as unknown]);
 }
 
-const sample = sampleMessage("GitRepoFailed");
 /** `remember` for these fields of the answer, each under its own name. */
 const fieldsOf = (names: readonly string[]) => Object.fromEntries(names.map((it) => [it, `answer.${it}`]));
-const compareUrl = `https://github.com/acme/shop/compare/${sample.lastDeployedCommit}...${sample.commit}`;
-const failed = expect.stringMatching(/^fleet-default\/shop: 4f2a91c failed: /) as string;
+const failed = expect.stringMatching(/^fleet-default\/shop: web 2.4.0 → 2.4.1 failed on /) as string;
 const headline = "❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters";
 const cause = '2/40 clusters failed: c1, c7: shop-web: Deployment.apps "web": spec.selector: field is immutable';
 const [title, url] = ["Raise the memory limit", "https://github.com/acme/shop/pull/12"];
@@ -50,12 +48,12 @@ test("Slack: a post, an edit, and for a failure a reply in the channel", async (
   const blocks = [{ type: "rich_text", elements: [{ type: "rich_text_section", elements }] } satisfies RichTextBlock];
   const post = { text, blocks, mrkdwn: false, unfurl_links: false };
   const reply = { channel, thread_ts: ts, reply_broadcast: true, ...post } satisfies ChatPostMessageArguments;
-  expect(await requestsOf("slack-one-message", "GitRepoFailed")).toEqual([
+  expect(await requestsOf("slack-one-message", "AppFailed")).toEqual([
     ["POST https://slack.com/api/chat.postMessage", { channel: "#deploys", ...post } satisfies ChatPostMessageArguments],
     ["POST https://slack.com/api/chat.update", { channel, ts, text, blocks } satisfies ChatUpdateArguments],
     ["POST https://slack.com/api/chat.postMessage", reply],
   ]);
-  expect(await requestsOf("slack-one-message", "GitRepoReady")).toHaveLength(2);
+  expect(await requestsOf("slack-one-message", "AppDeployed")).toHaveLength(2);
   expect(recipe("slack-one-message").webhook.remember).toEqual(
     fieldsOf(["channel", "ts"] satisfies (keyof ChatPostMessageResponse)[]),
   );
@@ -67,12 +65,12 @@ test("Discord: a post, an edit, and for a failure another post", async () => {
     content: `**${headline}**\n${cause}\n[${title}](<${url}>) by ada`,
     allowed_mentions: { parse: [] },
   } satisfies Both;
-  expect(await requestsOf("discord-one-message", "GitRepoFailed")).toEqual([
+  expect(await requestsOf("discord-one-message", "AppFailed")).toEqual([
     ["POST ***", body],
     ["PATCH ***/messages/remembered-id", body],
     ["POST ***", body],
   ]);
-  expect(await requestsOf("discord-one-message", "GitRepoReady")).toHaveLength(2);
+  expect(await requestsOf("discord-one-message", "AppDeployed")).toHaveLength(2);
   expect(recipe("discord-one-message").webhook.remember).toEqual(fieldsOf(["id"] satisfies (keyof APIMessage)[]));
 });
 
@@ -80,12 +78,12 @@ test("Discord: a post, an edit, and for a failure another post", async () => {
 test("Mattermost: a post, an edit, and for a failure a reply", async () => {
   const message = `**${headline}**\n${cause}\n[${title}](${url}) by ada`;
   const posts = "https://mattermost.example.com/api/v4/posts";
-  expect(await requestsOf("mattermost-one-message", "GitRepoFailed")).toEqual([
+  expect(await requestsOf("mattermost-one-message", "AppFailed")).toEqual([
     [`POST ${posts}`, { channel_id: "YOUR-CHANNEL-ID", message }],
     [`PUT ${posts}/remembered-id/patch`, { message }],
     [`POST ${posts}`, { channel_id: "remembered-channel", root_id: "remembered-id", message }],
   ]);
-  expect(await requestsOf("mattermost-one-message", "GitRepoReady")).toHaveLength(2);
+  expect(await requestsOf("mattermost-one-message", "AppDeployed")).toHaveLength(2);
 });
 
 type Issues = "/repos/{owner}/{repo}/issues";
@@ -96,13 +94,16 @@ type Opening = CreateIssueOption & BodyOf<paths[Issues]["post"]>;
 type Change = EditIssueOption & BodyOf<paths[`${Issues}/{issue_number}`]["patch"]>;
 type Comment = CreateIssueCommentOption & BodyOf<paths[`${Issues}/{issue_number}/comments`]["post"]>;
 
+/** Before a recovery, `render` opens the issue with a failure of its own. */
+const trial = { title: "❌ web 2.4.0 → 2.4.1 failed", body: expect.stringContaining("This is only a trial.") as string };
+
 test.each([
-  ["GitRepoFailed", "open", failed],
-  ["GitRepoReady", "closed", expect.stringContaining("deployed to 40/40 clusters") as string],
-] as const)("an issue on Gitea or GitHub: after %s it is %s", async (event, state, body) => {
+  ["AppFailed", "open", failed, { title: headline, body: failed }],
+  ["AppRecovered", "closed", expect.stringContaining("has stopped failing") as string, trial],
+] as const)("an issue on Gitea or GitHub: after %s it is %s", async (event, state, body, opening) => {
   const issues = "https://gitea.example.com/api/v1/repos/acme/operations/issues";
   expect(await requestsOf("issue", event)).toEqual([
-    [`POST ${issues}`, { title: "fleet-default/shop fails", body: failed } satisfies Opening],
+    [`POST ${issues}`, opening satisfies Opening],
     [`PATCH ${issues}/remembered-number`, { state } satisfies Change],
     [`POST ${issues}/remembered-number/comments`, { body } satisfies Comment],
   ]);
@@ -110,11 +111,6 @@ test.each([
 });
 
 test("the issue says what changed", async () => {
-  const [[, { body }]] = (await requestsOf("issue", "GitRepoFailed")) as [[string, { body: string }]];
-  expect(body.split("\n").slice(1)).toEqual([
-    "",
-    `- Commit: [4f2a91c](https://github.com/acme/shop/commit/${sample.commit})`,
-    `- Last deployed: 1d0c3e2 ([compare](${compareUrl}))`,
-    "- Changed: shop-web",
-  ]);
+  const [[, { body }]] = (await requestsOf("issue", "AppFailed")) as [[string, { body: string }]];
+  expect(body.split("\n").slice(1)).toEqual(["", `- [${title}](${url}) by ada`]);
 });

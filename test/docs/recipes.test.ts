@@ -19,6 +19,12 @@ async function rendered(file: string, event: string, ...flags: string[]): Promis
   return stdout.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line) as Rendered]));
 }
 
+/** A failure and its end, in the events that the recipe asks for. */
+function eventsOf(file: string): readonly [string, string] {
+  const isOfApps = readFileSync(join(root, file), "utf8").includes("AppFailed");
+  return isOfApps ? ["AppFailed", "AppRecovered"] : ["GitRepoFailed", "GitRepoReady"];
+}
+
 test("the table of recipes names exactly those that are there", () => {
   const text = readFileSync(join(root, "docs/recipes/README.md"), "utf8");
   const named = [...text.matchAll(/^\| \[([^\]]+)\]\(\1\)/gm)].map(([, name]) => `docs/recipes/${name}`);
@@ -41,7 +47,7 @@ test.each(recipes)("%s sends valid JSON for every event", async (file) => {
 });
 
 test.each(recipes)("%s names a named installation", async (file) => {
-  const [first] = await rendered(file, "GitRepoReady", "--name=prod-eu");
+  const [first] = await rendered(file, eventsOf(file)[1], "--name=prod-eu");
   expect(JSON.stringify(JSON.parse(first?.request.body ?? ""))).toMatch(/["*]prod-eu[:/"]/);
 });
 
@@ -49,20 +55,20 @@ test("each recipe's messages for a failure and for the recovery", async () => {
   const told: string[] = [];
   // The others are in recipes-one-message.test.ts and test/webhooks/status-recipes.test.ts.
   for (const file of recipes.filter((it) => !/one-message|issue|azure|bitbucket/.test(it))) {
-    for (const event of ["GitRepoFailed", "GitRepoReady"]) {
+    for (const event of eventsOf(file)) {
       const [first] = await rendered(file, event);
       const { method, url, body } = first?.request ?? { method: "", url: "", body: "{}" };
       told.push(`${file} ${event}\n${method} ${url}\n${JSON.stringify(JSON.parse(body))}`);
     }
   }
   expect(told.join("\n\n")).toMatchInlineSnapshot(`
-    "docs/recipes/discord.yaml GitRepoFailed
+    "docs/recipes/discord.yaml AppFailed
     POST ***
     {"content":"**❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters**\\n2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable\\n[Raise the memory limit](<https://github.com/acme/shop/pull/12>) by ada","allowed_mentions":{"parse":[]}}
 
-    docs/recipes/discord.yaml GitRepoReady
+    docs/recipes/discord.yaml AppRecovered
     POST ***
-    {"content":"**✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters**\\n[Raise the memory limit](<https://github.com/acme/shop/pull/12>) by ada","allowed_mentions":{"parse":[]}}
+    {"content":"**✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters**\\n[Raise the memory limit](<https://github.com/acme/shop/pull/12>) by ada","allowed_mentions":{"parse":[]}}
 
     docs/recipes/github-actions.yaml GitRepoFailed
      
@@ -88,44 +94,44 @@ test("each recipe's messages for a failure and for the recovery", async () => {
     POST https://grafana.example.com/api/annotations
     {"time":1795435260000,"text":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters","tags":["fleet","GitRepoReady","fleet-default/shop"]}
 
-    docs/recipes/mattermost.yaml GitRepoFailed
+    docs/recipes/mattermost.yaml AppFailed
     POST ***
     {"username":"Fleet","text":"**❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters**\\n2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable\\n[Raise the memory limit](https://github.com/acme/shop/pull/12) by ada"}
 
-    docs/recipes/mattermost.yaml GitRepoReady
+    docs/recipes/mattermost.yaml AppRecovered
     POST ***
-    {"username":"Fleet","text":"**✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters**\\n[Raise the memory limit](https://github.com/acme/shop/pull/12) by ada"}
+    {"username":"Fleet","text":"**✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters**\\n[Raise the memory limit](https://github.com/acme/shop/pull/12) by ada"}
 
-    docs/recipes/pagerduty.yaml GitRepoFailed
+    docs/recipes/pagerduty.yaml AppFailed
     POST https://events.pagerduty.com/v2/enqueue
-    {"routing_key":"***","event_action":"trigger","dedup_key":"fleet/fleet-default/shop/","payload":{"summary":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f"}}}
+    {"routing_key":"***","event_action":"trigger","dedup_key":"fleet/fleet-default/shop//shop-web","payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 failed on 2 of 40 clusters: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
 
-    docs/recipes/pagerduty.yaml GitRepoReady
+    docs/recipes/pagerduty.yaml AppRecovered
     POST https://events.pagerduty.com/v2/enqueue
-    {"routing_key":"***","event_action":"resolve","dedup_key":"fleet/fleet-default/shop/","payload":{"summary":"fleet-default/shop: recovered: 4f2a91c deployed to 40/40 clusters","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f"}}}
+    {"routing_key":"***","event_action":"resolve","dedup_key":"fleet/fleet-default/shop//shop-web","payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 has stopped failing on 40 clusters","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
 
-    docs/recipes/slack-api.yaml GitRepoFailed
+    docs/recipes/slack-api.yaml AppFailed
     POST https://slack.com/api/chat.postMessage
     {"channel":"#deploys","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
-    docs/recipes/slack-api.yaml GitRepoReady
+    docs/recipes/slack-api.yaml AppRecovered
     POST https://slack.com/api/chat.postMessage
-    {"channel":"#deploys","text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
+    {"channel":"#deploys","text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
-    docs/recipes/slack.yaml GitRepoFailed
+    docs/recipes/slack.yaml AppFailed
     POST ***
     {"text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
-    docs/recipes/slack.yaml GitRepoReady
+    docs/recipes/slack.yaml AppRecovered
     POST ***
-    {"text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
+    {"text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
-    docs/recipes/teams.yaml GitRepoFailed
+    docs/recipes/teams.yaml AppFailed
     POST ***
     {"type":"message","summary":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","fallbackText":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","weight":"Bolder","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Raise the memory limit","selectAction":{"type":"Action.OpenUrl","url":"https://github.com/acme/shop/pull/12"}},{"type":"TextRun","text":" by ada"}]}]}}]}
 
-    docs/recipes/teams.yaml GitRepoReady
+    docs/recipes/teams.yaml AppRecovered
     POST ***
-    {"type":"message","summary":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters · Raise the memory limit by ada","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","fallbackText":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters · Raise the memory limit by ada","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","weight":"Bolder","text":"✅ web 2.4.0 → 2.4.1 is deployed to 40 clusters"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Raise the memory limit","selectAction":{"type":"Action.OpenUrl","url":"https://github.com/acme/shop/pull/12"}},{"type":"TextRun","text":" by ada"}]}]}}]}"
+    {"type":"message","summary":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters · Raise the memory limit by ada","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","fallbackText":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters · Raise the memory limit by ada","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","weight":"Bolder","text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Raise the memory limit","selectAction":{"type":"Action.OpenUrl","url":"https://github.com/acme/shop/pull/12"}},{"type":"TextRun","text":" by ada"}]}]}}]}"
   `);
 });

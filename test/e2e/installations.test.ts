@@ -57,9 +57,9 @@ test("two named installations keep their pages, streams and comments apart", asy
   await heard(7);
 
   expect(pages().map((it) => `${it.event_action} ${it.dedup_key}`)).toEqual([
-    "trigger prod/fleet/fleet-default/shop/",
-    "trigger test/fleet/fleet-default/shop/",
-    "resolve test/fleet/fleet-default/shop/",
+    "trigger prod/fleet/fleet-default/shop//shop-app",
+    "trigger test/fleet/fleet-default/shop//shop-app",
+    "resolve test/fleet/fleet-default/shop//shop-app",
   ]);
 
   // The receiver of docs/reference/webhooks.md drops a message whose number is not the greatest of its stream.

@@ -193,7 +193,7 @@ test("the issue recipe opens an issue for a failure", async () => {
   await expect
     .poll(async () => JSON.stringify(await world.stage.client.request("GET", deliveries)), soon)
     .toContain("remembered");
-  expect(await issues()).toMatchObject([{ title: "fleet-default/blog fails", state: "open" }]);
+  expect(await issues()).toMatchObject([{ title: "❌ blog failed on 2 clusters", state: "open" }]);
 });
 
 test("a failover after kill -9 and an outage of Gitea lose nothing", async ({ onTestFinished }) => {
@@ -221,7 +221,7 @@ test("the next process closes that issue on the recovery: one issue, closed once
   const { number } = (await issues())[0]!;
   await blog.git.commit({ "app/page.yaml": "fixed" });
   await blog.push();
-  await says(number, /deployed to 2\/2 clusters/, blog);
+  await says(number, /blog has stopped failing on 2 clusters/, blog);
   expect(await issues()).toMatchObject([{ number, state: "closed" }]);
   const timeline = await blog.call<{ type: string }[]>("GET", `/issues/${number}/timeline`);
   expect(timeline.map((it) => it.type)).toEqual(["close", "comment"]);

@@ -95,11 +95,12 @@ test.each([
   expect(stdout.match(/"description":.*/g)?.join("\n")).toContain(words);
 });
 
-test("the guide's lines give a recipe the team's stages", async () => {
-  const [, targets] = /```yaml\n( {2}targets:.*?)```/s.exec(textOf("docs/guide/chat-and-paging.md")) ?? [];
-  const { requests, problems } = await playBesideInstall(`${exampleOf("docs/recipes/slack.yaml")}${targets}`, "failure");
-  const stages = requests.flatMap(
-    (it) => /^✅ shop is deployed to (\w+)/.exec((it.request.body as { text?: string }).text ?? "")?.[1] ?? [],
-  );
+test("the guide's line gives a recipe the team's stages", async () => {
+  const [, line] = /```yaml\n( {2}targetsFrom:.*?)```/s.exec(textOf("docs/guide/chat-and-paging.md")) ?? [];
+  const both = `${exampleOf("docs/guide/stages.md")}\n---\n${exampleOf("docs/recipes/slack.yaml")}${line}`;
+  const { requests, problems } = await playBesideInstall(both, "failure");
+  const stages = requests
+    .filter((it) => it.destination === "slack")
+    .flatMap((it) => /^✅ shop is deployed to (\w+)/.exec((it.request.body as { text?: string }).text ?? "")?.[1] ?? []);
   expect([problems, new Set(stages)]).toEqual([[], new Set(["staging", "prod"])]);
 });

@@ -76,7 +76,7 @@ test.each<[string, boolean, readonly Ending[]]>([
     return accepted;
   });
   const pages = () => Object.fromEntries(events.map((it) => [it["dedup_key"]!, it["event_action"]]));
-  const keys = (hasTarget ? ["", "canary"] : [""]).map((it) => `fleet/fleet-default/app0/${it}`);
+  const keys = (hasTarget ? ["", "canary"] : [""]).map((it) => `fleet/fleet-default/app0/${it}/app0-app0`);
   const spec = { ...recipe("pagerduty"), ...(hasTarget && { targets: [canary] }) };
   const played = await Monorepo.start({ gitRepos: 2, clusters: 2, spec, seams });
   played.merge(["app0"]);

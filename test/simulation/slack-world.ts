@@ -24,11 +24,16 @@ export interface PlayedSlack {
   readonly calls: readonly SlackCall[];
 }
 
+/** One message for each commit of a GitRepo. test/apps has the recipe with its own events. */
+const events = ["Deploying", "Waiting", "Ready", "Failed", "RolledBack", "Degraded", "Removed"].map((it) => `GitRepo${it}`);
+
 /** Plays the seed's story and faults with the Slack recipe as the only destination. Now and then, somebody deletes a message. */
 export async function playWithSlack(seed: number, seams: Seams = noSeams): Promise<PlayedSlack> {
   const slack = new SlackWorld();
   const dice = new Dice(seed).fork("slack");
-  const destinations = [{ ...recipe("slack-one-message"), order: dice.pick(["latest", "latest", "every"]) }];
+  const destinations = [
+    { ...recipe("slack-one-message"), events, unchanged: "skip", order: dice.pick(["latest", "latest", "every"]) },
+  ];
   const sent = new Map<HttpRequest, Pick<SlackCall, "send" | "sentMs">>();
   const calls = new Map<HttpRequest, SlackCall>();
   let now = () => 0;
