@@ -44,8 +44,14 @@ test.each(seeds)("in world %i, `unchanged: skip` leaves nothing pending and says
   expect([...pendings(world), ...truth(world)]).toEqual([]);
 });
 
-test.each(seeds)("in world %i, an alert is open at the end only if its GitRepo does not run", async (seed) => {
-  const events = ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "GitRepoRemoved"] as const;
+const pagers = {
+  GitRepo: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "GitRepoRemoved"],
+  App: ["AppFailed", "AppRecovered", "AppRemoved"],
+} as const;
+const paged = seeds.flatMap((seed) => (["GitRepo", "App"] as const).map((kind) => [seed, kind] as const));
+
+test.each(paged)("in world %i, an alert of %s events is open at the end only if its GitRepo does not run", async (seed, kind) => {
+  const events = pagers[kind];
   const world = await playWith(seed, ({ name }) =>
     name === "chat" ? { events, when: "rollout.failure != null || endsFailure" } : {},
   );

@@ -1,0 +1,130 @@
+// The table in docs/guide/chat-and-paging.md as a check. It reads what receivers got and what the clusters ran, and imports no product.
+
+/** What one stage's cluster really had of one app, from time to time. */
+export interface AppTruth {
+  readonly app: string;
+  readonly stage: string;
+  /** `content` is undefined while the app is not installed. `isAsAsked`: git's newest commit has that content. */
+  readonly states: {
+    readonly state: { content: string | undefined; isWell: boolean; isAsAsked: boolean };
+    fromMs: number;
+    untilMs: number;
+  }[];
+}
+
+export interface Merge {
+  readonly number: number;
+  readonly ms: number;
+  /** Each as "app stage". */
+  readonly changed: readonly string[];
+}
+
+export interface AppEvent {
+  readonly type: string;
+  readonly timestamp: string;
+  readonly data: {
+    readonly apps: readonly { readonly name: string }[];
+    readonly target: { readonly name: string };
+    readonly alertKey: string;
+    readonly endsFailure: boolean;
+    readonly summary: string;
+    readonly pullRequests: readonly { readonly number: number }[];
+  };
+}
+
+interface World {
+  readonly truths: readonly AppTruth[];
+  readonly merges: readonly Merge[];
+  /** In the order of their arrival, each `webhook-id` once. */
+  readonly events: readonly AppEvent[];
+  /** The keys of the pager's open alerts. */
+  readonly openAlerts: readonly string[];
+}
+
+/** An agent looks some seconds late, Fleet polls, and a message may wait for other apps. */
+const lagMs = 90_000;
+
+const msOf = (event: AppEvent) => Date.parse(event.timestamp);
+const isSound = ({ state }: AppTruth["states"][number]) => state.isWell && state.isAsAsked;
+
+/** The findings in a world that is at rest. */
+export function judgeApps(world: World): readonly string[] {
+  const ofApps = world.truths.flatMap((truth) => {
+    const { app, stage } = truth;
+    const events = world.events.filter(({ data }) => data.target.name === stage && data.apps.some((it) => it.name === app));
+    const merges = world.merges.filter((it) => it.changed.includes(`${app} ${stage}`));
+    const findings = [
+      ...events.flatMap((it, index) => judgeEvent(it, { truth, merges, earlier: events.slice(0, index) })),
+      ...judgeRest(truth, events),
+    ];
+    return findings.map((it) => `${app} in ${stage}: ${it}`);
+  });
+  return [...ofApps, ...judgeAlerts(world), ...world.events.flatMap((it) => foreignChanges(it, world))];
+}
+
+function judgeEvent(
+  event: AppEvent,
+  { truth, merges, earlier }: { truth: AppTruth; merges: readonly Merge[]; earlier: readonly AppEvent[] },
+): string[] {
+  const [ms, last] = [msOf(event), earlier.at(-1)];
+  const lately = truth.states.filter((it) => it.fromMs <= ms + 5_000 && it.untilMs >= ms - lagMs);
+  const isTrue =
+    {
+      AppFailed: lately.some((it) => !isSound(it)),
+      AppRemoved: lately.some((it) => it.state.content === undefined),
+    }[event.type] ?? lately.some((it) => it.state.isWell && it.state.content !== undefined);
+  const lastSuccessMs = msOf(earlier.findLast((it) => it.type === "AppDeployed") ?? { ...event, timestamp: "1970-01-01" });
+  const isChangedSince = (sinceMs: number) => merges.some((it) => it.ms <= ms && it.ms >= sinceMs - lagMs);
+  // Under `order: latest`, a receiver that was down misses what happened between two failures, or between two recoveries.
+  const wasOtherwise = truth.states.some(
+    (it) => it.fromMs > msOf(last ?? event) && it.untilMs < ms && isSound(it) === (event.type === "AppFailed"),
+  );
+  const isAgain = last?.type === event.type && !isChangedSince(msOf(last)) && !wasOtherwise;
+  return [
+    ...(isTrue ? [] : [`untrue: ${event.data.summary}`]),
+    ...(last !== undefined && ms < msOf(last) ? [`out of order: ${event.data.summary}`] : []),
+    ...(isAgain ? [`told twice: ${event.data.summary}`] : []),
+    ...(event.type === "AppDeployed" && !isChangedSince(lastSuccessMs) ? [`no change: ${event.data.summary}`] : []),
+  ];
+}
+
+/** At rest, the last message about an app says what is so.  */
+function judgeRest({ states }: AppTruth, events: readonly AppEvent[]): string[] {
+  const [now, last] = [states.at(-1)!, events.at(-1)];
+  const hasChanged = now.state.content !== states[0]?.state.content;
+  if (!isSound(now)) return last?.type === "AppFailed" ? [] : ["its failure is unheard"];
+  if (last?.type === "AppFailed") return ["its failure has no end"];
+  if (now.state.content === undefined) return last?.type === "AppRemoved" ? [] : ["its removal is unheard"];
+  const arrivedMs = states.findLast((it) => it.state.content !== now.state.content)?.untilMs ?? 0;
+  return hasChanged && !events.some((it) => it.type === "AppDeployed" && msOf(it) >= arrivedMs) ? ["its change is unheard"] : [];
+}
+
+/** The open alerts are exactly those under which the apps that fail now were last told. */
+function judgeAlerts({ truths, events, openAlerts }: World): string[] {
+  const failing = truths.filter(({ states }) => !isSound(states.at(-1)!));
+  const stagesOf = (keys: readonly string[]) => [...new Set(keys.map((it) => it.split("/")[3]!))].sort().join();
+  const alone = failing.flatMap(({ app, stage }) => {
+    const key = events.findLast(({ data }) => data.target.name === stage && data.apps.some((it) => it.name === app))?.data
+      .alertKey;
+    return key === undefined || key.includes("+") ? [] : `fleet/${key}`;
+  });
+  const isOwn = (key: string) =>
+    key.includes("+") || failing.some(({ app, stage }) => key.endsWith(`/${stage}/house-apps-${app}`));
+  const shared = new Set(openAlerts.filter((it) => it.includes("+")).map((it) => it.split("/")[3]));
+  return [
+    ...openAlerts.filter((it) => !isOwn(it)).map((it) => `an alert is left open: ${it}`),
+    ...alone.filter((it) => !openAlerts.includes(it) && !shared.has(it.split("/")[3])).map((it) => `no alert: ${it}`),
+    ...(stagesOf(openAlerts) === [...new Set(failing.map((it) => it.stage))].sort().join()
+      ? []
+      : [`the stages of the open alerts are ${stagesOf(openAlerts)}`]),
+  ];
+}
+
+function foreignChanges({ data }: AppEvent, { merges }: World): string[] {
+  // One poll can bring a change of staging's values together with another change of the app. Fleet's ids do not tell the two apart.
+  const isOwn = (number: number) =>
+    merges.some(
+      (it) => it.number === number && data.apps.some(({ name }) => it.changed.some((one) => one.startsWith(`${name} `))),
+    );
+  return data.pullRequests.filter((it) => !isOwn(it.number)).map((it) => `#${it.number} changed another app: ${data.summary}`);
+}

@@ -1,0 +1,105 @@
+import type { HttpRequest, HttpResponse } from "../../src/http/request.ts";
+import { SlackWorld } from "../../simulator/world/slack.ts";
+import { bundles, type EstateOptions, startEstate } from "../bundles/estate.ts";
+import { recipeSpec } from "../samples/recipe.ts";
+
+/** Longer than a check-in, the deadline for Pods and the wait for other apps together. */
+export const failsMs = 1_800_000;
+
+/** What PagerDuty keeps. Only a trigger whose key has no open alert calls somebody. */
+export interface Alert {
+  readonly key: string;
+  readonly summary: string;
+  isOpen: boolean;
+}
+
+/** A request that a receiver has carried out, once for each `webhook-id`. */
+export interface Post {
+  readonly path: string;
+  readonly body: Record<string, unknown>;
+}
+
+/** A recipe as it is shipped, with its requests going to the path of its name. */
+export function shipped(name: string, changes: object = {}) {
+  const {
+    destinations: [{ webhook, ...destination }],
+    ...spec
+  } = recipeSpec(name);
+  const { urlSecretRef: _url, auth: _auth, ...kept } = webhook;
+  const mentions = webhook.mentions && { author1: "U1", author2: "U2", author3: "U3" };
+  const url = name === "slack-one-message" ? webhook.url : `https://receiver.example.com/${name}`;
+  return {
+    ...spec,
+    targetsFrom: "team",
+    destinations: [{ ...destination, webhook: { ...kept, url, ...(mentions && { mentions }) }, ...changes }],
+  };
+}
+
+/** The files of apps that run their version 1. */
+export function apps(...names: readonly string[]) {
+  return bundles(Object.fromEntries(names.map((it) => [`apps/${it}`, `acme/${it}:1`])));
+}
+
+export type OnCall = Awaited<ReturnType<typeof startOnCall>>;
+
+/** An estate with the stages staging (c1) and prod (c2), a chat and a pager. */
+export async function startOnCall(options: EstateOptions, notifications: Record<string, object> = {}) {
+  const estate = await startEstate({ hasStages: true, ...options });
+  const { stage } = estate;
+  const [posts, alerts, ids, slack] = [[] as Post[], [] as Alert[], new Set<string>(), new SlackWorld()];
+  const carryOut = ({ url, headers, body }: HttpRequest): HttpResponse => {
+    const { pathname: path, host } = new URL(url);
+    const post = { path, body: JSON.parse(body) as Post["body"] };
+    if (path === "/pagerduty") page(alerts, post.body);
+    if (!ids.has(headers["webhook-id"]!)) posts.push(post);
+    ids.add(headers["webhook-id"]!);
+    return {
+      status: 200,
+      headers: {},
+      body: JSON.stringify(host === "slack.com" ? slack.call(path, body) : { number: posts.length }),
+    };
+  };
+  stage.receiver = (request, take) => (request.url === stage.receiverUrl ? take() : carryOut(request));
+  for (const [name, spec] of Object.entries({ slack: shipped("slack"), pagerduty: shipped("pagerduty"), ...notifications }))
+    await stage.notify(name, spec);
+  const read = new Set<Post>();
+  /** The posts to a path that this has not returned yet. */
+  const newPosts = (path: string) => posts.filter((it) => it.path === path && !read.has(it) && read.add(it)).map((it) => it.body);
+  const place = (app: string, cluster: string) => ({ gitRepo: "house", path: `apps/${app}`, cluster });
+  return {
+    ...estate,
+    posts,
+    alerts,
+    slack,
+    carryOut,
+    newPosts,
+    /** The new messages, without their causes, and with whom they mention. */
+    chat: (path = "/slack") =>
+      newPosts(path)
+        .map((it) =>
+          [
+            String(it["text"]).replace(/ · (?:\d+\/\d+ clusters|Deployed, then)[^·]*?(?= · |$)/, ""),
+            ...(JSON.stringify(it).match(/<@\w+>/g) ?? []),
+          ].join(" "),
+        )
+        .sort(),
+    openAlerts: () =>
+      alerts
+        .flatMap((it) => (it.isOpen ? it.key.replace("fleet/fleet-default/house/", "").replace("house-apps-", "") : []))
+        .sort(),
+    setHealthy: (app: string, cluster: string, isHealthy: boolean) => stage.fleet.setHealthy(place(app, cluster), isHealthy),
+    setWhole: (app: string, cluster: string, isWhole: boolean) => stage.fleet.setWhole(place(app, cluster), isWhole),
+    pass: (ms = failsMs) => stage.pass(ms),
+  };
+}
+
+function page(alerts: Alert[], body: Post["body"]): void {
+  const {
+    event_action: action,
+    dedup_key: key,
+    payload,
+  } = body as { event_action: string; dedup_key: string; payload: { summary: string } };
+  const open = alerts.find((it) => it.key === key && it.isOpen);
+  if (action === "trigger" && open === undefined) alerts.push({ key, summary: payload.summary, isOpen: true });
+  if (action === "resolve" && open !== undefined) open.isOpen = false;
+}

@@ -1,0 +1,159 @@
+import { Dice } from "../../simulator/simulation/dice.ts";
+import type { Files } from "../../simulator/world/git-repository.ts";
+import { HttpError } from "../../src/http/http-error.ts";
+import { bundles } from "../bundles/estate.ts";
+import { type AppEvent, type AppTruth, judgeApps, type Merge } from "./judge-apps.ts";
+import { apps, type OnCall, shipped, startOnCall } from "./on-call.ts";
+
+const names = ["cart", "disks", "mail", "pay", "radio", "wiki"];
+const stages = { staging: "c1", prod: "c2" } as const;
+
+/** After an act: within a poll, the settle time, a grace period, and until all is at rest. */
+const pausesMs = [0, 5_000, 25_000, 60_000, 240_000, 700_000];
+const restMs = 3_000_000;
+
+/** What git has. An app without an image is removed. */
+interface Repository {
+  readonly images: Record<string, string | undefined>;
+  readonly refused: Set<string>;
+  readonly stagingValues: Record<string, number>;
+  shared: number;
+}
+
+function filesOf({ images, refused, stagingValues, shared }: Repository): Files {
+  const files = names.flatMap((app) => {
+    const own = {
+      ...bundles({ [`apps/${app}`]: images[app] ?? "" }),
+      [`apps/${app}/shared.yaml`]: `shared: ${shared}\n`,
+      [`apps/${app}/odd.yaml`]: refused.has(app) ? "kind: Nothing\n" : "kind: ConfigMap\n",
+      [`apps/${app}/staging.yaml`]: `value: ${stagingValues[app] ?? 0}\n`,
+    };
+    return Object.entries(own).map(([path, text]) => [path, images[app] === undefined ? null : text]);
+  });
+  return Object.fromEntries(files) as Files;
+}
+
+/** All that a stage's cluster is to run of an app; undefined if it is removed. */
+function contentOf({ images, refused, stagingValues, shared }: Repository, app: string, stage: string): string | undefined {
+  return images[app] && JSON.stringify([images[app], refused.has(app), shared, stage === "staging" && (stagingValues[app] ?? 0)]);
+}
+
+function changeRepository(repository: Repository, dice: Dice, tag: number): string {
+  const app = dice.pick(names);
+  const acts = {
+    bump: () => void (repository.images[app] = `${dice.weighted({ acme: 5, slow: 1 })}/${app}:${tag}`),
+    wrongTag: () => void (repository.images[app] = `nowhere/${app}:${tag}`),
+    refuse: () => void (repository.refused.delete(app) || repository.refused.add(app)),
+    staging: () => void (repository.stagingValues[app] = tag),
+    shared: () => void (repository.shared = tag),
+    // The simulated Job refuses a GitRepo without any bundle.
+    remove: () => void (app !== "cart" && (repository.images[app] = undefined)),
+  };
+  const act = dice.weighted({ bump: 6, wrongTag: 2, refuse: 2, staging: 2, shared: 1, remove: 1 });
+  acts[act]();
+  return `${act} ${act === "shared" ? "" : app}`;
+}
+
+/** Something happens on a cluster, without a commit. */
+function changeCluster(it: OnCall, dice: Dice, { images }: Repository): string {
+  const [cluster, act] = [
+    dice.pick(Object.values(stages)),
+    dice.weighted({ crash: 3, edit: 2, heal: 4, sickCluster: 1, healCluster: 2 }),
+  ];
+  const live = names.filter(
+    (app) => it.stage.fleet.runs(cluster, "house").has(`apps/${app}`) && images[app]?.startsWith("acme/"),
+  );
+  const chosen = act.endsWith("Cluster") || live.length === 0 ? live : [dice.pick(live)];
+  for (const app of chosen) {
+    if (act !== "edit") it.setHealthy(app, cluster, act.startsWith("heal"));
+    if (act === "edit" || act.startsWith("heal")) it.setWhole(app, cluster, act !== "edit");
+  }
+  return `${act} ${chosen.join(", ")} on ${cluster}`;
+}
+
+/** Begins a fault that ends by itself. */
+async function beginFault(
+  it: OnCall,
+  dice: Dice,
+  outages: { receiverMs: number; answersMs: number; hostMs: number },
+): Promise<string> {
+  const fault = dice.weighted({ "": 6, restart: 3, receiverMs: 1, answersMs: 1, hostMs: 1 });
+  if (fault === "restart") await it.stage.restart(0);
+  else if (fault !== "") outages[fault] = it.now() + dice.between(5_000, 400_000);
+  return fault;
+}
+
+/** Plays a random story of six apps in two stages, and judges it at each rest. `sabotage` breaks a rule on purpose. */
+export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
+  const dice = new Dice(seed).fork("apps");
+  const repository: Repository = {
+    images: Object.fromEntries(names.map((it) => [it, `acme/${it}:1`])),
+    refused: new Set(),
+    stagingValues: {},
+    shared: 0,
+  };
+  const order = dice.pick(["latest", "every"]);
+  const log = shipped("slack", { order, webhook: { url: "https://receiver.example.com/log" } });
+  await using it = await startOnCall({ files: { ...apps(...names), ...filesOf(repository) }, seed }, { slack: log });
+  const outages = { receiverMs: 0, answersMs: 0, hostMs: 0 };
+  const { receiver } = it.stage;
+  it.stage.receiver = (request, take) => {
+    const response = it.now() < outages.receiverMs ? { status: 503, headers: {}, body: "" } : receiver(request, take);
+    if (it.now() < outages.answersMs) throw new HttpError("ConnectionLost", { message: "reset", mayHaveArrived: true });
+    return response;
+  };
+  it.stage.front = async (_request, pass) => (it.now() < outages.hostMs ? new Response("", { status: 503 }) : await pass());
+  sabotage(it);
+  const [story, merges] = [[`order: ${order}`], [] as Merge[]];
+  const truths = Object.keys(stages).flatMap((stage) => names.map((app): AppTruth => ({ app, stage, states: [] })));
+  const contents = new Map([[it.first, structuredClone(repository)]]);
+  await watch(it, { truths, contents, pauseMs: 1_000 });
+  for (let act = 1; act <= 12; act += 1) {
+    const before = structuredClone(repository);
+    const text = dice.chance(0.6) ? changeRepository(repository, dice, act + 1) : changeCluster(it, dice, repository);
+    const changed = truths.filter(({ app, stage }) => contentOf(before, app, stage) !== contentOf(repository, app, stage));
+    if (changed.length > 0) {
+      const { number, sha } = await it.merge(text, filesOf(repository), 0);
+      contents.set(sha, structuredClone(repository));
+      merges.push({ number, ms: it.now(), changed: changed.map(({ app, stage }) => `${app} ${stage}`) });
+    } else Object.assign(repository, before);
+    const [pauseMs, isRest] = [dice.pick(pausesMs), act % 4 === 0];
+    const faultMs = dice.between(0, pauseMs);
+    await watch(it, { truths, contents, pauseMs: faultMs });
+    story.push(
+      `${changed.length > 0 ? `#${merges.length} ` : ""}${text}; ${faultMs} ms; ${await beginFault(it, dice, outages)}; ${pauseMs} ms${isRest ? "; rest" : ""}`,
+    );
+    await watch(it, { truths, contents, pauseMs: pauseMs - faultMs + (isRest ? restMs : 0) });
+    const events = it.posts.flatMap(({ path, body }) => (path === "/log" ? (body as unknown as AppEvent) : []));
+    const findings = isRest
+      ? judgeApps({ truths, merges, events, openAlerts: it.alerts.flatMap((one) => (one.isOpen ? one.key : [])) })
+      : [];
+    if (findings.length > 0) return { story, findings, events };
+  }
+  return {
+    story,
+    findings: [],
+    events: it.posts.flatMap(({ path, body }) => (path === "/log" ? (body as unknown as AppEvent) : [])),
+  };
+}
+
+/** Lets time pass, and notes every few seconds what the clusters really run. */
+async function watch(
+  it: OnCall,
+  { truths, contents, pauseMs }: { truths: readonly AppTruth[]; contents: Map<string, Repository>; pauseMs: number },
+) {
+  const wanted = [...contents.values()].at(-1)!;
+  for (let ms = 0; ms < pauseMs; ms += 5_000) {
+    await it.pass(Math.min(5_000, pauseMs - ms));
+    for (const { app, stage, states } of truths) {
+      const live = it.stage.fleet.runs(stages[stage as keyof typeof stages], "house").get(`apps/${app}`);
+      const [content, asked] = [live && contentOf(contents.get(live.sha)!, app, stage), contentOf(wanted, app, stage)];
+      const isWell = live === undefined || (live.isHealthy && live.isWhole);
+      const state = { content, isWell, isAsAsked: content === asked };
+      const last = states.at(-1);
+      if (last === undefined || JSON.stringify(state) !== JSON.stringify(last.state))
+        states.push({ state, fromMs: it.now(), untilMs: it.now() });
+      else last.untilMs = it.now();
+    }
+  }
+}

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import type { OnCall } from "./on-call.ts";
+import { playApps } from "./play-apps.ts";
+
+const first = Number(process.env["PROPERTY_SEED"] ?? 1);
+const seeds = Array.from({ length: 12 }, (_, index) => first + index);
+
+test.each(seeds)("story %i: no failure is unheard, none is told twice, and no alert is left open", async (seed) => {
+  const { story, findings, events } = await playApps(seed);
+  const told = events.map(({ timestamp, data }) => `${timestamp} ${data.summary.slice(20, 140)}`);
+  expect(findings, [...story, ...told].join("\n")).toEqual([]);
+});
+
+const dropping = (pattern: RegExp) => (it: OnCall) => {
+  const { receiver } = it.stage;
+  it.stage.receiver = (request, take) =>
+    pattern.test(request.body) ? { status: 204, headers: {}, body: "" } : receiver(request, take);
+};
+
+function forgettingFailures(it: OnCall): void {
+  const isOwn = (text: string) => !text.includes('"subject":"app/');
+  it.stage.loaded = (documents) =>
+    documents.map((one) => ({ ...one, spec: { ...one.spec, streams: one.spec.streams.filter(isOwn) } }));
+}
+
+test.each([
+  ["a failure is not sent", dropping(/^\{"type":"AppFailed"/), /failure is unheard/],
+  ["a success is not sent", dropping(/^\{"type":"AppDeployed"/), /change is unheard/],
+  ["an alert is not resolved", dropping(/"event_action": "resolve"/), /alert is left open/],
+  ["a restart forgets the open failures", forgettingFailures, /told twice/],
+])("sabotage: it is found if %s", async (_, sabotage, finding) => {
+  const findings: string[] = [];
+  for (let seed = 1; seed <= 12 && !findings.some((it) => finding.test(it)); seed += 1)
+    findings.push(...(await playApps(seed, sabotage)).findings);
+  expect(findings).toContainEqual(expect.stringMatching(finding));
+});

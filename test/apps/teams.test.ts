@@ -1,0 +1,73 @@
+import { expect, test } from "vitest";
+import { bundles } from "../bundles/estate.ts";
+import { apps, failsMs, shipped, startOnCall } from "./on-call.ts";
+
+const owned = (app: string, team: string) => ({ [`apps/${app}/fleet.yaml`]: `labels: { team: ${team} }\n` });
+const files = {
+  ...apps("cart", "checkout", "pay", "wiki"),
+  ...owned("cart", "shop"),
+  ...owned("checkout", "shop"),
+  ...owned("pay", "pay"),
+};
+const shared = Object.fromEntries(["cart", "checkout", "pay"].map((it) => [`apps/${it}/limits.yaml`, "limit: 2\n"]));
+const to = (path: string, changes: object = {}) =>
+  shipped("slack", {
+    webhook: { url: `https://receiver.example.com/${path}`, format: "template", body: '{"text": {{json brief.text}} }' },
+    ...changes,
+  });
+const options = { files, hasStages: false };
+
+test.each(['app.name == "pay"', 'app.labels["team"] == "pay"', 'app.namespace == "house" && app.bundle.endsWith("-pay")'])(
+  "the filter %s gets one app's changes, failures and ends, and its uninstalling",
+  async (when) => {
+    await using it = await startOnCall(options, { pay: to("pay", { when }) });
+    await it.merge("Break", { "apps/pay/odd.yaml": "kind: Nothing\n" }, failsMs);
+    await it.merge("Mend", { "apps/pay/odd.yaml": "kind: ConfigMap\n" });
+    await it.merge("Shared", shared, 2 * failsMs);
+    for (const app of ["cart", "pay"]) it.setHealthy(app, "c1", false);
+    await it.pass();
+    await it.stage.restart();
+    await it.merge("Drop", Object.fromEntries(["fleet", "main", "odd", "limits"].map((name) => [`apps/pay/${name}.yaml`, null])));
+    expect(it.newPosts("/pay").map(({ text }) => String(text).replace(/ · \d.*?(?= · |$)/, ""))).toEqual([
+      "❌ pay 1 failed on 2 clusters (house) · Break by author1",
+      "✅ pay 1 is deployed to 2 clusters (house); the failure is over · Mend by author2",
+      "✅ pay 1 is deployed to 2 clusters (house) · Shared by author3",
+      "❌ pay 1 is no longer healthy on 1 of 2 clusters (house)",
+      "🗑️ pay is uninstalled; the failure is over · Drop by author4",
+    ]);
+  },
+);
+
+test("a template that chooses the channel by the app gives each team its part of a shared change", async () => {
+  await using it = await startOnCall(options, { routed: to("team-{{app.labels.team}}") });
+  await it.merge("Shared", shared, 120_000);
+  expect([it.chat("/team-shop"), it.chat("/team-pay"), it.chat()]).toEqual([
+    ["✅ cart 1 and checkout 1 are deployed to 2 clusters (house) · Shared by author1"],
+    ["✅ pay 1 is deployed to 2 clusters (house) · Shared by author1"],
+    ["✅ cart 1, checkout 1 and pay 1 are deployed to 2 clusters (house) · Shared by author1"],
+  ]);
+});
+
+test("a channel that does not exist holds up no other team", async () => {
+  await using it = await startOnCall(options, { routed: to("team-{{app.labels.team}}") });
+  it.stage.receiver = (request) => (request.url.endsWith("shop") ? { status: 404, headers: {}, body: "" } : it.carryOut(request));
+  await it.merge("Cart", { "apps/cart/limits.yaml": "limit: 2\n" });
+  it.setHealthy("pay", "c1", false);
+  await it.pass();
+  expect(it.chat("/team-pay")).toEqual(["❌ pay 1 is no longer healthy on 1 of 2 clusters (house)"]);
+});
+
+test("muting an app leaves no alert open, and its failure is heard once it is no longer muted", async () => {
+  const muted = shipped("pagerduty", { when: 'app.name != "wiki" && (rollout.failure != null || endsFailure)' });
+  await using it = await startOnCall(options);
+  it.setWhole("wiki", "c1", false);
+  await it.pass();
+  await it.stage.notify("pagerduty", muted);
+  it.setWhole("wiki", "c1", true);
+  await it.pass();
+  it.setWhole("wiki", "c1", false);
+  await it.merge("Pay", bundles({ "apps/pay": "acme/pay:2.l" }), failsMs);
+  expect([it.alerts.length, it.openAlerts()]).toEqual([2, ["/pay"]]);
+  await it.stage.notify("pagerduty", shipped("pagerduty"));
+  expect(it.openAlerts()).toEqual(["/pay", "/wiki"]);
+});

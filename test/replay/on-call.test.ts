@@ -1,0 +1,74 @@
+import { resolve } from "node:path";
+import { expect, test } from "vitest";
+import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
+import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
+import { recipeSpec } from "../samples/recipe.ts";
+import { recordingsFolder } from "./replayed.ts";
+
+const notification = (name: string, spec: object) => ({
+  apiVersion: "signalman.dev/v1alpha1",
+  kind: "Notification",
+  metadata: { name, namespace: "fleet-default" },
+  spec,
+});
+
+/** What the recipes for Slack and PagerDuty send about production, in a recording of test/recordings/beside-gitea. */
+async function toldOfProd(name: string) {
+  const file = resolve(recordingsFolder, "beside-gitea", name);
+  const targets = ["dev", "test", "prod"].map((env) => ({ name: env, match: { clusterSelector: { matchLabels: { env } } } }));
+  const gitea = { apiUrl: "https://gitea.example.com", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
+  const notifications = [
+    notification("deployments", { targets, destinations: [{ name: "status", gitea: { ...gitea, commitStatus: {} } }] }),
+    ...["slack", "pagerduty"].map((it) => notification(it, { ...recipeSpec(it), targetsFrom: "deployments" })),
+  ];
+  const [recording, commits] = [await readRecording(`${file}.jsonl.gz`), await readCommits(`${file}.commits.jsonl`)];
+  const requests: ReplayedRequest[] = [];
+  await replayRecording({ recording, commits, notifications, gitHubConfirms: true }, (it) => requests.push(it));
+  const bodies = (destination: string) =>
+    requests
+      .filter((it) => it.destination === destination && it.target === "prod")
+      .map((it) => it.request.body as Record<string, string>);
+  return {
+    chat: bodies("slack").map((it) => it["text"]!),
+    pages: bodies("pagerduty").map((it) => `${it["event_action"]} ${it["dedup_key"]!.replace(/.*\/(?:\w+-apps-)?/, "")}`.trim()),
+  };
+}
+
+test("beside a Modified app, a good change is deployed, and a deleted Deployment has its own alert", async () => {
+  const { chat, pages } = await toldOfProd("duo");
+  expect(chat).toContain("✅ cart 1.0.0 → 1.1.0 is deployed to prod · Cart 1.1.0");
+  expect(chat).toContainEqual(
+    expect.stringMatching(/^⚠️ pay 1.0.0 was changed outside git in prod · .* duo-prod\/pay is missing$/),
+  );
+  expect(pages).toEqual(["trigger legacy", "trigger pay", "resolve pay", "trigger pay", "resolve legacy", "resolve pay"]);
+});
+
+test("among 18 apps, each failure has its own name, cause, pull request and alert", async () => {
+  const { chat, pages } = await toldOfProd("platform");
+  expect(pages).toEqual([
+    "trigger postman",
+    "resolve postman",
+    "trigger legacy",
+    "trigger payments",
+    "trigger checkout",
+    "resolve payments",
+    "resolve checkout",
+    "resolve legacy",
+  ]);
+  const [payments, checkout] = ["payments", "checkout"].map((app) => chat.filter((it) => it.startsWith(`❌ ${app}`)));
+  expect(payments).toEqual([expect.stringMatching(/Deployment platform-prod\/payments.* · Payments 1.1.0 on prod$/)]);
+  expect(checkout).toEqual([expect.stringMatching(/pre-upgrade hooks failed.* · Checkout[^·]*$/)]);
+  expect(payments?.[0]).not.toMatch(/legacy|checkout/i);
+  expect(checkout?.[0]).not.toMatch(/legacy|payments/i);
+  expect(chat.filter((it) => / on dev| to test/.test(it))).toEqual([]);
+});
+
+test("an app whose folder moves out of the paths is uninstalled, with the reason and without an alert of its own", async () => {
+  const { chat, pages } = await toldOfProd("outside");
+  for (const app of ["cart", "pay"])
+    expect(chat).toContain(
+      `🗑️ ${app} is uninstalled from prod · Its folder moved from apps/${app} to services/${app}, which is outside the paths of the GitRepo move · Move ${app} to services/`,
+    );
+  // With its last folder gone, Fleet's Job fails. That is the GitRepo's alert.
+  expect(pages).toEqual(["trigger", "resolve"]);
+});
