@@ -2,7 +2,7 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { kinds } from "../world/kubernetes-kind.ts";
 
 /**
- * Applies the demo's Notification: commit statuses, check runs, pull-request comments, deployments, a history and a webhook. `settle` is
+ * Applies the demo's Notification: commit statuses, check runs, pull-request comments, deployments, a history and two webhooks. `settle` is
  * short, since people watch; 15 s, the default, is right for a real cluster.
  */
 export function demoNotification({ objects, urls }: DemoWorld): void {
@@ -16,6 +16,7 @@ export function demoNotification({ objects, urls }: DemoWorld): void {
       { name: "environment", github: { deployment: { environment: "the three clusters" } } },
       { name: "history", history: {} },
       { name: "chat", webhook: { url: `${urls.receiver}/deploys` } },
+      { name: "on-call", events: ["AppFailed", "AppRecovered", "AppRemoved"], webhook: { url: `${urls.receiver}/alerts` } },
     ],
   };
   const metadata = { name: "deployments", namespace: demoNames.namespace };

@@ -11,6 +11,7 @@ import {
   type Expectation,
 } from "./expectation.ts";
 import { gateStep } from "./gate-step.ts";
+import { sickAppSteps } from "./sick-app-steps.ts";
 
 /** One step of a story: an action, and the results that must be visible before the next step. */
 export interface StoryStep {
@@ -35,8 +36,8 @@ const everywhere = /^Deployed to 3\/3 clusters$/;
 
 /**
  * The story that `demo` plays: a first deployment, a pull request, two quick commits while a cluster is offline, a rollback and
- * the way back, a force-push while the webhook's receiver is down, a broken pull request and its revert, a wrong tag, and a
- * cluster that is away for long.
+ * the way back, a force-push while the webhook's receiver is down, a broken pull request and its revert, a wrong tag, a second
+ * failure beside a sick app, and a cluster that is away for long.
  *
  * During the outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
  * The wrong tag's cause stays for `readingMs`, so that people can read it on the page.
@@ -59,6 +60,7 @@ export function demoStory({
     gateStep,
     ...failure(known),
     ...wrongTag(readingMs),
+    ...sickAppSteps,
     ...clusterAway(),
   ];
 }

@@ -44,6 +44,18 @@ export function expectEvent(type: string, sha: string): Expectation {
   };
 }
 
+/** The newest App event that the receiver has accepted has this type, and is about this app alone. */
+export function expectAppEvent(type: string, app: string): Expectation {
+  return {
+    text: `the receiver got ${type} for ${app}`,
+    holds: ({ receiver }) => {
+      const events = receiver.accepted().map(({ body }) => eventOf(body));
+      const newest = events.findLast((it) => it?.type.startsWith("App"));
+      return newest?.type === type && newest.data.apps?.map((it) => it.name).join() === app;
+    },
+  };
+}
+
 /** The receiver has rejected a request with 503. */
 export function expectTurnedAway(): Expectation {
   return {
@@ -87,7 +99,7 @@ export interface EventBody {
   readonly type: string;
   readonly stream: string;
   readonly sequence: number;
-  readonly data: { readonly commit: string; readonly summary: string };
+  readonly data: { readonly commit: string; readonly summary: string; readonly apps?: readonly { readonly name: string }[] };
 }
 
 /** null if the body is not JSON. */

@@ -1,0 +1,39 @@
+import { demoNames, type DemoWorld } from "../demo-world.ts";
+import { expectAppEvent, expectStatus } from "./expectation.ts";
+
+const cart = { gitRepo: demoNames.gitRepo, path: "cart", cluster: "tokyo" };
+
+/** Two apps of one GitRepo fail one after the other. Each has an alert of its own, and an end of its own. */
+export const sickAppSteps = [
+  {
+    title: "A pull request breaks search with a kind that no cluster knows, and nobody fixes it",
+    act: async (world: DemoWorld) => {
+      await world.mergeChange("Index the shop", { "search/index.yaml": "kind: Nothing\n" });
+      return [expectAppEvent("AppFailed", "search")];
+    },
+  },
+  {
+    title: "Somebody edits cart by hand in tokyo. The GitRepo is red already, and cart still gets an alert of its own",
+    act: async (world: DemoWorld) => {
+      world.act((fleet) => fleet.setWhole(cart, false));
+      return [expectAppEvent("AppFailed", "cart")];
+    },
+  },
+  {
+    title: "The edit is undone. The alert of cart ends, and that of search stays open",
+    act: async (world: DemoWorld) => {
+      world.act((fleet) => fleet.setWhole(cart, true));
+      return [expectAppEvent("AppRecovered", "cart")];
+    },
+  },
+  {
+    title: "search is fixed, and its alert ends too",
+    act: async (world: DemoWorld) => {
+      const { sha, headSha } = await world.mergeChange("Mend the index", { "search/index.yaml": "kind: ConfigMap\n" });
+      return [
+        expectAppEvent("AppRecovered", "search"),
+        ...[sha, headSha].map((it) => expectStatus(it, "success", /3\/3 clusters/)),
+      ];
+    },
+  },
+];
