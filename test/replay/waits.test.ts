@@ -36,7 +36,7 @@ test("web: two minutes into a bad image tag, the comment and the chat name the c
   const { requests, versions, webhooks } = await besideGitea("web", "audit", "slack");
   const cause = "0/3 clusters ready, 3 updating: prod1, prod2, stg: web-app: Deployment web-prod1/shop: new Pods are not ready";
   const ofBadTag = requests.filter((it) => it.commit.startsWith("09ed33b"));
-  const early = ofBadTag.filter((it) => it.event === "GitRepoWaiting");
+  const early = ofBadTag.filter((it) => it.event.endsWith("Waiting"));
   expect(early.map((it) => it.request.url.split("/").at(-1) ?? "").toSorted()).toEqual(["chat.update", "comments"]);
   for (const { request, ms } of early) {
     expect(JSON.stringify(request.body)).toContain(cause);
@@ -44,5 +44,5 @@ test("web: two minutes into a bad image tag, the comment and the chat name the c
   }
   expect(versions[2]?.slice(0, 2)).toEqual([["web | ⏳ Waiting | 09ed33b | 0/3"], ["web | ❌ Failed | 09ed33b | 0/3"]]);
   expect(webhooks.filter((it) => it.startsWith("GitRepoWaiting"))).toEqual([]);
-  expect(requests.filter((it) => it.commit.startsWith("3f3907f") && it.event === "GitRepoWaiting")).toEqual([]);
+  expect(requests.filter((it) => it.commit.startsWith("3f3907f") && it.event.endsWith("Waiting"))).toEqual([]);
 });
