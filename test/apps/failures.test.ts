@@ -209,3 +209,29 @@ test("the living message of a change is edited until its outcome, and a failure 
     [true, "❌ pay 1 → 2.l failed on 2 clusters (house)"],
   ]);
 });
+
+test("a forced sync is no news, neither for a healthy app nor for a failing one, and a later change still is", async () => {
+  await using it = await startOnCall(
+    { files: apps("cart", "pay", "wiki"), hasStages: false },
+    { live: shipped("mattermost-one-message") },
+  );
+  await it.merge("Break", { "apps/pay/odd.yaml": "kind: Nothing\n" }, failsMs);
+  const before = it.posts.length;
+  it.chat();
+  it.stage.fleet.forceSync("house");
+  await it.pass();
+  await it.stage.restart(failsMs);
+  expect(it.posts.slice(before)).toEqual([]);
+  await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }), failsMs);
+  expect(it.chat()).toEqual(["✅ cart 1 → 2 is deployed to 2 clusters (house) · Cart by author2"]);
+});
+
+test("a forced sync that undoes an edit by hand is that app's recovery", async () => {
+  await using it = await startOnCall({ files: apps("cart", "wiki"), hasStages: false });
+  it.setWhole("wiki", "c1", false);
+  await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }), failsMs);
+  it.chat();
+  it.stage.fleet.forceSync("house");
+  await it.pass();
+  expect([it.chat(), it.openAlerts()]).toEqual([["✅ wiki 1 has stopped failing on 2 clusters (house)"], []]);
+});

@@ -12,8 +12,8 @@ const notification = (name: string, spec: object) => ({
   spec,
 });
 
-/** What the recipes for Slack and PagerDuty send about production, in a recording of test/recordings/beside-gitea. */
-async function toldOfProd(name: string) {
+/** What the recipes for Slack and PagerDuty send about one target, in a recording of test/recordings/beside-gitea. */
+async function toldOf(name: string, target: string) {
   const file = resolve(recordingsFolder, "beside-gitea", name);
   const targets = ["dev", "test", "prod"].map((env) => ({ name: env, match: { clusterSelector: { matchLabels: { env } } } }));
   const gitea = { apiUrl: "https://gitea.example.com", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
@@ -26,7 +26,7 @@ async function toldOfProd(name: string) {
   await replayRecording({ recording, commits, notifications, gitHubConfirms: true }, (it) => requests.push(it));
   const bodies = (destination: string) =>
     requests
-      .filter((it) => it.destination === destination && it.target === "prod")
+      .filter((it) => it.destination === destination && it.target === target)
       .map((it) => it.request.body as Record<string, string>);
   return {
     chat: bodies("slack").map((it) => it["text"]!),
@@ -35,7 +35,7 @@ async function toldOfProd(name: string) {
 }
 
 test("beside a Modified app, a good change is deployed, and a deleted Deployment has its own alert", async () => {
-  const { chat, pages } = await toldOfProd("duo");
+  const { chat, pages } = await toldOf("duo", "prod");
   expect(chat).toContain("✅ cart 1.0.0 → 1.1.0 is deployed to prod · Cart 1.1.0");
   expect(chat).toContainEqual(
     expect.stringMatching(/^⚠️ pay 1.0.0 was changed outside git in prod · .* duo-prod\/pay is missing$/),
@@ -44,7 +44,7 @@ test("beside a Modified app, a good change is deployed, and a deleted Deployment
 });
 
 test("among 18 apps, each failure has its own name, cause, pull request and alert", async () => {
-  const { chat, pages } = await toldOfProd("platform");
+  const { chat, pages } = await toldOf("platform", "prod");
   expect(pages).toEqual([
     "trigger postman",
     "resolve postman",
@@ -64,11 +64,17 @@ test("among 18 apps, each failure has its own name, cause, pull request and aler
 });
 
 test("an app whose folder moves out of the paths is uninstalled, with the reason and without an alert of its own", async () => {
-  const { chat, pages } = await toldOfProd("outside");
+  const { chat, pages } = await toldOf("outside", "prod");
   for (const app of ["cart", "pay"])
     expect(chat).toContain(
       `🗑️ ${app} is uninstalled from prod · Its folder moved from apps/${app} to services/${app}, which is outside the paths of the GitRepo move · Move ${app} to services/`,
     );
   // With its last folder gone, Fleet's Job fails. That is the GitRepo's alert.
   expect(pages).toEqual(["trigger", "resolve"]);
+});
+
+test("a crash is blamed on the change that began it, not on a later change of the same app", async () => {
+  const { chat } = await toldOf("crash", "");
+  const failures = chat.filter((it) => it.startsWith("❌"));
+  expect(failures.map((it) => it.split(" · ").slice(2))).toEqual([["New cache"], ["Another cache"]]);
 });

@@ -32,6 +32,7 @@ const storedApp = z.object({
 export const storedToldApps = z.object({
   commit: text,
   rolledBackFrom: text,
+  forceSyncGeneration: z.number(),
   records: text.transform(inflated).pipe(z.array(storedApp)),
 } satisfies Shape<ToldApps>);
 

@@ -46,6 +46,8 @@ export interface ToldApps {
   readonly commit: string;
   /** The newer commit that Fleet has left for `commit`; "" outside a rollback. */
   readonly rolledBackFrom: string;
+  /** The GitRepo's `forceSyncGeneration` when `commit` came. */
+  readonly forceSyncGeneration: number;
   /** By the name of the Bundle. */
   readonly records: ReadonlyMap<string, ToldApp>;
 }
@@ -59,7 +61,7 @@ export interface Apps {
 
 const change: Change<Apps> = changeStream;
 
-export const noApps: ToldApps = { commit: "", rolledBackFrom: "", records: new Map() };
+export const noApps: ToldApps = { commit: "", rolledBackFrom: "", forceSyncGeneration: 0, records: new Map() };
 
 export function recordApps(stream: Apps, apps: ToldApps | undefined): void {
   change(stream, { apps });

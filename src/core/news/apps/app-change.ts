@@ -20,10 +20,10 @@ interface Subject {
   readonly isNew: boolean;
 }
 
-function subjectOf(bundle: TargetBundle, { held }: AppPass): Subject {
-  const before = held.byBundle.get(bundle.facts.name);
+function subjectOf(bundle: TargetBundle, pass: AppPass): Subject {
+  const before = pass.held.byBundle.get(bundle.facts.name);
   const told = before?.record.isGone === true ? undefined : before?.record;
-  return { bundle, before, told, isNew: hasNewContent(bundle, told?.ran) };
+  return { bundle, before, told, isNew: hasNewContent(bundle, told?.ran) && !isOnlyForced({ bundle, told }, pass) };
 }
 
 /** What has happened to an app that is on the target; undefined if nothing has. */
@@ -62,7 +62,9 @@ export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | 
   const { ran, failure } = told;
   // The digest of a bundle that was found in trouble, or in the middle of a commit, shows only later.
   const isCurrent =
-    (phase === "ready" && !hasNewContent(bundle, ran)) || (ran?.revision === facts.revision && ran.digest === undefined);
+    (phase === "ready" && !hasNewContent(bundle, ran)) ||
+    (ran?.revision === facts.revision && ran.digest === undefined) ||
+    (facts.digest !== undefined && isOnlyForced({ bundle, told }, pass));
   if (!isCurrent && (failure === undefined || failed === undefined)) return undefined;
   const fields = {
     ...(isCurrent && { identity: pass.identityOf(record), ran: facts }),
@@ -70,7 +72,8 @@ export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | 
       phase === "ready" &&
       failure === undefined &&
       told.underWay === undefined && { landings: pass.entriesOf(facts.name).map(idOf) }),
-    ...(failure && failed && { failure: spread(failure, bundle) }),
+    ...(failure &&
+      failed && { failure: spread(isRetried(failure, bundle, pass) ? { ...failure, stamp: stampOf(bundle) } : failure, bundle) }),
   };
   const isSame = Object.entries(fields).every(([name, value]) => isSameValue(value, told[name as keyof ToldApp]));
   return isSame ? undefined : { ...told, ...fields };
@@ -81,6 +84,18 @@ function hasNewContent({ facts, changedBy }: TargetBundle, ran: BundleFacts | un
   if (ran === undefined) return true;
   if (facts.revision === ran.revision) return false;
   return facts.digest === undefined || ran.digest === undefined ? changedBy !== "" : facts.digest !== ran.digest;
+}
+
+/** True if a forced sync explains all that differs from the content that ran. */
+function isOnlyForced({ bundle, told }: Pick<Subject, "bundle" | "told">, pass: AppPass): boolean {
+  if (!pass.isForced || told?.ran === undefined || told.underWay !== undefined) return false;
+  const [files, filesBefore] = [bundle.facts, told.ran].map((it) => it.digest?.split(":")[0]);
+  return (files === undefined || files === filesBefore) && untoldEntries({ bundle, told }, pass).length === 0;
+}
+
+/** True if a forced sync has only given Fleet another try at the content that failed. */
+function isRetried({ stamp }: ToldFailure, bundle: TargetBundle, { isForced }: AppPass): boolean {
+  return isForced && stamp !== "" && stampOf(bundle) !== "" && differenceOf(stamp, stampOf(bundle)) === "options";
 }
 
 function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppChange {
@@ -99,7 +114,7 @@ function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppChange {
 }
 
 /** The landings that have changed the app since it last ran well, and whose lines are still there. */
-function untoldEntries({ bundle, told }: Subject, { entriesOf }: AppPass): readonly Entry[] {
+function untoldEntries({ bundle, told }: Pick<Subject, "bundle" | "told">, { entriesOf }: AppPass): readonly Entry[] {
   const isThere = (it: Entry) =>
     it.content === "whole" || (it.content !== "undone" && it.state.hasFailed !== true && !isOverwritten(it));
   return entriesOf(bundle.facts.name).filter((it) => told?.landings.includes(idOf(it)) !== true && !hasLeft(it) && isThere(it));
@@ -147,7 +162,7 @@ function recoveryOfApp(subject: Subject, failure: ToldFailure, pass: AppPass): A
 /** A failure is news once, and again if a change of the app has failed too. */
 function failureOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const { bundle, told, isNew } = subject;
-  const { standingSinceMs, hasOpenChange } = bundle.failed?.failure ?? {};
+  const { standingSinceMs, hasOpenChange, causeCommit } = bundle.failed?.failure ?? {};
   const [stamp, former] = [stampOf(bundle), told?.failure];
   const isAgain = former !== undefined && former.stamp !== "" && stamp !== "" && differenceOf(former.stamp, stamp) !== "none";
   if (former !== undefined && former.isUnheard !== true && !(isAgain && (standingSinceMs === undefined || hasOpenChange)))
@@ -155,11 +170,14 @@ function failureOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const change = changeTo("AppFailed", subject, pass);
   const cause = failureCause(subject, pass);
   const failure = spread({ stamp, cause, clusters: former === undefined ? [] : former.clusters }, bundle);
+  // Trouble that began before the newest change is that of an earlier one.
+  const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === causeCommit);
+  const suspects = earlier.length > 0 ? earlier : change.entries;
   return {
     ...change,
     after: { ...change.after, failure, underWay: undefined },
     cause,
-    entries: isNew || isAgain ? likeliestOf(change.entries) : blamedEntries(subject, pass),
+    entries: isNew || isAgain ? likeliestOf(suspects) : blamedEntries(subject, pass),
     verdict: bundle.failed,
     details: isNew || isAgain ? {} : { isLater: true },
   };
@@ -205,7 +223,7 @@ function progressOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const { events } = pass.held.rule;
   const { revision: stamp, digest } = bundle.facts;
   const isCertainChange = targetBundles.isWritten && (digest !== undefined || bundle.record.digests === undefined);
-  if (!isCertainChange || told?.failure?.stamp.startsWith(`${stamp}:`) === true) return undefined;
+  if (!isCertainChange || (told?.failure && (pass.isForced || told.failure.stamp.startsWith(`${stamp}:`)))) return undefined;
   const verdict = targetBundles.byName.size === 1 ? rollout : bundle.alone;
   const said = told?.underWay?.stamp === stamp ? told.underWay.cause : undefined;
   const isSlow = events.has("AppWaiting") && verdict?.phase === "deploying" && alarm.passed(slowFromMs(verdict));

@@ -23,6 +23,8 @@ export interface AppPass {
   readonly alarm: Alarm;
   /** False while the order of Fleet's commit is in doubt. Only what that commit has not changed can be news then. */
   readonly isAdmitted: boolean;
+  /** True after a forced sync of this commit. Fleet then gives every bundle other options, which is no change of an app. */
+  readonly isForced: boolean;
   readonly identityOf: (bundle: BundleRecord) => AppIdentity;
   /** The ledger's entries that changed a bundle, oldest first. */
   readonly entriesOf: (bundle: string) => readonly Entry[];

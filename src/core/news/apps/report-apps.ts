@@ -65,7 +65,8 @@ export function reportApps(
   const isFirstSight = stream.apps === undefined;
   const isAdmitted = admitCommit({ ...reported, stream }, { gathering, alarm });
   const finding = { identityOf: identifying(rollout), entriesOf: findingEntries(stream.ledger, targetBundles) };
-  const pass: AppPass = { held, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, ...finding };
+  const isForced = isAdmitted && stream.apps?.forceSyncGeneration !== rollout.key.forceSyncGeneration;
+  const pass: AppPass = { held, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, isForced, ...finding };
   if (isFirstSight) beginRecords(pass);
   const effects = tellChanges(pass, gathering);
   release(heldApps(state, held), alarm);
@@ -83,7 +84,7 @@ function admitCommit(
   { gathering, alarm }: { gathering: Gathering; alarm: Alarm },
 ): boolean {
   const { apps = noApps, guessed, journal } = stream;
-  const { commit } = rollout.key;
+  const { commit, forceSyncGeneration } = rollout.key;
   if (commit === "" || commit === apps.commit) return commit !== "";
   const awaitsGitSinceMs = Math.min(stream.awaitsGitSinceMs, stream.appWaits?.get("order") ?? Infinity);
   const known = withGitDeadline(knowledge, { stream: { guessed, awaitsGitSinceMs }, rule }, alarm.now);
@@ -95,7 +96,12 @@ function admitCommit(
     alarm.passed(known.deadlineMs);
   }
   if (admission.kind !== "admit") return false;
-  recordApps(stream, { ...apps, commit, rolledBackFrom: admission.relation === "behind" ? apps.commit : "" });
+  recordApps(stream, {
+    ...apps,
+    commit,
+    forceSyncGeneration,
+    rolledBackFrom: admission.relation === "behind" ? apps.commit : "",
+  });
   return true;
 }
 
