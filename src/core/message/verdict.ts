@@ -63,12 +63,12 @@ export function verdictIn(message: Message): Verdict | undefined {
   }
 }
 
-export function countsOf({ apps, rollout }: Message): NonNullable<NamedApps["counts"]> {
+function countsOf({ apps, rollout }: Message): NonNullable<NamedApps["counts"]> {
   return apps?.counts ?? rollout.clusters;
 }
 
 /** True for trouble that comes later. It is about the version that runs, and not about the step to it. */
-export function isLaterTrouble({ event, rollout, appNews }: Message): boolean {
+function isLaterTrouble({ event, rollout, appNews }: Message): boolean {
   return event === "GitRepoDegraded" || rollout.failure?.isDrift === true || appNews?.isLater === true;
 }
 

@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import type { FollowUp, WebhookConfig } from "../destination/kinds/webhook-config.ts";
 import type { DestinationConfig } from "../notification/rule.ts";
+import { isUnderWayEvent } from "../template/event-types.ts";
 import type { Message } from "./message.ts";
 
 /** The values of `webhook.remember`, by name. They come from a receiver, and are untrusted. */
@@ -44,7 +45,7 @@ export function mayBegin({ per }: FollowUp, message: Message): boolean {
  */
 export function threadAfter(config: Following, message: Message, remembered: Remembered): Thread | null {
   const { per } = config.followUp;
-  const isUnderWay = ["GitRepoDeploying", "GitRepoWaiting", "AppDeploying", "AppWaiting"].includes(message.event);
+  const isUnderWay = isUnderWayEvent(message.event);
   // The failure of several apps goes on after some of them have recovered.
   const isOver = message.appNews === undefined ? !isUnderWay && !isFailure(message) : message.endsFailure === true;
   if (per === "failure" && isOver) return null;

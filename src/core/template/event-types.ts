@@ -15,6 +15,11 @@ export function isAppEvent(event: string): event is AppEvent {
   return event.startsWith("App");
 }
 
+/** True for the events that say that a change is still on its way. */
+export function isUnderWayEvent(event: string): boolean {
+  return ["GitRepoDeploying", "GitRepoWaiting", "AppDeploying", "AppWaiting"].includes(event);
+}
+
 /** All event types. Among the events of a rollout, a later entry is more final. */
 export const eventTypes = [
   "GitRepoAdded",

@@ -43,15 +43,11 @@ export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly App
   if (bundle.phase === "ready") return [];
   const subject = subjectOf(bundle, pass);
   const { told, isNew } = subject;
-  const expected = (event: AppEvent, cause: string): AppChange => ({
-    ...changeTo(event, subject, pass),
-    cause,
-    timing: "expected",
-  });
+  const expected = (event: AppEvent): AppChange => ({ ...changeTo(event, subject, pass), timing: "expected" });
   const isTroubled = isNew ? bundle.trouble !== undefined : bundle.clusters().some((it) => it.symptom !== undefined);
-  const success = isNew && !isTroubled ? [expected(deployedEvent(pass), changeCause(subject, pass))] : [];
-  if (told?.failure !== undefined) return [...success, expected("AppRecovered", "")];
-  return isTroubled ? [expected("AppFailed", failureCause(subject, pass))] : success;
+  const success = isNew && !isTroubled ? [expected(deployedEvent(pass))] : [];
+  if (told?.failure !== undefined) return [...success, expected("AppRecovered")];
+  return isTroubled ? [expected("AppFailed")] : success;
 }
 
 /** The record of an app that has no news, if it needs an update; otherwise undefined. */
@@ -101,16 +97,9 @@ function isRetried({ stamp }: ToldFailure, bundle: TargetBundle, { isForced }: A
 function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppChange {
   const { bundle, before, isNew } = subject;
   const after = nextRecord(before, { identity: pass.identityOf(bundle.record) });
-  const changedBy = isNew ? bundle.changedBy : "";
-  return {
-    event,
-    before,
-    after,
-    cause: changeCause(subject, pass),
-    timing: "due",
-    entries: untoldEntries(subject, pass),
-    changedBy,
-  };
+  const entries = untoldEntries(subject, pass);
+  const cause = causeOf(event, subject, entries);
+  return { event, before, after, cause, timing: "due", entries, changedBy: isNew ? bundle.changedBy : "" };
 }
 
 /** The landings that have changed the app since it last ran well, and whose lines are still there. */
@@ -118,10 +107,6 @@ function untoldEntries({ bundle, told }: Pick<Subject, "bundle" | "told">, { ent
   const isThere = (it: Entry) =>
     it.content === "whole" || (it.content !== "undone" && it.state.hasFailed !== true && !isOverwritten(it));
   return entriesOf(bundle.facts.name).filter((it) => told?.landings.includes(idOf(it)) !== true && !hasLeft(it) && isThere(it));
-}
-
-function changeCause(subject: Subject, pass: AppPass): string {
-  return untoldEntries(subject, pass).map(idOf).join() || subject.bundle.changedBy;
 }
 
 function deployedEvent({ stream }: AppPass): AppEvent {
@@ -139,7 +124,7 @@ function successOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   return {
     ...change,
     after,
-    ...(event === "AppRecovered" && { cause: "" }),
+
     ...(event === "AppRolledBack" && { entries: left, changedBy: "" }),
   };
 }
@@ -156,7 +141,7 @@ function recoveryOfApp(subject: Subject, failure: ToldFailure, pass: AppPass): A
   const change = changeTo("AppRecovered", subject, pass);
   // If only the confirmation of the commit is missing, one message can say that the fix is deployed.
   const isNearlyReady = bundle.phase === "deploying" && clusters.every((it) => it.okMs !== Infinity);
-  return { ...change, after: { ...change.after, failure: undefined }, cause: "", timing: isNearlyReady ? "early" : "due" };
+  return { ...change, after: { ...change.after, failure: undefined }, timing: isNearlyReady ? "early" : "due" };
 }
 
 /** A failure is news once, and again if a change of the app has failed too. */
@@ -168,15 +153,13 @@ function failureOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   if (former !== undefined && former.isUnheard !== true && !(isAgain && (standingSinceMs === undefined || hasOpenChange)))
     return undefined;
   const change = changeTo("AppFailed", subject, pass);
-  const cause = failureCause(subject, pass);
-  const failure = spread({ stamp, cause, clusters: former === undefined ? [] : former.clusters }, bundle);
+  const failure = spread({ stamp, cause: change.cause, clusters: former === undefined ? [] : former.clusters }, bundle);
   // Trouble that began before the newest change is that of an earlier one.
   const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === causeCommit);
   const suspects = earlier.length > 0 ? earlier : change.entries;
   return {
     ...change,
     after: { ...change.after, failure, underWay: undefined },
-    cause,
     entries: isNew || isAgain ? likeliestOf(suspects) : blamedEntries(subject, pass),
     verdict: bundle.failed,
     details: isNew || isAgain ? {} : { isLater: true },
@@ -187,10 +170,11 @@ function stampOf({ facts: { revision, digest } }: TargetBundle): string {
   return digest === undefined ? "" : `${revision}:${digest}`;
 }
 
-/** Apps that a commit has changed fail for that change. Others fail for one reason if the same clusters show the same symptom. */
-function failureCause(subject: Subject, pass: AppPass): string {
-  if (subject.isNew) return changeCause(subject, pass);
-  const symptoms = subject.bundle.clusters().flatMap(({ key, symptom }) => (symptom === undefined ? [] : `${key} ${symptom}`));
+/** The value of `AppChange.cause`. Apps that no commit has changed fail for one reason if the same clusters show the same symptom. */
+function causeOf(event: AppEvent, { bundle, isNew }: Subject, entries: readonly Entry[]): string {
+  if (event === "AppRecovered") return "";
+  if (event !== "AppFailed" || isNew) return entries.map(idOf).join() || bundle.changedBy;
+  const symptoms = bundle.clusters().flatMap(({ key, symptom }) => (symptom === undefined ? [] : `${key} ${symptom}`));
   return `on ${shortHash(symptoms.sort().join())}`;
 }
 

@@ -53,7 +53,7 @@ function isSameApp(one: AppIdentity, other: AppIdentity): boolean {
   return one.name === other.name && one.namespace === other.namespace && one.stage === other.stage;
 }
 
-export function removalOf(before: Held, { isUninstalled }: { readonly isUninstalled: boolean }): AppChange {
+function removalOf(before: Held, { isUninstalled }: { readonly isUninstalled: boolean }): AppChange {
   const { identity, serial, ran } = before.record;
   const removal = !isUninstalled ? "unreported" : ran?.keepsResources === true ? "unmanaged" : "uninstalled";
   const after = { identity, serial: serial + 1, landings: [], isGone: true } as const;

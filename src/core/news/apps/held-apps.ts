@@ -54,15 +54,15 @@ export function keep(held: HeldApps, { records, into }: { records: readonly Told
   }
 }
 
-const keepingRules = new WeakMap<Rule, Rule>();
+const holdingRules = new WeakMap<Rule, Rule>();
 
 /**
  * The rule for a stream that holds apps. Its messages cannot be made again from Fleet's objects, because the records have gone on. So
  * they are all stored and sent, as under `order: every`, unless `tell` replaces one.
  */
 export function holdingRule(rule: Rule): Rule {
-  const known = keepingRules.get(rule) ?? { ...rule, order: "every" };
-  keepingRules.set(rule, known);
+  const known = holdingRules.get(rule) ?? { ...rule, order: "every" };
+  holdingRules.set(rule, known);
   return known;
 }
 

@@ -15,6 +15,7 @@ import { templateContext, eventDocument } from "../../message/event-document.ts"
 import type { Message } from "../../message/message.ts";
 import { listNames } from "../../message/names.ts";
 import type { Rule } from "../../notification/rule.ts";
+import { isUnderWayEvent } from "../../template/event-types.ts";
 import { isTemplate } from "../../template/is-template.ts";
 import { renderField } from "../../template/render-field.ts";
 import { TemplateError } from "../../template/template-problem.ts";
@@ -179,7 +180,7 @@ function superseding(stream: StreamState, message: Message): { readonly supersed
   const isCovered =
     last !== undefined && isSameValue(bundlesOf(last), bundlesOf(message)) && (!isSuccess(last) || last.event === message.event);
   const endsFailure = last?.endsFailure === true && message.event !== "AppFailed";
-  const isUnderWay = message.event === "AppDeploying" || message.event === "AppWaiting";
+  const isUnderWay = isUnderWayEvent(message.event);
   if (!isCovered || (isUnderWay && (endsFailure || last.event === "AppFailed")) || !withdrawLast(stream))
     return { superseded: 0, news: message };
   const missed = isSuccess(last)
