@@ -1,7 +1,7 @@
 import { demoNames } from "../demo-world.ts";
-import { eventOf } from "../story/expectation.ts";
 import type { Said } from "./chronicle.ts";
 import type { OvertakenView, PromisesView, SaidView, WordView } from "./demo-view.ts";
+import { webhooksOutOfOrder } from "../story/promises.ts";
 import { gateContext } from "../story/gate-step.ts";
 import { statusesOf, subjectOf, type Observed } from "./observed.ts";
 
@@ -44,7 +44,6 @@ export function observePromises(observed: Observed): PromisesView {
   const overtaken = overtakenCommits(observed);
   const accepted = world.receiver.accepted();
   const ids = accepted.map(({ headers }) => headers["webhook-id"] ?? "");
-  const sequences = accepted.map(({ body }) => eventOf(body)?.sequence ?? 0);
   return {
     clusterCount,
     naive: { said: chronicle.naive.length, wrong: wrong(chronicle.naive) },
@@ -54,7 +53,7 @@ export function observePromises(observed: Observed): PromisesView {
     delivered: {
       count: accepted.length,
       twice: ids.length - new Set(ids).size,
-      outOfOrder: sequences.filter((it, index) => it < (sequences[index - 1] ?? 0)).length,
+      outOfOrder: webhooksOutOfOrder(world).length,
     },
     crashes: chronicle.crashes
       .slice(-shown.crashes)

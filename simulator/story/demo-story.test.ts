@@ -31,8 +31,8 @@ function postStatus(sha: string, state: "success" | "pending"): void {
 }
 
 /** Records a webhook that the receiver accepted. */
-function deliver(id: string, sequence: number): void {
-  const body = JSON.stringify({ type: "GitRepoReady", stream: "s", sequence, data: { commit: head(), summary: "told" } });
+function deliver(id: string, sequence: number, stream = "s"): void {
+  const body = JSON.stringify({ type: "GitRepoReady", stream, sequence, data: { commit: head(), summary: "told" } });
   world.receiver.arrived({ atMs: 0, method: "POST", path: "/", headers: { "webhook-id": id }, body })(204);
 }
 
@@ -128,6 +128,7 @@ describe("the demo's promises are broken by", () => {
     postStatus(head(), "success");
     deliver("a", 1);
     deliver("b", 2);
+    deliver("c", 1, "another");
     expect(promises.broken()).toEqual([]);
   });
 });

@@ -25,22 +25,12 @@ export class Promises {
   /** Stops watching and returns the broken promises; empty if all were kept. */
   broken(): readonly string[] {
     this.#stop();
-    return [...this.#lies, ...this.#repeated(), ...this.#outOfOrder(), ...this.#pending()];
+    return [...this.#lies, ...this.#repeated(), ...webhooksOutOfOrder(this.#world), ...this.#pending()];
   }
 
   #repeated(): string[] {
     const ids = this.#world.receiver.accepted().map(({ headers }) => headers["webhook-id"] ?? "");
     return ids.filter((id, index) => ids.indexOf(id) !== index).map((id) => `${id} was accepted twice`);
-  }
-
-  #outOfOrder(): string[] {
-    const last = new Map<string, number>();
-    return this.#world.receiver.accepted().flatMap(({ body }) => {
-      const { stream = "", sequence = 0 } = eventOf(body) ?? {};
-      const before = last.get(stream) ?? -1;
-      last.set(stream, sequence);
-      return sequence > before ? [] : [`sequence ${sequence} came after ${before}`];
-    });
   }
 
   #pending(): string[] {
@@ -51,4 +41,15 @@ export class Promises {
       return status?.state === "pending" ? [`${sha.slice(0, 7)} is left pending: ${status.description ?? ""}`] : [];
     });
   }
+}
+
+/** One line for each accepted webhook whose number is not the greatest of its stream so far. Each stream has numbers of its own. */
+export function webhooksOutOfOrder({ receiver }: DemoWorld): readonly string[] {
+  const last = new Map<string, number>();
+  return receiver.accepted().flatMap(({ body }) => {
+    const { stream = "", sequence = 0 } = eventOf(body) ?? {};
+    const before = last.get(stream) ?? -1;
+    last.set(stream, sequence);
+    return sequence > before ? [] : [`sequence ${sequence} came after ${before}`];
+  });
 }
