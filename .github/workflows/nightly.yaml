@@ -43,3 +43,12 @@ jobs:
           persist-credentials: false
       - run: npm ci
       - run: npm run judge -- --known --host ${{ matrix.host }} --runs 200 --seed "$((GITHUB_RUN_NUMBER * 100000))"
+  bundles:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: npm ci
+      - run: npm run judge -- --bundles --runs 300 --seed "$((GITHUB_RUN_NUMBER * 100000))"

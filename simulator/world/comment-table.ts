@@ -23,6 +23,11 @@ const states: Readonly<Record<string, string>> = {
   replaced: "Replaced",
   "rolled back": "Rolled back",
   removed: "Removed",
+  crashes: "Crashes",
+  "cannot pull its image": "Cannot pull its image",
+  "cannot start": "Cannot start",
+  "runs out of memory": "Runs out of memory",
+  "cannot be scheduled": "Cannot be scheduled",
 };
 const withVerb = new RegExp(`^[^:]*? (${Object.keys(states).join("|")})\\b(.*)`);
 const afterPlaces = /(?: by | since |; |, (?:after|with|which|then) | \((?:as|in one) ).*/;

@@ -39,10 +39,12 @@ export async function listFleetCounts(
   return counts;
 }
 
-function errorsOf({ gitPolling, stalled, accepted }: GitRepoRecord): Pick<FleetCounts, "pollError" | "applyError"> {
+/** Fleet leaves `Stalled` after a poll that failed, until the next commit. So that counts only beside a failed Job. */
+function errorsOf({ gitPolling, gitJobStatus, stalled, accepted }: GitRepoRecord): Pick<FleetCounts, "pollError" | "applyError"> {
   const lineOf = (condition: GitRepoRecord["stalled"], status: string) =>
     condition?.status === status ? cut(errorLine(condition.message), limits.summaryMax) : undefined;
-  return { pollError: lineOf(gitPolling, "False"), applyError: lineOf(stalled, "True") ?? lineOf(accepted, "False") };
+  const jobError = gitJobStatus === "Failed" ? (lineOf(stalled, "True") ?? "") : undefined;
+  return { pollError: lineOf(gitPolling, "False"), applyError: jobError ?? lineOf(accepted, "False") };
 }
 
 function countsOf(status: unknown): FleetCounts {

@@ -23,14 +23,14 @@ test("a setting that is tuned has run, is no failed change, and runs again when 
   ]);
 });
 
-test("the next release costs no edit of the comment, and one that overtakes takes its place", async () => {
+test("the next release costs no edit of the comment, and one that is overtaken passes, but has no check mark", async () => {
   await using it = await startEstate({ files });
   await it.merge("Two", image("acme/web:2"));
   const { sha } = await it.merge("Three", image("slow/web:3"), 30_000);
   await it.merge("Four", image("acme/web:4"));
   expect([saidTo(it, 1), saidTo(it, 2)]).toEqual([
     ["✅ Deployed", "ran"],
-    ["✅ #3 took its place, and is deployed", "superseded"],
+    ["↪️ Replaced by #3; web 4 is deployed", "superseded"],
   ]);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "success" }]);
 });
@@ -40,7 +40,7 @@ test("trouble before red is remembered over a restart", async () => {
   const { sha } = await it.merge("Wrong", image("nowhere/web:2"), 170_000);
   await it.merge("Right", image("acme/web:3"), 0);
   await it.stage.restart();
-  expect(it.rows(1)).toEqual(["↪️ Replaced by #2"]);
+  expect(it.rows(1)).toEqual(["↪️ Replaced by #2; web 3 is deployed"]);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "failure" }]);
 });
 

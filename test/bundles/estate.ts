@@ -83,12 +83,14 @@ export async function startEstate({
     now: () => clock.now(),
     /** Squashes a pull request, and lets time pass. The author of #1 is author1. */
     async merge(title: string, changed: Files, passMs = 60_000) {
-      const { number } = await repository.openPullRequest({ title, author: `author${trees.size}` }, changed);
+      const { number, headSha } = await repository.openPullRequest({ title, author: `author${trees.size}` }, changed);
       await repository.mergePullRequest(number, "squash");
       const sha = await publish();
       if (passMs > 0) await stage.pass(passMs);
-      return { number, sha };
+      return { number, sha, headSha };
     },
+    /** The statuses of a commit, as "success: Deployed to 2/2 clusters". */
+    stateOn: async (sha: string) => [...(await host.statuses(sha)).values()].map((it) => `${it.state}: ${it.description}`).join(),
     /** The states in a pull request's comment, each after its place if there can be several. */
     rows: (number: number) =>
       tableRows(comment(number)).map((it) =>

@@ -19,6 +19,8 @@ const rested = (rows: readonly string[]): Rested => ({
   merges: [1, 2, 3].map((number) => ({ number, ms: 0, before: trees[number - 1]!, after: trees[number]! })),
   runs: [{ app: "cart", values: trees[3]!, isHealthy: true, fromMs: 1, untilMs: 2 }],
   modified: new Set(),
+  readsPods: false,
+  hasSuccess: () => false,
   verdictOf: () => "",
   rowOf: (number) => rows[number - 1]!,
   placesOf: (number) => [number === 1 ? "cart | reverted" : "cart | runs"],
@@ -41,4 +43,14 @@ test.each([
   ["✅ cart and pay are deployed to 2 clusters", "names pay"],
 ])("the judge objects to the first line %j", (line, finding) => {
   expect(judgeBundles({ ...rested(right), verdictOf: () => line }).join()).toContain(finding);
+});
+
+test("the judge objects to a success of a wrong tag that its Pods had shown", () => {
+  const values = (image: string) => new Map([["cart/main.yaml/image", image]]);
+  const merge = { number: 1, ms: 0, before: values("acme/cart:1"), after: values("nowhere/cart:2") };
+  const runs = [{ app: "cart", values: merge.after, isHealthy: false, fromMs: 0, untilMs: 50_000 }];
+  const findings = (readsPods: boolean) =>
+    judgeBundles({ ...rested(["❌ Failed"]), merges: [merge], runs, readsPods, hasSuccess: () => true }).join();
+  expect(findings(true)).toContain("but has a success");
+  expect(findings(false)).not.toContain("but has a success");
 });

@@ -34,6 +34,9 @@ export interface Rested {
   readonly runs: readonly Run[];
   /** The apps that somebody has changed by hand at some time. */
   readonly modified: ReadonlySet<string>;
+  readonly readsPods: boolean;
+  /** True if its head, or its commit on the branch, has a success. */
+  readonly hasSuccess: (number: number) => boolean;
   /** "" if it has no comment. */
   readonly rowOf: (number: number) => string;
   /** The first line of its comment. */
@@ -49,6 +52,8 @@ export const keysOf = ({ before, after }: Merge) =>
   [...new Set([...before.keys(), ...after.keys()])].filter((it) => before.get(it) !== after.get(it));
 const agree = (keys: readonly string[], one: Values, other: Values) => keys.every((it) => one.get(it) === other.get(it));
 const isFault = (value: unknown) => /^nowhere\/|^Nothing$/.test(String(value));
+const lacksImage = ({ app, values }: Run) =>
+  String(values.get([...values.keys()].find((it) => appOf(it) === app && it.endsWith("/image"))!)).startsWith("nowhere/");
 const isBroken = (app: string, values: Values) => [...values].some(([key, it]) => appOf(key) === app && isFault(it));
 
 export function judgeBundles(rested: Rested): readonly string[] {
@@ -82,15 +87,14 @@ function caseOf(merge: Merge, rested: Rested) {
     later,
     ranIn,
     row: rested.rowOf(merge.number),
-    // The manual says that a key which a change removed is only seen to return with its former value.
-    lost: keys.filter((it) =>
-      merge.after.has(it) ? head.get(it) !== merge.after.get(it) : head.get(it) === merge.before.get(it),
-    ),
+    lost: keys.filter((it) => head.get(it) !== merge.after.get(it)),
     hasRun: apps.every(ranIn),
     isWell: apps.every((it) => !isBroken(it, head) && !modified.has(it)),
     mayHaveFailed: apps.some((app) => modified.has(app) || [merge, ...later].some((it) => isBroken(app, it.after))),
-    // Its comment warns after two minutes. The rest is for Fleet's report.
-    wasInTrouble: own.some((it) => !ranIn(it.app) && it.untilMs - it.fromMs > 140_000),
+    // Trouble counts after two minutes, or once a Pod shows its fault. The rest is for Fleet's report.
+    wasInTrouble: own.some(
+      (it) => !ranIn(it.app) && it.untilMs - it.fromMs > (rested.readsPods && lacksImage(it) ? 40_000 : 140_000),
+    ),
   };
 }
 
@@ -98,9 +102,10 @@ type Case = ReturnType<typeof caseOf>;
 
 function* overclaimed(it: Case): Iterable<string> {
   const { row, hasRun, lost, isWell } = it;
-  const claimsRun = /^✅ Deployed(?!, with later)/.test(row);
+  const claimsRun = row.startsWith("✅");
   if (claimsRun && !hasRun) yield "false green: it never ran";
-  if (row.startsWith("✅") && !hasRun && it.wasInTrouble) yield "false green: it was in trouble, and never ran";
+  if (it.hasSuccess(it.number) && !hasRun && it.wasInTrouble)
+    yield "false green: it was in trouble and never ran, but has a success";
   if (claimsRun && isWell && !row.includes("changed since") && lost.some((key) => !key.endsWith("/image")))
     yield "its values are gone";
   for (const [app = "", state] of it.placesOf(it.number).map((place) => place.split(" | "))) {
@@ -112,7 +117,9 @@ function* overclaimed(it: Case): Iterable<string> {
 
 /** A first line that says "deployed" names only the pull request's own apps, in versions that have run well since its merge. */
 function* miscalled({ verdictOf, number, apps, runs, ms }: Case): Iterable<string> {
-  const [, subjects] = /^✅ (.*?) (?:is|are|was|were) deployed to/.exec(verdictOf(number)) ?? [];
+  const [, own, instead] =
+    /^✅ (.*?) (?:is|are|was|were) deployed to|^↪️ .*; (\w+ .*?) (?:is|are) deployed$/.exec(verdictOf(number)) ?? [];
+  const subjects = own ?? instead;
   for (const [app = "", version] of subjects?.split(/, | and /).map((it) => it.split(" ")) ?? []) {
     const isItsImage = ([key, value]: [string, unknown]) => appOf(key) === app && String(value).endsWith(`:${version}`);
     const hasRun = runs.some((it) => it.app === app && it.isHealthy && it.untilMs >= ms && [...it.values].some(isItsImage));
@@ -122,7 +129,7 @@ function* miscalled({ verdictOf, number, apps, runs, ms }: Case): Iterable<strin
 }
 
 function* misnamed({ row, later, keys, before, mayHaveFailed }: Case): Iterable<string> {
-  const [, number] = /(?:Reverted by|Replaced by|changed since by|^✅) #(\d+)/.exec(row) ?? [];
+  const [, number] = /(?:Reverted by|Replaced by|changed since by) #(\d+)/.exec(row) ?? [];
   if (number === undefined) return;
   const other = later.find((it) => it.number === Number(number));
   if (other === undefined || !keysOf(other).some((it) => keys.includes(it))) yield "that one changed none of its keys";
@@ -132,8 +139,8 @@ function* misnamed({ row, later, keys, before, mayHaveFailed }: Case): Iterable<
 
 function* denied(it: Case): Iterable<string> {
   const { row, later, keys, after, isWell, mayHaveFailed } = it;
-  if (/Failed|Replaced|[fF]ailing|Held up/.test(row) && !mayHaveFailed) yield "blame: only its neighbours were in trouble";
-  if (isWell && /⏳|Failed|[fF]ailing|Held up|not run everywhere/.test(row)) yield "silence: its bundles are at rest";
+  if (/Failed|[fF]ailing|Held up|Cannot/.test(row) && !mayHaveFailed) yield "blame: only its neighbours were in trouble";
+  if (isWell && /⏳|Cannot|Failed|[fF]ailing|Held up|not run everywhere/.test(row)) yield "silence: its bundles are at rest";
   const touches = (other: Merge) => keysOf(other).some((key) => keys.includes(key));
   // A change that takes back one of the same poll changes no cluster.
   if (later.some(touches) || it.merges.some((other) => other.number < it.number && it.ms - other.ms < 20_000 && touches(other)))

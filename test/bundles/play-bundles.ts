@@ -1,3 +1,4 @@
+import { everyCluster } from "../workloads/downstream.ts";
 import { stringify } from "yaml";
 import { Dice } from "../../simulator/simulation/dice.ts";
 import { columnsOf } from "../samples/ask-history.ts";
@@ -41,13 +42,19 @@ function drawChange(dice: Dice, settings: Settings, undoings: readonly Settings[
   return acts[dice.weighted({ toggle: 4, tune: 2, bump: 5, refuse: 1, undo: 4, both: 2 })]();
 }
 
-/** Plays a random story of one GitRepo with three bundles, and judges it at each rest. Returns the story and its first findings. */
+/** Plays a random story of one GitRepo with three bundles, and judges it at each rest. With an even seed, Pods are read. Returns the story and its first findings. */
 export async function playBundles(seed: number): Promise<{ story: readonly string[]; findings: readonly string[] }> {
   const dice = new Dice(seed).fork("bundles");
   const settings: Settings = {};
-  await using estate = await startEstate({ files: filesOf(settings), seed });
+  const readsPods = seed % 2 === 0;
+  await using estate = await startEstate({
+    files: filesOf(settings),
+    seed,
+    workloadAccess: readsPods ? everyCluster : undefined,
+  });
   const [story, undoings, merges, runs] = [[] as string[], [] as Settings[], [] as Merge[], [] as Run[]];
   const modified = new Set<string>();
+  const commits = new Map<number, readonly string[]>();
   const trees = new Map([[estate.first, valuesOf(await estate.host.git.files(estate.first))]]);
   while (merges.length < 8) {
     const change = drawChange(dice, settings, undoings);
@@ -55,7 +62,8 @@ export async function playBundles(seed: number): Promise<{ story: readonly strin
     if (JSON.stringify(files) === JSON.stringify(filesOf(settings))) continue;
     undoings.push(Object.fromEntries(Object.keys(change).map((it) => [it, settings[it]])));
     Object.assign(settings, change);
-    const { number, sha } = await estate.merge("Change", files, 0);
+    const { number, sha, headSha } = await estate.merge("Change", files, 0);
+    commits.set(number, [sha, headSha]);
     const [before, after] = [[...trees.values()].at(-1)!, valuesOf(await estate.host.git.files(sha))];
     trees.set(sha, after);
     merges.push({ number, ms: estate.now(), before, after });
@@ -67,7 +75,8 @@ export async function playBundles(seed: number): Promise<{ story: readonly strin
         .join(", ")}; ${pauseMs / 1_000} s${then}`,
     );
     await watch(estate, { trees, runs, pauseMs });
-    const findings = pauseMs === restMs ? judgeBundles({ merges, runs, modified, ...saidIn(estate) }) : [];
+    const findings =
+      pauseMs === restMs ? judgeBundles({ merges, runs, modified, readsPods, ...(await saidIn(estate, commits)) }) : [];
     if (findings.length > 0) return { story, findings };
     if (then === "; restart") await estate.stage.restart(0);
     if (then !== "; wiki is modified") continue;
@@ -101,8 +110,11 @@ async function watch(
   }
 }
 
-function saidIn({ rows, comment, status }: Estate) {
+async function saidIn({ rows, comment, status, stateOn }: Estate, commits: ReadonlyMap<number, readonly string[]>) {
+  const green = new Set<number>();
+  for (const [number, shas] of commits) for (const sha of shas) if ((await stateOn(sha)).startsWith("success")) green.add(number);
   return {
+    hasSuccess: (number: number) => green.has(number),
     verdictOf: (number: number) => verdictOf(comment(number)),
     rowOf: (number: number) => rows(number).join(),
     placesOf: (pullRequest: number) => columnsOf(status({ pullRequest }), "APP", "STATE"),

@@ -49,7 +49,7 @@ function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms }:
     standingSinceMs: undefined,
     causeCommit: undefined,
     hasOpenChange: false,
-    isOfCommitAlone: false,
+    onlyOf: undefined,
     failedNames: [],
   };
   const judged = isReady

@@ -14,7 +14,7 @@ export interface Case extends Standing, Said {
   readonly isHealthy: boolean;
   /** The status of its head, unless that is also a commit of a branch that Fleet follows. */
   readonly onOwnHead: Status | undefined;
-  /** A part of it has run, and it never failed. That counts as a success. */
+  /** A part of it has run, and it never failed. That counts as a success for statuses and lists, but not for its row. */
   readonly passesInPart: boolean;
   /** It had passed so before it failed, as when the undo of a later bump brings its broken line back. */
   readonly passedInPart: boolean;
@@ -29,7 +29,8 @@ export function caseOf(record: GitRepoRecord, request: Merged, said: Said): Case
   const firstFailure = record.rests.findIndex(
     (it) =>
       hasFaultOf(it.wanted, request.adds) ||
-      says(it.said.get(request.name)?.rows ?? [], "failed", "replaced") ||
+      says(it.said.get(request.name)?.rows ?? [], "failed") ||
+      isReplacedAfterFailure(it.said.get(request.name)) ||
       listing(it, request, "GitRepoFailed").length > 0,
   );
   const hasFailed = !standing.hasRun && standing.mayHaveFailed && firstFailure !== -1;
@@ -51,4 +52,10 @@ export function caseOf(record: GitRepoRecord, request: Merged, said: Said): Case
 
 export function listing({ webhooks }: Rest, { number }: Merged, type: string): Rest["webhooks"] {
   return webhooks.filter((it) => it.type === type && it.pullRequests.includes(number));
+}
+
+/** Its row says "Replaced" also if nothing was wrong with it. Only its statuses tell the two apart. */
+export function isReplacedAfterFailure(said: Said | undefined): boolean {
+  const hasPassed = [said?.onHead, said?.onCommit].some((it) => it?.state === "success") || said?.exitCode === 0;
+  return says(said?.rows ?? [], "replaced") && !hasPassed;
 }

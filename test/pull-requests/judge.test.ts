@@ -75,7 +75,7 @@ const right = {
   "values in pay": {},
   "docs in cart": {},
   "broken-b in cart": { 5: failed, 6: fails("↪️ Replaced by #7") },
-  "first-bump in cart": { 6: passes("✅ Deployed, with later changes") },
+  "first-bump in cart": { 6: passes("↪️ Replaced by #8") },
   "second-bump in cart": { 6: deployed },
   "broken-c in cart": { 7: failed, 8: passes("✅ Deployed, after #10") },
   "kept-top in pay": { 9: { ...row("✅ Deployed"), event: "GitRepoReady" } },
@@ -117,7 +117,7 @@ const doubted = { ...fails("⚠️ Not confirmed"), ...unlisted };
 describe("the judge", () => {
   it.each<[string, Rule, Whose, number, Partial<Told>]>([
     ["a green row of a broken change that was undone by hand", "false green", "broken-a in cart", 4, row("✅ Deployed")],
-    ["the same with later changes", "false green", "broken-a in cart", 4, row("✅ Deployed, with later changes")],
+
     ["a success on its head", "false green", "broken-a in cart", 4, { onHead: success }],
     ["a success on its commit", "false green", "broken-a in cart", 4, { onCommit: success }],
     ["a wait that lets it pass", "false green", "broken-a in cart", 4, { exitCode: 0 }],
@@ -141,7 +141,7 @@ describe("the judge", () => {
     ["a wait that fails for it", "false red", "good in cart", 1, { exitCode: 1 }],
     ["a failure that outlasts its mending", "false red", "broken-c in cart", 8, row("❌ Failed")],
     ["a wait that fails for an overwritten bump", "false red", "first-bump in cart", 6, { exitCode: 1 }],
-    ["a replaced row of a bump that never failed", "false red", "first-bump in cart", 6, row("↪️ Replaced by #8")],
+    ["a red head of a bump that never failed", "false red", "first-bump in cart", 6, fails("↪️ Replaced by #8")],
     ["a replaced row of a change that had run", "false red", "good in cart", 8, row("↪️ Replaced by #11")],
     ["a missing row", "silence", "good in cart", 1, { rows: [] }],
     ["a missing status", "silence", "good in cart", 1, { onHead: undefined }],
@@ -168,8 +168,8 @@ describe("the judge", () => {
     ["the wrong successor", "revert", "broken-b in cart", 6, row("↪️ Replaced by !1")],
     ["an undo of a part that is called a revert", "revert", "good in cart", 8, row("↩️ Reverted by #11")],
     ["a failure that outlasts its lines", "wrong word", "broken-b in cart", 6, row("❌ Failed")],
-    ["later changes that nobody made", "wrong word", "good in cart", 1, row("✅ Deployed, with later changes")],
-    ["a past success that is revised", "wrong word", "good in cart", 8, row("✅ Deployed, with later changes")],
+    ["later changes that nobody made", "false red", "good in cart", 1, row("↪️ Replaced by #2")],
+    ["a past success that is revised", "wrong word", "good in cart", 8, row("↪️ Replaced by #11")],
     ["a past success that fails with a later change", "wrong word", "good in cart", 3, row("⚠️ Held up by #2")],
     ["a past success that recovers", "wrong word", "good in cart", 4, row("✅ Deployed, after #5")],
     ["a recovery that names nobody", "wrong word", "broken-c in cart", 8, row("✅ Deployed")],

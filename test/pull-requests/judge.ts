@@ -1,4 +1,4 @@
-import { type Case, caseOf, listing } from "./case.ts";
+import { type Case, caseOf, isReplacedAfterFailure, listing } from "./case.ts";
 import { isBroken, pathIn } from "./files.ts";
 import { areSame, type GitRepoRecord, type Merged, type Rest } from "./record.ts";
 import { changeIn, hasFaultOf } from "./standing.ts";
@@ -101,7 +101,7 @@ function* denied(it: Case): Complaints {
   } else if (says(rows, "reverted")) {
     // A change that was gone stays "Reverted" until it is whole again.
     if (!it.wasGone) yield ["revert", `a part of it is left, but ${shown(rows)}`];
-  } else if (!says(rows, ...green) && !(says(rows, "replaced") && it.mayHaveFailed && !it.staysDeployed)) {
+  } else if (!says(rows, ...green) && !(says(rows, "replaced") && !it.staysDeployed)) {
     yield [it.hasFailed ? "wrong word" : "false red", `later changes took a part of it, but ${shown(rows)}`];
   }
 }
@@ -121,7 +121,7 @@ function* untold(it: Case): Complaints {
       yield ["silence", `it broke the GitRepo, but ${shown(rows)}`];
     return;
   }
-  if (it.hasFailed || says(rows, "replaced")) {
+  if (it.hasFailed || (it.mayHaveFailed && isReplacedAfterFailure(it))) {
     if (exitCode === 3)
       yield ["silence", `it failed and was replaced, but wait still waits; its commit has ${quoted(it.onCommit)}`];
     return;
@@ -172,17 +172,18 @@ function* blamed({ breaks, rows, onOwnHead }: Case): Complaints {
 function* misworded(it: Case): Complaints {
   const { rows, record, request, before, now, contentIn } = it;
   const former = before.said.get(request.name)?.rows ?? [];
-  const wasFinal =
-    says(former, "deployed") || (says(former, "withLaterChanges") && now.offered.every((tree) => contentIn(tree) === "part"));
-  const isRevised = it.isHealthy
+  const hadPassedInPart = says(former, "replaced") && !isReplacedAfterFailure(before.said.get(request.name));
+  const wasFinal = says(former, "deployed") || (hadPassedInPart && now.offered.every((tree) => contentIn(tree) === "part"));
+  const isStillReplaced = hadPassedInPart && says(rows, "replaced") && !isReplacedAfterFailure(it);
+  const isOther = it.isHealthy
     ? says(rows, "replaced") || (isAfter(rows) && !isAfter(former))
     : !says(rows, ...green, "unconfirmed");
+  const isRevised = isOther && !isStillReplaced;
   if (wasFinal && it.hasStayed && isRevised) yield ["wrong word", `its success was a past fact, but ${shown(rows)}`];
   else if (isAfter(rows) && !it.mayHaveFailed) yield ["wrong word", `it never failed, but ${shown(rows)}`];
   if (isChangedSince(rows) && it.isHealthy && it.wanted === "whole") yield ["wrong word", `it is whole, but ${shown(rows)}`];
   if (says(rows, "other")) yield ["wrong word", `${shown(rows)}, which no row should say here`];
-  if (says(rows, "withLaterChanges") && (it.staysDeployed || (it.isHealthy && it.wanted === "whole")))
-    yield ["wrong word", `it has run whole, but ${shown(rows)}`];
+
   // A pin can end a failure without any merge that could be named.
   const hasRecovered = says(former, "failed") && it.hasRun && record.branch !== "";
   if (hasRecovered && says(rows, "deployed") && !isAfter(rows)) yield ["wrong word", `it had failed, but ${shown(rows)}`];

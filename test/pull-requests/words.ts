@@ -2,7 +2,6 @@ import type { Merged, Row } from "./record.ts";
 
 /** The words of a row's cell "State". More can follow them, such as "(in one rollout with #6)". */
 const openings = {
-  withLaterChanges: "✅ Deployed, with later changes",
   deployed: "✅ Deployed",
   unchanged: "➖ No changes",
   replaced: "↪️ Replaced by ",
@@ -18,11 +17,11 @@ const openings = {
 export type Word = keyof typeof openings | "other";
 
 /** The words that tell an author that all is well. */
-export const green: readonly Word[] = ["deployed", "withLaterChanges", "unchanged"];
+export const green: readonly Word[] = ["deployed", "unchanged"];
 
 export function wordOf({ words }: Row): Word {
   if (/^⚠️.*failing since/i.test(words)) return "heldUp";
-  if (/^✅ \S+ took its place, and is deployed/.test(words)) return "withLaterChanges";
+
   // Fleet has left it for a release that is no older, so the manual does not call that a rollback.
   if (words.startsWith("⚠️ No longer deployed: Fleet switched")) return "rolledBack";
   return (Object.keys(openings) as (keyof typeof openings)[]).find((it) => words.startsWith(openings[it])) ?? "other";

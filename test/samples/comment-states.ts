@@ -76,7 +76,8 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "✅ shop 1.4 (set in values) is deployed to prod": prod(of({ name: "shop", version: "1.4", isSetInValues: true })),
   "✅ shop is deployed to prod, after #7": prod({ by: "#7", commit: other }),
   "✅ shop 2.4.1 was deployed to prod; changed since by #9": prod({ remarks: { changedSince: "#9" } }),
-  "✅ This change of shop in prod: #2 took its place, and is deployed": prod({ by: "#2", remarks: { isSuperseded: true } }),
+  "⚠️ shop 2.4.1 crashes in prod": [dev, ...prod({ ...waiting, podFault: "crash" })],
+  "⚠️ shop 2.4.1 cannot pull its image in prod": prod({ ...waiting, podFault: "image" }),
   "✅ web is deployed to 3 clusters": [
     ofGitRepo("pay", { state: "failed", changed: false, headline: "No changes; failing since 12:03 UTC" }),
     ofGitRepo("web"),
@@ -84,7 +85,7 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "⏳ shop 2.4.1 is not yet deployed to prod": prod(waiting),
   "⚠️ shop 2.4.1 is held up in prod by #6": [{ ...failedRow("prod"), by: "#6" }],
   "↩️ This change of shop was reverted in prod by #2": prod({ state: "reverted", by: "#2" }),
-  "↪️ This change of shop was replaced in prod by #2": prod({ state: "replaced", by: "#2" }),
+  "↪️ This change of shop was replaced in prod by #2; shop 2.4.1 is deployed": prod({ state: "replaced", by: "#2" }),
   "⚠️ This change of shop is not confirmed in prod": prod({ state: "unconfirmed" }),
   [`↩️ shop was rolled back in prod to ${other}`]: prod({ state: "rolledBack", rolledBackTo: other }),
   [`⚠️ This change of shop in prod: History was rewritten: now ${other}`]: prod({ state: "rewritten", rolledBackTo: other }),

@@ -121,7 +121,7 @@ function detailOf(place: Whereabouts, view: View): string {
     runs: [place.sinceMs === undefined ? `in ${shortSha(running?.commit ?? "")}` : named("came with"), now],
     degraded: [current.state === "degraded" ? current.cause : (place.rollout?.failure?.cause ?? "")],
     ran: [place.by === undefined ? "a later commit may have undone it" : `changed since by ${place.by}`, runs],
-    superseded: [`${place.by} took its place, and was deployed`, runs],
+    superseded: [`replaced by ${place.by} before it was seen running`, runs],
     heldUp: [named("with"), place.rollout?.failure?.cause ?? current.cause],
     unchanged: [`it changed nothing here`, runs, now],
     leaving: [`${commit} takes it away, and has not reached every cluster`],

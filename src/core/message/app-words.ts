@@ -103,9 +103,11 @@ export interface Statement {
   readonly isOnClusters: boolean;
 }
 
+const plurals: Readonly<Record<string, string>> = { is: "are", was: "were", has: "have", crashes: "crash", runs: "run" };
+
 /** `shop 2.4.1 is deployed to dev and test`. */
 export function statementText({ prefix = "", subjects, more, verb, places, isOnClusters }: Statement): string {
-  const plural = verb.replace(/^is /, "are ").replace(/^was /, "were ").replace(/^has /, "have ");
+  const plural = verb.replace(/^\w+/, (it) => plurals[it] ?? it);
   const subject = (prefix + enumerated(subjects, more)).replace(/^the /, "The ");
   const said = `${subject} ${prefix === "" && subjects.length + more > 1 ? plural : verb}`;
   if (places.length === 0) return said.replace(/ \w+$/, "");

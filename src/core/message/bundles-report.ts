@@ -67,6 +67,6 @@ export interface Edit {
   readonly id: string;
   /** The landing that changed them; "" if they are whole. */
   readonly by: string;
-  /** See `EntryState.isSuperseded`. */
+  /** Set if that came before the landing was seen running. */
   readonly isSuperseded?: true | undefined;
 }

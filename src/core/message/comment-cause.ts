@@ -13,21 +13,28 @@ const causeMax = 240;
 
 type Rows = [CommentRow, ...CommentRow[]];
 
+/** What stands above a note. */
+interface Above {
+  readonly nameOf: RowNaming;
+  /** The comment's first line. */
+  readonly verdict: string;
+}
+
 /** Why rows fail or wait, in Markdown. Rows with the same cause share a note. One about all rows names none. */
-export function causeNotes(rows: readonly CommentRow[], nameOf: RowNaming): string[] {
+export function causeNotes(rows: readonly CommentRow[], { nameOf, verdict }: Above): string[] {
   const troubled = rows.filter((it) => causeOf(it) !== undefined);
   const alike = Map.groupBy(troubled, (it) => JSON.stringify([it.state, it.isDrift, it.failed > 0, causeForms(it).at(-1)]));
-  return [...alike.values()].map((same) => causeNote(same as Rows, same.length < rows.length ? nameOf : undefined));
+  return [...alike.values()].map((same) => causeNote(same as Rows, same.length < rows.length ? nameOf : undefined, verdict));
 }
 
 /** The cause stands unfolded, and the whole error is folded. */
-function causeNote(rows: Rows, nameOf: RowNaming | undefined): string {
+function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): string {
   const [first] = rows;
   const title = titleOf(sumOf(rows), nameOf === undefined ? "" : ` in ${enumerated(rows.map(nameOf))}`);
   const forms = rows.map(causeForms);
   const shared = forms[0]?.find((text, index) => forms.every((it) => it[index] === text)) ?? "";
   const seenOn = [...new Set(rows.flatMap((it) => seenOnCluster.exec(causeOf(it) ?? "")?.[1] ?? []))];
-  const cause = seenOn.length === 0 ? shared : `${shared} (seen on ${listNames(seenOn, seenOn.length)})`;
+  const cause = seenOn.length === 0 ? shared : podCauseText(shared, { seenOn, said: `${verdict} ${escapeMarkdown(title)}` });
   const whole = first.state === "failed" ? errorBlock(first.failureMessage) : "";
   const isAllSaid = whole === "" || whole === cutToCause(causeOf(first) ?? "", causeMax);
   return [
@@ -37,6 +44,25 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined): string {
     ...(isAllSaid ? [] : [folded("The whole error", fencedBlock(whole))]),
     ...remedyNote(rows),
   ].join("\n");
+}
+
+/** A Pod's cause without the names and the verb that the lines above it have `said`, in Markdown. */
+function podCauseText(cause: string, { seenOn, said }: { seenOn: readonly string[]; said: string }): string {
+  const words = new Set(said.split(/[\s,;:]+/));
+  const isSaid = (word: string) => words.has(escapeMarkdown(word));
+  const [start = "", workload = "", verb] = /^(\S+)(?: (crashes))?: /.exec(cause) ?? [];
+  const isOwn = isSaid(workload) && !said.includes(" and ");
+  const rest = isOwn ? (verb === undefined || isSaid(verb) ? "" : `${verb}: `) + cause.slice(start.length) : cause;
+  return seenOn.every(isSaid) ? rest : `${rest} (seen on ${listNames(seenOn, seenOn.length)})`;
+}
+
+/** What was wrong with a change that is no longer there. */
+export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): string[] {
+  const causes = rows.flatMap((it) => it.formerCause ?? []);
+  return [...Map.groupBy(causes, (it) => it.replace(seenOnCluster, ""))].map(([cause, same]) => {
+    const seenOn = [...new Set(same.flatMap((it) => seenOnCluster.exec(it)?.[1] ?? []))];
+    return `**What was wrong**\n${quoted(seenOn.length === 0 ? cause : podCauseText(cause, { seenOn, said: verdict }))}\n`;
+  });
 }
 
 /** `2 clusters failed in prod: c1, c7`, as plain text. */

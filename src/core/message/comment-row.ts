@@ -2,7 +2,7 @@ import type { PullRequest } from "../git/relation.ts";
 import type { EntryState, OwnFailure } from "../pull-requests/ledger.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
-import type { Failure, Remedy } from "../rollout/rollout.ts";
+import type { Failure, Remedy, PodFault } from "../rollout/rollout.ts";
 import type { CommentData } from "../template/event-data.ts";
 import type { MessageRollout } from "./message.ts";
 import { listNames } from "./names.ts";
@@ -30,8 +30,12 @@ export interface CommentRow {
   readonly sharedWith?: string | undefined;
   readonly by?: string | undefined;
   readonly isUnderWay?: true | undefined;
-  readonly hasLaterChanges?: true;
+
   readonly remarks?: Pick<EntryState, "isSuperseded" | "changedSince" | "failingBeside">;
+  /** Set in the row of one pull request whose own Pods show a fault. `headline` has their cause. Never stored. */
+  readonly podFault?: PodFault;
+  /** Set in the row of one pull request that was in trouble, and has not run: what was wrong. Untrusted, and never stored. */
+  readonly formerCause?: string;
   /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */
   readonly owners?: readonly number[] | undefined;
   /** What the rollout does to the bundles. Only `owners` are shown it: to others it is the change of a later commit. */
@@ -60,8 +64,8 @@ export interface CommentRow {
 }
 
 /** The row's apps. They have a version only if the row's state is about that version. */
-export function shownApps({ apps, commit, state, changed, previewOf, remarks }: CommentRow): NamedApps | undefined {
-  const runs = (changed || previewOf !== undefined) && remarks?.isSuperseded !== true;
+export function shownApps({ apps, commit, state, changed, previewOf }: CommentRow): NamedApps | undefined {
+  const runs = changed || previewOf !== undefined;
   const isBrought = state === "failed" || state === "inProgress" || (state === "deployed" && runs);
   const shown = ({ before: _before, ...app }: NamedApp): NamedApp =>
     isBrought && apps?.commit === commit ? app : { name: app.name, isRemoved: isBrought ? app.isRemoved : undefined };

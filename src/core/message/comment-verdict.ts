@@ -5,7 +5,7 @@ import { cut } from "../template/cut.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
 import { type AppsInStage, type Statement, appText, clustersText, enumerated, stageNaming, statementText } from "./app-words.ts";
 import { type CommentRow, shownApps } from "./comment-row.ts";
-import { gitRepoName, namespaceOf, rowNaming, shortLabel, waitOf } from "./comment-words.ts";
+import { gitRepoName, namespaceOf, rowNaming, shortLabel, waitOf, podFaultWords } from "./comment-words.ts";
 
 /** The verb for the words with which a row's label begins. The rest of the label follows the places. */
 const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
@@ -22,6 +22,7 @@ const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
   [/^Replaced/, "was replaced in"],
   [/^Rolled back/, "was rolled back in"],
   [/^Removed/, "was removed from"],
+  ...Object.values(podFaultWords).map((it) => [new RegExp(`^${it}`), `${it.toLowerCase()} in`] as const),
 ];
 
 interface Part extends AppsInStage {
@@ -56,11 +57,12 @@ export function verdictLine(rows: readonly CommentRow[], about = rows): string {
 }
 
 /** A lower value matters more. */
-export function urgencyOf({ state, changed, previewOf, headline, by, isDrift }: CommentRow): number {
+export function urgencyOf({ state, changed, previewOf, headline, by, isDrift, podFault }: CommentRow): number {
   // The older failure of a GitRepo that the pull request left alone is a remark, and not its outcome.
   if (state === "failed" && by === undefined && headline?.startsWith("No changes") === true) return 5;
   if (state === "failed") return (headline ?? by ?? isDrift) === undefined ? 0 : 1;
   if (state === "deployed") return changed || previewOf !== undefined ? 3 : 6;
+  if (podFault !== undefined) return 1;
   return state === "inProgress" ? 4 : 2;
 }
 
@@ -108,8 +110,8 @@ function hasDistinctStages(parts: readonly Part[]): boolean {
 }
 
 /** True if the row's state is that of the change alone. Its app may run well. */
-function isOfChange({ state, remarks }: CommentRow): boolean {
-  return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state) || remarks?.isSuperseded === true;
+function isOfChange({ state }: CommentRow): boolean {
+  return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state);
 }
 
 /** "" if no cluster is concerned, as when Fleet cannot apply the commit. */

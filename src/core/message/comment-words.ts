@@ -1,6 +1,8 @@
+import type { NamedApp } from "../rollout/named-apps.ts";
+import type { PodFault } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
-import { clustersText } from "./app-words.ts";
+import { clustersText, appText, enumerated, stageNaming } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { sharedWithText } from "./pull-request-view.ts";
 
@@ -27,12 +29,13 @@ function stateWords(row: CommentRow): string {
     case "reverted":
       return `↩️ Reverted${by}${row.isUnderWay === true ? ", which does not run everywhere yet" : ""}`;
     case "replaced":
-      return `↪️ Replaced${by}`;
+      return `↪️ Replaced${by}; ${deployedInstead(row)}`;
     case "unconfirmed":
       return "⚠️ Not confirmed";
     case "deployed":
       return (headline || "Deployed").replace(/^Deployed/, deployedWords(row)) + since;
     case "inProgress":
+      if (row.podFault !== undefined) return `⚠️ ${headline.replace(/^Waiting/, podFaultWords[row.podFault])}`;
       return `⏳ ${headline || "In progress"}`;
     case "failed":
       if (row.isDrift === true) return `⚠️ Deployed, then changed on ${clustersText(row.failed)}`;
@@ -48,13 +51,30 @@ function stateWords(row: CommentRow): string {
   }
 }
 
-function deployedWords({ changed, previewOf, hasLaterChanges, by, remarks }: CommentRow): string {
+function deployedWords({ changed, previewOf, by }: CommentRow): string {
   // A preview runs its pull request, also if the last push changed nothing.
   if (!changed && previewOf === undefined) return "➖ No changes";
-  if (remarks?.isSuperseded === true) return `✅ ${by} took its place, and is deployed`;
-  if (hasLaterChanges === true) return "✅ Deployed, with later changes";
+
   return by === undefined ? "✅ Deployed" : `✅ Deployed, after ${by}`;
 }
+
+/** `cart 2.0.0 is deployed`. The commit stands for apps without a version of their own. */
+function deployedInstead(row: CommentRow): string {
+  const deployed = { gitRepo: gitRepoName(row), target: row.target, apps: row.apps };
+  const { apps, more } = stageNaming([deployed])(deployed);
+  const isKnown = (it: NamedApp) => it.isRemoved === true || (it.version !== undefined && it.of === undefined);
+  if (row.apps?.commit !== row.commit || !apps.every(isKnown)) return `${commitText(row.commit)} is deployed`;
+  const subjects = apps.map((it) => appText({ ...it, before: undefined }));
+  return escapeMarkdown(`${enumerated(subjects, more)} ${subjects.length + more > 1 ? "are" : "is"} deployed`);
+}
+
+export const podFaultWords: Readonly<Record<PodFault, string>> = {
+  image: "Cannot pull its image",
+  configuration: "Cannot start",
+  memory: "Runs out of memory",
+  crash: "Crashes",
+  scheduling: "Cannot be scheduled",
+};
 
 /** The start of the headline of a row that waits. Stored rows have it too. */
 export const waitingOpening = "Waiting: ";

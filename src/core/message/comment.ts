@@ -1,6 +1,6 @@
 import { stagePlaceOf } from "../fleet/stage-words.ts";
 import { limits } from "../limits.ts";
-import { causeNotes, folded, neighbourNotes } from "./comment-cause.ts";
+import { causeNotes, folded, neighbourNotes, formerCauseNotes } from "./comment-cause.ts";
 import { changeLists } from "./comment-changes.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { rowsText, wholeLine } from "./comment-table.ts";
@@ -48,9 +48,11 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
     marker,
     heading,
     "",
-    ...fitting(causeNotes([...shown], nameOf), "error"),
+    ...fitting(causeNotes([...shown], { nameOf, verdict }), "error"),
     ...(isUnfolded ? [...table, ""] : []),
     ...(concerned.some((it) => it.state === "unconfirmed") ? [unconfirmedNote] : []),
+    ...(concerned.some((it) => it.state === "replaced" && it.remarks?.isSuperseded !== true) ? [replacedNote] : []),
+    ...fitting(formerCauseNotes([...shown], verdict), "error"),
     ...fitting(changeLists(concerned, nameOf), "rollout"),
     ...fitting(neighbourNotes(concerned, nameOf), "remark"),
     ...(isUnfolded || table.length === 0 ? [] : [folded("Clusters", table.join("\n"))]),
@@ -73,6 +75,8 @@ function smallPrint(facts: readonly string[]): string {
 }
 
 const unconfirmedNote = "Signalman cannot show that this change runs. A later change may have removed it, or switched it off.\n";
+
+const replacedNote = "It was not seen running as it was merged. Later changes have left only a part of its lines.\n";
 
 const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "removed"]);
 

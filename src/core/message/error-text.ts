@@ -42,7 +42,9 @@ function causeOf(error: string): string {
 /** `shop-web: the cause`; "" for an empty message. */
 export function bundleErrorLine({ bundle, message }: { bundle: string; message: string }): string {
   const line = errorLine(message);
-  return line === "" || bundle === "" ? line : `${cut(oneLine(bundle), limits.nameInTextMax)}: ${line}`;
+  // A Pod's cause begins with its workload, which often has the name of the app.
+  const isNamed = `-${bundle}`.endsWith(`-${/^[^\s:]+/.exec(line)?.[0]}`);
+  return line === "" || bundle === "" || isNamed ? line : `${cut(oneLine(bundle), limits.nameInTextMax)}: ${line}`;
 }
 
 /** The whole message for a fenced block, with line ends, in at most `max` code points. The command that shows the rest is extra. */
@@ -102,6 +104,7 @@ function rephrase(line: string): string {
       .replace(/ReplicaSet "[^"]*" has timed out progressing, /, "new Pods are not ready, ")
       .replace(/(targeting error: cluster \S+) in namespace \S+: (?:failed to render helm values template: )?/, "$1: ")
       .replace(/template: values:\d+:\d+: executing "values" at <[^>]*>: /, "")
+      .replace(/^.*no bundles matching labels (.*) in namespace.*/, (_, labels: string) => missingBundle(labels))
       // A long list of dependencies loses their states, so that their names survive a cut.
       .replace(
         /^(?=.{200})waiting for dependent bundle\(s\) .*/,
@@ -114,6 +117,10 @@ function rephrase(line: string): string {
       .replace(/[\s.]*, skipping submodule clone$/, "")
       .trim()
   );
+}
+
+function missingBundle(labels: string): string {
+  return `dependsOn: bundle ${/bundle-name=([^,]+)/.exec(labels)?.[1] ?? `with labels ${labels}`} does not exist on the cluster`;
 }
 
 /** The bundles that a wait names: as `[db queue]` up to Fleet 0.16.1, and later as `db (state: NotReady, accepted: Ready); …`. */

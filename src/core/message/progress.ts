@@ -1,5 +1,7 @@
+import { isMissingDependency } from "../rollout/bundle-trouble.ts";
 import { type ReasonCode, isConfirmation } from "../rollout/reason-codes.ts";
 import type { Reason } from "../rollout/rollout.ts";
+import { seenOnCluster } from "./cut-to-cause.ts";
 import type { MessageRollout } from "./message.ts";
 import { limits } from "../limits.ts";
 import { oneLine } from "../template/one-line.ts";
@@ -30,6 +32,8 @@ export function progress(rollout: MessageRollout): Sentence {
   if (clusters.total === 0) return { opening: "No clusters match this GitRepo" };
   if (isAllReady) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
   if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { opening: paused(clusters.paused) };
+  // A Pod's cause names its own cluster.
+  if (seenOnCluster.test(why.reason ?? "")) return { opening: countReady(rollout), ...why };
   // The names of offline, paused or failing clusters would seem to belong to another cluster's error.
   const namesOthers = clusters.offline + clusters.paused > 0 || clusters.failedNames.some((it) => it !== cause?.cluster);
   const isAmbiguous = cause?.checkinMs === undefined ? namesOthers : clusters.total - clusters.ready > 1;
@@ -114,10 +118,6 @@ function causeOf(reason: Reason): string {
 const podCounts = /: (?:Deployment does not have minimum availability, )?(?:Replicas|Available|Ready|Current): \d+\/\d+$/;
 
 function dependencyOf(message: string): string {
-  const labels = /no bundles matching labels (.*) in namespace/.exec(message)?.[1];
-  if (labels !== undefined) {
-    const name = /bundle-name=([^,]+)/.exec(labels)?.[1] ?? `with labels ${labels}`;
-    return `dependsOn: bundle ${name} does not exist on the cluster`;
-  }
+  if (isMissingDependency({ code: "DependencyWait", message })) return errorLine(message);
   return `waiting for ${dependenciesIn(message).join(", ") || "another bundle"}`;
 }

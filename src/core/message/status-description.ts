@@ -77,7 +77,9 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
     case "replaced":
       return commitState("failure", { opening: `Failed, and replaced by ${by ?? now}` });
     case "unconfirmed":
-      return commitState("error", { opening: `Not confirmed: ${now} runs, and may no longer have this change` });
+      return commitState("error", {
+        opening: `Not confirmed: ${message.rollout.phase === "ready" ? `${now} runs, and` : "what runs"} may no longer have this change`,
+      });
     case "leftBehind":
       return commitState("failure", { opening: `Not deployed: Fleet went back to ${now}, which failed` });
     case "rewritten":

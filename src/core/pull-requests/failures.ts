@@ -24,8 +24,8 @@ export interface Trouble extends Moment {
   readonly causeCommit: string | undefined;
   /** True if the commit's own change is in what fails, and so may be broken too. */
   readonly hasOpenChange: boolean;
-  /** True if every cluster runs the commit before, which may count as deployed in a moment. */
-  readonly isOfCommitAlone: boolean;
+  /** Set if the trouble says nothing of the changes that came with other commits than these. */
+  readonly onlyOf: ReadonlySet<string> | undefined;
   readonly failedNames: readonly string[];
   /** Set if this is the failure of one bundle among several. `isChanged`: its ids have changed with the commit. */
   readonly bundle?: { readonly name: string; readonly isChanged: boolean; readonly failure?: OwnFailure | undefined };
@@ -86,8 +86,8 @@ export function withHeldUp(
   });
 }
 
-function presentIn({ entries }: Ledger, { isOfCommitAlone, commit }: Trouble): readonly Entry[] {
-  return entries.filter((it) => !hasLeft(it) && (!isOfCommitAlone || it.cameWith === commit));
+function presentIn({ entries }: Ledger, { onlyOf }: Trouble): readonly Entry[] {
+  return entries.filter((it) => !hasLeft(it) && onlyOf?.has(it.cameWith) !== false);
 }
 
 function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {

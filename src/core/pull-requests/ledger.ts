@@ -1,7 +1,7 @@
 import type { PullRequest } from "../git/relation.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { NamedApps } from "../rollout/named-apps.ts";
-import type { BundleFacts, Remedy } from "../rollout/rollout.ts";
+import type { BundleFacts, Remedy, PodFault } from "../rollout/rollout.ts";
 import { type FilePlace, mayConcern, type MovedFolder } from "./folders.ts";
 import type { Trace } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
@@ -80,6 +80,8 @@ export interface Entry extends Trace {
   readonly changes?: Changes | undefined;
   /** Its apps as they were at its outcome. Only a comment keeps this. */
   readonly apps?: NamedApps | undefined;
+  /** What was last known to be wrong with its own change, until that runs. Only a comment keeps this. */
+  readonly cause?: OwnCause | undefined;
   /** Until it has its outcome. */
   readonly troubled?: readonly TroubledBundle[] | undefined;
   /** Fleet's commit that brought its change. */
@@ -100,7 +102,7 @@ export interface Entry extends Trace {
  * - unchanged: it changed nothing here.
  * - failed: its rollout fails · heldUp: the rollout fails for an older cause, or for the files of others.
  * - deployed: the target ran healthy with all its lines. That is a past fact, which later edits do not revise.
- * - changed: the target ran healthy with a part of it, or with newer values.
+ * - changed: the target ran healthy with a part of it, or with newer values. It was never seen running whole.
  * - unconfirmed: a later change may have removed it, or switched it off.
  * - reverted: a landing is its inverse, or it failed and none of its lines is left · rolledBack: Fleet has left its commit.
  */
@@ -125,7 +127,8 @@ export interface EntryState extends Moment {
   readonly sharedWith?: readonly string[] | undefined;
   /** Set from a failure, or from a sign of one, until it runs whole. */
   readonly hasFailed?: true | undefined;
-  /** Only with "changed": set if none of its lines is left, and those of `by` run in their place. */
+
+  /** Only with "changed": set if none of the lines that it added is left. */
   readonly isSuperseded?: true | undefined;
   /** Only in a comment: the landing that took lines from it after it ran. */
   readonly changedSince?: string | undefined;
@@ -137,6 +140,13 @@ export interface EntryState extends Moment {
   readonly isUnderWay?: true | undefined;
   /** Only with "rolledBack". */
   readonly departure?: Departure | undefined;
+}
+
+export interface OwnCause {
+  /** One line, untrusted. */
+  readonly text: string;
+  /** Set while Pods show this. */
+  readonly podFault?: PodFault | undefined;
 }
 
 /** As in `CommentRow`. */

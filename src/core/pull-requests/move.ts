@@ -1,6 +1,6 @@
 import { type Landing, type LandingsBetween, withCarried } from "../git/landing.ts";
 import { type FilePlace, type Placing, foldersOf, mayConcern, nearest, movedOutOf } from "./folders.ts";
-import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts";
+import { type Entry, type Ledger, type Moment, idOf, isOpen, nameOf } from "./ledger.ts";
 import {
   type Diff,
   type LaterChange,
@@ -12,6 +12,7 @@ import {
   linesOf,
   traceAfter,
   traceOf,
+  withoutFingerprints,
 } from "./trace.ts";
 
 export interface Move extends LandingsBetween {
@@ -31,6 +32,7 @@ export function moved(ledger: Ledger, move: Move, reading: Reading): Ledger {
   moving.leave(move, `the rollback to ${to.commit.slice(0, 7)}`);
   if (!isExact) moving.doubtAll();
   for (const landing of gained) moving.arrive(landing);
+  if (gained.length === 0) moving.endDoubtOf(to.commit);
   return { ...ledger, commit: to.commit, version: ledger.version + 1, entries: [...moving.entries.values()] };
 }
 
@@ -89,6 +91,13 @@ class Moving {
 
   doubtAll(): void {
     for (const entry of this.entries.values()) this.#put({ ...entry, ...inDoubt(entry) });
+  }
+
+  /** A landing is whole in its own commit, whatever the diffs on the way back to that have left in doubt. */
+  endDoubtOf(commit: string): void {
+    for (const it of this.entries.values())
+      if (it.commit === commit && it.content === "unknown" && isOpen(it.state) && (it.carrier ?? it.copiedAs) === undefined)
+        this.#put({ ...it, ...withoutFingerprints({ ...it, content: "whole" }) });
   }
 
   /** `carrier` is the name of the landing that brought this one from another branch. */

@@ -160,7 +160,7 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
     ...trace,
     spans,
     ...(taken.length > 0 && { changedBy: name }),
-    ...((removesLine || taken.some(isLine)) && { changedBy: name, loss }),
+    ...((isUncounted || removesLine || taken.some(isLine)) && { changedBy: name, loss }),
     ...(isInverse && { loss: "inverse" }),
   });
 }

@@ -1,5 +1,5 @@
 import type { TargetBundle, TargetBundles } from "../rollout/rollout.ts";
-import { type Entry, type Ledger, type TroubledBundle, hasLeft, isOpen, nameOf, withEntries } from "./ledger.ts";
+import { type Entry, type Ledger, type TroubledBundle, hasLeft, isOpen, nameOf, withEntries, idOf, isCertain } from "./ledger.ts";
 import { formerDigestOf } from "./ties.ts";
 
 // A change that was in trouble needs evidence to turn green: its lines must be there, and must not have been switched off.
@@ -34,8 +34,22 @@ export function withTrouble(ledger: Ledger, { byName }: TargetBundles, numberPre
   });
 }
 
+/** True if the entry's lines would make it a success, although a later change may have kept it from running. */
+export function maySwitchOff(entry: Entry, ledger: Ledger, targetBundles: TargetBundles): boolean {
+  const { content, state } = entry;
+  const wouldPass = content === "whole" || (content === "partial" && state.hasFailed !== true);
+  return wouldPass && (hasTroubleVanished(entry, targetBundles) || (isOpen(state) && isTakenOff(entry, ledger, targetBundles)));
+}
+
+/** True if one of its bundles has left the target with a later change, before the entry was seen running. */
+function isTakenOff(entry: Entry, { entries }: Ledger, { byName }: TargetBundles): boolean {
+  const gone = entry.bundles?.filter((it) => byName.get(it)?.isOnTarget !== true) ?? [];
+  const takesOff = (it: Entry) => !hasLeft(it) && isCertain(it) && gone.some((name) => it.bundles?.includes(name));
+  return gone.length > 0 && entries.slice(entries.findIndex((it) => idOf(it) === idOf(entry)) + 1).some(takesOff);
+}
+
 /** True if a bundle that was in trouble with the change is gone, has lost resources, or is as it was before. */
-export function maySwitchOff({ troubled = [] }: Entry, { byName }: TargetBundles): boolean {
+function hasTroubleVanished({ troubled = [] }: Entry, { byName }: TargetBundles): boolean {
   return troubled.some(({ name, cluster, resourceCount, formerDigest }) => {
     const bundle = byName.get(name);
     if (bundle?.isOnTarget !== true) return true;
@@ -50,9 +64,13 @@ function resourcesOn(cluster: string, bundle: TargetBundle): number | undefined 
   return bundle.clusters().find((it) => it.key === cluster)?.resourceCount;
 }
 
-/** A rollout was in trouble while the git host could not be asked, and Fleet has gone on. Nobody is told, but green needs evidence now. */
-export function afterUnseenFailure(ledger: Ledger): Ledger {
+/**
+ * A rollout was in trouble while the git host could not be asked, and Fleet has gone on. Nobody is told, but green needs evidence now.
+ * `onlyOf` is as in `Trouble`.
+ */
+export function afterUnseenFailure(ledger: Ledger, onlyOf: ReadonlySet<string> | undefined): Ledger {
   return withEntries(ledger, (it) => {
+    if (onlyOf?.has(it.cameWith) === false) return it;
     const isSuspect = it.state.word === "open" && it.impact === "own" && it.bundles === undefined && it.state.hasFailed !== true;
     return isSuspect ? { ...it, state: { ...it.state, hasFailed: true } } : it;
   });

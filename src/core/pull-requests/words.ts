@@ -54,8 +54,7 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
   const { departureFrom, targetBundles, isByBundle = false, hasSettled, failingBeside, ...moment } = success;
   const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
   const ledger = withEntries(whileUnderWay(before, moment), (it) => {
-    const isOff =
-      it.content === "whole" && it.place === "inside" && isDue(it) && targetBundles && maySwitchOff(it, targetBundles);
+    const isOff = it.place === "inside" && isDue(it) && targetBundles && maySwitchOff(it, before, targetBundles);
     return isOff ? { ...it, ...inDoubt(it), troubled: undefined } : it;
   });
   const version = ledger.version + 1;
@@ -124,9 +123,8 @@ interface Arrival {
   readonly numberPrefix: string;
 }
 
-function onceRunning(entry: Entry, arrival: Arrival): Said {
-  const { arriving, numberPrefix } = arrival;
-  if (entry.content !== "whole") return withLostLines(entry, arrival);
+function onceRunning(entry: Entry, { arriving, numberPrefix }: Arrival): Said {
+  if (entry.content !== "whole") return withLostLines(entry);
   const later = entry.state.hasFailed === true ? arriving.slice(arriving.indexOf(entry) + 1) : [];
   const fixes = later.filter((it) => it.state.word === "open" && sharesBundle(it, entry));
   const fix = fixes.findLast(isCertain) ?? fixes.at(-1);
@@ -139,17 +137,12 @@ function onceRunning(entry: Entry, arrival: Arrival): Said {
 }
 
 /** Lines that are all gone without any trouble may have been moved or tuned, or may be equal lines of another key. */
-function withLostLines(entry: Entry, { arriving, numberPrefix }: Arrival): Said {
+function withLostLines(entry: Entry): Said {
   const { content, changedBy } = entry;
   const { hasFailed } = entry.state;
   const by = changedBy === undefined ? undefined : [changedBy];
   if (content === "unknown" || (content === "undone" && hasFailed !== true)) return { word: "unconfirmed", hasFailed, by };
-  const heir = arriving.reduce(
-    (last, it) => (nameOf(it, numberPrefix) === last.changedBy && isOverwritten(last) ? it : last),
-    entry,
-  );
-  if (hasFailed === true || heir.content !== "whole") return { word: "changed", hasFailed, by };
-  return { word: "changed", by: [nameOf(heir, numberPrefix)], isSuperseded: true };
+  return { word: "changed", hasFailed, by, ...(isOverwritten(entry) && { isSuperseded: true }) };
 }
 
 function revertedBy({ changedBy, state }: Entry): Said {
@@ -184,5 +177,6 @@ export function namesBeside(entry: Entry, others: readonly Entry[], numberPrefix
 }
 
 export function said(entry: Entry, state: EntryState, version: number): Entry {
-  return { ...entry, state, version, isLeftOut: undefined, ...(!isOpen(state) && { troubled: undefined }) };
+  const closed = !isOpen(state) && { troubled: undefined, ...(isGreen(state) && { cause: undefined }) };
+  return { ...entry, state, version, isLeftOut: undefined, ...closed };
 }

@@ -28,7 +28,7 @@ interface Fields {
   hasRun: boolean;
   /** The commit that brought the given id, also after its change was closed; "" if no commit is known to have. */
   givenBy: string;
-  /** Orders the values of `givenBy` in storage, which keeps only the newest. */
+  /** The time of the given id. Storage keeps only the order of these, so after a restart it is a small number. */
   givenOrder: number;
   /** The last problem that was reported about the given id; null once it has run well for more than a moment. */
   symptom: Symptom | null;

@@ -69,6 +69,9 @@ function stateOf(
   }
   // Drift can be older than its correction, which begins with a rollout.
   if (health.code === "Modified" && !alarm.passed(graceEndMs(health, memory.startedMs, { timing, memory }))) return "open";
-  const { status } = verdictOf({ health, cluster: scope.view.clusterOf(deployment), scope }, alarm);
+  const { status } = verdictOf(
+    { health, cluster: scope.view.clusterOf(deployment), scope, bundleName: deployment.bundleName },
+    alarm,
+  );
   return status === "failed" ? "failed" : "open";
 }

@@ -3,8 +3,9 @@ import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Assignment } from "./assignment.ts";
 import { type Blame, blameOf } from "./blame.ts";
+import { isMissingDependency } from "./bundle-trouble.ts";
 import type { Reason } from "./rollout.ts";
-import type { Scope } from "./scope.ts";
+import { type Scope, bundleAssignment } from "./scope.ts";
 import { type Verdict, updating, verdictOf } from "./verdict-of.ts";
 import { explainWait } from "./explain-wait.ts";
 
@@ -69,10 +70,12 @@ export function judgeDeployment(
     backMs = 0,
     lastSeenMs = 0,
   } = record ?? {};
-  const verdict = verdictOf({ health, cluster: record, scope }, alarm);
+  const verdict = verdictOf({ health, cluster: record, scope, bundleName: bundle }, alarm);
   const changedBy = changingCommit(scope, assignment, bundle);
   const sinceMs = health.errorMs === Infinity ? Math.max(health.brokenMs, backMs) : health.errorMs;
-  const blame = blameOf(assignment, { changedBy, sinceMs: verdict.status === "ready" ? Infinity : sinceMs }, memory);
+  // A new `dependsOn` changes no id, so only the Bundle knows which commit brought it.
+  const cause = changedBy || (isMissingDependency(health) ? (bundleAssignment(scope, bundle)?.givenBy ?? "") : "");
+  const blame = blameOf(assignment, { changedBy: cause, sinceMs: verdict.status === "ready" ? Infinity : sinceMs }, memory);
   let reason: Reason | null = null;
   if (labelledMs === Infinity) reason = { bundle, cluster, message: "", code: "ClusterCommit", sinceMs: memory.startedMs };
   // The last message of an offline agent may be out of date.
@@ -92,11 +95,12 @@ export function judgeDeployment(
  * A Bundle that changes in this rollout shows that the former Job had other content. An error from before the commit is then not
  * its fault.
  */
-function changingCommit({ memory }: Scope, assignment: Assignment, bundleName: string): string {
+function changingCommit(scope: Scope, assignment: Assignment, bundleName: string): string {
+  const { memory } = scope;
   const { health, changedBy, staged } = assignment;
   const hasCarriedError = changedBy === memory.key?.commit && staged === "no" && health.errorMs < memory.commitMs;
   if (!hasFormerIds(assignment) && health.code !== "DependencyWait" && !hasCarriedError) return changedBy;
-  const bundle = memory.bundles.get(memory.bundlesByName.get(bundleName)?.uid ?? "");
+  const bundle = bundleAssignment(scope, bundleName);
   if (hasFormerIds(assignment)) return bundle?.changedBy ?? "";
   if (health.code === "DependencyWait") return bundle?.changedBy || changedBy;
   return bundle === undefined || bundle.staged === "no" ? changedBy : "";

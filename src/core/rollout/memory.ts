@@ -31,7 +31,7 @@ export type RolloutMemory = Readonly<Fields>;
 interface Fields {
   readonly rule: ReadyRule;
   key: RolloutKey | null;
-  /** The last commit that was healthy on every cluster when the next rollout began, and since when; null if none was. */
+  /** The last commit that Fleet applied before this rollout, and the earliest time since when it may run; null if there is none. */
   former: { readonly commit: string; readonly sinceMs: number } | null;
   /** The last commit whose repository was known; null before the first check (core/judging/foreign-commit.ts). */
   shown: ShownCommit | null;

@@ -59,6 +59,7 @@ const rows = {
   BundlesElsewhere: ["B", "person", "none", "the GitRepo's bundles stay in another shard until the next commit or forced sync"],
   AwaitingVersion: ["B", "fleet", "none", "Fleet's next poll must choose a version of the chart"],
   NoTargets: ["C", "person", "none", "no cluster matches the GitRepo"],
+  // A dependency that does not exist has a deadline all the same (verdict-of.ts).
   DependencyWait: ["C", "settings", "suspended", "waits for a bundle that it depends on"],
   Paused: ["C", "settings", "suspended", "paused: the cluster keeps its current content"],
   OffSchedule: ["C", "settings", "suspended", "outside of the cluster's schedule"],

@@ -163,12 +163,18 @@ export interface TargetBundles {
   readonly countsOf: (names: readonly string[]) => ClusterCounts;
 }
 
+/** The ways in which Pods show that they will not become ready by waiting. */
+export const podFaults = ["image", "configuration", "memory", "crash", "scheduling"] as const;
+export type PodFault = (typeof podFaults)[number];
+
 /** A sign that a bundle will not run, although its grace or deadline may not be over. */
 export interface BundleTrouble {
   /** One cluster that shows it, as in `BundleOnCluster.key`; "" for an error of the Bundle itself. */
   readonly cluster: string;
   /** True if it began before the rollout's commit. */
   readonly isStanding: boolean;
+  /** Set if its Pods show a fault. `text` is their cause, and is untrusted. */
+  readonly pods?: { readonly fault: PodFault; readonly text: string };
 }
 
 export interface BundleOnCluster {

@@ -1,5 +1,6 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
 import type { BundleDeploymentRecord, BundleRecord, DeploymentPlace } from "../fleet/record.ts";
+import type { Assignment } from "./assignment.ts";
 import type { RolloutMemory } from "./memory.ts";
 import type { Timing } from "./rollout.ts";
 
@@ -69,4 +70,8 @@ export function dividingByBundle(division: Division): (bundle: BundleRecord) => 
       },
     };
   };
+}
+
+export function bundleAssignment({ memory }: Subject, name: string): Assignment | undefined {
+  return memory.bundles.get(memory.bundlesByName.get(name)?.uid ?? "");
 }

@@ -32,5 +32,5 @@ test.each<[Partial<Health>, Partial<ClusterRecord>, Partial<Verdict>]>([
 ])("%j on a cluster with %j: %j", (fields, ofCluster, expected) => {
   const health = { ...newHealth(), brokenMs: 1_000, codeMs: 1_000, ...fields };
   const cluster = { lastSeenMs: 900_000, backMs: 0, checkinIntervalMs: 900_000, ...ofCluster } as ClusterRecord;
-  expect(verdictOf({ health, cluster, scope }, new Alarm(1_000_000))).toMatchObject(expected);
+  expect(verdictOf({ bundleName: "", health, cluster, scope }, new Alarm(1_000_000))).toMatchObject(expected);
 });

@@ -2,7 +2,8 @@ import { silenceMaxMs } from "../fleet/checkins.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
-import type { Scope } from "./scope.ts";
+import { isMissingDependency } from "./bundle-trouble.ts";
+import { type Scope, bundleAssignment } from "./scope.ts";
 import { relapseDueMs, type Health, steadySinceMs } from "./health.ts";
 import { reasonCodes } from "./reason-codes.ts";
 import { agentWorkMs } from "./track-answers.ts";
@@ -30,6 +31,13 @@ export const updating: Verdict = {
   showsError: false,
   failedMs: Infinity,
 };
+interface Deployed {
+  readonly health: Health;
+  readonly bundleName: string;
+  readonly cluster: ClusterRecord | null;
+  readonly scope: Scope;
+}
+
 const waiting: Verdict = { ...updating, isExcused: true };
 const paused: Verdict = { ...waiting, status: "paused" };
 
@@ -37,14 +45,12 @@ const paused: Verdict = { ...waiting, status: "paused" };
  * Judges one BundleDeployment in one scope. The agent's work has a deadline for each cluster. The work of Fleet's controllers
  * (`OutOfSync` and the like) is judged for the whole rollout, in find-failure.ts.
  */
-export function verdictOf(
-  { health, cluster, scope }: { health: Health; cluster: ClusterRecord | null; scope: Scope },
-  alarm: Alarm,
-): Verdict {
+export function verdictOf({ health, cluster, scope, bundleName }: Deployed, alarm: Alarm): Verdict {
   const { code } = health;
   if (code === null) return readySince(steadySinceMs(health, scope.timing.notReadyDeadlineMs));
   if (scope.modified === "ignore" && health.soundMs !== Infinity) return readySince(health.soundMs);
   if (code === "Paused") return paused;
+  if (isMissingDependency(health)) return withoutDependency({ health, cluster, scope, bundleName }, alarm);
   const { work, deadline } = reasonCodes[code];
   if (work === "settings") return waiting;
   if (deadline !== "grace" && deadline !== "cluster") return updating;
@@ -61,6 +67,15 @@ export function verdictOf(
   const atMs = isError ? errorDueMs(health, scope) : workDueMs(health, cluster, scope);
   if (!alarm.passed(atMs)) return { ...updating, showsError: isError };
   return { ...updating, status: "failed", isOverdue: !isError && code !== "NotReady", showsError: isError, failedMs: atMs };
+}
+
+/** A bundle that exists may take any time. One that does not is more likely misspelt than late. */
+function withoutDependency({ health, cluster, scope, bundleName }: Deployed, alarm: Alarm): Verdict {
+  // A corrected `dependsOn` changes only the Bundle, and the agent's report stays until its next try.
+  const sinceMs = Math.max(health.codeMs, bundleAssignment(scope, bundleName)?.givenOrder ?? 0);
+  const dueMs = sinceMs + scope.timing.notReadyDeadlineMs;
+  if (isOffline(cluster, alarm)) return { ...waiting, status: "offline", showsError: true };
+  return alarm.passed(dueMs) ? { ...updating, status: "failed", showsError: true, failedMs: dueMs } : waiting;
 }
 
 function readySince(okMs: number): Verdict {

@@ -1,9 +1,10 @@
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
 import { shortHash } from "../fleet/short-hash.ts";
 import { causeAgeMs, slowStartMs } from "../rollout/bundle-trouble.ts";
 import type { JudgedDeployment } from "../rollout/judged.ts";
 import { type ReasonCode, reasonCodes } from "../rollout/reason-codes.ts";
-import type { Reason, Rollout, TargetBundle } from "../rollout/rollout.ts";
+import type { Reason, Rollout, TargetBundle, BundleTrouble } from "../rollout/rollout.ts";
 import { rancherIdOf, rancherPageOf } from "./access.ts";
 import type { PodCause } from "./pod-cause.ts";
 import { type Sampling, byCluster, isAllowed, sample } from "./sample.ts";
@@ -107,13 +108,28 @@ export function withCauses(rollout: Rollout, troubles: readonly UnreadyWorkload[
   };
 }
 
-/** A cause is news if it is this commit's, or if the commit came too soon after the one that brought it. */
-function newsIn({ bundle, clusters, cause }: UnreadyWorkload, { startedMs }: Rollout): readonly { id: string; reason: Reason }[] {
+function newsIn(trouble: UnreadyWorkload, rollout: Rollout): readonly { id: string; reason: Reason }[] {
+  const { clusters, cause } = trouble;
   if (cause === undefined || cause.kind === "slow") return [];
-  const isNew = (it: JudgedDeployment) =>
-    it.standingSinceMs === Infinity || (bundle.isKnown && it.standingSinceMs > startedMs - causeKnownMs);
-  const reason = clusters.find((it) => isNew(it) && it.reason !== null && isAboutPods(it.reason))?.reason;
+  const reason = clusters.find((it) => isNew(it, trouble, rollout) && it.reason !== null && isAboutPods(it.reason))?.reason;
   return reason ? [{ id: `${reason.bundle} ${cause.workload.name} ${cause.kind}`, reason }] : [];
+}
+
+/** A cause is news if it is this commit's, or if the commit came too soon after the one that brought it. */
+function isNew({ standingSinceMs }: JudgedDeployment, { bundle }: UnreadyWorkload, { startedMs }: Rollout): boolean {
+  return standingSinceMs === Infinity || (bundle.isKnown && standingSinceMs > startedMs - causeKnownMs);
+}
+
+/** The trouble that a bundle's Pods show; undefined if they may only be starting. A new fault goes before an old one. */
+export function podTroubleOf(troubles: readonly UnreadyWorkload[], rollout: Rollout): BundleTrouble | undefined {
+  const found = troubles.flatMap((trouble): readonly BundleTrouble[] => {
+    const { clusters, cause } = trouble;
+    const place = clusters.find((it) => isNew(it, trouble, rollout)) ?? clusters[0];
+    if (place === undefined || cause === undefined || cause.kind === "slow") return [];
+    const pods = { fault: cause.kind, text: cause.text };
+    return [{ cluster: clusterKeyOf(place.deployment), isStanding: !isNew(place, trouble, rollout), pods }];
+  });
+  return found.find((it) => !it.isStanding) ?? found[0];
 }
 
 /** A message has only the first reasons. Only Fleet's errors go before a Pod's cause. */

@@ -1,11 +1,12 @@
 import type { Judgement } from "../rollout/judge.ts";
 import type { BundleFacts, Rollout, TargetBundle } from "../rollout/rollout.ts";
-import { type UnreadyWorkload, troublesOf, withCauses } from "./causes.ts";
+import { type UnreadyWorkload, troublesOf, withCauses, podTroubleOf } from "./causes.ts";
 import { runningImagesOf } from "./images.ts";
 import type { Sampling } from "./sample.ts";
 
 // This room adds to a finished verdict what the workloads on its clusters show: why Pods are not ready, and which images run.
-// It runs after the judge and never waits, so it cannot change a verdict or its time. kubernetes/workloads makes the requests.
+// It runs after the judge and never waits, so it cannot change a rollout's phase or its time. A fault of Pods counts as trouble, which
+// keeps a change that is then replaced from sharing the success of its correction. kubernetes/workloads makes the requests.
 
 /** `stored` are the bundles that the target's streams keep. */
 export function withWorkloads(
@@ -33,7 +34,7 @@ export function withWorkloads(
     const running = reads.access.covers && runningImagesOf({ bundle, own, stored: storedByName.get(name) ?? [] }, sampling);
     const facts = running === undefined ? bundle.facts : { ...bundle.facts, running };
     const [alone, failed] = [bundle.alone, bundle.failed].map((it) => it && withCauses(it, troubles, sampling));
-    byName.set(name, { ...bundle, facts, alone, failed });
+    byName.set(name, { ...bundle, facts, alone, failed, trouble: podTroubleOf(troubles, rollout) ?? bundle.trouble });
     allTroubles.push(...troubles);
   }
   return { ...withCauses(rollout, allTroubles, sampling), targetBundles: { ...targetBundles, byName } };

@@ -24,6 +24,7 @@ import { possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
 import type { Draft, Pass } from "./pass.ts";
 import type { Journal } from "../stream/journal.ts";
+import { withoutBlameForUnapplied } from "./unapplied.ts";
 
 /** The pause is also at least this share of the rollout's age: a year is some 600 statuses, leaving room for the outcome. */
 const pendingUpdateShare = 0.02;
@@ -100,7 +101,7 @@ export function decide(
   const focus = failureFocus({ rule, rollout, ledger, received });
   const news = nextEvent({ stream, received, rule, rollout, journal, ledger, focus }, back, now);
   const isReady = rollout.phase === "ready";
-  const all = marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
+  const all = marksCommits ? withoutBlameForUnapplied(fatesToReport(journal, { isReady }, knowledge), { journal, rollout }) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
   const due = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
   const isBare = others.pullRequestsPending === true;

@@ -1,10 +1,19 @@
 import type { CommentRow } from "../../message/comment-row.ts";
-import { waitOf } from "../../message/comment-words.ts";
+import { waitOf, waitingOpening } from "../../message/comment-words.ts";
 import type { NamedPullRequest } from "../../message/message.ts";
 import { shortSha } from "../../message/names.ts";
 import { offlineText } from "../../message/progress.ts";
 import { namesText } from "../../message/pull-request-view.ts";
-import { type EntryState, type Ledger, hasLeft, impactOf, isOpen, sharesBundle } from "../../pull-requests/ledger.ts";
+import {
+  type Entry,
+  type EntryState,
+  type Ledger,
+  type Moment,
+  hasLeft,
+  impactOf,
+  isOpen,
+  sharesBundle,
+} from "../../pull-requests/ledger.ts";
 import type { StreamState } from "../stream/stream.ts";
 
 // A stream's row is about its newest commit. These functions make it say the word of one pull request.
@@ -26,7 +35,9 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
     const overtaken = word === "open" ? undefined : `${shortSha(commit)} failed; Fleet went on to another commit`;
     return { ...latest, changed: words.changed, headline: latest.headline ?? overtaken };
   }
-  if (latest.state !== "failed" || word === "open") return null;
+  if (latest.state !== "failed") return null;
+  // The failure is another change's. Without a row, the comment would turn green for the other stages.
+  if (word === "open") return { ...rowAt(state, latest), state: "inProgress", ready: 0, changed: words.changed };
   return {
     ...latest,
     ...words,
@@ -34,13 +45,16 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
   };
 }
 
+function rowAt({ commit, ready, total, offline, ms: updatedMs }: Moment, { gitRepo, target }: CommentRow) {
+  const counts = { ready, total, offline: offline?.count ?? 0, failed: 0, failedNames: [] };
+  return { gitRepo, target, commit, rolledBackTo: "", ...counts, failureMessage: "", changed: true, updatedMs };
+}
+
 /** An outcome is a past fact, and keeps the commit, the counts and the time that it had. */
-function closedRow(state: EntryState, { gitRepo, target }: CommentRow): CommentRow {
-  const { word, commit, ready, total, ms: updatedMs, hasFailed, isUnderWay, departure } = state;
-  const { failure, isSuperseded, changedSince, failingBeside } = state;
+function closedRow(state: EntryState, latest: CommentRow): CommentRow {
+  const { word, commit, isUnderWay, departure, failure, isSuperseded, changedSince, failingBeside } = state;
   const { count: offline = 0, names: offlineNames = [] } = state.offline ?? {};
-  const noFailure = { failed: 0, failedNames: [], failureMessage: "" };
-  const row = { gitRepo, target, commit, rolledBackTo: "", ready, total, offline, ...noFailure, changed: true, updatedMs };
+  const row = rowAt(state, latest);
   if (failure !== undefined)
     return { ...row, state: "failed", ...failure, ...(word === "heldUp" && { headline: "Failing since before this commit" }) };
   if (departure !== undefined) {
@@ -49,12 +63,11 @@ function closedRow(state: EntryState, { gitRepo, target }: CommentRow): CommentR
     return { ...left, state: "rewritten", ...(departure.how === "switch" && { isSwitched: true }) };
   }
   if (word === "reverted" || word === "unconfirmed") return { ...row, state: word, isUnderWay };
-  if (word === "changed" && hasFailed === true) return { ...row, state: "replaced" };
+  if (word === "changed") return { ...row, state: "replaced", remarks: { isSuperseded } };
   return {
     ...row,
     state: "deployed",
-    remarks: { isSuperseded, changedSince, failingBeside },
-    ...(word === "changed" && { hasLaterChanges: true }),
+    remarks: { changedSince, failingBeside },
     ...(offline > 0 && { headline: `Deployed${offlineText({ clusters: { offline, offlineNames } })}` }),
   };
 }
@@ -62,7 +75,8 @@ function closedRow(state: EntryState, { gitRepo, target }: CommentRow): CommentR
 /** Keeps `changes` only for an owner, and sets `isAlarming`. */
 export function withOwnChange(whole: CommentRow, stream: StreamState, number: number): CommentRow {
   const { rule, ledger } = stream;
-  const { changes, ...row } = withOwnBundles(withOwnWait(whole, stream, number), ledger, number);
+  const entry = ledger.entries.find((it) => it.number === number);
+  const { changes, ...row } = withOwnBundles(withOwnCause(withOwnWait(whole, stream, number), entry), ledger, number);
   const { state, isDrift, owners = [] } = row;
   if (!owners.includes(number)) return row;
   const isAnnounced = rule !== null && "announceFailures" in rule.config && rule.config.announceFailures === true;
@@ -76,6 +90,17 @@ function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, numb
   const bundles = ledger.entries.find((it) => it.number === number)?.bundles;
   const { headline, workloadUrl } = bundleWaits.find((it) => bundles?.includes(it.bundle)) ?? row;
   return { ...row, headline, workloadUrl };
+}
+
+/** The stream's row may be about a later commit, or about another bundle. The entry knows what was wrong with its own change. */
+function withOwnCause(row: CommentRow, entry: Entry | undefined): CommentRow {
+  if (entry?.cause === undefined) return row;
+  const { text, podFault } = entry.cause;
+  const { word, commit, ready, total } = entry.state;
+  if (row.state === "inProgress") return podFault === undefined ? row : { ...row, podFault, headline: waitingOpening + text };
+  if (row.state !== "failed") return { ...row, formerCause: text };
+  const isOfUnappliedCommit = word === "failed" && row.failed === 0 && row.commit !== commit;
+  return isOfUnappliedCommit ? { ...row, commit, ready, total, failed: total - ready, failureMessage: text } : row;
 }
 
 /** Among several bundles, a pull request is shown what happened to its own, and not all that the rollout did. */

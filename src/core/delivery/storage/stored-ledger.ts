@@ -6,7 +6,7 @@ import { places } from "../../pull-requests/folders.ts";
 import { type Entry, type Ledger, emptyLedger, isGreen, words } from "../../pull-requests/ledger.ts";
 import { inDoubt, losses } from "../../pull-requests/trace.ts";
 import type { ValueTags } from "../../pull-requests/value-tags.ts";
-import type { BundleFacts } from "../../rollout/rollout.ts";
+import { type BundleFacts, podFaults } from "../../rollout/rollout.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { withDifference } from "../stream/last-run.ts";
 import { positionOf } from "../stream/receiver-position.ts";
@@ -30,6 +30,7 @@ const unusual = z.object({
   changes: storedChanges.optional(),
   apps: storedApps.optional(),
   troubled: z.array(z.object({ name: text, cluster: text, resourceCount: number, formerDigest: text.optional() })).optional(),
+  cause: z.object({ text, podFault: z.enum(podFaults).optional() }).optional(),
   carrier: text.optional(),
   copiedAs: text.optional(),
   place: z.enum(places).optional(),

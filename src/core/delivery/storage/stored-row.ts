@@ -31,5 +31,8 @@ export const storedRow = z.looseObject({
   changed: z.boolean(),
   updatedMs: number,
 } satisfies Shape<
-  Omit<CommentRow, "deployedAs" | "sharedWith" | "by" | "isUnderWay" | "hasLaterChanges" | "remarks" | "isAlarming" | "link">
+  Omit<
+    CommentRow,
+    "deployedAs" | "sharedWith" | "by" | "isUnderWay" | "podFault" | "formerCause" | "remarks" | "isAlarming" | "link"
+  >
 >);

@@ -7,7 +7,7 @@ import { type Change, changeOfPullRequest } from "./change.ts";
  * What became of a change on one stage.
  * - runs: it is on every cluster. "degraded" is the same on a stage that has failed since.
  * - ran: a later change has edited its lines. Or it is a commit that the rollouts do not list, and others followed.
- * - superseded: a later change took its place before it ran, and was deployed.
+ * - superseded: a later change overwrote some of its lines before it was seen running, and was deployed.
  * - unchanged: the running commit has it, and it changed nothing here.
  * - leaving: it ran, and a rollout that takes it away has begun.
  * - deploying, failed, heldUp, replaced: it has not reached every cluster.

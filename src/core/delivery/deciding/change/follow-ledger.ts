@@ -13,8 +13,10 @@ import { afterSuccess, momentOf, whileUnderWay, withoutNews } from "../../../pul
 import { type Journal, type SeenCommit, hasRun, isDeliveredOrLeftOut } from "../../stream/journal.ts";
 import { receivedBy } from "../../stream/received.ts";
 import type { Knowledge } from "../knowledge.ts";
+import { unappliedCommits } from "../unapplied.ts";
 import { type Following, judgeEntries } from "./judge-entries.ts";
 import { withApps } from "./name-apps.ts";
+import { withOwnCauses } from "./own-cause.ts";
 import { namesPullRequests, numberPrefixOf } from "./pull-request-news.ts";
 import { limits } from "../../../limits.ts";
 import { namedLate } from "../../../pull-requests/named-late.ts";
@@ -47,7 +49,8 @@ export function followLedger(following: Following): Followed {
     ledger = judged.isResumed === true ? resumedAt(turn, judged, following) : judged;
   }
   const namesApps = traitsOf(rule.config.type).keepsRow && ledger.commit === following.rollout.key.commit;
-  return { ledger: namesApps ? withApps(stream.ledger, { ...following, ledger }) : ledger, isBehind: false };
+  if (!namesApps) return { ledger, isBehind: false };
+  return { ledger: withApps(stream.ledger, { ...following, ledger: withOwnCauses(ledger, following.rollout) }), isBehind: false };
 }
 
 /** A push can be a pull request that the host had not named yet. Only the newest is worth a question after a restart. */
@@ -116,10 +119,13 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const isCurrent = turn === journal.turns.at(-1);
   const moment = momentOf(rollout.clusters, { commit, ms: now });
   const isFinal = !isCurrent || rollout.phase !== "deploying";
-  const ledger = withShownChange(whileUnderWay(arrived, moment), { turn, rule, isFinal });
+  const unapplied = [unappliedCommits(journal, rollout)].find((it) => it?.has(commit));
+  // The changes that Fleet has applied stay those of their own commits, for as long as it has not applied this one.
+  const shown = unapplied === undefined ? turn : { ...turn, mayHaveComeEarlier: undefined };
+  const ledger = withShownChange(whileUnderWay(arrived, moment), { turn: shown, rule, isFinal });
   if (isCurrent) return judgeEntries(ledger, following);
   const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
-  if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger) : ledger;
+  if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger, unapplied) : ledger;
   const unheard = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
   const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unheard, numberPrefixOf(rule));
   // Until a commit is replaced, `when` may still let its success through.

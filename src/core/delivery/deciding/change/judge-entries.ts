@@ -14,6 +14,7 @@ import type { Failure, Rollout, TargetBundles } from "../../../rollout/rollout.t
 import type { Journal } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Pass } from "../pass.ts";
+import { unappliedCommits } from "../unapplied.ts";
 import { followsBundles, numberPrefixOf } from "./pull-request-news.ts";
 import { isShown, withValueTags } from "./versions.ts";
 
@@ -40,7 +41,7 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   });
   const ran = withSuccesses(withTags(tied, rollout), moment, following);
   if (ran === null || rollout.phase === "ready") return ran;
-  const ofWhole = failure && asTrouble({ ...rollout, failure }, now);
+  const ofWhole = failure && asTrouble({ ...rollout, failure }, following);
   const ofBundles = failure !== null || followsBundles(rule) ? bundleTroubles(following) : [];
   const blamed = withCulprits(ran, ofBundles.length > 0 || ofWhole === null ? ofBundles : [ofWhole], numberPrefixOf(rule));
   const held =
@@ -84,24 +85,27 @@ function runningPart({ byName, leaving }: TargetBundles): Pick<Success, "hasSett
 }
 
 /** Empty for a GitRepo of one bundle, and for a failed Job, which concerns all bundles. */
-function bundleTroubles({ rule, rollout, now }: Following): readonly Trouble[] {
+function bundleTroubles(following: Following): readonly Trouble[] {
+  const { rule, rollout } = following;
   return [...(rollout.targetBundles?.byName ?? [])].flatMap(([name, { alone, isChanged }]) => {
     if (!alone?.failure) return [];
     const failure = traitsOf(rule.config.type).keepsRow
       ? { ...failureCells({ ...reportedRollout(alone), remedies: alone.remedies }), isDrift: alone.failure.isOnlyModified }
       : undefined;
-    return { ...asTrouble({ ...alone, failure: alone.failure }, now), bundle: { name, isChanged, failure } };
+    return { ...asTrouble({ ...alone, failure: alone.failure }, following), bundle: { name, isChanged, failure } };
   });
 }
 
-function asTrouble({ key, failure, former, clusters }: Rollout & { readonly failure: Failure }, now: number): Trouble {
+function asTrouble(rollout: Rollout & { readonly failure: Failure }, { journal, now }: Following): Trouble {
+  const { key, failure, former, clusters } = rollout;
   const { standingSinceMs, causeCommit, hasOpenChange = false } = failure;
   return {
     ...momentOf(clusters, { commit: key.commit, ms: now }),
     standingSinceMs,
     causeCommit,
     hasOpenChange,
-    isOfCommitAlone: former?.hasSettled === false,
+    // If every cluster runs the commit before, that may count as deployed in a moment.
+    onlyOf: unappliedCommits(journal, rollout) ?? (former?.hasSettled === false ? new Set([key.commit]) : undefined),
     failedNames: clusters.failedNames,
   };
 }

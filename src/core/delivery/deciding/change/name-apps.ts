@@ -8,6 +8,7 @@ import { type NamedApps, namedApps } from "../../../rollout/named-apps.ts";
 import type { BundleFacts, Rollout, TargetBundle } from "../../../rollout/rollout.ts";
 import { withConfirmedImages } from "../../../rollout/running-images.ts";
 import type { Draft } from "../pass.ts";
+import { troubledBundleOf } from "./own-cause.ts";
 import { rolloutChanges } from "./since-last-run.ts";
 import { versionsByBundle, versionsOf } from "./versions.ts";
 
@@ -17,6 +18,7 @@ type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 export function appsOfMessage({ rollout: { changes } }: Message, sources: Sources & Pick<Draft, "focus">): NamedApps {
   const { rollout, ledger, focus } = sources;
   if (focus !== undefined && focus.named.length > 0) return failingApps(focus.named, { changes, sources });
+  if (rollout.failure !== null && !rollout.applied) return unappliedApps(sources);
   const failing = rollout.phase === "failed" ? failingBundles(rollout) : [];
   const { bundles, count } = failing.length > 0 ? { bundles: failing, count: failing.length } : changedBundles(rollout, changes);
   const isPart = rollout.bundles > 1 && bundles.length > 0 && bundles.length === count;
@@ -29,6 +31,14 @@ export function appsOfMessage({ rollout: { changes } }: Message, sources: Source
     ...(counts && { counts: { ready: counts.ready, total: counts.total } }),
     ...(arrived.length > 0 && arrived.every(changesNoBundle) && { isUnchanged: true }),
   };
+}
+
+/** Fleet's ids show only the changes of earlier commits then. The files of the landings that failed name the apps. */
+function unappliedApps(sources: Sources): NamedApps {
+  const { rollout, ledger } = sources;
+  const failed = ledger.entries.filter(({ state }) => state.word === "failed" && state.commit === rollout.key.commit);
+  const bundles = [...new Set(failed.flatMap((it) => bundlesWithFiles(it, rollout) ?? []))];
+  return namedAppsOf({ bundles, changes: undefined }, sources);
 }
 
 function failingApps(
@@ -66,9 +76,11 @@ export function withApps(before: Ledger, sources: Sources): Ledger {
     const isNow = isOpen(state) || (version > before.version && state.commit === rollout.key.commit);
     if (!isNow || number === 0 || entry.impact === "none" || hasLeft(entry)) return entry;
     // What undoes a change can bring back an app that it removed, or remove one that it added.
-    if (entry.content === "undone" && entry.apps !== undefined) return entry;
+    if (entry.content === "undone" && state.word !== "changed" && entry.apps !== undefined) return entry;
     const own = entry.bundles ?? bundlesWithFiles(entry, rollout) ?? [];
-    const failing = state.word === "failed" ? failingBundles(rollout).filter((it) => own.includes(it)) : [];
+    const faulty = state.word === "open" && entry.cause?.podFault !== undefined ? troubledBundleOf(entry, rollout) : undefined;
+    const troubled = state.word === "failed" ? failingBundles(rollout) : faulty ? [faulty.facts.name] : [];
+    const failing = troubled.filter((it) => own.includes(it));
     const ownChanges = withRunningImages(entry, sources);
     const changes = ownChanges ?? rolloutChanges(sources);
     const apps = namedAppsOf({ bundles: failing.length > 0 ? failing : own, changes }, sources);

@@ -234,7 +234,9 @@ function fatesOfMerges(entries: readonly Entry[], { stream, rollout }: Draft): r
   return entries.flatMap(({ number, commit, state }): readonly Fate[] => {
     const turn = shown.get(commit);
     // The journal gives the fates of its own commits, but cannot know that a change is back.
-    const isNew = turn === undefined ? number !== 0 : isWithoutSuccess(turn) && isGreen(state);
+    // `wait` gives a push without a status the success of a later commit, and cannot know of its trouble.
+    const isOwed = number !== 0 || (state.word === "changed" && !isGreen(state));
+    const isNew = turn === undefined ? isOwed : isWithoutSuccess(turn) && isGreen(state);
     const fate = fateOfState(state, rollout);
     return isNew && fate !== undefined ? [{ commit, ...fate, isRevised: true }] : [];
   });

@@ -127,6 +127,5 @@ function groupsOf({ facts, clusters }: TargetBundle): Content["groups"] {
 }
 
 function editOf(entry: Entry): Edit {
-  const { isSuperseded, by = [] } = entry.state;
-  return { id: idOf(entry), by: (isSuperseded ? by[0] : entry.changedBy) ?? "", isSuperseded };
+  return { id: idOf(entry), by: entry.changedBy ?? "", isSuperseded: entry.state.word === "changed" || undefined };
 }
