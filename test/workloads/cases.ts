@@ -50,7 +50,7 @@ export const cases = {
   cpu: { pod: podWith({ resources: { requests: { cpu: "1000" } } }), cause: /web: no node has enough CPU/ },
   selector: {
     pod: { ...healthyPod, nodeSelector: { disk: "ssd" } },
-    cause: /web: no node matches its selector, affinity or spread/,
+    cause: /web: no node matches its selector or affinity/,
   },
   secret: { pod: podWith({ envFrom: [{ secretRef: { name: "db" } }] }), cause: /web: Secret db is missing/ },
   key: {

@@ -1,0 +1,104 @@
+import { type RawObject, nameOf, numberOf, objectOf, timeMsOf } from "../fleet/raw-value.ts";
+import { type Finding, type Reading, rawMessage } from "./finding.ts";
+import { pullFinding } from "./pull-cause.ts";
+import { memoryFinding, startFinding } from "./start-cause.ts";
+import { fieldOf, objectsAt } from "./workload.ts";
+
+interface Container {
+  readonly role: "container" | "init container" | "sidecar";
+  readonly spec: RawObject;
+  readonly status: RawObject;
+  readonly pod: unknown;
+}
+
+/** What each container that is not ready shows. */
+export function containerFindings(pod: unknown, { subject, quote }: Reading): readonly Finding[] {
+  const all = containersOf(pod);
+  const hasSeveral = objectsAt(pod, "spec.containers").length > 1;
+  // The kubelet stops the sidecars when the Pod's work has ended, so their exit says nothing.
+  const isOver = hasFailed(pod) || (!runsForever(pod) && all.every((it) => it.role !== "container" || hasEnded(it)));
+  return all
+    .filter(({ role, status }) => status["ready"] !== true && !(role === "sidecar" && isOver))
+    .flatMap((it) => {
+      const part = it.role !== "container" || hasSeveral ? ` (${it.role} ${quote(it.status["name"])})` : "";
+      const own = { subject: subject + part, quote };
+      return waiting(it, own) ?? exited(it, own) ?? running(it, own) ?? [];
+    });
+}
+
+function containersOf(pod: unknown): readonly Container[] {
+  return ["initContainer", "container"].flatMap((field) =>
+    objectsAt(pod, `status.${field}Statuses`).map((status): Container => {
+      const spec = objectsAt(pod, `spec.${field}s`).find((it) => it["name"] === status["name"]) ?? {};
+      const role = field === "container" ? field : spec["restartPolicy"] === "Always" ? "sidecar" : "init container";
+      return { role, spec, status, pod };
+    }),
+  );
+}
+
+function hasFailed(pod: unknown): boolean {
+  return fieldOf(pod, "status.phase") === "Failed";
+}
+
+function runsForever(pod: unknown): boolean {
+  return (fieldOf(pod, "spec.restartPolicy") ?? "Always") === "Always";
+}
+
+function hasEnded({ status }: Container): boolean {
+  return fieldOf(status, "state.terminated") !== undefined;
+}
+
+function waiting(container: Container, reading: Reading): Finding | undefined {
+  const { spec, status } = container;
+  const reason = nameOf(fieldOf(status, "state.waiting.reason"));
+  const message = rawMessage(fieldOf(status, "state.waiting.message"));
+  if (reason.startsWith("CreateContainer")) return startFinding({ spec, step: "created", message }, reading);
+  if (reason === "RunContainerError") return startFinding({ spec, step: "started", message }, reading);
+  if (reason === "PostStartHookError") return { kind: "configuration", text: `${reading.subject}: its postStart hook fails` };
+  return pullFinding({ image: imageIn(message, container), reason, message }, reading);
+}
+
+/** A container waits also for the images that it mounts as volumes. */
+function imageIn(message: string, { spec, pod }: Container): string {
+  const own = rawMessage(spec["image"]);
+  const mounted = objectsAt(pod, "spec.volumes").map((it) => rawMessage(fieldOf(it, "image.reference")));
+  return [own, ...mounted].find((it) => it !== "" && message.includes(it)) ?? own;
+}
+
+function exited(container: Container, reading: Reading): Finding | undefined {
+  const { spec, status, pod } = container;
+  const ended = fieldOf(status, "state.terminated") ?? fieldOf(status, "lastState.terminated");
+  if (ended === undefined || hasRecovered(container)) return undefined;
+  const { reason, message } = objectOf(ended);
+  const [restarts, exitCode] = [numberOf(status["restartCount"]), numberOf(fieldOf(ended, "exitCode"))];
+  if (reason === "OOMKilled") return memoryFinding("killed for memory", spec, reading);
+  if (reason === "StartError" || reason === "ContainerCannotRun")
+    return startFinding({ spec, step: "started", message: rawMessage(message) }, reading);
+  // The node has lost the container, as in a reboot, and made up the exit code.
+  if (reason === "Unknown" || reason === "ContainerStatusUnknown") return undefined;
+  const isMeantToEnd = container.role === "init container" || (container.role === "container" && !runsForever(pod));
+  if (exitCode === 0 && (restarts === 0 || isMeantToEnd)) return undefined;
+  const { subject } = reading;
+  // Many apps exit once, because they start before their database.
+  if (restarts === 0 && !hasFailed(pod) && fieldOf(pod, "spec.restartPolicy") !== "Never")
+    return { kind: "slow", text: `${subject}: has exited once, with exit code ${exitCode}` };
+  const count = restarts === 0 ? "" : `, ${restarts} ${restarts === 1 ? "restart" : "restarts"}`;
+  return { kind: "crash", text: `${subject} ${exitCode === 0 ? "keeps exiting" : "crashes"}: exit code ${exitCode}${count}` };
+}
+
+/** One exit is forgiven if the container runs again. A Pod that was ready since its last exit has another problem. */
+function hasRecovered({ status, pod }: Container): boolean {
+  const runningMs = timeMsOf(fieldOf(status, "state.running.startedAt"));
+  const unreadyMs = timeMsOf(conditionOf(pod, "Ready")["lastTransitionTime"]);
+  return runningMs > 0 && (numberOf(status["restartCount"]) < 2 || unreadyMs > runningMs);
+}
+
+function running({ status }: Container, { subject }: Reading): Finding | undefined {
+  return fieldOf(status, "state.running") === undefined
+    ? undefined
+    : { kind: "slow", text: `${subject}: running, but not ready` };
+}
+
+export function conditionOf(pod: unknown, type: string): RawObject {
+  return objectsAt(pod, "status.conditions").find((it) => it["type"] === type) ?? {};
+}

@@ -1,0 +1,29 @@
+import { textOf } from "../fleet/raw-value.ts";
+
+/** The most telling comes first. A "slow" Pod may only be starting, and each other kind is a fault. */
+export const causeKinds = ["image", "configuration", "memory", "crash", "scheduling", "slow"] as const;
+
+/** What one Pod or container shows. */
+export interface Finding {
+  readonly kind: (typeof causeKinds)[number];
+  readonly text: string;
+}
+
+export interface Reading {
+  /** What the sentence begins with. */
+  readonly subject: string;
+  /** Every text from a Pod passes through this. All other words are Signalman's own. */
+  readonly quote: (value: unknown) => string;
+}
+
+/** A pattern in a message, Signalman's words for it, and the kind if it is not the usual one. */
+export type Wording = readonly [pattern: RegExp, words: string, kind?: Finding["kind"]];
+
+export const quoteMax = 100;
+/** The kubelet joins one error for each credential, and a scheduler may list hundreds of taints. */
+const messageMax = 30_000;
+
+/** A message with nothing withheld, because withholding would hide what it is about. It may be matched, and never shown. */
+export function rawMessage(value: unknown): string {
+  return typeof value === "string" ? textOf(value, messageMax) : "";
+}

@@ -1,0 +1,81 @@
+import type { Finding, Reading, Wording } from "./finding.ts";
+
+const lackOfRoom = /^(?:Insufficient |Too many pods)/;
+const taint = /had (?:untolerated )?taint/;
+const cordon = /were unschedulable/;
+/** A node that has just joined has one of these taints for a while. */
+const youngNode = /had (?:untolerated )?taint \{[^}:]{0,253}(?:not-ready|uninitialized|unregistered)|were not ready/;
+
+/** What stops a Pod before the scheduler looks at any node. */
+const beforeNodes: readonly Wording[] = [
+  [/unbound (?:immediate )?PersistentVolumeClaims|waiting for ephemeral volume controller/, "waits for a volume", "slow"],
+  [/persistentvolumeclaim "\S+" not found/, "its PersistentVolumeClaim is missing"],
+  [/persistentvolumeclaim "\S+" is being deleted/, "its PersistentVolumeClaim is being deleted"],
+  [/bound to non-existent (?:pv|persistentvolume)|persistentvolume "\S+" not found/, "its PersistentVolume is missing"],
+  [/no nodes available to schedule pods/, "waits for a node", "slow"],
+];
+
+/**
+ * The scheduler gives each node's first refusal. Its filters are listed here from the last to the first, so the reason of the
+ * nodes that came closest is on top. The words follow "no node".
+ */
+const filters: readonly Wording[] = [
+  [/cannot allocate all claims/, "has the devices that it claims"],
+  [/pod (?:anti-)?affinity|pods anti-affinity/, "meets the Pods' affinity or anti-affinity"],
+  [/topology spread/, "fits its topology spread"],
+  [/volume node affinity conflict|PersistentVolume's node affinity|no available volume zone/, "can reach its volume"],
+  [/available persistent volumes to bind/, "has a volume for its claim"],
+  [/enough free storage/, "has enough storage for its volume"],
+  [/max volume count/, "can attach another volume"],
+  [/ReadWriteOncePod|no available disk/, "can use its volume, which another Pod has"],
+  [lackOfRoom, "has room for it"],
+  [/free ports/, "has its hostPort free"],
+  [/Pod's node affinity|match node selector/, "matches its selector or affinity"],
+  [youngNode, "is ready for it yet, as a taint shows", "slow"],
+  [taint, "has only taints that it tolerates"],
+  [cordon, "takes new Pods: they are cordoned"],
+  // A Pod that is meant for one node, as a DaemonSet's is, rules out all others first.
+  [/satisfy plugin\(s\) \[NodeAffinity\]|filtered out by the prefilter|match the requested/, "matches its selector or affinity"],
+];
+
+const resourceNames: readonly Wording[] = [
+  [/^Insufficient cpu\b/, "CPU"],
+  [/^Insufficient memory\b/, "memory"],
+  [/^Insufficient ephemeral-storage\b/, "ephemeral storage"],
+  [/^Insufficient \S+\/gpu\b/, "GPUs"],
+];
+
+/** Why the scheduler finds no node, in none of its own words: they name taints and claims. */
+export function schedulingFinding(message: string, { subject }: Reading): Finding {
+  // What follows "preemption" is about nodes without some of their Pods.
+  const [own = ""] = message.split(/\bpreemption: /);
+  const [, words, kind = "scheduling"] = beforeNodes.find(([pattern]) => pattern.test(own)) ?? [];
+  const found = words === undefined ? closest(clausesOf(own)) : { kind, text: words };
+  return { ...found, text: `${subject}: ${found.text}` };
+}
+
+/** `0/5 nodes are available: 2 Insufficient cpu, 3 node(s) were unschedulable.` has two clauses. */
+function clausesOf(message: string): readonly string[] {
+  return message.replace(/^[^]*?nodes are available: (?:\d+ )?/, "").split(/[,.] \d+ /);
+}
+
+function closest(clauses: readonly string[]): Finding {
+  const has = (pattern: RegExp) => clauses.some((it) => pattern.test(it));
+  const found = filters.find(([pattern]) => has(pattern));
+  // An unknown reason is a plugin's, and plugins run last. Its nodes came closest, so no other reason may take its place.
+  if (found === undefined || !clauses.every((it) => filters.some(([pattern]) => pattern.test(it))))
+    return { kind: "scheduling", text: "no node can run it" };
+  const [pattern, words, kind = "scheduling"] = found;
+  if (pattern === lackOfRoom) return { kind, text: `no node ${lackedResources(clauses) ?? words}` };
+  // The control plane's taint is always there, so it must not hide that the other nodes are cordoned.
+  if (pattern === taint && has(cordon)) return { kind, text: "each node is cordoned, or has a taint that it does not tolerate" };
+  // A full node was not asked the later questions, and may be the one that fits.
+  return { kind, text: `no node ${has(lackOfRoom) ? "with room " : ""}${words}` };
+}
+
+/** Undefined if a node lacks something without a name here, because the named resources would then be only half of the cause. */
+function lackedResources(clauses: readonly string[]): string | undefined {
+  const lacks = clauses.filter((it) => lackOfRoom.test(it));
+  const names = resourceNames.filter(([pattern]) => lacks.some((it) => pattern.test(it))).map(([, name]) => name);
+  return names.length === lacks.length ? `has enough ${names.join(" and ")}` : undefined;
+}

@@ -1,0 +1,47 @@
+import type { RawObject } from "../fleet/raw-value.ts";
+import type { Finding, Reading, Wording } from "./finding.ts";
+import { fieldOf } from "./workload.ts";
+
+/** The runtimes differ in the step at which the same fault shows, so one list serves for creating and for starting. */
+const startErrors: readonly Wording[] = [
+  [/^container(?: has runAsNonRoot|'s runAsUser breaks non-root policy)/, "runAsNonRoot forbids the image's user"],
+  // The command is quoted, and may have any of the words below.
+  [/\bexec: \\*"|executable file|open executable|exec format error|no command specified/i, "its command cannot be started"],
+  [
+    /OOM-killed|memory limit (?:\d+ |could be )?too low|(?:unable to set|minimum) memory limit/i,
+    "too little memory to start",
+    "memory",
+  ],
+  [/memory\.(?:(?:memsw\.)?limit_in_bytes|max)\W{1,9}device or resource busy/i, "too little memory to start", "memory"],
+  [/error mounting|mountpoint|mounting \\*"|failed to (?:prepare|create) subPath|mount `/, "a volume cannot be mounted"],
+  [/unable to find user|no users found/, "its user is not in the image"],
+  [/chdir to cwd/, "its working directory cannot be used"],
+  // A busy node gives up on a container, and the kubelet tries again.
+  [/failed to sync \w+ cache|context (?:deadline exceeded|canceled)/, "waits for its node to start it", "slow"],
+  [/failed to reserve container name|name is reserved|is already in use by/, "waits for its node to start it", "slow"],
+];
+
+/** Why a container could not be created or started. The message may quote its command or its environment, so it is never shown. */
+export function startFinding(
+  { spec, step, message }: { readonly spec: RawObject; readonly step: "created" | "started"; readonly message: string },
+  reading: Reading,
+): Finding {
+  const missing = missingReference(message, reading);
+  if (missing !== undefined) return { kind: "configuration", text: `${reading.subject}: ${missing}` };
+  const [, words = `its container cannot be ${step}`, kind = "configuration"] =
+    startErrors.find(([pattern]) => pattern.test(message)) ?? [];
+  return kind === "memory" ? memoryFinding(words, spec, reading) : { kind, text: `${reading.subject}: ${words}` };
+}
+
+export function memoryFinding(words: string, spec: RawObject, { subject, quote }: Reading): Finding {
+  const limit = fieldOf(spec, "resources.limits.memory");
+  return { kind: "memory", text: `${subject}: ${words}, ${limit === undefined ? "no limit" : `limit ${quote(limit)}`}` };
+}
+
+/** Only a whole message of the kubelet's counts, so that what is quoted is surely a name or a key. */
+function missingReference(message: string, { quote }: Reading): string | undefined {
+  const missing = /^(secret|configmap)s? "([-a-z0-9.]+)" not found$/.exec(message);
+  if (missing !== null) return `${missing[1] === "secret" ? "Secret" : "ConfigMap"} ${quote(missing[2])} is missing`;
+  const lacking = /^[Cc]ouldn't find key ([-\w.]+) in (Secret|ConfigMap) [-a-z0-9]+\/([-a-z0-9.]+)$/.exec(message);
+  return lacking === null ? undefined : `${lacking[2]} ${quote(lacking[3])} has no key ${quote(lacking[1])}`;
+}
