@@ -110,7 +110,7 @@ function rephrase(line: string): string {
         /^(?=.{200})waiting for dependent bundle\(s\) .*/,
         (it) => `dependent bundle(s) are not ready: [${dependenciesIn(it).join(" ")}]`,
       )
-      .replace(/Pending termination: \d+/, "new Pods are not ready")
+      .replace(/Pending termination: (?:\d+|\[withheld\])/, "new Pods are not ready")
       .replace(/^Get "([^"?]*)[^"]*": dial tcp \S+: /, "$1: ")
       // Fleet omits the opening bracket in some messages.
       .replace(/^(\S+ \S+) \[?(?:progressing|failed|error)\] /, "$1: ")

@@ -20,6 +20,9 @@ const subscript = raw`\[(?:[-\w./]{0,253}|(?:(?:name="[-\w.]{1,253}"|protocol="[
 const steps = raw`(?:\.[-\w/]{1,253}|${subscript})`;
 const path = raw`\.?[A-Za-z]\w{0,62}${steps}{0,30}`;
 const rootedPath = raw`(?:…[A-Za-z]+|\.?(?:spec|metadata|data|stringData|binaryData|status))${steps}{1,30}`;
+/** Only the API server writes the path of a conflict, so it may have any root, such as `.rules` or `.webhooks`. */
+const conflictPath = raw`\.[A-Za-z]\w{0,62}${steps}{0,30}`;
+const manager = raw`"[-\w./]{1,128}"(?: with subresource "[a-z]{1,30}")?(?: using ${version}(?: at [-\d]{10}T[:\d]{8}Z)?)?`;
 const refusal = raw`(?:Invalid|Required|Unsupported|Duplicate) value|Forbidden|Not found|Too (?:long|many)|field not declared`;
 const invalidObject = raw`${kind}${group} "${name}?" is invalid`;
 
@@ -48,10 +51,17 @@ const lookalikes = [
   raw`${path}(?=: (?:${refusal}|expected |duplicate entries))`,
   raw`(?<=\n- )(?:${path}|\(root\))(?=: )`,
   raw`(?:than|than or equal to|at most|at least|between \d{1,9} and|RFC|line|input byte|generation is) \d{1,9}%?`,
-  raw`(?:Replicas|Available|Ready|[Uu]pdated|Current|failed|Pending termination): \d{1,9}(?:/\d{1,9})?`,
   raw`'(?:[-_./*:,\]}]|\.\.)'`,
   raw`(?:in|in the) namespace "${name}?"|[Cc]ontainers? "${name}"(?= must )`,
   raw`${chartFile}|values(?::\d+){1,2}`,
+];
+
+/** How Fleet says that a resource is not ready. A value can have these forms by chance too. */
+const progress = [
+  raw`(?:[Rr]eplicas|Available|Ready|[Uu]pdated|Current|Labelled|failed|Pending termination): \d{1,9}(?:/\d{1,9})?`,
+  raw`Job in progress\. success: ?\d{1,9}, active: \d{1,9}`,
+  raw`PVC is not Bound\. phase: (?:Pending|Lost)|Pod is in the Pending phase|Pod phase not available|Containers in CrashLoop state`,
+  raw`Missing \.status\.(?:desiredNumberScheduled|observedGeneration)`,
 ];
 
 /** The forms that name a resource. */
@@ -88,7 +98,8 @@ const fields = [
   raw`(?:securityContext(?:\.\w{1,63}){1,3}|host(?:Network|PID|IPC))(?:=(?:true|false|\["ALL"\]))?|[a-zA-Z]{1,63} != (?:true|false)`,
   raw`(?:execution|parse) error (?:at|in) \(${chartFile}(?::\d+){0,2}\)`,
   raw`executing "(?!gotpl)[-\w./]{1,400}" at <(?:[-\w.$|() ]|"[-\w./]{0,100}"){1,200}>`,
-  raw`nil pointer evaluating ${goType}(?:\.\w{1,63})?`,
+  // The template that `tpl` runs is a value, and so is the name of a field in it.
+  raw`nil pointer evaluating (?<!error calling tpl:[^]*)${goType}(?:\.\w{1,63})?`,
   raw`can't evaluate field \w{1,63} in type ${goType}`,
   raw`map has no entry for key "[-\w./]{1,253}"`,
   raw`error calling (?!tpl)[a-z]\w{1,30}(?=:)`,
@@ -115,7 +126,7 @@ const causes = [
   raw`(?:got|given:|expected|want) (?:(?:\[\]|map\[string\])?interface \{\}|float64|int64|int|integer|string|boolean|bool|number|numeric \(int or float\)|object|array|null|map|list)(?=$|[,;\n])`,
   raw`error code: \d{3}|\(get [a-z]+${group}\)`,
   raw`key "(?:app\.kubernetes\.io/managed-by|meta\.helm\.sh/release-name(?:space)?)"|must be set to "Helm"`,
-  raw`conflicts? with "[-\w./]{1,128}"(?: with subresource "[a-z]{1,30}")?(?: using ${version})?(?::\s(?:- )?${rootedPath}(?:\n- ${rootedPath}){0,20})?`,
+  raw`conflicts? with ${manager}(?::\s(?:- )?${conflictPath}(?:\n- ${conflictPath}){0,20})?`,
   raw`with \d{1,3} conflicts?|\d{1,5}/\d{1,5} nodes are available|(?:api|error|field|node|option|resource)\(s\)`,
   raw`missing in charts/ directory: ${name}(?:, ${name}){0,20}`,
   raw`range of valid ports is \d+-\d+`,
@@ -135,7 +146,7 @@ const phrases = [
   "YAML parse error|MalformedYAMLError|error converting YAML to JSON|Progress deadline exceeded|does not match pattern",
   "already allocated|failed to allocate|CRDs?|error calling lookup|waiting for dependenc(?:y|ies)",
   "timed out waiting for the condition|context deadline exceeded|connection refused|no endpoints available|i/o timeout",
-  "no such file or directory'?",
+  "no such file or directory'?|nil pointer evaluating",
 ].join("|");
 
 /** A part of an error that passes as it is. It ends where a word can end. */
@@ -144,7 +155,8 @@ const formOf = (forms: readonly string[]) => new RegExp(raw`(?:${forms.join("|")
 const withheld = `"?${mark}"?`;
 const distinct = [...causes, ...unmistakables, ...resources, ...fields, phrases, withheld];
 
-export const knownForm = formOf([...distinct, ...lookalikes]);
+/** The first form that fits is taken. Progress leads, because `Pending termination: 1` also begins like a kind and a name. */
+export const knownForm = formOf([...progress, ...distinct, ...lookalikes]);
 
 /** The forms that pass wherever they stand, also after an unknown word. */
 export const distinctForm = formOf(distinct);

@@ -49,9 +49,14 @@ export function readResourceError(
   return withHint(textOf(texts.length === 0 ? about : `${about}: ${texts.join(", ")}`, limits.conditionMessageMax), source);
 }
 
-/** Kubernetes' words for old Pods that stay until the new ones are ready read as if the old Pods were the problem. */
+/**
+ * Kubernetes' words for old Pods that stay until the new ones are ready read as if the old Pods were the problem. A recording may
+ * have their number withheld.
+ */
 function inOwnWords(detail: string): string {
-  return detail.replace(/\.$/, "").replace(/^(?:Pending termination: \d+|Updated: \d+\/\d+)$/, "new Pods are not ready");
+  return detail
+    .replace(/\.$/, "")
+    .replace(/^(?:Pending termination: (?:\d+|\[withheld\])|Updated: \d+\/\d+)$/, "new Pods are not ready");
 }
 
 /**
