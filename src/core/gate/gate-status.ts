@@ -7,6 +7,11 @@ import { healthyForMsOf, unreadyGraceMsOf } from "./gate-times.ts";
 import { type Gate, type GateLook, announcedSlackMs, causeOf } from "./gate.ts";
 import { passedText } from "./passed-text.ts";
 
+const blindTexts = {
+  paused: "No time counts while Fleet's agent does not look, in a pause",
+  offSchedule: "No time counts while Fleet's agent does not look, outside a schedule",
+} as const;
+
 /**
  * The status of Fleet's current commit. It shows no progress, so that a healthy commit costs three writes.
  * Hosts cut the text, so the time or the cause comes first.
@@ -20,6 +25,8 @@ export function currentStatus(gate: Gate, look: GateLook): CommitState {
   if (rollout.phase === "failed") return commitState("failure", failureSentence(rollout));
   if (sight.silentNames.length > 0)
     return commitState("pending", { opening: "No time counts while a cluster does not check in", names: sight.silentNames });
+  if (sight.blind !== undefined)
+    return commitState("pending", { opening: blindTexts[sight.blind.cause], names: sight.blind.names });
   const own = setback?.commit === rollout.key.commit ? setback : undefined;
   if (announcedMs === 0)
     return commitState("pending", {

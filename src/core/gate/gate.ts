@@ -4,7 +4,16 @@ import type { Rule } from "../notification/rule.ts";
 import type { Rollout } from "../rollout/rollout.ts";
 import { confirmed, dipsSchema, isInDip, steadyAtMs, followDip } from "./dips.ts";
 import { healthyForMsOf, steadyMsOf, unreadyGraceMsOf } from "./gate-times.ts";
-import { type Restart, addHealthyTime, fullAtMs, healthyTimeSchema, lookEveryMs, startTime, whyRestart } from "./healthy-time.ts";
+import {
+  type Restart,
+  addHealthyTime,
+  fullAtMs,
+  healthyTimeSchema,
+  isCatchingUp,
+  lookEveryMs,
+  startTime,
+  whyRestart,
+} from "./healthy-time.ts";
 import { setbackAfter, setbackSchema } from "./setback.ts";
 import type { Sight } from "./sight.ts";
 
@@ -50,7 +59,7 @@ export function gateAfter(before: Gate | undefined, look: GateLook, now: number)
   const passes = time.provenMs >= neededMs && sight.missingSinceMs === Infinity && !isInDip(gate);
   const stays = gate.passed[commit] === "running" && time.provenMs >= healthyForMsOf(rule);
   if (passes || stays) return { ...next, setback: undefined, passed: { ...others, [commit]: "running" } };
-  if (causeOf(gate, look) !== undefined) return next;
+  if (time.isBlind || causeOf(gate, look) !== undefined) return next;
   const fullMs = fullAtMs(time, isInDip(gate) ? { ...sight, healthySinceMs: now } : sight, neededMs);
   const isAnnounced = gate.announcedMs <= fullMs && fullMs <= gate.announcedMs + announcedSlackMs;
   return { ...next, announcedMs: isAnnounced ? gate.announcedMs : fullMs };
@@ -72,7 +81,8 @@ function counted(gate: Gate, look: GateLook, now: number): Gate {
   const { rule, sight } = look;
   const restart = whyRestart(gate.time, sight, rule);
   if (restart === "replaced") return restarted(gate, { ...look, restart }, now);
-  const hasGrace = unreadyGraceMsOf(rule) > 0 && gate.time.countedMs > 0 && !isRecovering(gate, rule);
+  const hasGrace =
+    unreadyGraceMsOf(rule) > 0 && gate.time.countedMs > 0 && !isRecovering(gate, rule) && !isCatchingUp(gate.time, now);
   if (isInDip(gate) || (hasGrace && sight.unreadySinceMs !== Infinity)) {
     const graced = followDip(gate, look, now);
     return graced === null ? restarted(gate, { ...look, restart: "ill" }, now) : { ...gate, ...graced };
@@ -117,6 +127,7 @@ export function nextLookMs(gate: Gate, { rule, sight }: GateLook): number {
   const { time, dips } = gate;
   const confirmedMs = dips?.unconfirmed?.untilMs ?? Infinity;
   if (time.isStopped) return confirmedMs;
+  if (time.isBlind) return Math.min(confirmedMs, sight.silentFromMs);
   const neededMs = neededMsOf(gate, rule);
   const isHealthy = sight.healthySinceMs !== Infinity;
   // A gate with a grace goes on looking after it has passed, because it must know that it was watching when a dip begins.
@@ -146,5 +157,16 @@ export function storedKeyOf(gate: Gate, rule: Rule): string {
   const isCounting = time.countedMs > 0 && time.countedMs < neededMsOf(gate, rule) && !time.isStopped && !isInDip(gate);
   const look = isCounting ? Math.floor(time.countedUntilMs / lookEveryMs(healthyForMsOf(rule))) : 0;
   const reports = time.countedMs > 0 && time.reports;
-  return JSON.stringify([dips, setback, deployedCommit, announcedMs, passed, messages, reports, time.isStopped, look]);
+  return JSON.stringify([
+    dips,
+    setback,
+    deployedCommit,
+    announcedMs,
+    passed,
+    messages,
+    reports,
+    time.isStopped,
+    time.isBlind,
+    look,
+  ]);
 }

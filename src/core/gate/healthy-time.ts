@@ -14,6 +14,10 @@ export const healthyTimeSchema = z.object({
   provenMs: z.number(),
   /** True while a cluster has missed its check-in. */
   isStopped: z.boolean(),
+  /** Set while an agent does not look. The time then stands still, and what was counted is kept. */
+  isBlind: z.literal(true).optional(),
+  /** When the agents have had the time to report what happened while they did not look. */
+  seenFromMs: z.number().optional(),
 });
 export type HealthyTime = Readonly<z.infer<typeof healthyTimeSchema>>;
 
@@ -24,6 +28,8 @@ const lookMinMs = 1_000;
 const lookMaxMs = 120_000;
 /** A longer time between two looks was not watched: the Notification was suspended, or the clock has jumped. */
 export const unwatchedMs = 2 * lookMaxMs;
+/** An agent reports within this time after a pause has ended or a window has opened. It writes nothing if all is well. */
+const catchUpMs = 10_000;
 
 /** The time between two looks of a gate that counts. Each is stored, so a restart loses no more than this. */
 export function lookEveryMs(healthyForMs: number): number {
@@ -44,18 +50,32 @@ export function whyRestart(time: HealthyTime, sight: Sight, { modified }: Pick<J
 }
 
 /** Adds the time since the last look, as far as both the watches and the agents were there. */
-export function addHealthyTime(time: HealthyTime, sight: Sight, now: number): HealthyTime {
+export function addHealthyTime(before: HealthyTime, sight: Sight, now: number): HealthyTime {
   const { watched, reports, healthySinceMs, checkedInMs } = sight;
+  const time = withBlindness(before, sight, now);
   const isStopped = sight.silentNames.length > 0;
   if (isStopped || time.isStopped) return { ...time, reports, isStopped, countedMs: time.provenMs, countedUntilMs: now };
-  const addedMs = Math.max(0, watched.untilMs - Math.max(time.countedUntilMs, watched.fromMs, healthySinceMs));
+  // The look that finds a window closed still counts the time before it, or a short window would earn nothing.
+  const untilMs = before.isBlind && time.isBlind ? time.countedUntilMs : watched.untilMs;
+  const addedMs = Math.max(0, untilMs - Math.max(time.countedUntilMs, time.seenFromMs ?? 0, watched.fromMs, healthySinceMs));
   const countedMs = time.countedMs + (addedMs > unwatchedMs ? 0 : addedMs);
-  const countedUntilMs = Math.max(time.countedUntilMs, watched.untilMs);
+  const countedUntilMs = Math.max(time.countedUntilMs, untilMs);
   const provenMs = Math.max(time.provenMs, countedMs - Math.max(0, countedUntilMs - checkedInMs));
   return { ...time, reports, countedMs, countedUntilMs, provenMs };
 }
 
+function withBlindness(time: HealthyTime, { blind }: Sight, now: number): HealthyTime {
+  if (blind !== undefined) return { ...time, isBlind: true };
+  const { isBlind, ...seeing } = time;
+  return isBlind ? { ...seeing, seenFromMs: now + catchUpMs } : time;
+}
+
+/** True if a fault that is reported now may have begun at any time while an agent did not look. */
+export function isCatchingUp({ isBlind, seenFromMs = 0 }: HealthyTime, now: number): boolean {
+  return isBlind === true || now < seenFromMs;
+}
+
 /** When `healthyForMs` will be counted, or was, if nothing interrupts. */
-export function fullAtMs({ countedMs, countedUntilMs }: HealthyTime, sight: Sight, healthyForMs: number): number {
-  return Math.max(countedUntilMs, sight.healthySinceMs) + healthyForMs - countedMs;
+export function fullAtMs({ countedMs, countedUntilMs, seenFromMs = 0 }: HealthyTime, sight: Sight, healthyForMs: number): number {
+  return Math.max(countedUntilMs, seenFromMs, sight.healthySinceMs) + healthyForMs - countedMs;
 }

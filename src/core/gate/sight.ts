@@ -35,6 +35,8 @@ export interface Sight {
   readonly silentFromMs: number;
   /** The clusters that have missed a check-in, sorted. */
   readonly silentNames: readonly string[];
+  /** Set while an agent does not look at a bundle, so that its last report stands whatever happens (fleet-facts §2.5). */
+  readonly blind?: { readonly cause: "paused" | "offSchedule"; readonly names: readonly string[] } | undefined;
   readonly watched: WatchedSpan;
 }
 
@@ -77,8 +79,14 @@ export function sightOf(
     checkinMaxMs,
     silentFromMs,
     silentNames: [...silent].sort(),
+    blind: blindBy("paused", judged) ?? blindBy("offSchedule", judged),
     watched,
   };
+}
+
+function blindBy(cause: NonNullable<Sight["blind"]>["cause"], judged: readonly JudgedDeployment[]): Sight["blind"] {
+  const names = new Set(judged.filter((it) => it.deployment[cause]).map((it) => it.cluster));
+  return names.size === 0 ? undefined : { cause, names: [...names].sort() };
 }
 
 /** "NotReady" is the first thing that is wrong, so what would be checked after it is checked here. */

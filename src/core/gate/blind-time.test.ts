@@ -1,0 +1,59 @@
+import { expect, test } from "vitest";
+import { sampleRollout } from "../../../test/samples/rollout.ts";
+import type { GitRepoView } from "../fleet/inventory.ts";
+import type { Rule } from "../notification/rule.ts";
+import type { Judgement } from "../rollout/judge.ts";
+import { currentStatus } from "./gate-status.ts";
+import { type Gate, gateAfter, gateSchema } from "./gate.ts";
+import { sightOf } from "./sight.ts";
+
+const rule = {
+  config: { healthyForMs: 60_000, unreadyGraceMs: 30_000 },
+  timing: { notReadyDeadlineMs: 600_000 },
+  modified: "failure",
+} as Rule;
+const fine = { status: "True" };
+const healthy = { isReady: true, reportedMs: 0, nonModified: true, deployed: fine, monitored: fine };
+type Look = readonly [second: number, deployment?: Partial<typeof healthy & { paused: boolean; offSchedule: boolean }>];
+
+const closed = { offSchedule: true };
+const illAt = (second: number): Look => [second, { isReady: false, reportedMs: second * 1_000 }];
+
+/** The status after these looks at one cluster, which checks in all the time. The gate is stored and read after each. */
+function statusAfter(...looks: readonly Look[]): string {
+  let gate: Gate | undefined;
+  let status = "";
+  for (const [second, fields] of looks) {
+    const now = second * 1_000;
+    const deployment = { ...healthy, ...fields };
+    const verdict = deployment.isReady ? { status: "ready", okMs: 0 } : { status: "updating", okMs: Infinity };
+    const judged = [{ deployment, cluster: "c1", assignment: { health: { code: "NotReady" } }, verdict }];
+    const sample = sampleRollout("b", deployment.isReady ? "ready" : "deploying");
+    const rollout = { ...sample, clusters: { ...sample.clusters, total: 1 } };
+    const view = { clusterOf: () => ({ lastSeenMs: now, checkinIntervalMs: 1_000 }) } as unknown as GitRepoView;
+    const sight = sightOf(
+      { judged, rollout } as unknown as Judgement,
+      { view, modified: "failure" },
+      { fromMs: 0, untilMs: now },
+    );
+    gate = gateSchema.parse(JSON.parse(JSON.stringify(gateAfter(gate, { rule, rollout, sight }, now))));
+    status = currentStatus(gate, { rule, rollout, sight }).description;
+  }
+  return status;
+}
+
+test.each<[string, RegExp, ...Look[]]>([
+  ["a window closes", /^No time counts .* outside a schedule: c1$/, [0], [5, closed], [100, closed]],
+  ["a bundle is paused", /^No time counts .* in a pause: c1$/, [0], [5, { paused: true }], [100, { paused: true }]],
+  ["it is made outside a window", /^Passes /, [0, closed], [100, closed], [200], [269]],
+  ["two short windows are not enough yet", /^Passes /, [0], [40, closed], [200], [229]],
+  ["two short windows are enough", /^Healthy for/, [0], [40, closed], [200], [230]],
+  ["it has passed, and a window closes", /^Healthy for/, [0], [60], [70, closed], [9_000, closed]],
+  ["it has passed, and a window opens again", /^Healthy for/, [0], [60], [70, closed], [9_000], [9_001]],
+  ["the agent has not had the time to report", /^Passes /, [0], [59, closed], [200], [205]],
+  ["the agent finds a fault of unknown age", /^Time restarted/, [0], [60], [70, closed], [200], illAt(202)],
+  ["that fault is heard of together with the window", /^Time restarted/, [0], [60], [70, closed], illAt(200)],
+  ["a dip begins well inside the next window", /^Healthy for/, [0], [60], [70, closed], [200], [215], illAt(220)],
+])("a gate's status if %s", (_name, expected, ...looks) => {
+  expect(statusAfter(...looks)).toMatch(expected);
+});
