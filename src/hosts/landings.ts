@@ -87,26 +87,32 @@ class Lines {
 
   /** The line that ends at `sha`, oldest first, without the commits that an earlier line has. */
   take(sha: string | undefined): readonly FoundCommit[] {
-    const line: FoundCommit[] = [];
-    for (let it = this.#untaken.get(sha ?? ""); it !== undefined; it = this.#untaken.get(it.parents[0] ?? "")) {
-      this.#untaken.delete(it.sha);
-      line.push(it);
-    }
-    return line.reverse();
+    const line = this.#lineTo(sha);
+    for (const it of line) this.#untaken.delete(it.sha);
+    return line;
+  }
+
+  #lineTo(sha: string | undefined): readonly FoundCommit[] {
+    // A set ends the walk even if a host names a commit as its own ancestor.
+    const line = new Set<FoundCommit>();
+    for (let it = this.#untaken.get(sha ?? ""); it !== undefined && !line.has(it); it = this.#untaken.get(it.parents[0] ?? ""))
+      line.add(it);
+    return [...line].reverse();
   }
 
   /** `carrier` is the pull request whose branch the line is. Its own commits count as pushes there. */
   async outline(line: readonly FoundCommit[], carrier: PullRequest | null): Promise<readonly Outline[]> {
     const outlines: Outline[] = [];
     for (const commit of line) {
-      const { sha, pullRequest: found, promotions = [] } = commit;
-      const pullRequest = found === null || found.number === carrier?.number || this.#promotions.has(found.number) ? null : found;
-      const carries = await this.#carriedBy(commit, pullRequest ?? carrier);
-      const own = { commit: sha, pullRequest, target: pullRequest ? commit.target : undefined, commits: [sha], carries };
-      const before = outlines.at(-1);
-      if (before !== undefined && isOneLanding(before, own)) outlines.splice(-1, 1, joined(before, own));
-      else outlines.push(own);
+      const { sha, promotions = [] } = commit;
+      const layers = await this.#layersOf(commit);
+      for (const own of layers ?? [await this.#wholeOf(commit, carrier)]) {
+        const before = outlines.at(-1);
+        if (before !== undefined && isOneLanding(before, own)) outlines.splice(-1, 1, joined(before, own));
+        else outlines.push(own);
+      }
       for (const promotion of promotions) {
+        if (layers?.some((it) => it.pullRequest?.number === promotion.pullRequest.number)) continue;
         // A promotion carries all that came since the last pull request into the same branch.
         const promoted = outlines.splice(outlines.findLastIndex((it) => it.target === promotion.target) + 1);
         outlines.push({
@@ -116,6 +122,43 @@ class Lines {
           carries: promoted.map((it) => (it.commit === sha ? asOfCarrier(it) : it)),
         });
       }
+    }
+    return outlines;
+  }
+
+  async #wholeOf(commit: FoundCommit, carrier: PullRequest | null): Promise<Outline> {
+    const { sha, pullRequest: found } = commit;
+    const pullRequest = found === null || found.number === carrier?.number || this.#promotions.has(found.number) ? null : found;
+    const carries = await this.#carriedBy(commit, pullRequest ?? carrier);
+    return { commit: sha, pullRequest, target: pullRequest ? commit.target : undefined, commits: [sha], carries };
+  }
+
+  /**
+   * Cuts the merged branch at the heads of the pull requests that share the merge commit. null unless that branch is a straight
+   * line of their own commits, because only then do their diffs add up to the merge.
+   */
+  async #layersOf({ sha, parents, layers }: FoundCommit): Promise<readonly Outline[] | null> {
+    if (layers === undefined) return null;
+    const line = this.#lineTo(parents[1]);
+    const ends = layers
+      .map((it) => ({ ...it, end: line.findIndex((commit) => commit.sha === it.pullRequest.headSha) + 1 }))
+      .sort((one, other) => one.end - other.end);
+    const isStraight = line.every((it) => it.parents.length === 1 && (it.pullRequest?.mergeCommit ?? sha) === sha);
+    const hasCommits = ends.every((it, index) => it.end > (ends[index - 1]?.end ?? 0));
+    if (!isStraight || !hasCommits || ends.at(-1)?.end !== line.length) return null;
+    this.take(parents[1]);
+    const outlines: Outline[] = [];
+    for (const [index, { pullRequest, end }] of ends.entries()) {
+      const own = line.slice(ends[index - 1]?.end ?? 0, end);
+      const carries: Outline[] = [];
+      for (const it of own) carries.push(...(await this.#carriedBy(it, pullRequest)));
+      outlines.push({
+        commit: sha,
+        pullRequest,
+        target: ends[0]?.target,
+        commits: own.map((it) => it.sha),
+        carries: once(carries),
+      });
     }
     return outlines;
   }

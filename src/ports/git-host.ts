@@ -85,6 +85,8 @@ export interface FoundCommit extends ListedCommit {
   readonly ownCommits?: readonly ListedCommit[];
   /** The pull requests that ended with this very commit, because they brought it to another branch by a fast-forward. */
   readonly promotions?: readonly { readonly pullRequest: PullRequest; readonly target: string }[];
+  /** For a merge commit that several pull requests name as theirs, as those of a stack do: all of them, in any order. */
+  readonly layers?: FoundCommit["promotions"];
 }
 
 export interface HostStatuses {

@@ -35,8 +35,16 @@ export function withPullRequests(given: readonly Candidate[], branch: string): r
     const promotions = (isPromotion ? [first, ...later] : later)
       .filter((it) => it.pullRequest.mergeCommit === commit.sha && (branch === "" || onTheWay.has(it.target)))
       .map(({ pullRequest, target }) => ({ pullRequest, target }));
-    return { ...commit, pullRequest: first.pullRequest, target: first.target, mergedMs: first.mergedMs || undefined, promotions };
+    const { pullRequest, target, mergedMs } = first;
+    return { ...commit, pullRequest, target, mergedMs: mergedMs || undefined, promotions, ...layersOf(commit, all) };
   });
+}
+
+/** A host names only some pull requests for one commit, so those that it names for the other commits are searched too. */
+function layersOf({ sha, parents }: CommitNode, all: readonly MergedRequest[]): Pick<FoundCommit, "layers"> {
+  const ending = parents.length < 2 ? [] : all.filter(({ pullRequest: it }) => it.mergeCommit === sha && it.headSha !== sha);
+  const layers = new Map(ending.map(({ pullRequest, target }) => [pullRequest.number, { pullRequest, target }]));
+  return layers.size > 1 ? { layers: [...layers.values()] } : {};
 }
 
 /** True for a fast-forward from `branch` to another. `branch` has its last commit, but not because of it. */
