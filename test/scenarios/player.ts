@@ -117,6 +117,11 @@ class Player {
     unpause: ([name = ""]) => pauseGitRepo(this.#world, this.#world.find(name), false),
     forcesync: ([name = ""]) => this.#world.fleet.forceSync(name),
     cluster: (words) => changeCluster(this.#world, words),
+    uninstall: () => void (this.#world.access.isInstalled = false),
+    install: () => {
+      this.#world.access.isInstalled = true;
+      this.#world.feed({ kind: "installed" });
+    },
     crash: () => this.#world.kill("by the scenario"),
     delete: () => {
       for (const name of this.#world.deliveries.documents.keys()) this.#world.deliveries.delete(name, { isKept: false });

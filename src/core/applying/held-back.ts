@@ -64,7 +64,7 @@ export function owesReport(stream: StreamState): boolean {
 
 /** Remembers why a question about history got no usable answer, for the streams that wait for it. */
 export function noteAnswer({ waits }: CoreState, { inquiry, answer }: { inquiry: Inquiry; answer: InquiryAnswer }): void {
-  const isError = answer.kind === "unavailable" || (answer.kind === "noRepository" && answer.isForbidden === true);
+  const isError = answer.kind === "unavailable" || answer.kind === "noRepository";
   if (isRoutine(inquiry) || (!isError && answer.kind !== "commitNotKnown")) return;
   const reason = "reason" in answer ? answer.reason : "the host does not know the commit";
   waits.gitErrors.set(`${inquiry.tenant ?? ""} ${repositoryKey(inquiry.repository)}`, reason);

@@ -62,8 +62,8 @@ export interface OpenInquiry {
   looks?: number;
   /** True if the host keeps refusing, or the commit was unknown for 5 min. Reads as "unknownEver"; asked again hourly. */
   hopeless: boolean;
-  /** Set if the question is hopeless only because the account lacks a permission, which a person can grant. */
-  isForbidden?: true | undefined;
+  /** Set if the question is hopeless only because the account lacks the repository or a permission, which a person can grant. */
+  lacksAccess?: true | undefined;
 }
 
 /**
@@ -97,7 +97,7 @@ export function failed(open: OpenInquiry, now: number, retryAtMs: number): void 
 /** Records that the host does not know the commit. After 5 min of this, the question is hopeless. */
 export function noteUnknownCommit(open: OpenInquiry, now: number): void {
   open.failures = 0;
-  open.isForbidden = undefined;
+  open.lacksAccess = undefined;
   open.unknownSinceMs = Math.min(open.unknownSinceMs, now);
   open.hopeless = now - open.unknownSinceMs >= limits.commitUnknownForNowMs;
   open.notBeforeMs = now + (open.hopeless ? limits.askAgainMs : limits.askUnknownCommitMs);

@@ -112,14 +112,18 @@ export class KnownGit {
     this.#open.want(inquiry, now);
   }
 
-  /** The landings of base..head (base "": of head alone). With `awaitsPermission`, a missing permission counts as "not yet". */
-  landings({ repository, ...range }: Range, now: number, { awaitsPermission = false } = {}): Landings | Unknown {
+  /** The landings of base..head (base "": of head alone). With `awaitsAccess`, a refusal counts as "not yet". */
+  landings({ repository, ...range }: Range, now: number, { awaitsAccess = false } = {}): Landings | Unknown {
     if (repository === null) return "unknownEver";
     const inquiry: Inquiry = { kind: "pullRequests", ...range, repository };
     const known = this.#ranges.get(inquiryKey(inquiry));
     if (known !== undefined) return known;
     const isEmpty = range.base !== "" && this.#commits.get(repositoryKey(repository))?.relation(range) === "behind";
-    return isEmpty ? { landings: [], root: range.head } : this.#ask(inquiry, now, awaitsPermission);
+    return isEmpty ? { landings: [], root: range.head } : this.#ask(inquiry, now, awaitsAccess);
+  }
+
+  refusesLandings(repository: Repository | null): boolean {
+    return repository !== null && this.#refusals.isGivenUp({ repository, kind: "pullRequests" });
   }
 
   /** See `Knowledge.lateLanding`. A recent push that an earlier process has found is asked for once more. */
@@ -161,9 +165,8 @@ export class KnownGit {
 
   /** Says whether the repository has the commit, and asks until it does. */
   findCommit(named: { repository: Repository; commit: string }, now: number): CommitSearch {
-    const inquiry: Inquiry = { kind: "commit", ...named };
-    const search = this.#searches.get(inquiryKey(inquiry)) ?? { isFound: false, problem: "" };
-    if (!search.isFound) this.want(inquiry, now);
+    const search = this.#searches.get(inquiryKey({ kind: "commit", ...named })) ?? { isFound: false, problem: "" };
+    if (!search.isFound) this.want({ kind: "commit", ...named }, now);
     return search;
   }
 
@@ -267,10 +270,10 @@ export class KnownGit {
     this.#ranges.set(key, range);
   }
 
-  #ask(inquiry: Inquiry, now: number, awaitsPermission = false): Unknown {
+  #ask(inquiry: Inquiry, now: number, awaitsAccess = false): Unknown {
     if (!this.#canAsk(inquiry.repository.host)) return "unknownEver";
-    const { hopeless, isForbidden } = this.#open.want(inquiry, now);
-    return hopeless && !(awaitsPermission && isForbidden === true) ? "unknownEver" : "unknownYet";
+    const { hopeless, lacksAccess } = this.#open.want(inquiry, now);
+    return hopeless && !(awaitsAccess && lacksAccess === true) ? "unknownEver" : "unknownYet";
   }
 
   #forgetOld(now: number): void {

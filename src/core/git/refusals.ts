@@ -14,12 +14,19 @@ export class Refusals {
   readonly #answered = new Map<string, true>();
   /** By repository and kind: since when a question was refused that was given up. Others of its kind are not waited for again. */
   readonly #lastingSinceMs = new Map<string, number>();
+  /** By repository and kind: a question was given up, and none of its kind has been answered since. */
+  readonly #givenUp = new Map<string, true>();
+
+  isGivenUp(inquiry: Pick<Inquiry, "repository" | "kind">): boolean {
+    return this.#givenUp.has(kindKeyOf(inquiry));
+  }
 
   /** Returns true for the first answer about the repository. */
   noteAnswer(inquiry: Inquiry): boolean {
     const isFirst = !this.#answered.has(repositoryKey(inquiry.repository));
     this.#answered.set(repositoryKey(inquiry.repository), true);
     this.#lastingSinceMs.delete(kindKeyOf(inquiry));
+    this.#givenUp.delete(kindKeyOf(inquiry));
     forgetOldest(this.#answered, limits.inquiriesMax);
     return isFirst;
   }
@@ -31,12 +38,14 @@ export class Refusals {
     open.refusedSinceMs ??= this.#lastingSinceMs.get(key) ?? now;
     const ageMs = now - open.refusedSinceMs;
     open.failures = 0;
-    open.isForbidden = isForbidden;
+    open.lacksAccess = isFinal ? undefined : true;
     open.hopeless = ageMs >= patienceMs;
     const pauseMaxMs = open.hopeless ? limits.askAgainMs : limits.askRetryMaxMs;
     open.notBeforeMs = now + (patienceMs === 0 ? pauseMaxMs : Math.min(Math.max(Math.ceil(ageMs / 2), pauseMinMs), pauseMaxMs));
     if (open.hopeless && patienceMs > 0) this.#lastingSinceMs.set(key, open.refusedSinceMs);
+    if (open.hopeless) this.#givenUp.set(key, true);
     forgetOldest(this.#lastingSinceMs, limits.inquiriesMax);
+    forgetOldest(this.#givenUp, limits.inquiriesMax);
   }
 
   /** It is normal that an account cannot see some repositories. A repository that it has seen is expected to come back. */
@@ -47,6 +56,6 @@ export class Refusals {
   }
 }
 
-function kindKeyOf({ repository, kind }: Inquiry): string {
+function kindKeyOf({ repository, kind }: Pick<Inquiry, "repository" | "kind">): string {
   return `${repositoryKey(repository)} ${kind}`;
 }

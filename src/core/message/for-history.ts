@@ -36,6 +36,8 @@ export interface ForHistory extends HistoryLandings {
   readonly readyMs?: number | undefined;
   /** Set if the git host could not name the pull requests. */
   readonly mayLackPullRequests?: true | undefined;
+  /** Set if the ledger has begun late, at this commit. Only the rollouts after it have all their pull requests. */
+  readonly listedAfter?: string | undefined;
   /** Absent until Fleet's objects show all of the commit. */
   readonly versions?: readonly Version[] | undefined;
   readonly gate?: GateTime | undefined;

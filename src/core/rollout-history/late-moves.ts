@@ -45,7 +45,7 @@ interface Late {
 }
 
 function withLandings(rollout: PastRollout, { message, homes, older }: Late): PastRollout {
-  const { title, author, mayLackPullRequests } = detailsOf(message);
+  const { title, author, mayLackPullRequests, listedAfter } = detailsOf(message);
   const landings = [...homes.keys()];
   const isBrought = (it: NamedPullRequest) =>
     homes.get(it) === rollout ? takenBy(it, message) === undefined : it.mergeCommit === rollout.commit;
@@ -57,12 +57,13 @@ function withLandings(rollout: PastRollout, { message, homes, older }: Late): Pa
   const last = brought.findLast((it) => it.mergeCommit === rollout.commit) ?? brought.at(-1);
   // A stream remembers only its last commits. The landings of the older ones get their word together, with a later commit.
   const isFollowed = rollout.deployedMs === undefined || [...homes.values()].includes(rollout);
+  const isListed = listedAfter === undefined || older.some((it) => it.commit === listedAfter);
   return {
     ...rollout,
     ...(rollout.commit === message.rollout.key.commit && title !== "" && { title, author }),
     ...(last && { lastChange: lastChangeOf(last) }),
     ...listsOf(joinMoves(movesIn(rollout), { brought: brought.map((it) => asBrought(it, message)), takenAway })),
-    mayLackPullRequests: isFollowed ? mayLackPullRequests : true,
+    mayLackPullRequests: isFollowed && isListed ? mayLackPullRequests : true,
     pullRequestsPending: undefined,
   };
 }

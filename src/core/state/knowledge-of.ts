@@ -18,11 +18,13 @@ export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, 
   const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule) };
   // Another namespace's GitRepo must not be able to silence a report here.
   const otherPaths = () => gitRepos.of(repositoryKeyOf(repo)).flatMap((it) => (it.namespace === namespace && it.paths) || []);
-  // A status or a webhook is of use without the pull requests. A comment would be lost without a word.
-  const awaitsPermission = rule !== null && traitsOf(rule.config.type).keepsRow;
+  // A status or a webhook is of use without the pull requests. A comment or a history would lack them for good.
+  const { keepsRow, keepsRollouts = false } = traitsOf(rule?.config.type ?? "");
+  const awaitsAccess = keepsRow || keepsRollouts;
   return {
     relation: (base, head) => git.relation({ repository, base, head }, now),
-    landings: (base, head) => git.landings({ ...wanted, base, head }, now, { awaitsPermission }),
+    landings: (base, head) => git.landings({ ...wanted, base, head }, now, { awaitsAccess }),
+    refusesLandings: () => git.refusesLandings(repository),
     pullRequest: (number) => git.pullRequest({ repository, number }, now),
     lateLanding: (head, { isRecent }) => git.lateLanding({ ...wanted, head }, { isRecent, now }),
     layout: paths && { paths, otherPaths },

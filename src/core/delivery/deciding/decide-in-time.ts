@@ -21,7 +21,8 @@ export function decideInTime(
   const whole = decide(deciding, knowledge, now);
   if (whole.kind !== "awaitDetails") return { decision: whole, lacksDetails: isBehind };
   const dueMs = Math.min(stream.awaitsDetailsSinceMs, now) + detailsAwaitedMs;
-  if (now < dueMs && knowledge.guessed === undefined) return { decision: { ...whole, wakeAtMs: dueMs }, lacksDetails: true };
+  const maySoonAnswer = knowledge.guessed === undefined && knowledge.refusesLandings?.() !== true;
+  if (now < dueMs && maySoonAnswer) return { decision: { ...whole, wakeAtMs: dueMs }, lacksDetails: true };
 
   // A comment needs only the number of its pull request, and is of no use without that.
   const { keepsRow } = traitsOf(rule.config.type);

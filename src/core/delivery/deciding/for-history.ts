@@ -6,7 +6,9 @@ import type { Message } from "../../message/message.ts";
 import { type PlacedCluster, placedClusters, placementTexts } from "../../message/placement.ts";
 import { concernedBy } from "../../message/pull-request-view.ts";
 import type { EventType } from "../../notification/rule.ts";
+import { emptyLedger } from "../../pull-requests/ledger.ts";
 import { cut } from "../../template/cut.ts";
+import { showsSuccess } from "../stream/journal.ts";
 import { hasGap, historyLandings } from "./change/history-landings.ts";
 import { bundlesText } from "./change/report-bundles.ts";
 import { versionsOf } from "./change/versions.ts";
@@ -24,8 +26,10 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
   const message = withPullRequests(draft, bare, knowledge);
   const landings = historyLandings(draft, bare, knowledge);
   if (message === null || landings === null) return null;
+  const listedAfter = lateBeginningOf(draft);
+  const isUnlisted = hasGap(draft) && listedAfter === undefined;
   // A chart has no pull requests that could be missing.
-  const isGuessed = (hasGap(draft) || draft.pullRequestsPending === true) && helmOpNameOf(rollout.gitRepo.name) === null;
+  const isGuessed = (isUnlisted || draft.pullRequestsPending === true) && helmOpNameOf(rollout.gitRepo.name) === null;
   const landingsCount = Math.max(concernedBy(message).length, landings.pushes?.length ?? 0);
   const { firstLine: title, author } = reportedText(knowledge.commitText?.(rollout.key.commit) ?? { firstLine: "", author: "" });
   const forHistory: ForHistory = {
@@ -36,12 +40,20 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
     error: wholeError(rollout.failure),
     readyMs: (rollout.phase === "ready" && journal.readyMs) || undefined,
     mayLackPullRequests: isGuessed || landingsCount >= limits.pullRequestsMax || undefined,
+    listedAfter,
     versions: versionsOf(draft),
     gate,
     clusters: clustersOf(draft),
     paths: rollout.gitRepo.paths?.slice(0, pathsMax).map((it) => cut(it, pathMax)),
   };
   return { ...message, forHistory };
+}
+
+/** The commit at which the ledger began, if that is its only gap, and the history has had that commit's success without it. */
+function lateBeginningOf(draft: Draft): string | undefined {
+  const [first, ...later] = draft.journal.turns;
+  const isOnlyGap = hasGap(draft) && draft.ledger.gapVersion === emptyLedger.version + 1;
+  return isOnlyGap && first !== undefined && later.length > 0 && showsSuccess(first) ? first.commit : undefined;
 }
 
 function clustersOf({ rollout, eachCluster }: Pick<Draft, "rollout" | "eachCluster">): readonly PlacedCluster[] | undefined {

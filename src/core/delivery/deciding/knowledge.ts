@@ -10,6 +10,8 @@ export interface Knowledge {
   readonly relation: RelationOf;
   /** The landings of base..head; with the base "", of head alone. */
   landings(base: string, head: string): Landings | Unknown;
+  /** True while the host refuses to list landings until a person gives access. No message waits for that. */
+  readonly refusesLandings?: () => boolean;
   pullRequest(number: number): PullRequest | Unknown;
   /** The pull request's landing that has this commit, if the host named it only after it had called the commit a push. */
   readonly lateLanding?: (commit: string, options: { readonly isRecent: boolean }) => Landing | null;

@@ -221,6 +221,7 @@ export const storedMessage = z.looseObject({
       error: text,
       readyMs: number.optional(),
       mayLackPullRequests: z.literal(true).optional(),
+      listedAfter: z.string().optional(),
       gate: storedGateTime.optional(),
       paths: texts.optional(),
       versions: z.array(storedVersion).optional(),
