@@ -103,6 +103,7 @@ describe("a Secret without the label", () => {
     { type: "cluster.x-k8s.io/secret" },
     { type: "helm.sh/release.v1" },
     { data: { ...data, value: encoded("apiVersion: v1\nkind: Config\n") } },
+    { type: "secret", data: { ...data, credential: encoded('{"users":[{"name":"host","user":{"token":"t"}}]}') } },
     { metadata: { ...metadata, ownerReferences: [owner] } },
   ])("is refused with %j, until it is labelled", async (part) => {
     write(cluster().objects, kinds.secret, { metadata, data, ...part });

@@ -1,4 +1,5 @@
 import { type RawObject, listOf, nameOf, objectOf } from "../core/fleet/raw-value.ts";
+import { holdsKubeconfig } from "./holds-kubeconfig.ts";
 
 /** Whoever may change a Secret offers it to Signalman by setting this label to "true". */
 export const secretLabel = "signalman.dev/secret";
@@ -25,10 +26,9 @@ export async function refusalOf(secret: RawObject, { requiresLabel, isKubeconfig
   return requiresLabel ? `lacks the label that offers it to Signalman. Run: ${offer}` : "";
 }
 
-/** Rancher makes the Secret before Fleet's Cluster names it, and it can outlive that Cluster. */
+/** Rancher makes the Secret before Fleet's Cluster names it, and it can outlive that Cluster. No Cluster names Harvester's. */
 function looksLikeKubeconfig({ metadata, data }: RawObject): boolean {
   const isOfCluster = ({ kind, apiVersion }: RawObject) => kind === "Cluster" && reservedType.test(nameOf(apiVersion));
   if (listOf(objectOf(metadata)["ownerReferences"]).some((it) => isOfCluster(objectOf(it)))) return true;
-  const { value } = objectOf(data);
-  return typeof value === "string" && /\bkind"?: ?"?Config\b/.test(Buffer.from(value, "base64").toString());
+  return Object.values(objectOf(data)).some((it) => typeof it === "string" && holdsKubeconfig(Buffer.from(it, "base64")));
 }
