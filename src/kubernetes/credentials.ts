@@ -16,6 +16,8 @@ export interface Authorization {
   readonly dispatcher: Dispatcher;
 }
 
+const usualRemedy = "Set KUBECONFIG to a file that kubectl can use, or run in a pod with a ServiceAccount.";
+
 type RequestContext = Parameters<KubeConfig["applySecurityAuthentication"]>[0];
 
 /**
@@ -37,7 +39,7 @@ export async function loadCredentials(paths: string, clock: Clock, contextName =
   if (cluster.name === "cluster" && cluster.server === "http://localhost:8080")
     throw noCredentials("there is neither a kubeconfig nor a ServiceAccount");
   allowLoopback(cluster);
-  return new Credentials(config, cluster.server, clock);
+  return new Credentials(config, cluster.server, { clock });
 }
 
 function useContext(config: KubeConfig, name: string): void {
@@ -58,17 +60,20 @@ export class Credentials {
   readonly namespace: string;
   readonly #config: KubeConfig;
   readonly #clock: Clock;
+  readonly #remedy: string;
   /** Plain HTTP, or HTTPS with the system's certificates: client-node makes no dispatcher for those. */
   readonly #plain = new Agent();
   #made: Dispatcher | null = null;
   #fingerprint = "";
   #current: { readonly authorization: Promise<Authorization>; readonly atMs: number } | null = null;
 
-  constructor(config: KubeConfig, server: string, clock: Clock) {
+  /** `remedy` ends the error if the credentials cannot be read. */
+  constructor(config: KubeConfig, server: string, { clock, remedy = usualRemedy }: { clock: Clock; remedy?: string }) {
     this.server = server.replace(/\/+$/, "");
     this.namespace = config.getContextObject(config.getCurrentContext())?.namespace ?? "default";
     this.#config = config;
     this.#clock = clock;
+    this.#remedy = remedy;
     this.#makeOneDispatcher();
   }
 
@@ -107,7 +112,7 @@ export class Credentials {
     try {
       await this.#config.applySecurityAuthentication(context as unknown as RequestContext);
     } catch (error) {
-      throw noCredentials(messageOf(error));
+      throw noCredentials(messageOf(error), this.#remedy);
     }
     if (made !== null) this.#replaceDispatcher(made);
     return { headers, dispatcher: this.#made ?? this.#plain };
@@ -141,7 +146,7 @@ export function allowLoopback(cluster: { readonly server: string; skipTLSVerify?
   if (protocol === "http:" && ["127.0.0.1", "localhost", "[::1]"].includes(hostname)) cluster.skipTLSVerify = true;
 }
 
-function noCredentials(found: string): KubernetesError {
-  const message = `Cannot authenticate to Kubernetes: ${found}. Set KUBECONFIG to a file that kubectl can use, or run in a pod with a ServiceAccount.`;
+function noCredentials(found: string, remedy = usualRemedy): KubernetesError {
+  const message = `Cannot authenticate to Kubernetes: ${found}. ${remedy}`.trim();
   return new KubernetesError({ status: 0, reason: "NoCredentials", message });
 }

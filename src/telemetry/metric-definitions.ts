@@ -92,6 +92,11 @@ export const metricDefinitions = {
     help: "Kubernetes events, by outcome: written or failed.",
     labels: ["outcome"],
   },
+  signalman_workload_read_failures_total: {
+    type: "counter",
+    help: "Failed reads of a downstream cluster, by reason: credentials (expired or unusable), forbidden, or other (such as offline).",
+    labels: ["reason"],
+  },
   // -- the process
   signalman_lease_held: { type: "gauge", help: "1 while this process holds the lease of its shard.", labels: ["shard"] },
   signalman_defects_total: {

@@ -47,7 +47,7 @@ export async function createMetrics(): Promise<Metrics> {
     set(name, labels, value);
   };
   const count: Metrics["count"] = (name, labels, by = 1) => (made.get(name) as Counter).inc(labels, by);
-  startMessages(count);
+  startAlertedSeries(count);
   set("signalman_build_info", { version }, 1);
   return {
     count,
@@ -71,7 +71,7 @@ export async function createMetrics(): Promise<Metrics> {
 }
 
 /** Initialises the series used in alerts to 0, because Prometheus' `increase()` misses a series that starts at 1. */
-function startMessages(count: Metrics["count"]): void {
+function startAlertedSeries(count: Metrics["count"]): void {
   const destinations = [
     ["webhook", eventTypes],
     ["history", historyEvents],
@@ -83,4 +83,5 @@ function startMessages(count: Metrics["count"]): void {
     }
   }
   count("signalman_messages_withheld_total", { reason: "fellOff" }, 0);
+  for (const reason of ["credentials", "forbidden"]) count("signalman_workload_read_failures_total", { reason }, 0);
 }

@@ -15,6 +15,9 @@ const standby = {
   abandoned: "0x60",
   fellOff: "0x60",
   defects: "0x60",
+  expired: "0x60",
+  forbidden: "0x60",
+  offline: "_x60",
 };
 const holder: Says = { ...standby, leaseHeld: "1x60", streams: "9x60", failing: "0x60", heard: "0+60x60" };
 
@@ -38,6 +41,9 @@ function replica(pod: string, says: Says, shard = ""): readonly Series[] {
     series("signalman_messages_total", message, says.abandoned),
     series("signalman_messages_withheld_total", { reason: "fellOff" }, says.fellOff),
     series("signalman_defects_total", {}, says.defects),
+    series("signalman_workload_read_failures_total", { reason: "credentials" }, says.expired),
+    series("signalman_workload_read_failures_total", { reason: "forbidden" }, says.forbidden),
+    series("signalman_workload_read_failures_total", { reason: "other" }, says.offline),
   ];
 }
 
@@ -73,6 +79,7 @@ test.each<[string, readonly Series[]]>([
   ["a process restarts long after a problem ended", replica("a", { ...holder, abandoned: "3x30 0x30", defects: "3x30 0x30" })],
   ["a receiver is down for 10 min", replica("a", { ...holder, failing: "0x9 3x9 0x40" })],
   ["the API server refuses a few writes", replica("a", { ...holder, failedWrites: "_x30 1 3 4x30" })],
+  ["a downstream cluster is offline", replica("a", { ...holder, offline: "1+1x60" })],
 ])("no alert fires: %s", async (_, series) => {
   expect(await promtool({ series, at: "1h", fired: [] })).toBe("");
 });
@@ -107,6 +114,12 @@ const troubles: readonly (readonly [string, readonly Series[], string])[] = [
     "a queue is full for the first time",
     replica("a", { ...holder, fellOff: "0x20 1x40" }),
     '{alertname="SignalmanMessagesLost"}',
+  ],
+  ["a token for Pods expires", replica("a", { ...holder, expired: "0x20 1x40" }), '{alertname="SignalmanWorkloadAccessLost"}'],
+  [
+    "a role for Pods is removed",
+    replica("a", { ...holder, forbidden: "0x20 1x40" }),
+    '{alertname="SignalmanWorkloadAccessLost"}',
   ],
   ["a GitRepo cannot be judged", replica("a", { ...holder, defects: "0x20 1x40" }), '{alertname="SignalmanDefect"}'],
   // It is tried again every 5 min.

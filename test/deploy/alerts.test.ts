@@ -3,6 +3,7 @@ import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import type { Note } from "../../src/core/delivery/stream/effect.ts";
 import type { Engine } from "../../src/engine/engine.ts";
 import { createNotes } from "../../src/engine/notes.ts";
+import type { ReadFailure } from "../../src/kubernetes/workloads/read-failure.ts";
 import { createLog } from "../../src/telemetry/log.ts";
 import { createMetrics } from "../../src/telemetry/metrics.ts";
 import { sampleRule } from "../samples/rollout.ts";
@@ -28,6 +29,8 @@ async function troubledLines(): Promise<readonly string[]> {
   for (const [state, count] of Object.entries(streams)) metrics.set("signalman_streams", { state }, count);
   metrics.set("signalman_lease_held", { shard: "two" }, 1);
   metrics.set("signalman_watch_last_heard_timestamp_seconds", { resource: "jobs" }, 1);
+  for (const reason of ["credentials", "forbidden"] satisfies ReadFailure[])
+    metrics.count("signalman_workload_read_failures_total", { reason });
   const { body } = await metrics.scrape();
   return body.split("\n").filter((line) => !line.endsWith(" 0"));
 }

@@ -57,6 +57,16 @@ groups:
         annotations:
           summary: Messages were dropped, because their receiver did not accept them for 72 h or their queue was full.
           description: A Warning event of the Notification names the destination. Fix its receiver. If only the newest state matters, set `order` to `latest`.
+      # Clusters are read only during rollouts, so the failures do not last long enough for a `for`.
+      - alert: SignalmanWorkloadAccessLost
+        expr: |
+          increase(signalman_workload_read_failures_total{reason="credentials"}[1h]) > 0
+          or increase(signalman_workload_read_failures_total{reason="forbidden"}[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: The access to a downstream cluster is lost, so reports lack the causes from Pods and the images.
+          description: The Pod's log names the cluster. Renew its token, or give its user the role `signalman-workload-reader` again. The alert ends an hour after the last failed read, also if nothing was fixed.
       # A GitRepo that cannot be judged is tried again every 5 min.
       - alert: SignalmanDefect
         expr: increase(signalman_defects_total[15m]) > 0

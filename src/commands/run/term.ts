@@ -86,8 +86,12 @@ export class Term {
     const installation = new Installation(instance.cluster);
     this.#store = new KubernetesDeliveryStore({ client, shard: instance.shard, installation, nonce: randomUUID });
     this.#histories = new KubernetesHistoryStore({ client, shard: instance.shard, lease: options.lease });
-    const onProblem = (problem: object) => options.log.warn(problem, "the workloads of a cluster cannot be read");
-    this.#workloads = connectWorkloads(settings, { management: client, clock, onProblem });
+    this.#workloads = connectWorkloads(settings, {
+      management: client,
+      clock,
+      onProblem: (problem) => options.log.warn(problem, "the workloads of a cluster cannot be read"),
+      onFailure: (reason) => options.metrics.count("signalman_workload_read_failures_total", { reason }),
+    });
     this.#state = newCoreState({
       workloadAccess: this.#workloads?.access,
       shard: instance.shard,

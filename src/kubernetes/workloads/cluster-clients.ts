@@ -9,6 +9,7 @@ import { KubernetesClient } from "../client.ts";
 import { Credentials, allowLoopback } from "../credentials.ts";
 import { loadKubeConfig } from "../load-kube-config.ts";
 import { readKubeconfig } from "../read-kubeconfig.ts";
+import { AccessFileError } from "./read-failure.ts";
 
 export type AccessSettings = Pick<Settings, "workloadWorkspaces" | "rancherUrl" | "rancherTokenFile" | "workloadKubeconfig">;
 
@@ -48,7 +49,9 @@ export class ClusterClients {
     const config = new Config();
     config.loadFromClusterAndUser(server, user);
     allowLoopback(server);
-    const client = new KubernetesClient({ credentials: new Credentials(config, server.server, this.#clock), clock: this.#clock });
+    // The usual remedy is for the management cluster. `problemOf` adds the right one after it has cut the error.
+    const credentials = new Credentials(config, server.server, { clock: this.#clock, remedy: "" });
+    const client = new KubernetesClient({ credentials, clock: this.#clock });
     clients.set(name, client);
     return client;
   }
@@ -68,7 +71,7 @@ export class ClusterClients {
   async #current(): Promise<Loaded> {
     const path = this.#settings.workloadKubeconfig || this.#settings.rancherTokenFile;
     const { ino, mtimeMs, size } = await stat(path).catch(() => {
-      throw new Error(`${path} does not exist. Create it, or the Secret that has it as a key`);
+      throw new AccessFileError(`${path} does not exist. Create it, or the Secret that has it as a key`);
     });
     const version = `${ino} ${mtimeMs} ${size}`;
     if (this.#file?.version !== version) {
@@ -81,12 +84,13 @@ export class ClusterClients {
   async #load(path: string): Promise<Loaded> {
     if (this.#settings.workloadKubeconfig === "") {
       const token = (await readFile(path, "utf8")).trim().replace(/^Bearer\s+/i, "");
-      if (!/^[!-~]+$/.test(token)) throw new Error(`${path} holds no token. Put only Rancher's bearer token there, in one line`);
+      if (!/^[!-~]+$/.test(token))
+        throw new AccessFileError(`${path} holds no token. Put only Rancher's bearer token there, in one line`);
       return { token, kubeconfig: undefined, clients: new Map() };
     }
     // The parser's own error would quote the lines around the mistake, and those may have a token.
     const kubeconfig = await readKubeconfig(path).catch(() => {
-      throw new Error(`${path} is no valid kubeconfig. Check it with "kubectl config get-contexts"`);
+      throw new AccessFileError(`${path} is no valid kubeconfig. Check it with "kubectl config get-contexts"`);
     });
     this.#contextNames = new Set(kubeconfig.getContexts().map((it) => it.name));
     return { token: "", kubeconfig, clients: new Map() };
@@ -100,6 +104,6 @@ function contextOf(cluster: ClusterRecord, kubeconfig: KubeConfig) {
   if (context === undefined) throw new Error(`the kubeconfig has no context for it. Add one with the name ${names.join(" or ")}`);
   const [server, user] = [kubeconfig.getCluster(context.cluster), kubeconfig.getUser(context.user)];
   if (server === null || user === null)
-    throw new Error(`the context ${context.name} names a cluster or a user that the kubeconfig lacks. Add it`);
+    throw new AccessFileError(`the context ${context.name} names a cluster or a user that the kubeconfig lacks. Add it`);
   return { name: context.name, server, user };
 }

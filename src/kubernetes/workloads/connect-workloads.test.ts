@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { startHttpFace } from "../../../simulator/faces/http-face.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { WorkloadRead } from "../../core/workloads/workload-reads.ts";
+import { KubernetesError } from "../kubernetes-error.ts";
 import type { KubernetesObject } from "../kubernetes-object.ts";
 import { connectWorkloads } from "./connect-workloads.ts";
 
@@ -35,4 +36,59 @@ test("a cluster that hangs is given up, left alone, logged once, and then asked 
   clock.moveTo(15_000);
   expect(await read()).toEqual({ images: [] });
   expect([tokens, logged.length]).toEqual([["Bearer first", "Bearer second"], 1]);
+});
+
+/** Reads the cluster oslo with a kubeconfig. Each read gets the next of `statuses` as its answer. */
+async function withKubeconfig({ statuses = [] as number[], user = { token: "t" } as object, context = "oslo", text = "" }) {
+  const server = await startHttpFace(async (_, response) => void response.writeHead(statuses.shift() ?? 200).end("{}"));
+  const folder = await mkdtemp(join(tmpdir(), "signalman-kubeconfig-"));
+  const [workloadKubeconfig, clock] = [join(folder, "kubeconfig"), new VirtualClock(0)];
+  const kubeconfig = {
+    clusters: [{ name: "c", cluster: { server: server.url } }],
+    users: [{ name: "u", user }],
+    contexts: [{ name: context, context: { cluster: "c", user: "u" } }],
+  };
+  await writeFile(workloadKubeconfig, text || JSON.stringify(kubeconfig));
+  const resources = [{ apiVersion: "apps/v1", kind: "Deployment", namespace: "shop", name: "web" }];
+  const object = { spec: { deploymentID: "id" }, status: { appliedDeploymentID: "id", resources } };
+  const management = { get: async () => object as unknown as KubernetesObject };
+  const [logged, counted]: [unknown[], string[]] = [[], []];
+  const workloads = connectWorkloads(
+    { workloadWorkspaces: ["fleet-default"], rancherUrl: "", rancherTokenFile: "", workloadKubeconfig },
+    { management, clock, onProblem: (it) => logged.push(it), onFailure: (it) => counted.push(it) },
+  )!;
+  onTestFinished(async () => void (await Promise.all([workloads.close(), server.close(), rm(folder, { recursive: true })])));
+  const cluster = { namespace: "fleet-default", name: "oslo", displayName: "oslo" };
+  const asked = { purpose: "images", cluster, deployment: { deploymentId: "id" } } as WorkloadRead;
+  const read = async () => {
+    clock.moveTo(clock.now() + 60_000);
+    return (await workloads.reader.read(asked, new AbortController().signal)).problem;
+  };
+  return { read, logged, counted, management };
+}
+
+test("each failed read is counted, and a token that expires during an outage is still logged", async () => {
+  const { read, logged, counted } = await withKubeconfig({ statuses: [503, 401, 401, 403] });
+  for (let count = 0; count < 4; count += 1) await read();
+  expect(await read()).toBeUndefined();
+  expect([counted, logged.length]).toEqual([["other", "credentials", "credentials", "forbidden"], 3]);
+});
+
+test.each([
+  [{ user: { exec: { command: "no-such-login" } } }, "credentials", /no-such-login.* no login plugins.* Put a token/],
+  [{ user: { tokenFile: "no-such-file" } }, "credentials", /no files of yours.* Put a token/],
+  [{ text: "users: [" }, "credentials", /is no valid kubeconfig/],
+  [{ context: "bergen" }, "other", /has no context for it/],
+])("a kubeconfig with %j counts as %s, and gets its own advice", async (parts, failure, advice) => {
+  const { read, counted } = await withKubeconfig(parts);
+  const problem = await read();
+  expect(problem).toMatch(advice);
+  expect(problem).not.toContain("KUBECONFIG");
+  expect(counted).toEqual([failure]);
+});
+
+test("a refusal by the management cluster is no lost access to a downstream cluster", async () => {
+  const { read, counted, management } = await withKubeconfig({});
+  management.get = () => Promise.reject(new KubernetesError({ status: 403, reason: "Forbidden", message: "forbidden" }));
+  expect([await read(), counted]).toEqual(["its BundleDeployment cannot be read: forbidden.", ["other"]]);
 });

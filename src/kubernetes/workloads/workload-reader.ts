@@ -12,6 +12,7 @@ import { KubernetesError, messageOf, nullIfNotFound } from "../kubernetes-error.
 import { resourcePath } from "../resource-path.ts";
 import { resources } from "../resources.ts";
 import { type ClusterClient, type Reading, getWorkload, newPods } from "./new-pods.ts";
+import { type ReadFailure, readFailureOf } from "./read-failure.ts";
 
 /** A cluster that hangs must leave time to try another within the settle time. */
 const requestMs = 5_000;
@@ -25,15 +26,17 @@ export interface WorkloadReaderOptions {
   /** Rejects with the reason if the operator's credentials do not cover the cluster. */
   readonly clientOf: (read: WorkloadRead) => Promise<ClusterClient>;
   readonly clock: Clock;
-  /** Called when a cluster stops being readable. */
+  /** Called when a cluster stops being readable, and when the kind of its failure changes. */
   readonly onProblem?: ((problem: { cluster: string; problem: string }) => void) | undefined;
+  /** Called for each read that was tried and failed. */
+  readonly onFailure?: ((failure: ReadFailure) => void) | undefined;
 }
 
 /** Reads a bundle's workloads on one cluster. No object leaves this folder: only a cause or the images do. */
 export class WorkloadReader {
   readonly #options: WorkloadReaderOptions;
   /** By the cluster's namespace and name. */
-  readonly #problems = new Map<string, { readonly problem: string; readonly untilMs: number }>();
+  readonly #problems = new Map<string, { readonly problem: string; readonly failure: ReadFailure; readonly untilMs: number }>();
 
   constructor(options: WorkloadReaderOptions) {
     this.#options = options;
@@ -41,7 +44,7 @@ export class WorkloadReader {
 
   /** Never rejects. */
   async read(read: WorkloadRead, signal: AbortSignal): Promise<WorkloadAnswer> {
-    const { clock, onProblem } = this.#options;
+    const { clock, onProblem, onFailure } = this.#options;
     const cluster = clusterKeyOf(read.deployment);
     const { problem: known = "", untilMs = 0 } = this.#problems.get(cluster) ?? {};
     if (clock.now() < untilMs) return { problem: known };
@@ -50,11 +53,13 @@ export class WorkloadReader {
       this.#problems.delete(cluster);
       return answer;
     } catch (error) {
-      const problem = problemOf(error);
-      if (!this.#problems.has(cluster) && !signal.aborted) onProblem?.({ cluster, problem });
+      const [problem, failure] = [problemOf(error), readFailureOf(error)];
+      if (signal.aborted) return { problem };
+      onFailure?.(failure);
+      if (this.#problems.get(cluster)?.failure !== failure) onProblem?.({ cluster, problem });
       // A 403 or a 404 may be about one namespace only.
       const isOfCluster = error instanceof KubernetesError && error.status !== 403 && error.status !== 404;
-      this.#problems.set(cluster, { problem, untilMs: isOfCluster ? clock.now() + unreachableMs : 0 });
+      this.#problems.set(cluster, { problem, failure, untilMs: isOfCluster ? clock.now() + unreachableMs : 0 });
       return { problem };
     }
   }
@@ -65,7 +70,11 @@ export class WorkloadReader {
     // The records do not keep a BundleDeployment's resources, because those would be most of their memory.
     const object = await this.#options.management
       .get(resourcePath(resources.bundleDeployments, deployment), options)
-      .catch(nullIfNotFound);
+      .catch(nullIfNotFound)
+      .catch((error: unknown) => {
+        // A refusal here says nothing of the access to the downstream cluster.
+        throw new Error(`its BundleDeployment cannot be read: ${messageOf(error)}`);
+      });
     if (["spec.deploymentID", "status.appliedDeploymentID"].some((it) => fieldOf(object, it) !== deployment.deploymentId))
       return {};
     const listed = fieldOf(object, purpose === "cause" ? "status.nonReadyStatus" : "status.resources");
@@ -96,9 +105,13 @@ const remedies: Readonly<Record<number, string>> = {
   404: "Check that the credentials lead to this cluster.",
 };
 
+const credentialsRemedy =
+  "Signalman's image has no login plugins and no files of yours. Put a token for this cluster into the kubeconfig, as docs/guide/workloads.md shows.";
+
 function problemOf(error: unknown): string {
   const text = textOf(safeText(messageOf(error), false), limits.summaryMax)
     .replaceAll(/\s+/g, " ")
     .replace(/\.?$/, ".");
-  return [text, error instanceof KubernetesError && remedies[error.status]].filter(Boolean).join(" ");
+  if (!(error instanceof KubernetesError)) return text;
+  return [text, error.reason === "NoCredentials" ? credentialsRemedy : remedies[error.status]].filter(Boolean).join(" ");
 }
