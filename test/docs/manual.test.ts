@@ -42,7 +42,7 @@ test.each([
   ["subcommand", /\bverbs?\b/gi],
   ["offline", /\baway\b/gi],
   ["fix", /\bmend(?:s|ed)?\b/gi],
-  ["private CA", /\bauthorit(?:y|ies)\b/gi],
+  ["private CA", /(?<!--certificate-)\bauthorit(?:y|ies)\b/gi],
   ["soak time", /gate's\s+time|healthy\s+time/gi],
 ])("the guide and the help say %s, which is what operators search for", (word, other) => {
   expect(forUsers).toContain(word);

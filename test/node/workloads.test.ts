@@ -47,7 +47,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await shell(`kubectl delete namespace ${namespaces} --ignore-not-found
-    kubectl delete clusterrolebinding,serviceaccount signalman-workload-reader --namespace=kube-system --ignore-not-found`);
+    kubectl delete clusterrolebinding,secret,serviceaccount signalman-workload-reader --namespace=kube-system --ignore-not-found`);
   await Promise.all([stage.stop(), ...faces.map((it) => it.close()), rm(folder, { recursive: true })]);
 });
 
@@ -68,14 +68,10 @@ async function deploy(name: string, manifest: string, outcome: BundleOutcome): P
 
 test("the page sets up a kubeconfig, whose role reads workloads and Pods and nothing else", async () => {
   await page.runs("deploy/workload-reader.yaml");
-  token = (await page.runs("kubectl create token")).trim();
-  const kubeconfig = {
-    clusters: [{ name: "berlin", cluster: node }],
-    users: [{ name: "reader", user: { token } }],
-    contexts: [{ name: "berlin", context: { cluster: "berlin", user: "reader" } }],
-  };
-  await writeFile(join(folder, "kubeconfig"), JSON.stringify(kubeconfig));
-  await page.runs("kubeconfigSecretName", { FILE: join(folder, "kubeconfig") });
+  const file = join(folder, "kubeconfig");
+  await page.runs("service-account-token", { FILE: file, NAME: "berlin", SERVER: node.server });
+  token = parse(await readFile(file, "utf8")).users[0].user.token;
+  await page.runs("kubeconfigSecretName", { FILE: file });
   for (const action of [
     "get secrets",
     "get configmaps",
