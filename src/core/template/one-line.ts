@@ -1,19 +1,30 @@
+const joiner = String.raw`[\u200C\u200D]`;
+/** What a joiner can shape: a letter or a mark outside ASCII, or a part of an emoji. */
+const shaped = String.raw`[[\p{L}\p{M}\p{Extended_Pictographic}\p{Emoji_Modifier}]--\p{ASCII}]`;
+/** The flags of England, Scotland and Wales are spelled with invisible tags. The group keeps those. */
+const invisible = new RegExp(String.raw`(\p{RGI_Emoji_Tag_Sequence})|[[\p{Cc}\p{Cf}\p{Cs}]--${joiner}--[\n\t]]`, "gv");
+/** Persian, the scripts of India and emoji need joiners. Anywhere else a joiner only hides something. */
+const idleJoiner = new RegExp(String.raw`${joiner}(?<!${shaped}.)(?!(?<=\S.)${shaped})`, "gv");
+
 /**
  * Turns untrusted text into one printable line. Each run of white space becomes one space. Control characters, lone surrogates
- * and invisible format characters (Unicode category Cf, which can hide or reverse text) are removed. Reads at most `max` UTF-16
- * units, so that 1 MB of text costs no more than a page.
+ * and invisible format characters (Unicode category Cf, which can hide or reverse text) are removed, except those that a word or
+ * an emoji needs. Reads at most `max` UTF-16 units, so that 1 MB of text costs no more than a page.
  */
 export function oneLine(text: string, max = 8_192): string {
-  return text
-    .slice(0, max)
-    .replaceAll(/[\s\u0085]+/gu, " ")
-    .replaceAll(/[\p{Cc}\p{Cf}\p{Cs}]/gu, "")
-    .trim();
+  return visible(text.slice(0, max).replaceAll(/[\s\u0085]+/gu, " ")).trim();
+}
+
+/** As `oneLine`, but nothing invisible stays, because two names that look the same must be the same. */
+export function oneLineName(text: string): string {
+  return oneLine(text).replaceAll(/\p{Cf}/gu, "");
 }
 
 /** As `oneLine`, but keeps line ends (as "\n") and tabs: for fenced blocks. */
 export function printable(text: string): string {
-  return text
-    .replaceAll(/\r\n?|[\u0085\u2028\u2029]/gu, "\n")
-    .replaceAll(/[\p{Cc}\p{Cf}\p{Cs}]/gu, (character) => (character === "\n" || character === "\t" ? character : ""));
+  return visible(text.replaceAll(/\r\n?|[\u0085\u2028\u2029]/gu, "\n"));
+}
+
+function visible(text: string): string {
+  return text.replaceAll(invisible, "$1").replaceAll(idleJoiner, "");
 }

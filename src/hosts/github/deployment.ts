@@ -9,7 +9,7 @@ import { renderField } from "../../core/template/render-field.ts";
 import { plainContext } from "../../core/destination/kind.ts";
 import type { DeploymentConfig } from "../../core/destination/kinds/deployment.ts";
 import { cut } from "../../core/template/cut.ts";
-import { oneLine } from "../../core/template/one-line.ts";
+import { oneLineName } from "../../core/template/one-line.ts";
 import type { Worth } from "../../ports/git-host.ts";
 import { pagedList, wholeList } from "./whole-list.ts";
 import {
@@ -100,7 +100,7 @@ function environmentOf({ message, stream, config, instance }: Attempt<Deployment
   const field = { source: config.environment, contentType: "text/plain", context } as const;
   const text = rendered("deployment.environment", () => renderField(config, field));
   if (typeof text !== "string") return text;
-  const name = oneLine(text).trim();
+  const name = oneLineName(text).trim();
   return name === "" ? templateFailed("deployment.environment", "produces an empty name") : cut(name, limits.environmentMax);
 }
 
