@@ -2,6 +2,7 @@
 # a failure is also a message of its own.
 # The Secret "discord" has the webhook URL under the key "url". It must end with ?wait=true, or Discord does not answer with
 # the message's id. Discord requires a User-Agent of this form; use your own URL and version.
+# A title stands outside its link, because Discord escapes nothing in a link's label and shows the backslashes.
 # allowed_mentions disables all mentions but those of the authors.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
@@ -24,7 +25,7 @@ spec:
         format: template
         body: |
           {
-            "content": "**{{discord brief.headline}}**{{#if brief.cause}}\n{{discord brief.cause}}{{/if}}{{#if brief.names}}\n{{discord brief.names}}{{/if}}{{#each brief.links}}\n[{{discord title}}](<{{url}}>) {{discord byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
+            "content": "**{{discord brief.headline}}**{{#if brief.cause}}\n{{discord brief.cause}}{{/if}}{{#if brief.names}}\n{{discord brief.names}}{{/if}}{{#each brief.links}}\n{{discord title}}{{#if byline}} {{discord byline}}{{/if}} · [open](<{{url}}>){{/each}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
             "allowed_mentions": { "parse": []{{#if mentions}}, "users": [{{#each mentions}}{{json id}}{{#unless @last}}, {{/unless}}{{/each}}]{{/if}} }
           }
         remember:

@@ -1,6 +1,7 @@
 # Discord: a channel webhook. Discord requires a User-Agent of this form; use your own URL and version.
 # The Secret "discord" has the webhook URL under the key "url". Append ?wait=true to that URL: without it Discord answers
 # before it has saved the message, and reports no error if it loses it.
+# A title stands outside its link, because Discord escapes nothing in a link's label and shows the backslashes.
 # allowed_mentions disables all mentions but those of the authors.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
@@ -23,6 +24,6 @@ spec:
         format: template
         body: |
           {
-            "content": "**{{discord brief.headline}}**{{#if brief.cause}}\n{{discord brief.cause}}{{/if}}{{#if brief.names}}\n{{discord brief.names}}{{/if}}{{#each brief.links}}\n[{{discord title}}](<{{url}}>) {{discord byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
+            "content": "**{{discord brief.headline}}**{{#if brief.cause}}\n{{discord brief.cause}}{{/if}}{{#if brief.names}}\n{{discord brief.names}}{{/if}}{{#each brief.links}}\n{{discord title}}{{#if byline}} {{discord byline}}{{/if}} · [open](<{{url}}>){{/each}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
             "allowed_mentions": { "parse": []{{#if mentions}}, "users": [{{#each mentions}}{{json id}}{{#unless @last}}, {{/unless}}{{/each}}]{{/if}} }
           }

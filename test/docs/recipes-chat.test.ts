@@ -71,12 +71,35 @@ test.each(["discord", "discord-one-message"])("%s shows an error as Fleet wrote 
 test.each([
   ["slack", "text", "&lt;!channel&gt; @\u200Ball ](x) *a* &amp; b by ada"],
   ["mattermost", "text", "\n[&lt;!channel&gt; @\u200Ball \\](x) \\*a\\* &amp; b](https://git.example.com/a%29%20@all) by ada"],
-  ["discord", "content", "\n[\\<!channel\\> @\u200Ball \\](x) \\*a\\* & b](<https://git.example.com/a%29%20@all>) by ada"],
+  ["discord", "content", "\n\\<!channel\\> @\u200Ball \\](x) \\*a\\* & b by ada · [open](<https://git.example.com/a%29%20@all>)"],
+  [
+    "discord-one-message",
+    "content",
+    "\n\\<!channel\\> @\u200Ball \\](x) \\*a\\* & b by ada · [open](<https://git.example.com/a%29%20@all>)",
+  ],
 ])("in %s, a title stays text", (name, field, shown) => {
   const sample = sampleMessage("GitRepoReady");
   const typed = { title: "<!channel> @all ](x) *a* &\nb", url: "https://git.example.com/a) @all" };
   const [post = ""] = posts(name, { ...sample, pullRequests: sample.pullRequests.map((it) => ({ ...it, ...typed })) });
   expect((JSON.parse(post) as Record<string, string>)[field]).toContain(shown);
+});
+
+test.each([
+  "discord",
+  "discord-one-message",
+  "issue",
+  "mattermost",
+  "mattermost-one-message",
+  "slack",
+  "slack-api",
+  "slack-one-message",
+  "teams",
+])("in %s, a title keeps its joiners, and loses the signs that reverse text", (name) => {
+  const title = "👩\u200D🚀 نسخه\u200Cها";
+  const pullRequests = failed().pullRequests.map((it) => ({ ...it, title: `\u202E${title}\u2066` }));
+  const sent = posts(name, { ...failed(), pullRequests }).join();
+  expect(sent).toContain(title);
+  expect(sent).not.toMatch(/[\u202E\u2066]/);
 });
 
 test.each([301, 307])("after %i from an issue that was transferred, the next failure opens another", async (status) => {
