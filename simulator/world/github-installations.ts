@@ -148,7 +148,7 @@ export class GitHubInstallations {
     }
     const id = this.#nextId();
     const token: InstallationToken = {
-      token: `ghs_${hash("sha256", `${this.app.id}/${installationId}/${id}`, "base64url").slice(0, 36)}`,
+      token: tokenText(this.app.id, { installationId, id }),
       installationId,
       expiresMs: this.#now() + installationTokenMs,
       repositoryIds: narrower.repositoryIds === undefined ? installation.repositoryIds : new Set(narrower.repositoryIds),
@@ -167,7 +167,7 @@ export class GitHubInstallations {
   authenticate(authorization: string | undefined): Principal {
     if (authorization === undefined || authorization === "") return { kind: "anonymous" };
     const credential = authorization.replace(/^(bearer|token) /i, "");
-    if (credential.split(".").length === 3) return this.#authenticateApp(credential);
+    if (!credential.startsWith("ghs_") && credential.split(".").length === 3) return this.#authenticateApp(credential);
     const account = this.#userTokens.get(credential);
     if (account !== undefined) return { kind: "user", account };
     const token = this.#tokens.get(credential);
@@ -216,6 +216,14 @@ export class GitHubInstallations {
     if (!valid || issuer(payload) !== String(this.app.id)) throw new GitHubError(401, "A JSON web token could not be decoded");
     return { kind: "app" };
   }
+}
+
+/** GitHub's form is ghs_APPID_JWT. Clients must not read the JWT, so its claims are made up. */
+function tokenText(appId: number, claims: object): string {
+  const signed = [{ alg: "ES256", typ: "JWT" }, claims]
+    .map((it) => Buffer.from(JSON.stringify(it)).toString("base64url"))
+    .join(".");
+  return `ghs_${appId}_${signed}.${hash("sha512", signed, "base64url")}`;
 }
 
 function includes(repositoryIds: ReadonlySet<number> | null, repository: GitHubRepository): boolean {

@@ -180,3 +180,11 @@ describe("repositories", () => {
     );
   });
 });
+
+test("an installation's token has the form ghs_APPID_JWT, and is not taken for the App's JWT", () => {
+  const { installations } = world;
+  const { token } = installations.createToken(installations.install(shop.owner).id);
+  expect(token).toMatch(new RegExp(String.raw`^ghs_${installations.app.id}_eyJ[\w-]+\.[\w-]+\.[\w-]+$`));
+  expect(installations.authenticate(`bearer ${token}`).kind).toBe("installation");
+  expect(refusal(() => installations.authenticate(`bearer ${token}x`)).message).toBe("Bad credentials");
+});

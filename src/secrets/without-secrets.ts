@@ -10,7 +10,7 @@ export function withoutSecrets(text: string): string {
       .replace(/\b(https?:\/\/[^\s/?#"'<>]+)[/?#][^\s"'<>]*[^\s"'<>.,:;)]/gi, "$1/…")
       .replace(/\b(Bearer|Basic|token)\s+[\w.~+/=-]{8,}/gi, "$1 ***")
       .replace(
-        /\b(?:gh[pousr]_\w{20,}|github_pat_\w{20,}|xox[a-z]-[\w-]{10,}|whsec_[\w+/=]{16,}|eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*)/g,
+        /\b(?:ghs_[\w.-]{19,}[\w-]|gh[pour]_\w{20,}|github_pat_\w{20,}|xox[a-z]-[\w-]{10,}|whsec_[\w+/=]{16,}|eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*)/g,
         "***",
       )
       .replace(/-----BEGIN [A-Z ]+-----[\s\S]*?(?:-----END [A-Z ]+-----|$)/g, "***")

@@ -14,7 +14,8 @@ const webhookPath =
 /** The tokens whose issuers give them a prefix, so that they can be found. */
 const prefixedToken = new RegExp(
   String.raw`\b(?:${[
-    String.raw`gh[pousr]_\w{20,}|github_pat_\w{20,}|gl(?:pat|dt|rt|cbt|ptt|oas)-[\w.-]{16,}`,
+    // An installation's token is ghs_APPID_JWT, so it has dots and hyphens.
+    String.raw`ghs_[\w.-]{19,}[\w-]|gh[pour]_\w{20,}|github_pat_\w{20,}|gl(?:pat|dt|rt|cbt|ptt|oas)-[\w.-]{16,}`,
     String.raw`xox[a-z]-[\w-]{10,}|xapp-[\w-]{10,}|whsec_[\w+/=]{16,}|(?:AKIA|ASIA)[A-Z0-9]{16}|AIza[\w-]{30,}|ya29\.[\w.-]{20,}`,
     String.raw`[sr]k_(?:live|test)_\w{16,}|npm_\w{30,}|dckr_pat_[\w-]{20,}|hv[sb]\.[\w-]{20,}`,
     String.raw`(?<!-)eyJ[\w-]{8,}(?:\.[\w-]*){0,4}=*`,
