@@ -138,7 +138,8 @@ function wrongRows(world: ObservedWorld): string[] {
       const { name, repository } = gitRepo;
       const [state] = statesOf(comments.get(`${repository.name} ${number}`) ?? "", name);
       if (state === undefined) return [];
-      const says = isDeployedRow(state) ? "deployed" : state.includes("Rolled back to ") ? "rolledBack" : "other";
+      const isWhole = repository.lines.isWholeIn(sha, commit);
+      const says = isDeployedRow(state, { isWhole }) ? "deployed" : state.includes("Rolled back to ") ? "rolledBack" : "other";
       if (isRight({ relation: repository.relation(sha, commit), says })) return [];
       return [`#${number} says "${state}" of ${name} while ${commit} runs`];
     }),

@@ -43,7 +43,8 @@ const unsaid: Checker = (world) => {
     return merged.flatMap(({ sha, pushedMs, pullRequest }): Violation[] => {
       const [row] = statesOf(comments.get(`${repository.name} ${pullRequest?.number ?? 0}`) ?? "", name);
       const isNewer = pushedMs > first.ms && !repository.commit(first.sha).contains.has(sha);
-      if (!isNewer || isDeployedRow(row ?? "") || pushedMs < knownMs) return [];
+      const isWhole = repository.lines.isWholeIn(sha, commit);
+      if (!isNewer || isDeployedRow(row ?? "", { isWhole }) || pushedMs < knownMs) return [];
       const said = row ?? "nothing";
       return [
         {

@@ -53,7 +53,8 @@ function namesFailedAncestor({ sha, description }: Status, { repositories }: Sim
 /** The pull request had not been told a success when a broken commit came on top of it. */
 function isReplacedAfterSharedFailure({ text }: Violation, { ledger, repositories }: SimulatedWorld): boolean {
   const commits = repositories.flatMap((it) => [...it.commits]);
-  const [sha = "", merge] = commits.find(([, it]) => text.startsWith(`#${it.pullRequest?.number} says "↪️ Replaced by `)) ?? [];
-  const hasRun = ledger.of("comment").some((it) => it.number === merge?.pullRequest?.number && it.body.includes("✅"));
+  const [sha = "", merge] =
+    commits.find(([, it]) => text.includes(`${it.pullRequest?.headSha} says "Failed, and replaced by `)) ?? [];
+  const hasRun = ledger.of("status").some((it) => it.sha === merge?.pullRequest?.headSha && it.state === "success");
   return !hasRun && commits.some(([, it]) => !it.isGood && it.contains.has(sha));
 }

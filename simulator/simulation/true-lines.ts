@@ -49,6 +49,14 @@ export class TrueLines {
     return files.map((it) => ({ ...it, oldPath: it.path }));
   }
 
+  /** True if the tree of `later` has every line that `sha` added, and none that it removed. */
+  isWholeIn(sha: string, later: string): boolean {
+    return [...this.#commitOf(sha).tree.keys()].every((folder) => {
+      const [{ added, removed }, lines] = [this.#changeOf(sha, folder), this.#linesOf(later, folder)];
+      return added.every((it) => lines.has(it)) && !removed.some((it) => lines.has(it));
+    });
+  }
+
   #changeOf(sha: string, folder: string): { added: readonly string[]; removed: readonly string[] } {
     const [before, after] = [this.#linesOf(this.#commitOf(sha).parents[0], folder), this.#linesOf(sha, folder)];
     if (before === after) return { added: [], removed: [] };

@@ -30,7 +30,7 @@ test("the next release costs no edit of the comment, and one that is overtaken p
   await it.merge("Four", image("acme/web:4"));
   expect([saidTo(it, 1), saidTo(it, 2)]).toEqual([
     ["✅ Deployed", "ran"],
-    ["↪️ Replaced by #3; web 4 is deployed", "superseded"],
+    ["↪️ Replaced by #3; house 4 is deployed", "superseded"],
   ]);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "success" }]);
 });
@@ -40,7 +40,7 @@ test("trouble before red is remembered over a restart", async () => {
   const { sha } = await it.merge("Wrong", image("nowhere/web:2"), 170_000);
   await it.merge("Right", image("acme/web:3"), 0);
   await it.stage.restart();
-  expect(it.rows(1)).toEqual(["↪️ Replaced by #2; web 3 is deployed"]);
+  expect(it.rows(1)).toEqual(["↪️ Replaced by #2; house 3 is deployed"]);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "failure" }]);
 });
 
@@ -83,4 +83,12 @@ test("the tags of two stages in one poll are shown for neither", async () => {
   await it.merge("Try", tag("staging", "3.0.0"));
   expect(it.status().text() + it.comment(1) + it.comment(2)).not.toContain("3.0.0");
   expect(it.rows(2)).toEqual(["staging", "prod"].map((stage) => `${stage} ✅ Deployed (in one rollout with #1)`));
+});
+
+test("a key that a change removed is noticed when it returns with another value", async () => {
+  const limit = (line: string) => ({ "apps/web/limits.yaml": `kind: ConfigMap\ndata:\n  first: 1\n${line}  last: 1\n` });
+  await using it = await startEstate({ files: { ...files, ...limit("  limit: 10\n") } });
+  await it.merge("No limit", limit(""));
+  await it.merge("Another limit", limit("  limit: 20\n"));
+  expect(saidTo(it, 1)).toEqual(["✅ Deployed; changed since by #2", "ran"]);
 });

@@ -4,7 +4,8 @@ import { recordedObjects } from "../workloads/recorded.ts";
 import { app, apply, layouts, one, plain, several, start, typo } from "./pod-estate.ts";
 
 const corrected = app("web", "shop:2.4.1");
-const listed = (it: Awaited<ReturnType<typeof start>>) => it.stage.webhooks.map((body) => JSON.parse(body).text).filter(Boolean);
+const listed = (it: Awaited<ReturnType<typeof start>>) =>
+  it.stage.webhooks.map((body) => JSON.parse(body).text?.replaceAll(/ @\w+/g, "")).filter(Boolean);
 
 test.each(layouts)("%s: a wrong tag that its Pods showed gets no success, and keeps its cause", async (_, files) => {
   await using it = await start({ files });

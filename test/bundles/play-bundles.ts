@@ -1,8 +1,9 @@
+import { app as filesOfApp } from "./pod-estate.ts";
 import { everyCluster } from "../workloads/downstream.ts";
 import { stringify } from "yaml";
 import { Dice } from "../../simulator/simulation/dice.ts";
 import { columnsOf } from "../samples/ask-history.ts";
-import { bundles, type Estate, startEstate } from "./estate.ts";
+import { type Estate, startEstate } from "./estate.ts";
 import { judgeBundles, type Merge, type Run, type Values, valuesOf } from "./judge.ts";
 import { verdictOf } from "../../simulator/world/comment-table.ts";
 
@@ -22,10 +23,10 @@ function filesOf(settings: Settings): Readonly<Record<string, string>> {
     const data = Object.fromEntries(
       features.map((it) => [it, { enabled: of(`${it}.enabled`) ?? false, limit: of(`${it}.limit`), name: it }]),
     );
-    const own = bundles({ [`apps/${app}`]: String(of("image") ?? `acme/${app}:0`) });
+    const own = filesOfApp(app, String(of("image") ?? `acme/${app}:0`));
     return Object.entries({ ...own, [`apps/${app}/settings.yaml`]: stringify({ kind: of("kind") ?? "ConfigMap", data }) });
   });
-  return Object.fromEntries(files) as Record<string, string>;
+  return Object.fromEntries(files);
 }
 
 /** `undoings` has, for each earlier change, the settings that it replaced. */

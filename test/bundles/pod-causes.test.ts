@@ -33,7 +33,7 @@ test.each(layouts)("%s: another cause replaces the first, and a webhook is not a
   expect(it.comment(1)).toContain("Secret db is missing");
   it.stage.downstream.objects = recordedObjects("crash");
   await it.stage.pass(31_000);
-  for (const text of [it.description(), it.comment(1), it.board()]) expect(text).toContain("web crashes: exit code 1");
+  for (const text of [it.description(), it.comment(1), it.board()]) expect(text).toMatch(/crashes[^]* exit code 1/);
   expect(it.events().filter(({ type }) => type === "GitRepoWaiting")).toHaveLength(1);
 });
 
@@ -89,7 +89,7 @@ test("verdicts, their times and their order are the same with it, without it, an
     await it.merge("Typo", typo, failsMs);
     await it.merge("Neighbour", app("pay", "pay:2"), 120_000);
     await it.merge("Fix", app("web", "shop:2.4.1"), 120_000);
-    await it.merge("Typo", app("pay", "pay:3.l"));
+    await it.merge("Slow", app("pay", "slow/pay:3"));
     await it.merge("Quick fix", app("pay", "pay:3.1"), 120_000);
     return {
       events: it.events().flatMap(({ type, timestamp }) => (type === "GitRepoWaiting" ? [] : `${type} ${Date.parse(timestamp)}`)),

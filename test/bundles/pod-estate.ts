@@ -14,7 +14,7 @@ export const layouts = [
   ["several bundles", several],
 ] as const;
 export const typo = app("web", "shop:2.4.l");
-export const cause = "web: image shop:2.4.l cannot be pulled: not found (seen on c1)";
+export const cause = "image shop:2.4.l cannot be pulled: not found (seen on c1)";
 export const failsMs = 1_500_000;
 export const plain = (text: string) => text.replaceAll(/[\\\u200b\u2060]/g, "");
 

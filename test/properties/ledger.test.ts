@@ -44,7 +44,7 @@ function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms }:
   const arrived =
     from === at ? ledger : moved(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
   const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold: true });
-  const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change: "some", mayHaveComeEarlier: false });
+  const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change: "some", mingledWith: [] });
   const trouble = {
     standingSinceMs: undefined,
     causeCommit: undefined,

@@ -14,7 +14,11 @@ const secondOf = ({ requests }: BesideGitea, commit: string, event: string) =>
 
 test("soon: a wrong tag that is corrected before it turns red is not green", async () => {
   const it = await besideGitea("soon", "history");
-  expect([wordsOf(it, 1), statesOf(it, 1), wordsOf(it, 2)]).toEqual(["↪️ Replaced by #2", "overwritten", "✅ Deployed"]);
+  expect([wordsOf(it, 1), statesOf(it, 1), wordsOf(it, 2)]).toEqual([
+    "↪️ Replaced by #2; soon 1.1.0 is deployed",
+    "overwritten",
+    "✅ Deployed",
+  ]);
   expect(Object.values(it.heads[1]!).join()).toMatch(/^failure/);
 });
 
@@ -38,7 +42,7 @@ test("over: a change of one overlay is no change of the other stages", async () 
   expect([1, 2, 3, 4].map((number) => wordsOf(it, number))).toEqual([
     "dev ✅ Deployed; changed since by #2",
     "dev ✅ Deployed; changed since by #4, test ✅ Deployed, prod ✅ Deployed",
-    "prod ↪️ Replaced by #5",
+    "prod ↪️ Replaced by #5; over 1.1.0 is deployed",
     "dev ✅ Deployed",
   ]);
   expect([3, 4].map((number) => statesOf(it, number))).toEqual(["no change,no change,overwritten", "runs,no change,no change"]);
@@ -61,7 +65,11 @@ test("deps: a wrong dependsOn is told within a minute, though no id changes", as
   const told = it.requests.find(({ request }) => request.url.endsWith("/issues/1/comments"))!;
   expect(JSON.stringify(told.request.body)).toContain("bundle database does not exist");
   expect(told.ms - it.requests.find(({ commit }) => commit.startsWith("6a280e7"))!.ms).toBeLessThan(45_000);
-  expect([1, 2, 3].map((number) => wordsOf(it, number))).toEqual(["↪️ Replaced by #3", "✅ Deployed, after #3", "✅ Deployed"]);
+  expect([1, 2, 3].map((number) => wordsOf(it, number))).toEqual([
+    "↪️ Replaced by #3; 236b41f is deployed",
+    "✅ Deployed, after #3",
+    "✅ Deployed",
+  ]);
 });
 
 test("loop: the history blames the change that crashed, as its comment does", async () => {

@@ -47,7 +47,7 @@ test("a refused field keeps its name, its value and the start of the cause", () 
 test("an exceeded quota is named", () => {
   const quotas = [...texts].filter((it) => it.includes("exceeded quota"));
   expect(quotas).not.toEqual([]);
-  for (const text of quotas) for (const room of rooms) expect(shown(text, room)).toContain("exceeded quota: tight");
+  for (const text of quotas) for (const room of rooms) expect(shown(text, room)).toContain(/exceeded quota: \w+/.exec(text)![0]);
 });
 
 test("any other error keeps its last words, which are the cause", () => {

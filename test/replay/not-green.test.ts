@@ -20,7 +20,7 @@ test("unwanted: an app that is switched off before it ran is not green, and a mi
   expect(Object.values(heads[8]!).join()).toMatch(/^failure: .* dependsOn: bundle cart does not exist on the cluster$/);
   // #5 fails after #6 has come. Its correction #7 changes only the Bundle, and gets a deadline of its own.
   expect(versions[5]!.flatMap(words)).toContain("❌ Failed");
-  expect(versions[7]!.flatMap(words)).not.toContain("❌ Failed");
+  expect(JSON.stringify(versions[7] ?? [])).not.toContain("Failed");
 });
 
 test("platform: the same unschedulable change is replaced on each stage", async () => {
@@ -37,13 +37,13 @@ test("outage: a commit that Fleet cannot clone fails alone", async () => {
   expect(JSON.stringify(requests.filter((it) => it.commit.startsWith("27832bb")))).not.toContain("which contains this commit");
   expect(versions[3]!.flatMap(words)).toEqual(["✅ Deployed"]);
   expect(versions[2]!.flatMap(words).join()).not.toContain("in one rollout");
-  const [failed] = refused.filter((it) => it.destination === "audit");
+  const failed = refused.find((it) => it.destination === "audit");
   expect(failed!.request.body).toMatchObject({ data: { pullRequests: [{ number: 4 }] } });
 });
 
 test("a commit that still settles when the next one's Job is refused is deployed", async () => {
   const timing = { settle: "15s", errorGrace: "6s" };
-  const { statuses } = await replayed("0.16.1-63-job-refused.jsonl.gz", { timing, gitHubConfirms: true });
+  const { statuses } = await replayed("refused/0.16.1-63-job-refused.jsonl.gz", { timing, gitHubConfirms: true });
   const last = statuses.findLast((it) => it.sha.startsWith("93c6056"));
   expect(last).toMatchObject({ state: "success", description: "Deployed before b7fd063, which failed" });
 });

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
-import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
+import { type Recording, readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { recipeSpec } from "../samples/recipe.ts";
 import { recordingsFolder } from "./replayed.ts";
@@ -11,10 +11,23 @@ import { recordingsFolder } from "./replayed.ts";
 const files = readdirSync(recordingsFolder, { recursive: true, encoding: "utf8" }).filter((it) => /(?<!made-.*)\.gz$/.test(it));
 const gitea = { apiUrl: "https://gitea.example.com", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
 
+/** These were fed, which their recordings do not show. */
+const fedUnseen = /\/(?:tv|secret)\./;
+
+function fed(recording: Recording): Recording {
+  const helm = { valuesFrom: [{ secretKeyRef: { name: "values" } }] };
+  const changes = recording.changes.map((it) => {
+    const object = it.object as { kind?: string; spec?: { options?: object } };
+    const spec = { ...object.spec, options: { ...object.spec?.options, helm } };
+    return object.kind === "BundleDeployment" ? { ...it, object: { ...object, spec } } : it;
+  });
+  return { ...recording, changes };
+}
+
 /** The statuses, comments and chat messages of a recording. Each text stands once, where it first came. */
-async function textsOf(file: string): Promise<readonly string[]> {
+async function textsOf(file: string, as = (it: Recording) => it): Promise<readonly string[]> {
   const path = resolve(recordingsFolder, file);
-  const [recording, commitsPath] = [await readRecording(path), path.replace(".jsonl.gz", ".commits.jsonl")];
+  const [recording, commitsPath] = [as(await readRecording(path)), path.replace(".jsonl.gz", ".commits.jsonl")];
   const isBesideGitea = file.startsWith("beside-gitea/");
   const onHost = (kind: object) => (isBesideGitea ? { gitea: { ...gitea, ...kind } } : { github: kind });
   const destinations = [
@@ -43,6 +56,12 @@ function lineOf({ destination, request }: ReplayedRequest): string {
 
 test("each real recording has the texts of texts.txt", async () => {
   const lines: string[] = [];
-  for (const file of files.toSorted()) lines.push(file, ...(await textsOf(file)), "");
+  for (const file of files.toSorted()) {
+    const plain = fedUnseen.test(file) ? [] : await textsOf(file);
+    // Only what goes wrong on a cluster reads differently if a Secret feeds the bundle.
+    const hasErrors = fedUnseen.test(file) || (file.includes("/") && plain.some((it) => /not ready|clusters failed/.test(it)));
+    const ofFed = hasErrors ? (await textsOf(file, fed)).filter((it) => !plain.includes(it)) : [];
+    lines.push(file, ...plain, ...(ofFed.length > 0 ? ["  if a Secret feeds the bundles:", ...ofFed] : []), "");
+  }
   await expect(lines.join("\n")).toMatchFileSnapshot("texts.txt");
 });

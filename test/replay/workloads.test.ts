@@ -59,7 +59,8 @@ function verdictsIn({ requests, rows, heads }: BesideGitea) {
           .map((it) => `${it.ms} ${it.event} ${it.commit}`),
       ]),
     ),
-    rows,
+    // The version that is deployed instead comes from the workloads.
+    rows: JSON.stringify(rows).replaceAll(/\w[\w.]* is deployed/g, ""),
     heads: Object.values(heads).flatMap((it) => Object.values(it).map((status) => status.split(":")[0])),
   };
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { judgeWorld } from "../../simulator/simulation/judge-world.ts";
+
 import { knownFaultOf, knownFaults } from "../../simulator/simulation/known-faults.ts";
 import { playScenario } from "../scenarios/player.ts";
 import { parseScenario, receivedMark } from "../scenarios/scenario.ts";
@@ -16,24 +16,17 @@ test.each(Object.keys(knownFaults))("the scenario %s is expected to fail", async
   await expect(played).toMatchFileSnapshot(file);
 });
 
-test("replaced-after-a-shared-failure is recognised in a random world, and covers no other promise", async () => {
-  const { world, violations } = await judgeWorld({ seed: 3_555 });
-  expect(new Set(violations.map((it) => knownFaultOf(it, world!)))).toEqual(new Set(["replaced-after-a-shared-failure"]));
-  expect(knownFaultOf({ ...violations[0]!, promise: "truth" }, world!)).toBeNull();
+test.each(Object.keys(knownFaults))("%s is recognised in the world of its scenario", async (name) => {
+  const text = readFileSync(join(import.meta.dirname, `../scenarios/known-faults/${name}.txt`), "utf8");
+  const found: (string | null)[] = [];
+  await playScenario(parseScenario(text), (world) => {
+    const heads = new Set([...world.repositories[0]!.commits.values()].map((it) => it.pullRequest?.headSha));
+    const { ms, context, sha, description } = world.ledger
+      .of("status")
+      .filter((it) => !it.description.startsWith("Failed, and") || heads.has(it.sha))
+      .findLast((it) => /( clusters|this commit,) failed|^Failed, and/.test(it.description))!;
+    for (const promise of [knownFaults[name]!.promise, "truth"])
+      found.push(knownFaultOf({ promise, ms, text: `${context} ${sha} says "${description}"` }, world));
+  });
+  expect(found).toEqual([name, null]);
 });
-
-test.each(["blamed-behind-a-pause", "fix-blamed-while-offline", "contained-in-an-older-commit"])(
-  "%s is recognised in the world of its scenario",
-  async (name) => {
-    const text = readFileSync(join(import.meta.dirname, `../scenarios/known-faults/${name}.txt`), "utf8");
-    const found: (string | null)[] = [];
-    await playScenario(parseScenario(text), (world) => {
-      const { ms, context, sha, description } = world.ledger
-        .of("status")
-        .findLast((it) => /( clusters|this commit,) failed/.test(it.description))!;
-      for (const promise of [knownFaults[name]!.promise, "truth"])
-        found.push(knownFaultOf({ promise, ms, text: `${context} ${sha} ${description}` }, world));
-    });
-    expect(found).toEqual([name, null]);
-  },
-);

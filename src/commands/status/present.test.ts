@@ -71,7 +71,7 @@ const staged = [
 ];
 
 /** `unready` has a resource that is not ready. Fleet counts `readyClusters` of the six. */
-async function withFleet(histories: readonly RolloutHistory[], readyClusters: number, unready = "") {
+async function withFleet(histories: readonly RolloutHistory[], readyClusters: number, unready = "", more: object = {}) {
   const started = await historyTerminal(histories);
   const counts = ["berlin", "b2", "b3", "c-m-7x", "l2", "l3"].map((it) => [
     `fleet-default/${it}`,
@@ -79,7 +79,7 @@ async function withFleet(histories: readonly RolloutHistory[], readyClusters: nu
   ]);
   const counted = { desiredReadyClusters: 6, readyClusters, perClusterResourceCounts: Object.fromEntries(counts) as object };
   const gitRepo = started.objects.create(kinds.gitRepo, { metadata: { name: "shop" } }, options);
-  started.objects.replace(kinds.gitRepo, { ...gitRepo, status: counted }, { ...options, subresource: "status" });
+  started.objects.replace(kinds.gitRepo, { ...gitRepo, status: { ...counted, ...more } }, { ...options, subresource: "status" });
   const states = async (...args: string[]) =>
     [...(await started.shown(status, ...args)).matchAll(/ago +(.*?) +Change/g)].map((it) => it[1]?.replaceAll(/ +/g, " "));
   return { ...started, states };
@@ -93,6 +93,17 @@ describe("the counts are Fleet's present ones, or none", () => {
     ["trouble that Fleet shows on no cluster", staged, 5, "", ["not up to date", "not up to date"]],
   ])("%s", async (...[, histories, ready, unready, expected]) => {
     expect(await (await withFleet(histories, ready, unready)).states()).toEqual(expected);
+  });
+
+  test.each([
+    ["a poll that failed", "Current", "deployed 3/3"],
+    ["a Job that failed", "Failed", "not up to date 3/3"],
+  ])("after %s, and a poll that succeeds", async (_, gitJobStatus, expected) => {
+    const conditions = [
+      { type: "Stalled", status: "True", message: "connection refused" },
+      { type: "GitPolling", status: "True" },
+    ];
+    expect(await (await withFleet(staged, 6, "", { gitJobStatus, conditions })).states()).toEqual([expected, expected]);
   });
 
   test("a reader who may not list GitRepos gets none", async () => {

@@ -36,7 +36,8 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): 
   const seenOn = [...new Set(rows.flatMap((it) => seenOnCluster.exec(causeOf(it) ?? "")?.[1] ?? []))];
   const cause = seenOn.length === 0 ? shared : podCauseText(shared, { seenOn, said: `${verdict} ${escapeMarkdown(title)}` });
   const whole = first.state === "failed" ? errorBlock(first.failureMessage) : "";
-  const isAllSaid = whole === "" || whole === cutToCause(causeOf(first) ?? "", causeMax);
+  const said = cutToCause(causeOf(first) ?? "", causeMax);
+  const isAllSaid = whole === "" || whole === said || (seenOn.length > 0 && whole.endsWith(said));
   return [
     ...(first.state === "failed" || nameOf !== undefined ? [`**${escapeMarkdown(title)}**`] : []),
     `${quoted(cause)}\n`,

@@ -1,5 +1,4 @@
-import { isMissingDependency } from "../rollout/bundle-trouble.ts";
-import { type ReasonCode, isConfirmation } from "../rollout/reason-codes.ts";
+import { type ReasonCode, isConfirmation, isMissingDependency } from "../rollout/reason-codes.ts";
 import type { Reason } from "../rollout/rollout.ts";
 import { seenOnCluster } from "./cut-to-cause.ts";
 import type { MessageRollout } from "./message.ts";

@@ -5,17 +5,16 @@ export interface ShownChange {
   readonly commit: string;
   /** Whether Fleet's ids show that the commit changed the target. */
   readonly change: "some" | "none";
-  /** True if the Job of the commit before may have cloned this one. The ids then do not tell their changes apart. */
-  readonly mayHaveComeEarlier: boolean;
+  /** The commits before it whose Jobs may have cloned this one. The ids do not tell their changes apart. */
+  readonly mingledWith: readonly string[];
 }
 
 /**
  * Says which of the new landings changed the target. Fleet's ids speak for all that came together. Files clear one only if
  * something else explains the change, because a link can reach into any folder.
  */
-export function withImpacts(ledger: Ledger, { commit, change, mayHaveComeEarlier }: ShownChange): Ledger {
-  const isNew = (it: Entry) =>
-    it.impact === undefined || (mayHaveComeEarlier && it.state.word === "open" && it.cameWith !== commit);
+export function withImpacts(ledger: Ledger, { commit, change, mingledWith }: ShownChange): Ledger {
+  const isNew = (it: Entry) => it.impact === undefined || (it.state.word === "open" && mingledWith.includes(it.cameWith));
   if (change === "none") return withEntries(ledger, (it) => (it.impact ? it : { ...it, impact: "none" }));
   const suspects = ledger.entries.filter((it) => isNew(it) || (it.impact === "own" && isUnsettled(it)));
   const closest = nearest(suspects.map((it) => it.place));

@@ -3,7 +3,7 @@ import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Assignment } from "./assignment.ts";
 import { type JudgedDeployment, isLabelled } from "./judged.ts";
-import type { ReasonCode } from "./reason-codes.ts";
+import { isMissingDependency } from "./reason-codes.ts";
 import type { BundleTrouble } from "./rollout.ts";
 
 // A team often corrects a change before its deadline. These signs keep such a change from counting as a success.
@@ -15,10 +15,6 @@ export const causeAgeMs = 60_000;
 
 /** An agent looks for a bundle that another depends on every 15 s, and one commit can bring both. */
 export const missingDependencyMs = 30_000;
-
-export function isMissingDependency({ code, message }: { readonly code: ReasonCode | null; readonly message: string }): boolean {
-  return code === "DependencyWait" && message.includes("no bundles matching labels");
-}
 
 /** `bundle` is the Bundle's own assignment. Pauses, schedules, offline clusters and drift are no trouble. */
 export function troubleOf(

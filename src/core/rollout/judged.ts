@@ -3,7 +3,7 @@ import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Assignment } from "./assignment.ts";
 import { type Blame, blameOf } from "./blame.ts";
-import { isMissingDependency } from "./bundle-trouble.ts";
+import { isMissingDependency } from "./reason-codes.ts";
 import type { Reason } from "./rollout.ts";
 import { type Scope, bundleAssignment } from "./scope.ts";
 import { type Verdict, updating, verdictOf } from "./verdict-of.ts";

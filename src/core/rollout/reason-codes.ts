@@ -126,3 +126,7 @@ export const reasonCodes = Object.fromEntries(
 export function isConfirmation({ code }: { readonly code: ReasonCode }): boolean {
   return reasonCodes[code].work === "proof" || reasonCodes[code].work === "time";
 }
+
+export function isMissingDependency({ code, message }: { readonly code: ReasonCode | null; readonly message: string }): boolean {
+  return code === "DependencyWait" && message.includes("no bundles matching labels");
+}

@@ -2,10 +2,9 @@ import { silenceMaxMs } from "../fleet/checkins.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
-import { isMissingDependency } from "./bundle-trouble.ts";
 import { type Scope, bundleAssignment } from "./scope.ts";
 import { relapseDueMs, type Health, steadySinceMs } from "./health.ts";
-import { reasonCodes } from "./reason-codes.ts";
+import { reasonCodes, isMissingDependency } from "./reason-codes.ts";
 import { agentWorkMs } from "./track-answers.ts";
 
 /** The verdict on one bundle on one cluster, in one scope. */

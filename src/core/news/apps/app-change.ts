@@ -4,7 +4,6 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import { shortHash } from "../../fleet/short-hash.ts";
 import { limits } from "../../limits.ts";
 import { type Entry, hasLeft, idOf, isCertain } from "../../pull-requests/ledger.ts";
-import { isOverwritten } from "../../pull-requests/trace.ts";
 import { differenceOf } from "../../rollout-history/content-after.ts";
 import type { BundleFacts, BundleOnCluster, TargetBundle } from "../../rollout/rollout.ts";
 import type { AppEvent } from "../../template/event-types.ts";
@@ -102,10 +101,9 @@ function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppChange {
   return { event, before, after, cause, timing: "due", entries, changedBy: isNew ? bundle.changedBy : "" };
 }
 
-/** The landings that have changed the app since it last ran well, and whose lines are still there. */
+/** The landings that have changed the app since it last ran well, without those that were undone, or lost lines after trouble. */
 function untoldEntries({ bundle, told }: Pick<Subject, "bundle" | "told">, { entriesOf }: AppPass): readonly Entry[] {
-  const isThere = (it: Entry) =>
-    it.content === "whole" || (it.content !== "undone" && it.state.hasFailed !== true && !isOverwritten(it));
+  const isThere = (it: Entry) => it.content === "whole" || (it.content !== "undone" && it.state.hasFailed !== true);
   return entriesOf(bundle.facts.name).filter((it) => told?.landings.includes(idOf(it)) !== true && !hasLeft(it) && isThere(it));
 }
 

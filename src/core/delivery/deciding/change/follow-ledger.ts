@@ -6,7 +6,7 @@ import { bounded } from "../../../pull-requests/bounded.ts";
 import { mayConcern, placing } from "../../../pull-requests/folders.ts";
 import type { Entry, Ledger } from "../../../pull-requests/ledger.ts";
 import { moved } from "../../../pull-requests/move.ts";
-import { withImpacts } from "../../../pull-requests/impacts.ts";
+import { withImpacts, type ShownChange } from "../../../pull-requests/impacts.ts";
 import { afterUnseenFailure } from "../../../pull-requests/trouble.ts";
 import { tagsAfterMove } from "../../../pull-requests/value-tags.ts";
 import { afterSuccess, momentOf, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
@@ -121,8 +121,8 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const isFinal = !isCurrent || rollout.phase !== "deploying";
   const unapplied = [unappliedCommits(journal, rollout)].find((it) => it?.has(commit));
   // The changes that Fleet has applied stay those of their own commits, for as long as it has not applied this one.
-  const shown = unapplied === undefined ? turn : { ...turn, mayHaveComeEarlier: undefined };
-  const ledger = withShownChange(whileUnderWay(arrived, moment), { turn: shown, rule, isFinal });
+  const mingledWith = unapplied === undefined ? commitsMingledWith(turn, journal) : [];
+  const ledger = withShownChange(whileUnderWay(arrived, moment), { turn, rule, isFinal, mingledWith });
   if (isCurrent) return judgeEntries(ledger, following);
   const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
   if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger, unapplied) : ledger;
@@ -141,11 +141,28 @@ function resumedAt(turn: SeenCommit, ledger: Ledger, { stream, rule, rollout, jo
   return { ...(hasFailed === (rollout.phase === "failed") ? told : ledger), isResumed: undefined };
 }
 
+/** See `ShownChange.mingledWith`. */
+function commitsMingledWith(turn: SeenCommit, { turns }: Journal): readonly string[] {
+  const upTo = turns.slice(0, turns.indexOf(turn) + 1);
+  return upTo
+    .slice(
+      Math.max(
+        0,
+        upTo.findLastIndex((it) => it.mayHaveComeEarlier !== true),
+      ),
+      -1,
+    )
+    .map((it) => it.commit);
+}
+
 /** "No change" can still turn into a change until the commit has its outcome. */
-function withShownChange(ledger: Ledger, { turn, rule, isFinal }: { turn: SeenCommit; rule: Rule; isFinal: boolean }): Ledger {
-  const { commit, change, mayHaveComeEarlier = false } = turn;
+function withShownChange(
+  ledger: Ledger,
+  { turn, rule, isFinal, mingledWith }: { turn: SeenCommit; rule: Rule; isFinal: boolean } & Pick<ShownChange, "mingledWith">,
+): Ledger {
+  const { commit, change } = turn;
   if (change === undefined || (change === "none" && !isFinal)) return ledger;
-  const placed = withImpacts(ledger, { commit, change, mayHaveComeEarlier });
+  const placed = withImpacts(ledger, { commit, change, mingledWith });
   // Under `skip` these get no word, and their files show that they lose nothing in a rollback.
   const isSkipped = ({ impact, place }: Entry) => impact === "none" && !mayConcern(place);
   if (rule.unchanged !== "skip" || !placed.entries.some(isSkipped)) return placed;
