@@ -62,7 +62,7 @@ test("Slack: a post, an edit, and for a failure a reply in the channel", async (
 test("Discord: a post, an edit, and for a failure another post", async () => {
   type Both = RESTPostAPIWebhookWithTokenJSONBody & RESTPatchAPIWebhookWithTokenMessageJSONBody;
   const body = {
-    content: `**${headline}**\n${cause}\n[${title}](<${url}>) by ada`,
+    content: `**${headline}**\n${cause}\n${title} by ada · [open](<${url}>)`,
     allowed_mentions: { parse: [] },
   } satisfies Both;
   expect(await requestsOf("discord-one-message", "AppFailed")).toEqual([
