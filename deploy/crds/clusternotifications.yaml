@@ -402,7 +402,7 @@ spec:
                           destination's secrets, beside those that say when it is sent. Default: none without a grant, all with
                           one."
                         type: array
-                        maxItems: 59
+                        maxItems: 63
                         items:
                           type: string
                           enum:
@@ -425,10 +425,12 @@ spec:
                             - github.commitStatus.context
                             - github.commitStatus.description
                             - github.commitStatus.group
+                            - github.commitStatus.scope
                             - github.commitStatus.healthyFor
                             - github.commitStatus.unreadyGrace
                             - github.commitStatus.pullRequestHeads
                             - github.commitStatus.targetUrl
+                            - github.checkRun.scope
                             - github.checkRun.detailsUrl
                             - github.pullRequestComment.body
                             - github.pullRequestComment.announceFailures
@@ -444,6 +446,7 @@ spec:
                             - gitea.commitStatus.context
                             - gitea.commitStatus.description
                             - gitea.commitStatus.group
+                            - gitea.commitStatus.scope
                             - gitea.commitStatus.healthyFor
                             - gitea.commitStatus.unreadyGrace
                             - gitea.commitStatus.pullRequestHeads
@@ -456,6 +459,7 @@ spec:
                             - gitlab.commitStatus.context
                             - gitlab.commitStatus.description
                             - gitlab.commitStatus.group
+                            - gitlab.commitStatus.scope
                             - gitlab.commitStatus.healthyFor
                             - gitlab.commitStatus.unreadyGrace
                             - gitlab.commitStatus.targetUrl
@@ -504,6 +508,14 @@ spec:
                                 enum:
                                   - gitRepo
                                   - repository
+                              scope:
+                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
+                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - apps
                               healthyFor:
                                 description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                   long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -545,6 +557,14 @@ spec:
                             description: A check run on the commit that is deployed, with a page about its clusters and errors. Needs a GitHub App.
                             type: object
                             properties:
+                              scope:
+                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
+                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - apps
                               detailsUrl:
                                 description: "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's
                                   own page on GitHub."
@@ -776,6 +796,14 @@ spec:
                                 enum:
                                   - gitRepo
                                   - repository
+                              scope:
+                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
+                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - apps
                               healthyFor:
                                 description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                   long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -960,6 +988,14 @@ spec:
                                 enum:
                                   - gitRepo
                                   - repository
+                              scope:
+                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
+                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - apps
                               healthyFor:
                                 description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                   long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -1970,7 +2006,7 @@ spec:
                                 destination's secrets, beside those that say when it is sent. Default: none without a grant, all
                                 with one."
                               type: array
-                              maxItems: 59
+                              maxItems: 63
                               items:
                                 type: string
                                 enum:
@@ -1993,10 +2029,12 @@ spec:
                                   - github.commitStatus.context
                                   - github.commitStatus.description
                                   - github.commitStatus.group
+                                  - github.commitStatus.scope
                                   - github.commitStatus.healthyFor
                                   - github.commitStatus.unreadyGrace
                                   - github.commitStatus.pullRequestHeads
                                   - github.commitStatus.targetUrl
+                                  - github.checkRun.scope
                                   - github.checkRun.detailsUrl
                                   - github.pullRequestComment.body
                                   - github.pullRequestComment.announceFailures
@@ -2012,6 +2050,7 @@ spec:
                                   - gitea.commitStatus.context
                                   - gitea.commitStatus.description
                                   - gitea.commitStatus.group
+                                  - gitea.commitStatus.scope
                                   - gitea.commitStatus.healthyFor
                                   - gitea.commitStatus.unreadyGrace
                                   - gitea.commitStatus.pullRequestHeads
@@ -2024,6 +2063,7 @@ spec:
                                   - gitlab.commitStatus.context
                                   - gitlab.commitStatus.description
                                   - gitlab.commitStatus.group
+                                  - gitlab.commitStatus.scope
                                   - gitlab.commitStatus.healthyFor
                                   - gitlab.commitStatus.unreadyGrace
                                   - gitlab.commitStatus.targetUrl
@@ -2072,6 +2112,15 @@ spec:
                                       enum:
                                         - gitRepo
                                         - repository
+                                    scope:
+                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
+                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
+                                        gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - apps
                                     healthyFor:
                                       description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                         long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -2113,6 +2162,15 @@ spec:
                                   description: A check run on the commit that is deployed, with a page about its clusters and errors. Needs a GitHub App.
                                   type: object
                                   properties:
+                                    scope:
+                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
+                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
+                                        gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - apps
                                     detailsUrl:
                                       description: "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's
                                         own page on GitHub."
@@ -2344,6 +2402,15 @@ spec:
                                       enum:
                                         - gitRepo
                                         - repository
+                                    scope:
+                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
+                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
+                                        gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - apps
                                     healthyFor:
                                       description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                         long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -2528,6 +2595,15 @@ spec:
                                       enum:
                                         - gitRepo
                                         - repository
+                                    scope:
+                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
+                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
+                                        gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - apps
                                     healthyFor:
                                       description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                         long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."

@@ -377,6 +377,14 @@ spec:
                                 enum:
                                   - gitRepo
                                   - repository
+                              scope:
+                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
+                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - apps
                               healthyFor:
                                 description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                   long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -418,6 +426,14 @@ spec:
                             description: A check run on the commit that is deployed, with a page about its clusters and errors. Needs a GitHub App.
                             type: object
                             properties:
+                              scope:
+                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
+                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - apps
                               detailsUrl:
                                 description: "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's
                                   own page on GitHub."
@@ -628,6 +644,14 @@ spec:
                                 enum:
                                   - gitRepo
                                   - repository
+                              scope:
+                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
+                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - apps
                               healthyFor:
                                 description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                   long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -798,6 +822,14 @@ spec:
                                 enum:
                                   - gitRepo
                                   - repository
+                              scope:
+                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
+                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - apps
                               healthyFor:
                                 description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                   long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -1753,6 +1785,15 @@ spec:
                                       enum:
                                         - gitRepo
                                         - repository
+                                    scope:
+                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
+                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
+                                        gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - apps
                                     healthyFor:
                                       description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                         long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -1794,6 +1835,15 @@ spec:
                                   description: A check run on the commit that is deployed, with a page about its clusters and errors. Needs a GitHub App.
                                   type: object
                                   properties:
+                                    scope:
+                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
+                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
+                                        gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - apps
                                     detailsUrl:
                                       description: "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's
                                         own page on GitHub."
@@ -2004,6 +2054,15 @@ spec:
                                       enum:
                                         - gitRepo
                                         - repository
+                                    scope:
+                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
+                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
+                                        gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - apps
                                     healthyFor:
                                       description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                         long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
@@ -2174,6 +2233,15 @@ spec:
                                       enum:
                                         - gitRepo
                                         - repository
+                                    scope:
+                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
+                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
+                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
+                                        gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - apps
                                     healthyFor:
                                       description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
                                         long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."

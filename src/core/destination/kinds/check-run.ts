@@ -3,15 +3,19 @@ import { statusUrlSchema } from "../../fields/url-schema.ts";
 import { noTraits } from "../destination-traits.ts";
 import { markEvents } from "../event-types.ts";
 import { type HostKind, plainContext } from "../kind.ts";
+import { statusScopeSchema } from "./status-scope.ts";
 
 export interface CheckRunConfig {
   readonly type: "checkRun";
   /** The URL of the "Details" link, a template after the host; "" for GitHub's own page. */
   readonly detailsUrl: string;
+  /** Absent for the whole GitRepo. */
+  readonly scope?: "apps";
 }
 
 const schema = z
   .strictObject({
+    scope: statusScopeSchema,
     detailsUrl: statusUrlSchema
       .optional()
       .describe(
@@ -22,7 +26,7 @@ const schema = z
 
 export const checkRun: HostKind<typeof schema, CheckRunConfig> = {
   schema,
-  config: ({ detailsUrl = "" }) => ({ type: "checkRun", detailsUrl }),
+  config: ({ detailsUrl = "", scope }) => ({ type: "checkRun", detailsUrl, ...(scope === "apps" && { scope }) }),
   onByDefault: markEvents,
   traits: { ...noTraits, marksCommits: true, followsText: "closely", namesPullRequests: true },
   naming: { noun: "check run", nameOf: (_, place) => `${plainContext(place)} rollout`, written: () => ({}) },

@@ -10,6 +10,7 @@ import { markEvents } from "../event-types.ts";
 import { type CommitPlace, type HostKind, groupContext, plainContext } from "../kind.ts";
 import { renderName } from "../render-name.ts";
 import { durationText } from "../../fields/duration-schema.ts";
+import { statusScopeSchema } from "./status-scope.ts";
 
 /** A template as written, of which 140 code points are shown. */
 const statusDescriptionSourceMax = 1_024;
@@ -17,7 +18,9 @@ const statusDescriptionSourceMax = 1_024;
 export interface CommitStatusConfig {
   readonly type: "commitStatus";
   readonly pullRequestHeads: boolean;
-  /** The scope of one status: one GitRepo, or all GitRepos of a namespace that follow the same branch of the repository. */
+  /** Absent for the whole GitRepo. */
+  readonly scope?: "apps";
+  /** What one status covers: one GitRepo, or all GitRepos of a namespace that follow the same branch of the repository. */
   readonly group: "gitRepo" | "repository";
   /** The name of the status, a template over `StreamData`; "" for `plainContext` or `groupContext`. */
   readonly context: string;
@@ -62,6 +65,7 @@ const schema = z
       .describe(
         "repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It succeeds when all of them are deployed. Default gitRepo.",
       ),
+    scope: statusScopeSchema,
     healthyFor: durationText({ minMs: 1_000, maxMs: 720 * 3_600_000 })
       .optional()
       .describe(
@@ -94,7 +98,8 @@ export const commitStatus: HostKind<typeof schema, CommitStatusConfig> = {
       pullRequestHeads: false,
       ...(unreadyGraceMs > 0 && { unreadyGraceMs }),
     };
-    return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl, ...gate };
+    const scope = written.scope === "apps" && group === "gitRepo" && healthyForMs === null && ({ scope: "apps" } as const);
+    return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl, ...gate, ...scope };
   },
   onByDefault: markEvents,
   traits: { ...noTraits, marksCommits: true, announcesCommits: true, followsText: "closely", namesPullRequests: true },
