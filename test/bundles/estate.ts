@@ -18,6 +18,8 @@ export interface EstateOptions {
   /** Reports c1 as the target staging, and c2 as prod. A bundle's staging.yaml and prod.yaml are then their Helm values. */
   readonly hasStages?: boolean;
   readonly seed?: number;
+  /** More fields of the destination for statuses, and of its `commitStatus`. */
+  readonly status?: { readonly unchanged?: string; readonly scope?: string };
   readonly workloadAccess?: WorkloadAccess | undefined;
 }
 
@@ -40,6 +42,7 @@ export async function startEstate({
   gitRepos = [{ name: "house", paths: ["apps"] }],
   hasStages = false,
   seed = 1,
+  status = {},
   workloadAccess,
 }: EstateOptions) {
   const clock = new VirtualClock(Date.UTC(2026, 10, 23, 12));
@@ -68,7 +71,7 @@ export async function startEstate({
     stage.fleet.addGitRepo({ repo: host.url, branch: "main", ...it, ...targets });
   }
   await stage.rest();
-  await stage.notify("team", specOf(stage.receiverUrl, hasStages));
+  await stage.notify("team", specOf(stage.receiverUrl, hasStages, status));
   const comment = (number: number) =>
     world
       .comments(host.fullName, number)
@@ -119,7 +122,11 @@ function treeOf(files: ReadonlyMap<string, string>): FleetTree {
   );
 }
 
-function specOf(url: string, hasStages: boolean): object {
+function specOf(
+  url: string,
+  hasStages: boolean,
+  { unchanged = "skip", ...commitStatus }: NonNullable<EstateOptions["status"]>,
+): object {
   const body =
     '{"text": "{{type}}{{#each pullRequests}} #{{number}}{{/each}}{{#each mentions}} @{{login}}{{/each}}", "brief": {{json brief}} }';
   const mentions = { author1: "U1", author2: "U2", author3: "U3" };
@@ -127,7 +134,7 @@ function specOf(url: string, hasStages: boolean): object {
   const targets = Object.values(stages).map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } }));
   return {
     destinations: [
-      { name: "status", unchanged: "skip", github: { commitStatus: {} } },
+      { name: "status", unchanged, github: { commitStatus } },
       { name: "comment", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
       { name: "chat", unchanged: "skip", events, webhook: { url, format: "template", body, mentions } },
       { name: "history", history: {} },

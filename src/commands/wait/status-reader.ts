@@ -59,7 +59,11 @@ export class StatusReader {
     try {
       const hosted = await this.#open(signal);
       const own = await this.#find(hosted, this.#place.commit);
-      return own ?? (await this.#findInNewer(hosted, now));
+      if (own !== null) return own;
+      const shared = await this.#findInNewer(hosted, now);
+      // A status by app is written just before a newer commit's outcome, which is about other apps.
+      const isOutcome = shared.kind === "shown" && shared.state !== "pending";
+      return (isOutcome ? await this.#find(hosted, this.#place.commit) : null) ?? shared;
     } catch (error) {
       const failure = this.#waiting.host.failureOf(error, now);
       const isNotFound = failure.kind === "refused" && (failure.status === 404 || failure.only === "unknownCommit");

@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
 import { degradedSentence, failureSentence, driftText } from "./failure-sentence.ts";
 import { groupFailure, groupProgress } from "./group-sentence.ts";
-import type { Fate, Message } from "./message.ts";
+import type { Fate, Message, OwnStatus } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { countReady, offlineText, progress } from "./progress.ts";
 import { sharedWithText } from "./pull-request-view.ts";
@@ -17,7 +17,8 @@ export interface CommitState {
 
 /** The status on `message.commit`. For GitRepoRolledBack that is the newer commit, which was rolled back. */
 export function statusDescription(message: Message): CommitState {
-  if (message.gate !== undefined) return message.gate[0];
+  const own = message.gate?.[0] ?? ownStatusOn(message.commit, message);
+  if (own !== undefined) return own;
   const { rollout } = message;
   const { gitRepos } = rollout;
   switch (message.event) {
@@ -52,6 +53,10 @@ export function statusDescription(message: Message): CommitState {
   }
 }
 
+export function ownStatusOn(commit: string, { own }: Pick<Message, "own">): OwnStatus | undefined {
+  return own?.commits.find((it) => it.commit === commit);
+}
+
 /** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its fate. */
 export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: Message): CommitState {
   const now = shortSha(message.rolledBackTo || message.commit);
@@ -73,19 +78,14 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
     case "rolledBack":
       return commitState("failure", { opening: rolledBack(message) });
     case "reverted":
-      return commitState("failure", { opening: `Reverted by ${by ?? now}` });
     case "replaced":
-      return commitState("failure", { opening: `Failed, and replaced by ${by ?? now}` });
     case "unconfirmed":
-      return commitState("error", {
-        opening: `Not confirmed: ${message.rollout.phase === "ready" ? `${now} runs, and` : "what runs"} may no longer have this change`,
-      });
+      return lostLinesStatus(fate, { by: by ?? now, running: message.rollout.phase === "ready" ? now : "" });
     case "leftBehind":
       return commitState("failure", { opening: `Not deployed: Fleet went back to ${now}, which failed` });
     case "rewritten":
-      return commitState("error", { opening: `Not deployed: history was rewritten, now ${now}` });
     case "switched":
-      return commitState("error", { opening: `Not deployed: Fleet switched to ${now}, which does not contain this commit` });
+      return leftStatus(fate, now);
     case "unrelated":
       return commitState("error", {
         opening: `Replaced by ${now}; the git host does not tell whether that contains this commit`,
@@ -101,6 +101,24 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
     case "unreported":
       return commitState("error", { opening: "No longer reported" });
   }
+}
+
+/** The status of a commit whose lines did not run. `running` is "" if no commit is known to run. */
+export function lostLinesStatus(
+  fate: "reverted" | "replaced" | "unconfirmed",
+  { by, running }: { readonly by: string; readonly running: string },
+): CommitState {
+  if (fate !== "unconfirmed")
+    return commitState("failure", { opening: `${fate === "reverted" ? "Reverted" : "Failed, and replaced"} by ${by}` });
+  const subject = running === "" ? "what runs" : `${running} runs, and`;
+  return commitState("error", { opening: `Not confirmed: ${subject} may no longer have this change` });
+}
+
+/** The status of a commit that Fleet has left for another history. */
+export function leftStatus(fate: "rewritten" | "switched", now: string): CommitState {
+  const why =
+    fate === "rewritten" ? `history was rewritten, now ${now}` : `Fleet switched to ${now}, which does not contain this commit`;
+  return commitState("error", { opening: `Not deployed: ${why}` });
 }
 
 function successorText({ event, commit }: Message): string {

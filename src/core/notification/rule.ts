@@ -120,3 +120,8 @@ export interface Problem {
   /** The position inside a text such as a template. Line and column count from 1. */
   readonly at?: { readonly line: number; readonly column: number };
 }
+
+/** True if the rule gives each commit the outcome of its own apps. Any of a rollout's events can bring one, so it needs them all. */
+export function marksByApp({ config, events }: Pick<Rule, "config" | "events">): boolean {
+  return "scope" in config && (["GitRepoDeploying", "GitRepoReady", "GitRepoFailed"] as const).every((it) => events.has(it));
+}

@@ -4,6 +4,7 @@ import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import { templateContext } from "../../core/message/event-document.ts";
 import { renderUrl } from "../../core/message/render-url.ts";
 import { checkRunPage } from "../../core/message/check-run-page.ts";
+import { ownStatusOn } from "../../core/message/status-description.ts";
 import { escapeMarkdown } from "../../core/template/escape-markdown.ts";
 import type { CheckRunConfig } from "../../core/destination/kinds/check-run.ts";
 import { placeName } from "../../core/destination/kinds.ts";
@@ -66,8 +67,10 @@ function checkRunMark(
 ): CommitMark<GitHubRepository> {
   const name = statusContext({ name: instance.name, place: placeName(config, message) });
   const externalId = hash("sha256", [instance.cluster, stream].join("\n"), "base64url");
-  const pageOf = ({ sha, description }: StatusWrite) => {
-    return sha === runningCommit(message) ? checkRunPage(message) : escapeMarkdown(description);
+  const pageOf = ({ sha, state, description }: StatusWrite) => {
+    // The page is about the whole GitRepo, and must not show a neighbour's errors under a success.
+    const isApart = ownStatusOn(sha, message) !== undefined && (state !== "failure" || message.rollout.failure === null);
+    return sha === runningCommit(message) && !isApart ? checkRunPage(message) : escapeMarkdown(description);
   };
   return {
     // Another account's run cannot be updated.

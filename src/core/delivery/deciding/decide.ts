@@ -4,12 +4,12 @@ import { limits } from "../../limits.ts";
 import { asksFor, mayAskFor, mayAskWithGit } from "../../message/asks-for.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/pending-from.ts";
-import { isCreatedSince, isMutedFor, type Rule } from "../../notification/rule.ts";
+import { isCreatedSince, isMutedFor, type Rule, marksByApp } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { isSkipped } from "./change/commit-change.ts";
 import { failureFocus, furtherDueMs } from "./change/failure-focus.ts";
 import type { Followed } from "./change/follow-ledger.ts";
-import { isNaming, namesPullRequests, withEvidence } from "./change/pull-request-news.ts";
+import { isNaming, namesPullRequests, withEvidence, hasNews } from "./change/pull-request-news.ts";
 import { bareMessage, withPullRequests } from "./draft.ts";
 import { fatesToReport } from "./fates.ts";
 import type { Knowledge, KnowledgeWithDeadline } from "./knowledge.ts";
@@ -19,6 +19,7 @@ import { restatedForHistory, withHistoryDetails } from "./for-history.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
 import { receivedBy, lacksCause } from "../stream/received.ts";
+import { fatesByApp, isOwnOutcomeDue } from "./own-statuses.ts";
 import { orderOf, stepBack } from "./step-back.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
@@ -105,7 +106,8 @@ export function decide(
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
   const due = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
   const isBare = others.pullRequestsPending === true;
-  const fates = isBare ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
+  const proven = isBare ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
+  const fates = fatesByApp(proven, { rule, rollout, journal, ledger });
   const event =
     news ??
     (keepsRollouts
@@ -213,10 +215,11 @@ const restating = {
 } as const;
 
 /** The earliest time to show a commit as pending, or to tell of a further failure. Any other message is due at once. */
-function earliestMs({ event, rule, rollout, rolledBackFrom, focus, stream, received }: Draft, now: number): number {
+function earliestMs(draft: Draft, now: number): number {
+  const { event, rule, rollout, rolledBackFrom, focus, stream, received } = draft;
   if (focus?.isFurther === true && received.acknowledged?.commit === rollout.key.commit)
     return furtherDueMs({ stream, rule }, focus);
   const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
   if (event !== "GitRepoDeploying" || !(marksCommits || keepsRollouts) || rolledBackFrom !== "") return now;
-  return pendingFromMs(rollout);
+  return marksByApp(rule) && (hasNews(draft) || isOwnOutcomeDue(draft)) ? now : pendingFromMs(rollout);
 }

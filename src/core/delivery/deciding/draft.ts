@@ -10,6 +10,7 @@ import { appsOfMessage } from "./change/name-apps.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { isNaming, withNews } from "./change/pull-request-news.ts";
 import { commitChangeOf, withBlame } from "./change/commit-change.ts";
+import { ownStatuses } from "./own-statuses.ts";
 import type { Draft } from "./pass.ts";
 import { withChanges } from "./change/since-last-run.ts";
 import { waitingTimes } from "./waiting.ts";
@@ -38,6 +39,7 @@ export function bareMessage(draft: Draft, now: number): Message {
     isRestated,
     isOnlySlow: event === "GitRepoWaiting" && now < waitingTimes(draft).longMs,
   };
+  const own = ownStatuses(draft);
   const composed = compose({ ...rollout, changed }, { ...content, pullRequests: [] }, now);
   return {
     ...withPagesOf(draft.rule, withShownParts(withChanges(composed, draft), draft)),
@@ -46,6 +48,7 @@ export function bareMessage(draft: Draft, now: number): Message {
     ...(focus && { failing: focus.failing }),
     ...(draft.pullRequestsPending && { pullRequestsPending: true }),
     ...(isUnchanged && { isUnchanged }),
+    ...(own && { own }),
   };
 }
 

@@ -7,6 +7,7 @@ import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/r
 import { isLeftOutSuccess } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { hasLateList, hasNews } from "./change/pull-request-news.ts";
+import { isOwnOutcomeDue } from "./own-statuses.ts";
 import type { Draft, Pass } from "./pass.ts";
 import type { StepBack } from "./step-back.ts";
 import { isEditedInPlace, waitingTimes } from "./waiting.ts";
@@ -33,7 +34,8 @@ export function nextEvent(
   }
   // An outcome is sent again if a pull request has a new word, as after the return of a cluster. A webhook cannot correct one.
   const isDueAgain = traitsOf(rule.config.type).repeatsMessage ? hasLateList : hasNews;
-  if (isKnown && !isDueAgain({ rule, rollout, ledger, received })) return null;
+  if (isKnown && !isDueAgain({ rule, rollout, ledger, received }) && !isOwnOutcomeDue({ rule, rollout, journal, ledger }))
+    return null;
   if (isKnown && phase === "deploying") return acknowledged.event === "GitRepoWaiting" ? "GitRepoWaiting" : "GitRepoDeploying";
   if (isKnown) return phase === "ready" ? "GitRepoReady" : "GitRepoFailed";
   if (phase === "deploying") return "GitRepoDeploying";

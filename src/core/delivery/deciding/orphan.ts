@@ -5,7 +5,7 @@ import type { Fate, Message } from "../../message/message.ts";
 import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
 import { type HostAccount, areOnOneHost } from "../../destination/account.ts";
 import { closingConfig, isOnHost, isHostKind } from "../../destination/kinds.ts";
-import type { Rule } from "../../notification/rule.ts";
+import { type Rule, marksByApp } from "../../notification/rule.ts";
 import { undivided } from "../../notification/resolving/target-set.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { fateOf } from "./fates.ts";
@@ -96,6 +96,11 @@ function closingFates({ stream, reason, knowledge }: Required<Left>): readonly F
     const hasRun = fate === "deployed" || fate === "ran";
     return { commit, fate: !hasRun ? "removed" : isLeft ? "gone" : "ran" };
   });
+  // A status by app may be pending on a commit that Fleet skipped, which the journal does not have.
+  const skipped = stream.rule !== null && marksByApp(stream.rule) ? stream.ledger.entries : [];
+  for (const { commit, state } of skipped)
+    if (state.word === "open" && journal.turns.every((it) => it.commit !== commit))
+      fates.push({ commit, fate: reason === "removed" ? "removed" : "unreported" });
   const known = fates.filter((it): it is Fate => it.fate !== "unknownYet");
   return known.length < fates.length ? null : [...active.map(({ commit }): Fate => ({ commit, fate: "gone" })), ...known];
 }

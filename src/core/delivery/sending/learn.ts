@@ -1,5 +1,6 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
+import { shownAs } from "../deciding/own-statuses.ts";
 import type { DeliveryEffect, Note, Send } from "../stream/effect.ts";
 import { withShownStates } from "../stream/shown-states.ts";
 import { rowOf } from "./rollout-row.ts";
@@ -128,6 +129,7 @@ function shownAfter(message: Message): ReadonlyMap<string, SeenCommit["shows"]> 
   if (message.event === "GitRepoWaiting") shows.set(message.commit, "waiting");
   else if (message.event !== "GitRepoRemoved")
     shows.set(positionOf(message).commit, message.event === "GitRepoDeploying" ? "pending" : "ended");
+  for (const it of message.own?.commits ?? []) shows.set(it.commit, shownAs(it));
   return shows;
 }
 

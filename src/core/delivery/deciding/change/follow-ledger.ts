@@ -1,7 +1,7 @@
 import { isOnHost } from "../../../destination/kinds.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import type { LandingsBetween } from "../../../git/landing.ts";
-import type { Rule } from "../../../notification/rule.ts";
+import { type Rule, marksByApp } from "../../../notification/rule.ts";
 import { bounded } from "../../../pull-requests/bounded.ts";
 import { mayConcern, placing } from "../../../pull-requests/folders.ts";
 import type { Entry, Ledger } from "../../../pull-requests/ledger.ts";
@@ -10,6 +10,7 @@ import { withImpacts, type ShownChange } from "../../../pull-requests/impacts.ts
 import { afterUnseenFailure } from "../../../pull-requests/trouble.ts";
 import { tagsAfterMove } from "../../../pull-requests/value-tags.ts";
 import { afterSuccess, momentOf, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
+import type { Rollout } from "../../../rollout/rollout.ts";
 import { type Journal, type SeenCommit, hasRun, isDeliveredOrLeftOut } from "../../stream/journal.ts";
 import { receivedBy } from "../../stream/received.ts";
 import type { Knowledge } from "../knowledge.ts";
@@ -17,7 +18,7 @@ import { unappliedCommits } from "../unapplied.ts";
 import { type Following, judgeEntries } from "./judge-entries.ts";
 import { withApps } from "./name-apps.ts";
 import { withOwnCauses } from "./own-cause.ts";
-import { namesPullRequests, numberPrefixOf } from "./pull-request-news.ts";
+import { namesPullRequests, numberPrefixOf, followsBundles } from "./pull-request-news.ts";
 import { limits } from "../../../limits.ts";
 import { namedLate } from "../../../pull-requests/named-late.ts";
 
@@ -48,7 +49,7 @@ export function followLedger(following: Following): Followed {
     if (judged === null) return { ledger: arrived ?? ledger, isBehind: true };
     ledger = judged.isResumed === true ? resumedAt(turn, judged, following) : judged;
   }
-  const namesApps = traitsOf(rule.config.type).keepsRow && ledger.commit === following.rollout.key.commit;
+  const namesApps = (traitsOf(rule.config.type).keepsRow || marksByApp(rule)) && ledger.commit === following.rollout.key.commit;
   if (!namesApps) return { ledger, isBehind: false };
   return { ledger: withApps(stream.ledger, { ...following, ledger: withOwnCauses(ledger, following.rollout) }), isBehind: false };
 }
@@ -77,7 +78,9 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   const isCurrent = turn === journal.turns.at(-1);
   const isUnderWay = isCurrent && rollout.phase === "deploying";
   if (!isCurrent && turn.change === undefined && !hasRun(turn) && ledger.commit !== "") return "later";
-  if (rule.unchanged === "skip" && isUnderWay && turn.change !== "some") return "later";
+  // A change that waits for its own bundles must not wait for a neighbour, only because an idle commit came.
+  const mayHaveNews = followsBundles(rule) && hasShownAll(rollout) && ledger.entries.some((it) => it.state.word === "open");
+  if (rule.unchanged === "skip" && isUnderWay && turn.change !== "some" && !mayHaveNews) return "later";
   const move = moveBetween(ledger.commit, turn.commit, knowledge);
   if (move === "unknownYet") return null;
   // A git host may still be given access, and then hears of all that it missed. That ends once it has the success without them.
@@ -118,11 +121,13 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const { commit } = turn;
   const isCurrent = turn === journal.turns.at(-1);
   const moment = momentOf(rollout.clusters, { commit, ms: now });
-  const isFinal = !isCurrent || rollout.phase !== "deploying";
+  const isShown = isCurrent && marksByApp(rule) && hasShownAll(rollout);
+  const isFinal = !isCurrent || rollout.phase !== "deploying" || isShown;
+  const change = turn.change ?? (isShown ? "none" : undefined);
   const unapplied = [unappliedCommits(journal, rollout)].find((it) => it?.has(commit));
   // The changes that Fleet has applied stay those of their own commits, for as long as it has not applied this one.
   const mingledWith = unapplied === undefined ? commitsMingledWith(turn, journal) : [];
-  const ledger = withShownChange(whileUnderWay(arrived, moment), { turn, rule, isFinal, mingledWith });
+  const ledger = withShownChange(whileUnderWay(arrived, moment), { commit, change, rule, isFinal, mingledWith });
   if (isCurrent) return judgeEntries(ledger, following);
   const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
   if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger, unapplied) : ledger;
@@ -139,6 +144,13 @@ function resumedAt(turn: SeenCommit, ledger: Ledger, { stream, rule, rollout, jo
   if (rollout.phase === "deploying") return ledger;
   const hasFailed = receivedBy(stream, rule).hasOpenFailure;
   return { ...(hasFailed === (rollout.phase === "failed") ? told : ledger), isResumed: undefined };
+}
+
+/** True once Fleet's ids show all that its commit does, whatever becomes of that. */
+function hasShownAll({ targetBundles }: Rollout): boolean {
+  return (
+    targetBundles?.isSettled === true && [...targetBundles.byName.values()].every((it) => it.isKnown || it.phase === "failed")
+  );
 }
 
 /** See `ShownChange.mingledWith`. */
@@ -158,13 +170,18 @@ function commitsMingledWith(turn: SeenCommit, { turns }: Journal): readonly stri
 /** "No change" can still turn into a change until the commit has its outcome. */
 function withShownChange(
   ledger: Ledger,
-  { turn, rule, isFinal, mingledWith }: { turn: SeenCommit; rule: Rule; isFinal: boolean } & Pick<ShownChange, "mingledWith">,
+  {
+    change,
+    rule,
+    isFinal,
+    ...shown
+  }: Omit<ShownChange, "change"> & Pick<SeenCommit, "change"> & { rule: Rule; isFinal: boolean },
 ): Ledger {
-  const { commit, change } = turn;
   if (change === undefined || (change === "none" && !isFinal)) return ledger;
-  const placed = withImpacts(ledger, { commit, change, mingledWith });
+  const placed = withImpacts(ledger, { ...shown, change });
   // Under `skip` these get no word, and their files show that they lose nothing in a rollback.
   const isSkipped = ({ impact, place }: Entry) => impact === "none" && !mayConcern(place);
-  if (rule.unchanged !== "skip" || !placed.entries.some(isSkipped)) return placed;
+  // A status by app must know of such a commit that it changed nothing.
+  if (rule.unchanged !== "skip" || marksByApp(rule) || !placed.entries.some(isSkipped)) return placed;
   return { ...placed, entries: placed.entries.filter((it) => !isSkipped(it)) };
 }

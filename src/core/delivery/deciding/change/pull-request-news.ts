@@ -4,7 +4,7 @@ import { mayAskFor } from "../../../message/asks-for.ts";
 import { reportedPullRequest } from "../../../message/compose.ts";
 import type { Fate, Message, NamedPullRequest } from "../../../message/message.ts";
 import { fateOfState } from "../../../message/pull-request-view.ts";
-import type { EventType, Rule } from "../../../notification/rule.ts";
+import { type EventType, type Rule, marksByApp } from "../../../notification/rule.ts";
 import { mayConcern } from "../../../pull-requests/folders.ts";
 import {
   type Entry,
@@ -54,10 +54,13 @@ export function isNaming(draft: Draft): boolean {
   );
 }
 
-/** A comment, a history and a receiver of apps give a pull request the outcome of its own bundles. All others give it that of the whole GitRepo. */
+/**
+ * A comment, a history, and statuses and receivers of apps give a pull request the outcome of its own bundles. All others give it that
+ * of the whole GitRepo.
+ */
 export function followsBundles(rule: Rule): boolean {
   const { keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
-  return keepsRollouts || asksOnlyForApps(rule) || (keepsRow && rule.events.has("GitRepoReady"));
+  return keepsRollouts || asksOnlyForApps(rule) || marksByApp(rule) || (keepsRow && rule.events.has("GitRepoReady"));
 }
 
 export function numberPrefixOf({ account }: Pick<Rule, "account">): string {
@@ -73,7 +76,7 @@ function showsWords({ config }: Rule): boolean {
 /** True if a change of this target has a word that the receiver was not told, and that the rollout's event can bring. */
 export function hasNews({ rule, rollout, ledger, received }: Pick<Draft, "rule" | "rollout" | "ledger" | "received">): boolean {
   const { repeatsMessage, keepsRow } = traitsOf(rule.config.type);
-  if (rollout.phase === "deploying")
+  if (rollout.phase === "deploying" && !marksByApp(rule))
     return keepsRow && ledger.entries.some((it) => it.version > received.toldVersion && hasOwnOutcome(it));
   if (rollout.phase === "failed" && !showsWords(rule)) return false;
   const versionOf = (it: Entry) => (repeatsMessage ? (it.ran?.version ?? 0) : it.version);
@@ -104,7 +107,7 @@ export function withNews(draft: Draft, message: Message, knowledge: Knowledge): 
   const { listed, others } = newsIn(draft);
   const [pullRequests, alsoConcerned] = [namedPullRequests(listed, knowledge), namedPullRequests(others, knowledge)];
   if (pullRequests === null || alsoConcerned === null) return null;
-  const fates = marksCommits && !draft.isRestated ? fatesOfMerges([...listed, ...others], draft) : [];
+  const fates = marksCommits && !draft.isRestated && !marksByApp(rule) ? fatesOfMerges([...listed, ...others], draft) : [];
   return {
     ...message,
     // A webhook stores its whole message, and shows no more than the list.
