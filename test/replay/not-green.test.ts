@@ -20,6 +20,7 @@ test("unwanted: an app that is switched off before it ran is not green, and a mi
   expect(Object.values(heads[8]!).join()).toMatch(/^failure: .* dependsOn: bundle cart does not exist on the cluster$/);
   // #5 fails after #6 has come. Its correction #7 changes only the Bundle, and gets a deadline of its own.
   expect(versions[5]!.flatMap(words)).toContain("❌ Failed");
+  expect(words(rows[7])).toEqual(["✅ Deployed"]);
   expect(JSON.stringify(versions[7] ?? [])).not.toContain("Failed");
 });
 
