@@ -3,6 +3,7 @@ import { sourceLabelPrefix } from "../fleet/source-labels.ts";
 import { type Version, listedVersions, ofVariant } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import type { BeforeAndAfter, BundleChange, Changes } from "../rollout/bundle-changes.ts";
+import { isTouched } from "../rollout/bundle-difference.ts";
 import type { BundleFacts, TargetBundle } from "../rollout/rollout.ts";
 import { versionsReadOn } from "../rollout/running-images.ts";
 import { cut } from "../template/cut.ts";
@@ -19,11 +20,12 @@ export interface Baseline {
 
 /**
  * Compares a target's bundles with its baseline. Only a commit or a changed GitRepo gives a Bundle another revision. So a cluster
- * that joins or leaves changes no bundle, and neither does a restart that has lost the clusters' ids.
+ * that joins or leaves changes no bundle, and neither does a restart that has lost the clusters' ids. Nor does another
+ * stage's overlay.
  */
 export function changesSince(
   { bundles, touched }: Baseline,
-  byName: ReadonlyMap<string, Pick<TargetBundle, "facts" | "isOnTarget">>,
+  byName: ReadonlyMap<string, Pick<TargetBundle, "facts" | "isOnTarget"> & Partial<Pick<TargetBundle, "record">>>,
 ): Changes {
   const formerNames = new Set(bundles.map((it) => it.name));
   const touchedNames = new Set(touched);
@@ -31,7 +33,7 @@ export function changesSince(
   const revised = bundles
     .map((before) => ({ before, now: byName.get(before.name) }))
     .filter(({ before, now }) => now?.facts.revision !== before.revision);
-  const changed = revised.filter(({ before, now }) => now?.isOnTarget === true && touchedNames.has(before.name));
+  const changed = revised.filter(({ before, now }) => now?.isOnTarget === true && touchedNames.has(before.name) && isTouched(before, now, true));
   const removed = revised.filter(({ now }) => now?.isOnTarget !== true);
   return {
     added: listed(added.map(({ facts }) => changeOf({ name: facts.name, after: facts }))),

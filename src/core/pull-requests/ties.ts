@@ -1,6 +1,7 @@
 import { bundleNameOf } from "../fleet/bundle-name.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
+import { differenceOf, isTouched } from "../rollout/bundle-difference.ts";
 import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../rollout/rollout.ts";
 import { mayBeOnTarget } from "../rollout/target-bundles.ts";
 import { type FilePlace, anyFolder, isCleared, isUndeployed, nearest, withParents } from "./folders.ts";
@@ -96,15 +97,11 @@ function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<
   return new Map(files.map((it) => [it.entry, tiesFor(it)]));
 }
 
-/**
- * The ids also show a change that was taken back meanwhile. `earlier` has the bundles for which they did so at former commits.
- * Where clusters read different files, the ids show too much.
- */
+/** A bundle counts until its digest shows otherwise. `earlier` has the bundles whose ids changed with former commits. */
 function hasChanged(bundle: TargetBundle, before: SeenBundle | undefined, earlier: ReadonlySet<string>): boolean {
-  const { facts, record } = bundle;
-  const isChanged = bundle.isChanged || earlier.has(facts.name);
+  const { facts, isChanged } = bundle;
   if (before === undefined) return mayBeOnTarget(bundle);
-  return facts.digest === undefined || facts.digest !== before.digest || (isChanged && record.digests === undefined);
+  return differenceOf(before, facts) === "unknown" || isTouched(before, bundle, isChanged || earlier.has(facts.name));
 }
 
 /** True if a file of the bundle may be meant for other clusters only. */

@@ -4,10 +4,11 @@ import type { ForHistory } from "../message/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { progress } from "../message/progress.ts";
 import { writeSentence } from "../message/sentence.ts";
+import { differenceOfStamps } from "../rollout/bundle-difference.ts";
 import { boundedBundles } from "./bounded.ts";
 import { historyOfBundle } from "./bundle-history.ts";
 import { messageAbout } from "./bundle-message.ts";
-import { differenceOf, hasOwnFailure, isRepeat } from "./content-after.ts";
+import { hasOwnFailure, isRepeat } from "./content-after.ts";
 import { withLateMoves } from "./late-moves.ts";
 import { movesIn } from "./moves.ts";
 import type { BundleHistory, RolloutHistory } from "./rollout-history.ts";
@@ -110,7 +111,7 @@ function changeOf({ stamp, rollout }: BundleReport, own: BundleHistory | undefin
   if (own?.stamp === undefined || own.deletedMs !== undefined) return "some";
   if (isRepeat(message, own)) return "none";
   const isRevised = stamp.split(":")[0] !== own.stamp.split(":")[0];
-  return differenceOf(own.stamp, stamp) !== "none" || (isRevised && hasOwnFailure(rollout)) ? "some" : "none";
+  return differenceOfStamps(own.stamp, stamp) !== "none" || (isRevised && hasOwnFailure(rollout)) ? "some" : "none";
 }
 
 /** There is no stamp to compare with yet. */

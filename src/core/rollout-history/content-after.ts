@@ -1,18 +1,11 @@
 import type { Content } from "../message/bundles-report.ts";
 import type { Message, MessageRollout } from "../message/message.ts";
+import { differenceOfStamps } from "../rollout/bundle-difference.ts";
 import type { RolloutHistory } from "./rollout-history.ts";
 import { detailsOf } from "./rollouts-after.ts";
 
 // A commit does not always say whether the content is new. A forced update fetches another chart under the same commit, and
 // another stage's overlay gives new ids to the same files. The stamps of the bundles tell.
-
-/** How two stamps differ. Only a commit or a changed GitRepo gives another revision; a cluster that joins does not. */
-export function differenceOf(before: string, after: string): "none" | "options" | "files" {
-  const [one, other] = [before.split(":"), after.split(":")];
-  if (one[0] === other[0]) return "none";
-  if (one[1] !== other[1] && one[1] !== "" && other[1] !== "") return "files";
-  return one[2] === other[2] ? "none" : "options";
-}
 
 /** True if the message is about a commit that has had its outcome. */
 export function isRepeat({ rollout }: Message, { current }: Pick<RolloutHistory, "current">): boolean {
@@ -27,7 +20,7 @@ export function hasOwnFailure({ failure }: Pick<MessageRollout, "failure">): boo
 export function withoutIdleChange(message: Message, before: RolloutHistory | null, { stamp }: Content = {}): Message {
   const { rollout } = message;
   if (before?.stamp === undefined || before.rollouts[0]?.commit === rollout.key.commit || hasOwnFailure(rollout)) return message;
-  if (stamp === undefined ? rollout.phase !== "deploying" : differenceOf(before.stamp, stamp) !== "none") return message;
+  if (stamp === undefined ? rollout.phase !== "deploying" : differenceOfStamps(before.stamp, stamp) !== "none") return message;
   const change = stamp === undefined ? undefined : "none";
   return {
     ...message,
@@ -40,7 +33,7 @@ export function withoutIdleChange(message: Message, before: RolloutHistory | nul
 export function withOtherContent(message: Message, before: RolloutHistory, { stamp }: Content): Message {
   const { rollout } = message;
   if (stamp === undefined || rollout.phase === "deploying" || !isRepeat(message, before)) return message;
-  if (differenceOf(before.stamp ?? stamp, stamp) !== "files") return message;
+  if (differenceOfStamps(before.stamp ?? stamp, stamp) !== "files") return message;
   const { isRestated: _isRestated, ...news } = message;
   return {
     ...news,

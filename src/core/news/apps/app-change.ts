@@ -4,7 +4,7 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import { shortHash } from "../../fleet/short-hash.ts";
 import { limits } from "../../limits.ts";
 import { type Entry, hasLeft, idOf, isCertain } from "../../pull-requests/ledger.ts";
-import { differenceOf } from "../../rollout-history/content-after.ts";
+import { differenceOf, differenceOfStamps } from "../../rollout/bundle-difference.ts";
 import type { BundleFacts, BundleOnCluster, TargetBundle } from "../../rollout/rollout.ts";
 import type { AppEvent } from "../../template/event-types.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
@@ -77,8 +77,8 @@ export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | 
 /** While the digest is not known, Fleet's ids say whether a new revision reaches this target. */
 function hasNewContent({ facts, changedBy }: TargetBundle, ran: BundleFacts | undefined): boolean {
   if (ran === undefined) return true;
-  if (facts.revision === ran.revision) return false;
-  return facts.digest === undefined || ran.digest === undefined ? changedBy !== "" : facts.digest !== ran.digest;
+  const difference = differenceOf(ran, facts);
+  return difference === "unknown" ? changedBy !== "" : difference !== "none";
 }
 
 /** True if a forced sync explains all that differs from the content that ran. */
@@ -90,7 +90,7 @@ function isOnlyForced({ bundle, told }: Pick<Subject, "bundle" | "told">, pass: 
 
 /** True if a forced sync has only given Fleet another try at the content that failed. */
 function isRetried({ stamp }: ToldFailure, bundle: TargetBundle, { isForced }: AppPass): boolean {
-  return isForced && stamp !== "" && stampOf(bundle) !== "" && differenceOf(stamp, stampOf(bundle)) === "options";
+  return isForced && stamp !== "" && stampOf(bundle) !== "" && differenceOfStamps(stamp, stampOf(bundle)) === "options";
 }
 
 function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppChange {
@@ -147,7 +147,7 @@ function failureOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const { bundle, told, isNew } = subject;
   const { standingSinceMs, hasOpenChange, causeCommit } = bundle.failed?.failure ?? {};
   const [stamp, former] = [stampOf(bundle), told?.failure];
-  const isAgain = former !== undefined && former.stamp !== "" && stamp !== "" && differenceOf(former.stamp, stamp) !== "none";
+  const isAgain = former !== undefined && former.stamp !== "" && stamp !== "" && differenceOfStamps(former.stamp, stamp) !== "none";
   if (former !== undefined && former.isUnheard !== true && !(isAgain && (standingSinceMs === undefined || hasOpenChange)))
     return undefined;
   const change = changeTo("AppFailed", subject, pass);
