@@ -38,7 +38,7 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
     const { word, hasFailed } = entry.state;
     if (hasLeft(entry)) return entry;
     const version = ledger.version + 1;
-    if (isReverted(entry))
+    if (isReverted(entry, moment))
       return word === "reverted" ? entry : said(entry, { ...moment, ...revertedBy(entry), isUnderWay: true }, version);
     // A later change that repeats only some lines of a reverted one is a change of its own.
     const hadLost = word === "changed" || word === "unconfirmed" || word === "reverted" || entry.state.changedSince !== undefined;
@@ -66,6 +66,8 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
   const wordFor = (entry: Entry): Said | undefined => {
     const { state, leftWith } = entry;
     const { word, hasFailed } = state;
+    if ((leftWith !== undefined || entry.content === "undone") && isForOthers(entry, moment))
+      return isOpen(state) ? { word: "unchanged" } : undefined;
     if (leftWith !== undefined) {
       const departure = word === "rolledBack" ? undefined : departureFrom(leftWith);
       return departure && { word: "rolledBack", hasFailed, departure };
@@ -154,10 +156,21 @@ function isUndone({ content, impact, place }: Entry): boolean {
   return content === "undone" && (impact === "own" || place === "inside");
 }
 
+/**
+ * True if the entry was seen to leave this target alone, so that taking it back takes nothing from here. One that came and went
+ * with the same commit was never seen.
+ */
+function isForOthers(entry: Entry, { commit }: Moment): boolean {
+  const { state, impact, cameWith } = entry;
+  if (state.word === "unchanged") return true;
+  const isWaiting = state.word === "open" || state.word === "heldUp";
+  return isWaiting && cameWith !== commit && (impact === "none" || changesNoBundle(entry));
+}
+
 /** Counted lines do not tell an undoing from an edit or a move. They are enough only for a change that has failed. */
-function isReverted(entry: Entry): boolean {
+function isReverted(entry: Entry, moment: Moment): boolean {
   const { loss, state } = entry;
-  return isUndone(entry) && (loss === "inverse" || (state.hasFailed === true && loss !== "overwrite"));
+  return isUndone(entry) && !isForOthers(entry, moment) && (loss === "inverse" || (state.hasFailed === true && loss !== "overwrite"));
 }
 
 /** A name that sorts behind the end of a cut list is not known to be back. */
