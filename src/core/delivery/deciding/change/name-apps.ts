@@ -1,10 +1,10 @@
 import { isSameValue } from "../../../fleet/same-record.ts";
 import type { Message } from "../../../message/message.ts";
 import { stageLabelsOf } from "../../../message/placement.ts";
-import { type Ledger, changesNoBundle, hasLeft, isOpen, withEntries, type Entry } from "../../../pull-requests/ledger.ts";
+import { type Ledger, changesNoBundle, hasLeft, isOpen, sharesBundle, withEntries, type Entry } from "../../../pull-requests/ledger.ts";
 import { bundlesWithFiles } from "../../../pull-requests/ties.ts";
 import type { Changes, BundleChange } from "../../../rollout/bundle-changes.ts";
-import { type NamedApps, namedApps } from "../../../rollout/named-apps.ts";
+import { type NamedApp, type NamedApps, namedApps } from "../../../rollout/named-apps.ts";
 import type { BundleFacts, Rollout, TargetBundle } from "../../../rollout/rollout.ts";
 import { withConfirmedImages } from "../../../rollout/running-images.ts";
 import type { Draft } from "../pass.ts";
@@ -68,13 +68,13 @@ function changedBundles({ targetBundles }: Rollout, changes: Changes | undefined
   return { bundles: [...added, ...changed, ...removed].map((it) => it.name), count: addedCount + changedCount + removedCount };
 }
 
-/** Notes the apps of each pull request until it has its outcome. `before` is the ledger before this pass. */
-export function withApps(before: Ledger, sources: Sources): Ledger {
+/** Notes the apps of each pull request until it has its outcome, and of each push if `namesPushes`. `before` is the ledger before this pass. */
+export function withApps(before: Ledger, sources: Sources, namesPushes = false): Ledger {
   const { ledger, rollout } = sources;
   return withEntries(ledger, (entry) => {
     const { state, version, number } = entry;
     const isNow = isOpen(state) || (version > before.version && state.commit === rollout.key.commit);
-    if (!isNow || number === 0 || entry.impact === "none" || hasLeft(entry)) return entry;
+    if (!isNow || (number === 0 && !namesPushes) || entry.impact === "none" || hasLeft(entry)) return entry;
     // What undoes a change can bring back an app that it removed, or remove one that it added.
     if (entry.content === "undone" && state.word !== "changed" && entry.apps !== undefined) return entry;
     const own = entry.bundles ?? bundlesWithFiles(entry, rollout) ?? [];
@@ -83,11 +83,32 @@ export function withApps(before: Ledger, sources: Sources): Ledger {
     const failing = troubled.filter((it) => own.includes(it));
     const ownChanges = withRunningImages(entry, sources);
     const changes = ownChanges ?? rolloutChanges(sources);
-    const apps = namedAppsOf({ bundles: failing.length > 0 ? failing : own, changes }, sources);
+    const current = namedAppsOf({ bundles: failing.length > 0 ? failing : own, changes }, sources);
+    // A change that was replaced names the version that is deployed instead.
+    const apps = state.word !== "changed" && isOvertaken(entry, sources) ? withOwnVersions(current, entry) : current;
     return isSameValue([apps, ownChanges], [entry.apps, entry.changes])
       ? entry
       : { ...entry, apps, ...(ownChanges && { changes: ownChanges }) };
   });
+}
+
+/** True if a later commit has changed one of the entry's bundles again. */
+function isOvertaken(entry: Entry, { ledger: { entries }, rollout }: Sources): boolean {
+  const isLater = (it: Entry) => it.cameWith !== entry.cameWith && it.impact === "own" && !hasLeft(it);
+  const later = entry.cameWith === rollout.key.commit ? [] : entries.slice(entries.indexOf(entry)).filter(isLater);
+  return later.some((it) => sharesBundle(it, entry));
+}
+
+/**
+ * An outcome names a version only if the entry had that before it was overtaken. Until then the entry keeps its own versions, under
+ * the commit that had them, to compare them.
+ */
+function withOwnVersions(current: NamedApps, { apps, state, cameWith }: Entry): NamedApps {
+  const ownOf = ({ name }: NamedApp): NamedApp => apps?.listed.find((it) => it.name === name) ?? { name };
+  const isOwn = (app: NamedApp) => app.version === ownOf(app).version;
+  if (current.listed.every(isOwn)) return current;
+  if (isOpen(state)) return { ...current, commit: cameWith, listed: current.listed.map((it) => (isOwn(it) ? it : ownOf(it))) };
+  return { ...current, listed: current.listed.map((it) => (isOwn(it) || it.isRemoved ? it : { name: it.name })) };
 }
 
 /** An entry's changes can be final before its Pods are ready. The rollout's are its own if the commit before it has run. */
