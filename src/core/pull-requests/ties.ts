@@ -79,7 +79,10 @@ function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<
     ...[...before.keys()].filter((it) => !byName.has(it)),
   ];
   const names = new Set([...byName.keys(), ...before.keys()]);
-  const files = entries.map((entry) => ({ entry, ...placesAmong(entry, { gitRepo: rollout.gitRepo.name, names }) }));
+  const gitRepo = rollout.gitRepo.name;
+  const seenFolders = new Set(entries.flatMap(({ folders = [] }) => folders.flatMap(foldersAround)));
+  const homes = Map.groupBy(seenFolders, (it) => bundleNameOf(gitRepo, it));
+  const files = entries.map((entry) => ({ entry, ...placesAmong(entry, { gitRepo, names, homes }) }));
   const closest = new Map(changed.map((name) => [name, nearest(files.map((it) => it.placeIn(name)))]));
   // A Bundle that is new only for other targets explains a landing too.
   // The fix of a Job that failed may change no bundle, and its author still waits for the outcome.
@@ -115,21 +118,37 @@ export function bundlesWithFiles(entry: Entry, { gitRepo, targetBundles }: Rollo
   return placesAmong(entry, { gitRepo: gitRepo.name, names: new Set(targetBundles?.byName.keys()) }).named;
 }
 
+interface Bundles {
+  readonly gitRepo: string;
+  readonly names: ReadonlySet<string>;
+  /** By a bundle's name, the folders that the landings have shown to give that name. */
+  readonly homes?: ReadonlyMap<string, readonly string[]>;
+}
+
+/** The folder itself and those above it, from the root. */
+function foldersAround(folder: string): readonly string[] {
+  return folder === anyFolder ? [] : ["", ...withParents(folder)];
+}
+
 /** Where an entry's files lie for each bundle. `named`: the bundles that have its files, if each file is in one. */
-function placesAmong({ folders = [], place }: Entry, { gitRepo, names }: { gitRepo: string; names: ReadonlySet<string> }) {
+function placesAmong({ folders = [], place }: Entry, { gitRepo, names, homes }: Bundles) {
   // A bundle also has the files of the bundles below it.
   const holdersOf = (folder: string) =>
-    (folder === anyFolder ? [] : ["", ...withParents(folder)])
-      .map((it) => bundleNameOf(gitRepo, it))
-      .filter((it) => names.has(it));
+    foldersAround(folder)
+      .map((it) => ({ folder: it, name: bundleNameOf(gitRepo, it) }))
+      .filter((it) => names.has(it.name));
   const holders = folders.flatMap((folder) => [holdersOf(folder)].filter((it) => it.length > 0 || !isUndeployed(folder)));
-  const inside = new Set(holders.flat());
-  const around = new Set(holders.map((it) => (it.length === 0 ? "" : `${it.at(-1)}-`)));
+  const inside = new Set(holders.flat().map((it) => it.name));
+  const innermost = holders.map((it) => it.at(-1));
+  const isOutside = innermost.includes(undefined);
+  // The folders `shop/admin` and `shop-admin` give the same name. Only a landing's files can show which of them it is.
+  const mayLieBelow = (name: string, holder: { folder: string; name: string }) =>
+    name.startsWith(`${holder.name}-`) && homes?.get(name)?.some((it) => foldersAround(it).includes(holder.folder)) !== false;
   const placeIn = (name: string): FilePlace => {
     if (names.size === 1) return place;
     if (inside.has(name)) return "inside";
-    if ([...around].some((it) => name.startsWith(it))) return "unclear";
+    if (innermost.some((it) => it === undefined || mayLieBelow(name, it))) return "unclear";
     return holders.length > 0 || place === "elsewhere" ? "elsewhere" : "nowhere";
   };
-  return { placeIn, named: inside.size === 0 || around.has("") ? undefined : [...inside] };
+  return { placeIn, named: inside.size === 0 || isOutside ? undefined : [...inside] };
 }
