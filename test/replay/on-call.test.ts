@@ -65,9 +65,10 @@ test("among 18 apps, each failure has its own name, cause, pull request and aler
 
 test("an app whose folder moves out of the paths is uninstalled, with the reason and without an alert of its own", async () => {
   const { chat, pages } = await toldOf("outside", "prod");
-  for (const app of ["cart", "pay"])
+  // Once pay has gone, cart is the only bundle, and so has the GitRepo's name.
+  for (const [app, name] of Object.entries({ pay: "pay", cart: "move" }))
     expect(chat).toContain(
-      `🗑️ ${app} is uninstalled from prod · Its folder moved from apps/${app} to services/${app}, which is outside the paths of the GitRepo move · Move ${app} to services/`,
+      `🗑️ ${name} is uninstalled from prod · Its folder moved from apps/${app} to services/${app}, which is outside the paths of the GitRepo move · Move ${app} to services/`,
     );
   // With its last folder gone, Fleet's Job fails. That is the GitRepo's alert.
   expect(pages).toEqual(["trigger", "resolve"]);

@@ -11,9 +11,9 @@ export interface Branch {
 }
 
 /**
- * The head of a branch at `now`: the commit that Fleet's next poll found, or else its last poll. A webhook before that poll shows
- * a later push, so the commit that Fleet had until then counts. If Fleet never polled the branch, it is the newest commit that
- * webhooks had announced. Returns null if no GitRepo in the recording follows the branch.
+ * The head of a branch at `now`: the commit that Fleet's next poll found, or else its last poll. If a webhook shows a later push
+ * before that poll, or Fleet never polled the branch, it is the newest commit that Fleet had heard of. Returns null if no GitRepo
+ * in the recording follows the branch.
  */
 export function polledHead(
   { recording, commits }: { recording: Recording; commits: RecordedCommits },
@@ -21,23 +21,28 @@ export function polledHead(
   now: number,
 ): string | null {
   let head: string | null = null;
-  let isPolled = false;
-  const announced = new Set<string>();
+  let polledMs = 0;
+  const sinceLastPoll = new Set<string>();
   const lastWebhooks = new Map<string, string>();
+  // Webhooks can arrive out of order, so an ancestor does not replace its descendant.
+  const newestHeardOf = () =>
+    sinceLastPoll.size === 0
+      ? head
+      : [...sinceLastPoll].reduce((newest, sha) => (commits.reachedFrom(newest).shas.has(sha) ? newest : sha));
   for (const { ms, object } of recording.changes) {
     const gitRepo = project(object);
     if (gitRepo?.kind !== "GitRepo" || repositoryKeyOf(gitRepo.repo) !== repositoryKey(repository)) continue;
     if (followedBranch(gitRepo) !== followedBranch({ branch, revision: "" })) continue;
+    const { uid, commit, pollingCommit, webhookCommit, lastPollingMs } = gitRepo;
     const isPast = recording.startedMs + ms <= now;
-    const isPush = gitRepo.webhookCommit !== (lastWebhooks.get(gitRepo.uid) ?? gitRepo.webhookCommit);
-    if (isPolled && isPush && !isPast) return head;
-    lastWebhooks.set(gitRepo.uid, gitRepo.webhookCommit);
-    head = gitRepo.pollingCommit || gitRepo.commit || head;
-    if (gitRepo.lastPollingMs >= now) return head;
-    isPolled ||= gitRepo.lastPollingMs > 0;
-    if (gitRepo.commit !== "" && isPast) announced.add(gitRepo.commit);
+    if (!isPast && webhookCommit !== (lastWebhooks.get(uid) ?? webhookCommit)) return newestHeardOf();
+    lastWebhooks.set(uid, webhookCommit);
+    head = pollingCommit || commit || head;
+    if (lastPollingMs >= now) return head;
+    if (lastPollingMs > polledMs) sinceLastPoll.clear();
+    polledMs = Math.max(polledMs, lastPollingMs);
+    if (polledMs > 0 && head !== null) sinceLastPoll.add(head);
+    else if (commit !== "" && isPast) sinceLastPoll.add(commit);
   }
-  if (isPolled || announced.size === 0) return head;
-  // Webhooks can arrive out of order, so an ancestor does not replace its descendant.
-  return [...announced].reduce((newest, sha) => (commits.reachedFrom(newest).shas.has(sha) ? newest : sha));
+  return polledMs > 0 ? head : newestHeardOf();
 }
