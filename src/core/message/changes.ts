@@ -33,7 +33,9 @@ export function changesSince(
   const revised = bundles
     .map((before) => ({ before, now: byName.get(before.name) }))
     .filter(({ before, now }) => now?.facts.revision !== before.revision);
-  const changed = revised.filter(({ before, now }) => now?.isOnTarget === true && touchedNames.has(before.name) && isTouched(before, now, true));
+  const changed = revised.filter(
+    ({ before, now }) => now?.isOnTarget === true && touchedNames.has(before.name) && isTouched(before, now, true),
+  );
   const removed = revised.filter(({ now }) => now?.isOnTarget !== true);
   return {
     added: listed(added.map(({ facts }) => changeOf({ name: facts.name, after: facts }))),

@@ -87,8 +87,7 @@ function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<
   // A Bundle that is new only for other targets explains a landing too.
   // The fix of a Job that failed may change no bundle, and its author still waits for the outcome.
   const mayClear =
-    (changed.length > 0 || revised.length > 0) &&
-    entries.every((it) => it.state.hasFailed !== true || it.bundles !== undefined);
+    (changed.length > 0 || revised.length > 0) && entries.every((it) => it.state.hasFailed !== true || it.bundles !== undefined);
   const tiesFor = ({ entry, named, placeIn }: (typeof files)[number]): Ties => {
     const own = changed.filter((it) => !isCleared(placeIn(it), closest.get(it) ?? "unclear"));
     const hasRival = (name: string) =>

@@ -38,7 +38,7 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
     const { word, hasFailed } = entry.state;
     if (hasLeft(entry)) return entry;
     const version = ledger.version + 1;
-    if (isReverted(entry, moment))
+    if (isReverted(entry) && !isForOthers(entry, ledger, moment))
       return word === "reverted" ? entry : said(entry, { ...moment, ...revertedBy(entry), isUnderWay: true }, version);
     // A later change that repeats only some lines of a reverted one is a change of its own.
     const hadLost = word === "changed" || word === "unconfirmed" || word === "reverted" || entry.state.changedSince !== undefined;
@@ -66,7 +66,7 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
   const wordFor = (entry: Entry): Said | undefined => {
     const { state, leftWith } = entry;
     const { word, hasFailed } = state;
-    if ((leftWith !== undefined || entry.content === "undone") && isForOthers(entry, moment))
+    if ((leftWith !== undefined || entry.content === "undone") && isForOthers(entry, ledger, moment))
       return isOpen(state) ? { word: "unchanged" } : undefined;
     if (leftWith !== undefined) {
       const departure = word === "rolledBack" ? undefined : departureFrom(leftWith);
@@ -160,17 +160,20 @@ function isUndone({ content, impact, place }: Entry): boolean {
  * True if the entry was seen to leave this target alone, so that taking it back takes nothing from here. One that came and went
  * with the same commit was never seen.
  */
-function isForOthers(entry: Entry, { commit }: Moment): boolean {
+function isForOthers(entry: Entry, { entries }: Ledger, { commit }: Moment): boolean {
   const { state, impact, cameWith } = entry;
+  // Two landings that cancel each other in one poll leave the ids as they were, although each is a change.
+  if (entries.some((it) => it.cameWith === cameWith && it.state.word === "reverted" && it.state.commit === cameWith))
+    return false;
   if (state.word === "unchanged") return true;
   const isWaiting = state.word === "open" || state.word === "heldUp";
   return isWaiting && cameWith !== commit && (impact === "none" || changesNoBundle(entry));
 }
 
 /** Counted lines do not tell an undoing from an edit or a move. They are enough only for a change that has failed. */
-function isReverted(entry: Entry, moment: Moment): boolean {
+function isReverted(entry: Entry): boolean {
   const { loss, state } = entry;
-  return isUndone(entry) && !isForOthers(entry, moment) && (loss === "inverse" || (state.hasFailed === true && loss !== "overwrite"));
+  return isUndone(entry) && (loss === "inverse" || (state.hasFailed === true && loss !== "overwrite"));
 }
 
 /** A name that sorts behind the end of a cut list is not known to be back. */

@@ -147,7 +147,8 @@ function failureOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const { bundle, told, isNew } = subject;
   const { standingSinceMs, hasOpenChange, causeCommit } = bundle.failed?.failure ?? {};
   const [stamp, former] = [stampOf(bundle), told?.failure];
-  const isAgain = former !== undefined && former.stamp !== "" && stamp !== "" && differenceOfStamps(former.stamp, stamp) !== "none";
+  const isAgain =
+    former !== undefined && former.stamp !== "" && stamp !== "" && differenceOfStamps(former.stamp, stamp) !== "none";
   if (former !== undefined && former.isUnheard !== true && !(isAgain && (standingSinceMs === undefined || hasOpenChange)))
     return undefined;
   const change = changeTo("AppFailed", subject, pass);

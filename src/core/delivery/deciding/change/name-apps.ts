@@ -1,7 +1,15 @@
 import { isSameValue } from "../../../fleet/same-record.ts";
 import type { Message } from "../../../message/message.ts";
 import { stageLabelsOf } from "../../../message/placement.ts";
-import { type Ledger, changesNoBundle, hasLeft, isOpen, sharesBundle, withEntries, type Entry } from "../../../pull-requests/ledger.ts";
+import {
+  type Ledger,
+  changesNoBundle,
+  hasLeft,
+  isOpen,
+  sharesBundle,
+  withEntries,
+  type Entry,
+} from "../../../pull-requests/ledger.ts";
 import { bundlesWithFiles } from "../../../pull-requests/ties.ts";
 import type { Changes, BundleChange } from "../../../rollout/bundle-changes.ts";
 import { type NamedApp, type NamedApps, namedApps } from "../../../rollout/named-apps.ts";
