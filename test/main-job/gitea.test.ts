@@ -9,6 +9,7 @@ import { simulatedGitLab } from "../contract/host-under-test.ts";
 import { patienceMs } from "../patience.ts";
 import { recipe } from "../samples/recipe.ts";
 import { GiteaStage } from "../e2e/gitea-stage.ts";
+import { playSickNeighbour } from "./sick-neighbour.ts";
 
 // No step may have to happen within a time. So each waits for all of its reports, and the grace periods keep their defaults.
 
@@ -160,6 +161,9 @@ test.concurrent("Gitea merges into production only once the gate has passed", as
   await gateShows("1s", /^success Healthy for 1s on 2\/2 clusters$/);
   expect(await staging.merge(number)).toBe(staging.git.head("production"));
 });
+
+test.concurrent("beside a Modified app, each commit gets the outcome of its own app", ({ expect }) =>
+  playSickNeighbour(world, expect));
 
 test("a rollback and a force-push are reported", async () => {
   world.fleet.setRevision("shop", shas["squash"]!);
