@@ -9,7 +9,7 @@ spec:
   destinations:
     - name: status
       github:
-        commitStatus: {}
+        commitStatus: { scope: apps }
     - name: pr
       github:
         pullRequestComment: {}

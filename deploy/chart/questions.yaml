@@ -3,8 +3,9 @@ questions:
   - variable: recommended
     group: Install
     label: Write commit statuses and pull-request comments, with the recommended settings
-    description: Also keeps a history of what runs where. Notifications can then use only Secrets with the label signalman.dev/secret=true.
-    type: boolean
+    description: Choose byApp, which gives a commit the outcome of the apps that it changed. With true it gets that of the whole GitRepo. Both keep a history of what runs where. Notifications can then use only Secrets with the label signalman.dev/secret=true.
+    type: enum
+    options: [byApp, "true", "false"]
   - variable: image.repository
     group: Install
     label: Image repository

@@ -1,7 +1,8 @@
 # All values, with their defaults. values.schema.json rejects any other value.
 
-# true: the install that the README shows. A commit that changes a GitRepo gets a status, a comment and an entry in the history.
+# byApp: the install that the README shows. A commit that changes a GitRepo gets a status, a comment and an entry in the history.
 # Signalman uses only labelled Secrets of fleet-default, and no role is bound to system:authenticated.
+# true: the same, but a status is about the whole GitRepo, not about the apps that its commit changed.
 # It decides each value below that is `auto` (files/auto-values.yaml). A value that you set yourself overrides it.
 recommended: false
 
@@ -184,6 +185,8 @@ clusterNotification:
   # Adds the destination `history`, which keeps what runs where and the last rollouts, unless `spec` has one.
   # It also selects all HelmOps, unless `spec` has `gitRepos`, `helmOps` or a webhook.
   history: auto
+  # `scope` for each commitStatus and checkRun that does not set it. apps: a commit gets the outcome of the apps that it changed.
+  scope: auto
   # With gitea.apiUrl or gitlab.apiUrl, each git host destination without `apiUrl` and `auth` gets that server and its token.
   spec:
     destinations:

@@ -59,11 +59,16 @@ export async function playBesideInstall(example: string, story: keyof typeof sto
 /** The ClusterNotification of the README's `helm` command. */
 function installed() {
   const { clusterNotification } = parse(textOf("deploy/chart/values.yaml")) as {
-    clusterNotification: { name: string; spec: { destinations: object[] } };
+    clusterNotification: { name: string; spec: { destinations: { github: object }[] } };
   };
   const auto = parse(textOf("deploy/chart/files/auto-values.yaml")) as Record<string, { recommended: unknown }>;
   const unchanged = auto["clusterNotification.unchanged"]?.recommended;
-  const destinations = clusterNotification.spec.destinations.map((it) => ({ ...it, unchanged }));
+  const commitStatus = { scope: auto["clusterNotification.scope"]?.recommended };
+  const destinations = clusterNotification.spec.destinations.map((it) => ({
+    ...it,
+    unchanged,
+    ...("commitStatus" in it.github && { github: { commitStatus } }),
+  }));
   return { apiVersion, kind: "ClusterNotification", metadata: { name: clusterNotification.name }, spec: { destinations } };
 }
 

@@ -58,7 +58,9 @@ test("only the page about upgrading speaks of earlier versions", () => {
 test("every install of the guide uses the recommended settings, and none of their single values", () => {
   const installs = forUsers.match(/^helm upgrade --install[^`]+/gm) ?? [];
   expect(installs.length).toBeGreaterThan(3);
-  expect(installs.filter((it) => !it.includes("--set recommended=true") || /clusterNotification|secrets\./.test(it))).toEqual([]);
+  expect(installs.filter((it) => !it.includes("--set recommended=byApp") || /clusterNotification|secrets\./.test(it))).toEqual(
+    [],
+  );
 });
 
 test("install.md has the chart's recommended settings", () => {

@@ -111,6 +111,7 @@ test("the notes of a first install lead to the recommended settings, and name th
   await shell("kubectl create namespace fleet-default");
   expect(await shell(advised)).not.toMatch(/There is no Notification|requireLabel|override/);
   expect(await shell("kubectl get clusternotification deployments --output=jsonpath={..unchanged}")).toBe("skip skip");
+  expect(await shell("kubectl get clusternotification deployments --output=jsonpath={..scope}")).toBe("apps");
   expect(await shell("kubectl get rolebindings --namespace=signalman --output=yaml")).not.toContain("system:authenticated");
   expect(await shell(`${advised} --set clusterNotification.history=false`)).toContain(
     "These values override `recommended`: clusterNotification.history.",

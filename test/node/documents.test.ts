@@ -11,9 +11,9 @@ beforeAll(async () => {
 afterAll(async () => stage?.stop());
 
 /** Checks that the chart's `clusterNotification` reports a commit. */
-async function expectReported(): Promise<void> {
+async function expectReported(text = /^success shop deployed to 2\/2 clusters$/): Promise<void> {
   const sha = await stage.fleet.commit("shop");
-  await until("GitHub shows it", () => stage.status("shop", sha) === "success Deployed to 2/2 clusters");
+  await until("GitHub shows it", () => text.test(stage.status("shop", sha)));
 }
 
 test("README.md installs it: by its chart, under restricted Pod Security, also if the App's keys come late", async () => {
@@ -32,7 +32,8 @@ test("README.md installs it: by its chart, under restricted Pod Security, also i
   await stage.fleet.commit("shop");
   stage.github.install("acme/shop");
   stage.fleet.addGitRepo("shop");
-  await expectReported();
+  // If this is the first commit that Signalman sees, it gets the outcome of the whole GitRepo.
+  await expectReported(/^success (Deployed|shop deployed) to 2\/2 clusters$/);
 });
 
 test("docs/guide/upgrading.md upgrades it and rolls it back", async () => {

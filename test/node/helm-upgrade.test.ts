@@ -25,10 +25,10 @@ afterAll(async () => {
 const comments = (number: number) => stage.github.comments("acme/shop", number).map(({ body }) => body);
 
 /** Merges a pull request, and waits for its status and its comment. */
-async function merge(number: number): Promise<void> {
+async function merge(number: number, text = "Deployed to 2/2 clusters"): Promise<void> {
   const sha = await stage.fleet.commit("shop");
   stage.fleet.pullRequest("shop", { number, sha });
-  await until("the status is green", () => stage.status("shop", sha) === "success Deployed to 2/2 clusters");
+  await until("the status is green", () => stage.status("shop", sha) === `success ${text}`);
   await until("the pull request has its comment", () => comments(number).join().includes("✅"));
 }
 
@@ -69,14 +69,14 @@ test.skipIf(!isKnown)("the latest release, installed by its own README, keeps it
 test.skipIf(!isKnown)("it can then switch to the recommended settings", async () => {
   const before = await settings();
   const guide = new Reader(page, "Switch to the recommended settings");
-  expect(await guide.runs("recommended=true")).not.toContain("override");
+  expect(await guide.runs("recommended=byApp")).not.toContain("override");
   guide.isDone();
   await shell(rolledOut);
-  await merge(3);
+  await merge(3, "shop deployed to 2/2 clusters");
   const after = await settings();
   expect(after.bindings).not.toContain("system:authenticated");
   expect(after.flags).toContain("--require-secret-label");
-  expect(after.notification).toBe(before.notification);
+  expect(after.notification).toBe(before.notification.replace('"commitStatus":{}', '"commitStatus":{"scope":"apps"}'));
   expect([1, 2, 3].map((it) => comments(it).length)).toEqual([1, 1, 1]);
   expect(stage.github.violations).toEqual([]);
 });

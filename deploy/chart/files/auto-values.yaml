@@ -6,3 +6,4 @@ clusterNotification.enabled: { recommended: true, otherwise: false }
 clusterNotification.unchanged: { recommended: skip, otherwise: "" }
 clusterNotification.announceFailures: { recommended: true, otherwise: false }
 clusterNotification.history: { recommended: true, otherwise: false }
+clusterNotification.scope: { recommended: apps, otherwise: "" }

@@ -38,6 +38,16 @@ metadata:
 {{- end }}
 {{- end }}
 {{- end }}
+{{- with $scope := $values.clusterNotification.scope }}
+{{- range $destination := $spec.destinations }}
+{{- range $name := list "github" "gitea" "gitlab" }}
+{{- range $type := list "commitStatus" "checkRun" }}
+{{- $mark := get (get $destination $name | default dict) $type }}
+{{- if and (kindIs "map" $mark) (not (hasKey $mark "scope")) }}{{ $_ := set $mark "scope" $scope }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- with $host := include "signalman.otherHost" . | fromJson }}
 {{- $token := dict "namespace" $.Release.Namespace "name" $host.secretName "key" "token" }}
 {{- $account := dict "apiUrl" $host.apiUrl "auth" (dict "tokenSecretRef" $token) }}

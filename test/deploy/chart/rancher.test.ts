@@ -45,11 +45,11 @@ test.each(questions)("Rancher's form can show the default of $variable", ({ vari
   const shown: Readonly<Record<string, unknown[]>> = {
     string: [expect.any(String)],
     boolean: [true, false],
-    enum: [...options],
+    enum: [...options, ...[true, false].filter((it) => options.includes(String(it)))],
     "array[string]": [expect.any(Array), "auto"],
   };
   expect(read("values.yaml")).toHaveProperty(variable, expect.toBeOneOf(shown[type] ?? []));
-  for (const option of options) expect(render({ set: [`${variable}=${option}`] }).size).toBeGreaterThan(0);
+  for (const option of options) expect(render({ flags: [`--set-string=${variable}=${option}`] }).size).toBeGreaterThan(0);
 });
 
 test("the form begins with the recommended settings, and has no other way to turn on statuses", () => {
