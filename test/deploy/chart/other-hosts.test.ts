@@ -23,7 +23,7 @@ describe.each(["gitea", "gitlab"])("the guide's install for %s", (host) => {
     expect(notification?.["spec"]).toEqual({
       helmOps: {},
       destinations: [
-        { name: "status", unchanged: "skip", [host]: { ...account, commitStatus: {} } },
+        { name: "status", unchanged: "skip", [host]: { ...account, commitStatus: { scope: "apps" } } },
         { name: "pr", unchanged: "skip", [host]: { ...account, pullRequestComment: { announceFailures: true } } },
         { name: "history", history: {} },
       ],
