@@ -24,7 +24,7 @@ Plays random git histories, and holds what pull requests are told against the fi
   --runs N      so many histories (default 20)
   --seed S      of the first one; the next have S+1, S+2, … (default: another one each time)
   --story NAME  plays a fixed story in their place; "all" plays each
-  --bundles     plays one GitRepo of several bundles in their place, with repeated lines and slow starts; an even seed reads Pods
+  --bundles     plays one GitRepo of several bundles in their place, with repeated lines and slow starts; some read Pods, or have statuses by app
   --host NAME   github or gitlab, which are simulated, or gitea, which is real (default github)
   --known       fails only for findings that show none of the faults in test/pull-requests/known-faults.ts
   --shrink      leaves out the acts that a finding does not need

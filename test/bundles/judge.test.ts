@@ -54,3 +54,17 @@ test("the judge objects to a success of a wrong tag that its Pods had shown", ()
   expect(findings(true)).toContain("but has a success");
   expect(findings(false)).not.toContain("but has a success");
 });
+
+test.each<[string, string, NonNullable<Parameters<typeof playBundles>[1]>["sabotage"]]>([
+  ["every status is a success", "false green", (it) => ({ ...it, state: "success" })],
+  ["a success is a failure", "blame", (it) => (it.state === "success" ? { ...it, state: "failure" } : it)],
+  [
+    "a pending status comes late",
+    "order",
+    (it, earlier) =>
+      it.state === "pending" ? { ...it, sha: earlier.find(({ state }) => state === "success")?.sha ?? it.sha } : it,
+  ],
+])("the judge of statuses by app finds the sabotage: %s", async (_, finding, sabotage) => {
+  const played = [await playBundles(2, { sabotage }), await playBundles(3, { sabotage })];
+  expect(played.flatMap((it) => it.findings).join()).toContain(finding);
+});

@@ -66,7 +66,7 @@ export function judgeBundles(rested: Rested): readonly string[] {
   return [...ofMerges, ...misshown(rested)];
 }
 
-function caseOf(merge: Merge, rested: Rested) {
+export function caseOf(merge: Merge, rested: Rested) {
   const { merges, runs, modified } = rested;
   const [keys, head] = [keysOf(merge), merges.at(-1)!.after];
   const apps = [...new Set(keys.map(appOf))];
@@ -86,6 +86,7 @@ function caseOf(merge: Merge, rested: Rested) {
     apps,
     later,
     ranIn,
+    ownRuns: own,
     row: rested.rowOf(merge.number),
     lost: keys.filter((it) => head.get(it) !== merge.after.get(it)),
     hasRun: apps.every(ranIn),
@@ -98,7 +99,7 @@ function caseOf(merge: Merge, rested: Rested) {
   };
 }
 
-type Case = ReturnType<typeof caseOf>;
+export type Case = ReturnType<typeof caseOf>;
 
 function* overclaimed(it: Case): Iterable<string> {
   const { row, hasRun, lost, isWell } = it;

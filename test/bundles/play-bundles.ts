@@ -1,3 +1,4 @@
+import { type WrittenStatus, judgeStatuses } from "./judge-statuses.ts";
 import { app as filesOfApp } from "./pod-estate.ts";
 import { everyCluster } from "../workloads/downstream.ts";
 import { stringify } from "yaml";
@@ -43,8 +44,35 @@ function drawChange(dice: Dice, settings: Settings, undoings: readonly Settings[
   return acts[dice.weighted({ toggle: 4, tune: 2, bump: 5, refuse: 1, undo: 4, both: 2 })]();
 }
 
+interface Playing {
+  /** Gives the statuses `scope: apps`, and lets some requests to the git host fail. By default, half of the seeds do that. */
+  readonly byApp?: boolean;
+  /** Changes a status on its way to the host. */
+  readonly sabotage?: ((status: WrittenStatus, earlier: readonly WrittenStatus[]) => WrittenStatus) | undefined;
+}
+
+/** Notes the statuses that the host takes. One write in eight does not arrive, or loses its answer. */
+function watchStatuses({ stage, now }: Estate, dice: Dice, sabotage: Playing["sabotage"]): readonly WrittenStatus[] {
+  const written: WrittenStatus[] = [];
+  stage.front = async ({ url, body }, pass) => {
+    const [, sha] = /\/statuses\/(\w+)$/.exec(url.pathname) ?? [];
+    if (sha === undefined || body === "") return await pass();
+    const fault = dice.weighted({ none: 14, refused: 1, lost: 1 });
+    if (fault === "refused") return new Response("", { status: 502 });
+    const status = { ms: now(), sha, ...(JSON.parse(body) as Pick<WrittenStatus, "state" | "description">) };
+    written.push(sabotage?.(status, written) ?? status);
+    const answer = await pass();
+    if (fault === "lost") throw new TypeError("fetch failed");
+    return answer;
+  };
+  return written;
+}
+
 /** Plays a random story of one GitRepo with three bundles, and judges it at each rest. With an even seed, Pods are read. Returns the story and its first findings. */
-export async function playBundles(seed: number): Promise<{ story: readonly string[]; findings: readonly string[] }> {
+export async function playBundles(
+  seed: number,
+  { byApp = seed % 4 > 1, sabotage }: Playing = {},
+): Promise<{ story: readonly string[]; findings: readonly string[] }> {
   const dice = new Dice(seed).fork("bundles");
   const settings: Settings = {};
   const readsPods = seed % 2 === 0;
@@ -52,9 +80,11 @@ export async function playBundles(seed: number): Promise<{ story: readonly strin
     files: filesOf(settings),
     seed,
     workloadAccess: readsPods ? everyCluster : undefined,
+    status: byApp ? { scope: "apps" } : {},
   });
   const [story, undoings, merges, runs] = [[] as string[], [] as Settings[], [] as Merge[], [] as Run[]];
   const modified = new Set<string>();
+  const written = byApp ? watchStatuses(estate, dice.fork("faults"), sabotage) : undefined;
   const commits = new Map<number, readonly string[]>();
   const trees = new Map([[estate.first, valuesOf(await estate.host.git.files(estate.first))]]);
   while (merges.length < 8) {
@@ -76,8 +106,9 @@ export async function playBundles(seed: number): Promise<{ story: readonly strin
         .join(", ")}; ${pauseMs / 1_000} s${then}`,
     );
     await watch(estate, { trees, runs, pauseMs });
-    const findings =
-      pauseMs === restMs ? judgeBundles({ merges, runs, modified, readsPods, ...(await saidIn(estate, commits)) }) : [];
+    const rested = pauseMs === restMs && { merges, runs, modified, readsPods, ...(await saidIn(estate, commits)) };
+    const marked = written && { written, commitsOf: (it: number) => commits.get(it)! };
+    const findings = rested ? [...judgeBundles(rested), ...(marked ? judgeStatuses(rested, marked) : [])] : [];
     if (findings.length > 0) return { story, findings };
     if (then === "; restart") await estate.stage.restart(0);
     if (then !== "; wiki is modified") continue;

@@ -10,9 +10,10 @@ type Estate = Awaited<ReturnType<typeof start>>;
 const byApp = (options: Partial<EstateOptions> = {}) =>
   start({ files, ...options, status: { scope: "apps", ...options.status } });
 const push = (it: Estate, changed: Record<string, string>) => it.host.git.commit(changed, { message: "Push" });
+const modify = (it: Estate) => it.stage.fleet.setWhole({ gitRepo: "house", path: "apps/wiki", cluster: "c1" }, false);
 const sickness = {
   Modified: async (it: Estate) => {
-    it.stage.fleet.setWhole({ gitRepo: "house", path: "apps/wiki", cluster: "c1" }, false);
+    modify(it);
     await it.stage.pass(failsMs);
   },
   failed: (it: Estate) => it.merge("Wrong tag", app("wiki", "nowhere/wiki:2"), failsMs),
@@ -66,9 +67,12 @@ test.each(["failed", "Modified"] as const)(
   async (how) => {
     await using it = await byApp();
     await sickness[how](it);
-    const { sha } = await it.merge("Setting", { "apps/wiki/setting.yaml": "kind: ConfigMap\n" }, 25_000);
-    if (how === "Modified") it.stage.fleet.setWhole({ gitRepo: "house", path: "apps/wiki", cluster: "c1" }, false);
-    await it.stage.pass(failsMs);
+    const { sha } = await it.merge("Setting", { "apps/wiki/setting.yaml": "kind: ConfigMap\n" }, 0);
+    for (let seconds = 0; seconds < 60; seconds += 1) {
+      if (how === "Modified") modify(it);
+      await it.stage.pass(1_000);
+    }
+    await it.stage.restart(failsMs);
     expect(await it.stateOn(sha)).toMatch(/^failure: wiki \S+ was failing before this commit: /);
   },
 );
@@ -82,8 +86,11 @@ test("pushes that come in one poll each get their own outcome, and none is witho
   ];
   await it.publish();
   await it.stage.pass(60_000);
-  const outcomes = it.writes.filter((write) => write.state !== undefined).map((write) => write.description!.split(/[ :]/)[0]);
-  expect(outcomes.slice(-3)).toEqual(["pay", "wiki", "cart"]);
+  const before = it.writes.slice(
+    0,
+    it.writes.findIndex(({ state }) => state === "success"),
+  );
+  expect(before.map(({ description }) => description).join()).toMatch(/later commit: pay: image .*,wiki: on the way/);
   const states = () => Promise.all(shas.map(async (sha) => (await it.stateOn(sha)).split(":")[0]));
   expect(await states()).toEqual(["pending", "success", "success"]);
   await it.stage.pass(failsMs);
@@ -138,4 +145,36 @@ test("a commit costs no more requests than with the whole GitRepo's status", asy
     return count;
   };
   expect(await requests("apps")).toBeLessThanOrEqual(await requests("gitRepo"));
+});
+
+test("a rollback beside a sick app turns the commit that it takes away red", async () => {
+  await using it = await byApp();
+  await sickness.Modified(it);
+  const kept = await it.merge("Pay", app("pay", "pay:2"));
+  const left = await it.merge("Cart", app("cart", "cart:2"));
+  it.stage.fleet.changeGitRepo("house", { branch: "", revision: kept.sha });
+  await it.stage.pass(120_000);
+  expect(await it.stateOn(left.sha)).toMatch(/^failure: Rolled back to /);
+  expect(await it.stateOn(kept.sha)).toBe("success: pay 2 deployed to 2/2 clusters");
+});
+
+test("a pinned release stands for all the commits that came with it", async () => {
+  await using it = await byApp();
+  await push(it, app("pay", "pay:2.l"));
+  await push(it, readme);
+  it.stage.fleet.changeGitRepo("house", { branch: "", revision: it.first });
+  await it.stage.pass(60_000);
+  const sha = await it.publish();
+  it.stage.fleet.changeGitRepo("house", { revision: sha });
+  await it.stage.pass(failsMs);
+  expect(await it.stateOn(sha)).toMatch(/^failure: pay 2.l failed/);
+});
+
+test("a skipped commit does not stay pending when its GitRepo is deleted", async () => {
+  await using it = await byApp();
+  const sha = await push(it, app("pay", "pay:2.l"));
+  await it.merge("Cart", app("cart", "cart:2"));
+  it.stage.fleet.removeGitRepo("house");
+  await it.stage.pass(120_000);
+  expect(await it.stateOn(sha)).toBe("error: GitRepo deleted before this commit was deployed");
 });

@@ -1,10 +1,12 @@
+import { type Entry, type EntryState } from "../../src/core/pull-requests/ledger.ts";
+import { ownStatusOf } from "../../src/core/message/own-status.ts";
 import { cloudEvent } from "../../src/core/message/cloud-event.ts";
 import { commentBody } from "../../src/core/message/comment.ts";
 import { commentMarker } from "../../src/core/message/comment-marker.ts";
 import { eventBody, templateContext } from "../../src/core/message/event-document.ts";
-import type { Fate } from "../../src/core/message/message.ts";
-import { type SampleChanges, sampleMessage } from "../../src/core/message/sample-message.ts";
-import { type CommitState, fateDescription, statusDescription } from "../../src/core/message/status-description.ts";
+
+import { sampleMessage } from "../../src/core/message/sample-message.ts";
+
 import { renderTemplate } from "../../src/core/template/evaluate.ts";
 import { compileTemplate } from "../../src/core/template/parse-template.ts";
 import { replay } from "../../src/commands/replay.ts";
@@ -62,21 +64,31 @@ export async function remade(document: string): Promise<string> {
 }
 
 function statuses(): string {
-  const rollout = (changes: NonNullable<SampleChanges["rollout"]>) => ({ rollout: changes });
-  const waiting = { code: "JobUnfinished", bundle: "", cluster: "", message: "", sinceMs: 0 } as const;
-  const counts = { ready: 40, updating: 0, offline: 0, failed: 0, paused: 0, offlineNames: [] };
-  const fate = (kind: Fate["fate"]) => fateDescription({ commit: "0".repeat(40), fate: kind }, sampleMessage("GitRepoReady"));
-  const states: CommitState[] = [
-    statusDescription(sampleMessage("GitRepoDeploying", rollout({ applied: false, waitingFor: [waiting] }))),
-    statusDescription(sampleMessage("GitRepoDeploying")),
-    statusDescription(sampleMessage("GitRepoDeploying", rollout({ confirming: true, clusters: counts }))),
-    fate("waiting"),
-    statusDescription(sampleMessage("GitRepoReady")),
-    fate("deployed"),
-    statusDescription(sampleMessage("GitRepoReady", rollout({ changed: false }))),
-    statusDescription(sampleMessage("GitRepoFailed")),
-    statusDescription(sampleMessage("GitRepoRolledBack")),
-    fate("rewritten"),
+  const [commit, running] = ["4f2a91c".padEnd(40, "0"), "1d0c3e2".padEnd(40, "0")];
+  const of = (
+    event: "GitRepoDeploying" | "GitRepoReady" | "GitRepoFailed",
+    state: Pick<EntryState, "word"> & Partial<EntryState>,
+  ) => {
+    const entry: Entry = {
+      number: 12,
+      commit,
+      cameWith: commit,
+      version: 1,
+      fingerprints: "",
+      content: "whole",
+      place: "inside",
+      bundles: ["shop-web"],
+      apps: { commit, listed: [{ name: "web", version: "2.4.1" }] },
+      state: { commit, ms: 0, ready: 40, total: 40, ...state },
+    };
+    return ownStatusOf(entry, { verdict: sampleMessage(event).rollout, isCurrent: true });
+  };
+  const states = [
+    of("GitRepoDeploying", { word: "open" }),
+    of("GitRepoReady", { word: "deployed" }),
+    of("GitRepoFailed", { word: "failed" }),
+    of("GitRepoReady", { word: "reverted", by: ["#14"] }),
+    of("GitRepoReady", { word: "rolledBack", commit: running }),
   ];
   return states.map(({ state, description }) => `${state.padEnd(8)} ${description}`).join("\n");
 }

@@ -60,7 +60,10 @@ function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Se
   // The text of an earlier commit has no counts, because each change of them would cost a write for each such commit.
   const later = { opening: "On the way with a later commit", reason: entry.cause?.text ?? "" };
   const sentence = isCurrent ? progress(verdict) : later;
-  return apps === "" || !verdict.applied ? sentence : { ...sentence, opening: `${apps}: ${lowered(sentence.opening)}` };
+  const isNamed = sentence.reason?.startsWith(`${apps.split(" ")[0]}: `) === true && !isCurrent;
+  return apps === "" || isNamed || !verdict.applied
+    ? sentence
+    : { ...sentence, opening: `${apps}: ${lowered(sentence.opening)}` };
 }
 
 function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {

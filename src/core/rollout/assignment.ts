@@ -140,6 +140,7 @@ function causeOf({ givenBy, changedBy, wantedId, givenId }: Assignment): string 
 export function noteRun(assignment: Fields, now: number): void {
   if (now - assignment.health.soundMs < limits.steadyMinMs) return;
   assignment.hasRun = true;
+  if (assignment.health.code === "Modified") return;
   assignment.symptom = null;
   assignment.earlier = null;
 }

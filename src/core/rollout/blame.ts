@@ -24,7 +24,7 @@ export function blameOf(
   { key, commitMs }: RolloutMemory,
 ): Blame {
   if (sinceMs === Infinity) return own;
-  const earlier = showsSymptom(assignment) ? remainingTrouble(assignment) : null;
+  const earlier = showsSymptom(assignment) || assignment.health.code === "Modified" ? remainingTrouble(assignment) : null;
   if (earlier !== null && earlier.commit !== key?.commit && (earlier.commit !== "" || earlier.sinceMs < commitMs))
     return { standingSinceMs: earlier.sinceMs, causeCommit: earlier.commit };
   if (changedBy === key?.commit || sinceMs >= commitMs) return own;

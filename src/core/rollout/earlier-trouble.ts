@@ -29,9 +29,14 @@ const podCounts = /\d{1,9}\/\d{1,9}/g;
 /** After ten minutes, Kubernetes has these words for new Pods that are still not ready. */
 const progressDeadline = /(?:ReplicaSet "[^"]{0,300}" has timed out progressing, )?Progress deadline exceeded/;
 
-/** null unless `found` is an error or a resource that is not ready. Drift is no commit's trouble. */
+/** null unless `found` is an error, or a resource that is not ready or is modified. */
 export function symptomOf(found: Broken | null, others = 0): Symptom | null {
-  if (found?.code === "ErrApplied" || found?.code === "NotInstalled" || found?.code === "BundleError") {
+  if (
+    found?.code === "ErrApplied" ||
+    found?.code === "NotInstalled" ||
+    found?.code === "BundleError" ||
+    found?.code === "Modified"
+  ) {
     const text = digest(found.message.replaceAll(times, ""));
     return { subject: text, text, others: 0 };
   }
@@ -63,7 +68,8 @@ export function beforeNewWork(troubled: Troubled, commit: string, now: number): 
   const sinceMs = Math.min(health.errorMs === Infinity ? health.brokenMs : health.errorMs, now);
   const isError = health.errorMs !== Infinity || health.code === "NotInstalled";
   const mayBeStarting = !isError && !hasRun && now - sinceMs < startingMs;
-  return mayBeStarting ? earlier : { ...symptom, sinceMs, commit };
+  // Drift is no commit's trouble.
+  return mayBeStarting ? earlier : { ...symptom, sinceMs, commit: health.code === "Modified" ? "" : commit };
 }
 
 /** A resource that reports something else was touched by the new work. Whatever it reports from then on is that work's doing. */

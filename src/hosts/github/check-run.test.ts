@@ -49,6 +49,12 @@ test("is created once for a commit and updated in place: in progress, then its o
   expect(runs()[0]?.id).toBe(first?.id);
 });
 
+test("a commit whose own app runs has a success, without the errors of a neighbour", async () => {
+  const status = { commit, state: "success", description: "cart 2 deployed to 3/3 clusters", over: "anything" } as const;
+  await apply({ ...message("GitRepoFailed"), own: { commits: [status], heads: new Map() } });
+  expect([shown(), runs()[0]?.summary]).toEqual([[`completed success ${status.description}`], status.description]);
+});
+
 test("a failure has a page with a table of clusters and errors", async () => {
   await apply(message("GitRepoFailed"));
   expect(shown()).toEqual([

@@ -51,7 +51,10 @@ export function followLedger(following: Following): Followed {
   }
   const namesApps = (traitsOf(rule.config.type).keepsRow || marksByApp(rule)) && ledger.commit === following.rollout.key.commit;
   if (!namesApps) return { ledger, isBehind: false };
-  return { ledger: withApps(stream.ledger, { ...following, ledger: withOwnCauses(ledger, following.rollout) }), isBehind: false };
+  return {
+    ledger: withApps(stream.ledger, { ...following, ledger: withOwnCauses(ledger, following.rollout) }, marksByApp(rule)),
+    isBehind: false,
+  };
 }
 
 /** A push can be a pull request that the host had not named yet. Only the newest is worth a question after a restart. */

@@ -85,7 +85,7 @@ export function withApps(before: Ledger, sources: Sources, namesPushes = false):
     if (!isNow || (number === 0 && !namesPushes) || entry.impact === "none" || hasLeft(entry)) return entry;
     // What undoes a change can bring back an app that it removed, or remove one that it added.
     if (entry.content === "undone" && state.word !== "changed" && entry.apps !== undefined) return entry;
-    const own = entry.bundles ?? bundlesWithFiles(entry, rollout) ?? [];
+    const own = ownBundles(entry, rollout);
     const faulty = state.word === "open" && entry.cause?.podFault !== undefined ? troubledBundleOf(entry, rollout) : undefined;
     const troubled = state.word === "failed" ? failingBundles(rollout) : faulty ? [faulty.facts.name] : [];
     const failing = troubled.filter((it) => own.includes(it));
@@ -117,6 +117,13 @@ function withOwnVersions(current: NamedApps, { apps, state, cameWith }: Entry): 
   if (current.listed.every(isOwn)) return current;
   if (isOpen(state)) return { ...current, commit: cameWith, listed: current.listed.map((it) => (isOwn(it) ? it : ownOf(it))) };
   return { ...current, listed: current.listed.map((it) => (isOwn(it) || it.isRemoved ? it : { name: it.name })) };
+}
+
+/** Until its ties are final, they may have the bundles of a later commit that its Job has cloned. Its files tell them apart. */
+function ownBundles(entry: Entry, rollout: Rollout): readonly string[] {
+  const { bundles, folders } = entry;
+  const withFiles = folders === undefined && bundles !== undefined ? [] : (bundlesWithFiles(entry, rollout) ?? []);
+  return [bundles?.filter((it) => withFiles.includes(it))].find((it) => it?.length) ?? bundles ?? withFiles;
 }
 
 /** An entry's changes can be final before its Pods are ready. The rollout's are its own if the commit before it has run. */
