@@ -1,4 +1,5 @@
 import { shortNaming } from "../fleet/bundle-name.ts";
+import { isAlike, ownVersionOf } from "../fleet/own-version.ts";
 import { shortImageName, type Version } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import type { BundleChange, Changes } from "./bundle-changes.ts";
@@ -109,7 +110,7 @@ function withVersion(name: string, versions: readonly Version[], changes: readon
     (it.kind === "image" &&
       (it.name === "" || `-${name}-`.includes(`-${shortImageName(it.name)}-`) || versions.every((one) => isAlike(one, it))));
   const changed = versions.filter((it) => moveTo(it) !== undefined);
-  const chosen = changed.find(isOwn) ?? changed[0] ?? versions.find(isOwn) ?? versions.find((it) => it.kind === "chart");
+  const chosen = changed.find(isOwn) ?? changed[0] ?? ownVersionOf(name, versions);
   // A version that only some clusters get must not be said of all.
   if (chosen === undefined || versions.some((it) => isAlike(it, chosen) && it.version !== chosen.version)) return { name };
   const { version, isSetInValues } = chosen;
@@ -117,8 +118,4 @@ function withVersion(name: string, versions: readonly Version[], changes: readon
   // A chart in the repository often keeps its first number for ever. It stands for the app only when somebody raises it.
   const of = chosen.kind === "chart" ? !before && "chart" : !isOwn(chosen) && shortImageName(chosen.name);
   return { name, version, ...(before && { before }), ...(of && { of }), ...(isSetInValues && { isSetInValues }) };
-}
-
-function isAlike(one: Version, other: Version): boolean {
-  return one.kind === other.kind && shortImageName(one.name) === shortImageName(other.name);
 }
