@@ -65,7 +65,7 @@ function reducedSpec(kind: string, spec: RawObject, isFed: boolean): RawObject {
       const isOfHelmOp = spec["helmOpOptions"] !== undefined;
       const { releaseName, releaseNamespace: defaultNamespace } = releaseOf(spec);
       const helm = { ...(isOfHelmOp && chartOf(spec)), releaseName, valuesFrom: isFedBySecret(spec) ? fedBySecret : [] };
-      const resources = { count: listOf(spec["resources"]).length, ...contentOf({ spec }) };
+      const resources = { count: listOf(spec["resources"]).length, ...contentOf({ metadata: object["metadata"], spec }) };
       // Of the values, a replay needs only whether they are from git, and whether targets may have their own.
       const gitValues = gitValuesOf(spec);
       return {

@@ -13,6 +13,8 @@ export interface Version {
   readonly version: string;
   /** Set for a tag that a diff has set in Helm values. The chart may not read that key. */
   readonly isSetInValues?: true | undefined;
+  /** Only in a history, among several images: set if the last change of an image has given it this tag. */
+  readonly isMoved?: true | undefined;
 }
 
 /** A Bundle's versions for each way in which its targets read it, by `variantOf`. */

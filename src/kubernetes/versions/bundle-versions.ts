@@ -1,5 +1,7 @@
 import { hash } from "node:crypto";
 import { posix } from "node:path";
+import { isExact } from "../../core/fleet/helm-op.ts";
+import { namedLikeApp } from "../../core/fleet/own-version.ts";
 import { gitValuesOf, hasOtherValues } from "../../core/fleet/helm-values.ts";
 import type { BundleContent } from "../../core/fleet/project-bundle.ts";
 import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
@@ -8,6 +10,7 @@ import { type Version, imageParts, imageVersion, isTag, listedVersions, variantO
 import { BundleFiles, pathOf } from "./bundle-files.ts";
 import { chartImages, taggedImageOf } from "./chart-images.ts";
 import { type Container, plainContainers } from "./containers.ts";
+import { chartsIn } from "./declared-charts.ts";
 import { kustomizationIn, kustomized } from "./kustomized.ts";
 import { isOnlyConfiguration } from "./only-configuration.ts";
 import { type Variant, digestsOf } from "./variant-digests.ts";
@@ -37,7 +40,8 @@ export class KnownVersions {
 export function contentOf(bundle: RawObject): BundleContent {
   const spec = objectOf(bundle["spec"]);
   const { resources } = spec;
-  const read = Array.isArray(resources) ? readVariants(spec, resources) : recordedVariants(objectOf(resources));
+  const name = nameOf(objectOf(bundle["metadata"])["name"]);
+  const read = Array.isArray(resources) ? readVariants(spec, resources, name) : recordedVariants(objectOf(resources));
   const versions = read.versions.filter(([, it]) => it.length > 0).slice(0, variantsMax);
   return {
     ...(versions.length > 0 && { versions: Object.fromEntries(versions) }),
@@ -72,7 +76,7 @@ function recorded(list: unknown): readonly Version[] {
   return listedVersions(versions);
 }
 
-function readVariants(spec: RawObject, resources: readonly unknown[]) {
+function readVariants(spec: RawObject, resources: readonly unknown[], name: string) {
   const [files, targets] = [new BundleFiles(resources), listOf(spec["targets"])];
   const distinct = (all: readonly RawObject[]) => [...new Map(all.map((it) => [variantOf(it), it]))].slice(0, variantsMax);
   // Most targets are alike, and merging each would cost the length of the Bundle's options again.
@@ -84,7 +88,7 @@ function readVariants(spec: RawObject, resources: readonly unknown[]) {
     folder: pathOf(objectOf(kustomize)["dir"]),
     overlays: listOf(objectOf(yaml)["overlays"]).map(nameOf),
   }));
-  const versions = readers.map((it) => [it.key, versionsWith(it, { files, isOverridden })] as const);
+  const versions = readers.map((it) => [it.key, versionsWith(it, { files, isOverridden, name })] as const);
   const lacksChart = ({ repo, chart }: RawObject, index: number) => Boolean(repo || chart) && readers[index]?.chart === null;
   const isAllRead = variants.length < variantsMax && !variants.some(([, it], index) => lacksChart(objectOf(it["helm"]), index));
   return {
@@ -116,7 +120,7 @@ function merged(base: RawObject, target: RawObject): RawObject {
 
 function versionsWith(
   { chart, folder, overlays }: Variant,
-  source: { files: BundleFiles; isOverridden: boolean },
+  source: { files: BundleFiles; isOverridden: boolean; name: string },
 ): readonly Version[] {
   const { files } = source;
   const containers = (): readonly Container[] => {
@@ -124,10 +128,15 @@ function versionsWith(
     if (files.has(pathOf(folder, "kustomization.yaml"))) return kustomized(folder, ofChart ?? [], files);
     return ofChart ?? plainContainers(files, overlays);
   };
-  return listedVersions([
-    ...unlessUncertain(() => (chart === null ? [] : chartVersion(files.object(pathOf(chart, "Chart.yaml"))))),
-    ...unlessUncertain(() => containers().flatMap((it) => (it.image.name !== "" && imageVersion(it.image)) || [])),
+  const inFolder = unlessUncertain(() => (chart === null ? [] : chartsIn(chart, files)));
+  const found = unlessUncertain(containers);
+  const objects = found.filter((it) => it.isChart).map(({ image: { name, tag } }) => ({ name, version: isExact(tag) ? tag : "" }));
+  const versions = listedVersions([
+    ...[...inFolder, ...objects].flatMap(chartVersion),
+    ...found.flatMap((it) => (it.isChart !== true && it.image.name !== "" && imageVersion(it.image)) || []),
   ]);
+  // Beside a chart of unknown version, a helper's number would pass for the app's.
+  return [...inFolder, ...objects].every((it) => it.version !== "") ? versions : namedLikeApp(source.name, versions);
 }
 
 function unlessUncertain<Found>(read: () => readonly Found[]): readonly Found[] {
@@ -148,8 +157,7 @@ function chartFolder(helm: RawObject, files: BundleFiles): string | null {
   return name === undefined ? null : posix.dirname(name);
 }
 
-/** A version that YAML reads as a number has lost digits: 1.10 is 1.1. */
-function chartVersion({ name, version }: RawObject): readonly Version[] {
+function chartVersion({ name, version }: { readonly name: unknown; readonly version: unknown }): readonly Version[] {
   if (typeof version !== "string" || !isTag(version)) return [];
   // V8 keeps a whole file in memory for as long as a slice of it lives, so the texts are copied.
   return [structuredClone({ kind: "chart", name: typeof name === "string" && isTag(name) ? name : "", version } as const)];

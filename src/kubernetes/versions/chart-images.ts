@@ -50,7 +50,7 @@ export function hasSubcharts(folder: string, files: BundleFiles): boolean {
   );
 }
 
-function templatesOf(folder: string, files: BundleFiles): readonly string[] {
+export function templatesOf(folder: string, files: BundleFiles): readonly string[] {
   const templates = `${pathOf(folder, "templates")}/`;
   return files.names.filter((it) => it.startsWith(templates) && !it.startsWith(`${templates}tests/`));
 }

@@ -1,4 +1,4 @@
-import { type ImageParts, imageParts } from "../../core/fleet/version.ts";
+import { type ImageParts, imageParts, shortImageName } from "../../core/fleet/version.ts";
 import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
 import type { BundleFiles } from "./bundle-files.ts";
 
@@ -8,14 +8,17 @@ export interface Container {
   readonly workload: string;
   readonly name: string;
   readonly image: ImageParts;
+  /** Set for a HelmChart of K3s or RKE2, which passes the same overlays and patches. `image` then has its chart and version. */
+  readonly isChart?: true;
 }
 
 /** The containers of the manifests in a file. Only documents that may have some are parsed. */
 export function containersIn(text: string, files: BundleFiles): readonly Container[] {
   const mayHaveSome = (it: string) => /ontainers"?:/.test(it) && it.includes("image") && !/^kind: CustomResourceDef/m.test(it);
+  const mayBeChart = (it: string) => it.includes("helm.cattle.io/") && /kind"?: *["']?HelmChart\b/.test(it);
   const objects = files
     .documentsOf(text)
-    .filter(mayHaveSome)
+    .filter((it) => mayHaveSome(it) || (mayBeChart(it) && !/^kind: CustomResourceDef/m.test(it)))
     .map((it) => objectOf(files.parse(it)));
   const found = objects.flatMap((it) => (it["kind"] === "List" ? listOf(it["items"]).map(objectOf) : [it])).flatMap(containersOf);
   files.spend(found.length);
@@ -23,10 +26,16 @@ export function containersIn(text: string, files: BundleFiles): readonly Contain
 }
 
 /** Pods, CronJobs, and all workloads with a Pod's template in the usual place. */
-function containersOf({ kind, metadata, spec }: RawObject): readonly Container[] {
+function containersOf({ apiVersion, kind, metadata, spec }: RawObject): readonly Container[] {
   const below = (parent: unknown, name: string) => objectOf(objectOf(parent)[name])["spec"] ?? parent;
   const pod = objectOf(below(below(spec, "jobTemplate"), "template"));
   const workload = `${nameOf(kind)}/${nameOf(objectOf(metadata)["name"])}`;
+  if (kind === "HelmChart" && nameOf(apiVersion).startsWith("helm.cattle.io/")) {
+    const { chart, version = "" } = objectOf(spec);
+    // A version that YAML reads as a number is a range to Helm.
+    const image = { name: shortImageName(nameOf(chart)), tag: typeof version === "string" ? version : "*", digest: "" };
+    return [{ workload, name: "", image, isChart: true }];
+  }
   return [...listOf(pod["containers"]), ...listOf(pod["initContainers"])]
     .map(objectOf)
     .filter((it) => it["image"] !== undefined)
@@ -46,7 +55,14 @@ export function patched(containers: readonly Container[], patch: string, files: 
   files.spend(containers.length * (1 + changes.length / 10));
   if (changes.some((it) => !workloads.has(it.workload))) throw new Error("a patch names no known workload");
   const isSame = (one: Container) => (other: Container) => one.workload === other.workload && one.name === other.name;
-  return [...containers.map((it) => changes.find(isSame(it)) ?? it), ...changes.filter((it) => !containers.some(isSame(it)))];
+  const hidesVersion = !changes.some((it) => it.isChart) && /\/spec\/version|[\s{"]version"?:/.test(patch);
+  const after = (it: Container): Container => {
+    const change = changes.find(isSame(it));
+    if (it.isChart !== true) return change ?? it;
+    const tag = hidesVersion ? "" : change?.image.tag || it.image.tag;
+    return { ...it, image: { ...it.image, name: change?.image.name || it.image.name, tag } };
+  };
+  return [...containers.map(after), ...changes.filter((it) => !containers.some(isSame(it)))];
 }
 
 /** The containers of a Bundle that is neither a chart nor for kustomize, after Fleet's `yaml.overlays`. */

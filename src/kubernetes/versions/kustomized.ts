@@ -39,7 +39,7 @@ function patchesOf(kustomization: RawObject, folder: string, files: BundleFiles)
     if (typeof patch === "string") return patch;
     return path === undefined ? JSON.stringify(entry) : files.text(pathOf(folder, path));
   };
-  if (listed("replacements", "transformers").some((it) => /image/i.test(textOf(it))))
+  if (listed("replacements", "transformers").some((it) => /image|HelmChart/i.test(textOf(it))))
     throw new Error("a replacement or a transformer may change any image");
   const patches = listed("patchesStrategicMerge", "patches", "patchesJson6902");
   // A selector applies a patch to other workloads than the one that it names.
@@ -61,6 +61,6 @@ function withImage(
   if (isPattern || tagSuffix !== undefined || typeof newTag === "number") throw new Error("an entry of images is not plain");
   const version = newTag || digest ? { tag: nameOf(newTag), digest: nameOf(digest) } : {};
   return containers.map((it) =>
-    it.image.name === name ? { ...it, image: { ...it.image, name: nameOf(newName) || name, ...version } } : it,
+    it.image.name === name && it.isChart !== true ? { ...it, image: { ...it.image, name: nameOf(newName) || name, ...version } } : it,
   );
 }
