@@ -38,7 +38,7 @@ export function stripObject(raw: unknown, fed = new FedObjects()): unknown {
   return {
     ...pick(object, "apiVersion kind"),
     metadata: { ...pick(metadata, metadataFields), annotations: keptAnnotations(kind, objectOf(metadata["annotations"])) },
-    spec: { ...pick(spec, specFields[kind] ?? ""), ...reducedSpec(kind, spec, isFed) },
+    spec: { ...pick(spec, specFields[kind] ?? ""), ...reducedSpec(kind, spec, { isFed, metadata }) },
     status: stripStatus(object["status"], { kind, isFed }),
   };
 }
@@ -51,7 +51,7 @@ function keptAnnotations(kind: string, annotations: RawObject): RawObject | unde
 }
 
 /** The fields of a spec of which only a part is recorded. */
-function reducedSpec(kind: string, spec: RawObject, isFed: boolean): RawObject {
+function reducedSpec(kind: string, spec: RawObject, { isFed, metadata }: { isFed: boolean; metadata: RawObject }): RawObject {
   const targets =
     spec["targets"] === undefined ? undefined : listOf(spec["targets"]).map((it) => pick(objectOf(it), targetFields));
   switch (kind) {
@@ -65,7 +65,7 @@ function reducedSpec(kind: string, spec: RawObject, isFed: boolean): RawObject {
       const isOfHelmOp = spec["helmOpOptions"] !== undefined;
       const { releaseName, releaseNamespace: defaultNamespace } = releaseOf(spec);
       const helm = { ...(isOfHelmOp && chartOf(spec)), releaseName, valuesFrom: isFedBySecret(spec) ? fedBySecret : [] };
-      const resources = { count: listOf(spec["resources"]).length, ...contentOf({ metadata: object["metadata"], spec }) };
+      const resources = { count: listOf(spec["resources"]).length, ...contentOf({ metadata, spec }) };
       // Of the values, a replay needs only whether they are from git, and whether targets may have their own.
       const gitValues = gitValuesOf(spec);
       return {

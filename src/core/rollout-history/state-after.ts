@@ -8,6 +8,7 @@ import { progress } from "../message/progress.ts";
 import { writeSentence } from "../message/sentence.ts";
 import type { Rule } from "../notification/rule.ts";
 import { withContent, withOtherContent } from "./content-after.ts";
+import { withMovedFirst } from "./moved-first.ts";
 import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf, rolloutsAfter, runningAs, versionsIn, withNewestEnded } from "./rollouts-after.ts";
 
@@ -22,7 +23,12 @@ export interface Told {
 export function stateAfter(before: RolloutHistory | null, told: Told, content: Content = {}): RolloutHistory | null {
   const message = before === null ? told.message : withOtherContent(told.message, before, content);
   const after = (isRemoval(message.rollout) ? emptied : changed)(before, { ...told, message });
-  return after && withContent(after, { before, message, content });
+  return after && withContent(withOrderedVersions(after), { before, message, content });
+}
+
+function withOrderedVersions(history: RolloutHistory): RolloutHistory {
+  const { current, running, rollouts } = history;
+  return { ...history, current: withMovedFirst(current, rollouts), running: running && withMovedFirst(running, rollouts) };
 }
 
 function changed(before: RolloutHistory | null, { message, rule }: Told): RolloutHistory | null {

@@ -22,6 +22,8 @@ test.each([
   ["chart:1.0 redis:7", "chart:1.1 redis:7", "shop 1.0 → 1.1"],
   ["chart:0.1.0", "chart:0.1.0", "shop (chart 0.1.0)"],
   ["api:1 redis:7", "api:1 redis:7", "shop"],
+  ["chart:2.29.0 exporter:1", "chart:2.30.0 exporter:1", "shop 2.29.0 → 2.30.0"],
+  ["api:1", "api:1 redis:7", "shop"],
   ["shop:1", "shop:1 shop:2", "shop"],
   ["shop:1@sha256:aa", "shop:2@sha256:bb", "shop 1 → 2"],
   ["shop:1@sha256:aa", "shop:1@sha256:bb", "shop 1@sha256:aa → 1@sha256:bb"],

@@ -1,8 +1,8 @@
 import { shortNaming } from "../fleet/bundle-name.ts";
-import { isAlike, ownVersionOf } from "../fleet/own-version.ts";
+import { isAlike, ownVersionOf, standsForApp } from "../fleet/own-version.ts";
 import { shortImageName, type Version } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
-import type { BundleChange, Changes } from "./bundle-changes.ts";
+import type { BeforeAndAfter, BundleChange, Changes } from "./bundle-changes.ts";
 import type { BundleFacts, ClusterCounts, Rollout, TargetBundle } from "./rollout.ts";
 
 /** The apps that a first line names. All texts are untrusted. */
@@ -99,23 +99,31 @@ export function namedApps(naming: Naming): NamedApps {
   };
 }
 
-/** Chooses one version: the app's own image if that changed, then anything else that changed, then what best stands for the app. */
+/** Names what the change has moved, the app's own version first. If nothing has moved, it names the app's own. */
 function withVersion(name: string, versions: readonly Version[], changes: readonly BundleChange[]): NamedApp {
   const moveTo = ({ kind, name: image, version }: Version) =>
     changes
-      .flatMap((it) => (kind === "chart" ? (it.chartVersion ?? []) : (it.images?.filter((one) => one.name === image) ?? [])))
+      .flatMap((it) => (kind === "chart" ? chartMove(it) : (it.images?.filter((one) => one.name === image) ?? [])))
       .find((it) => it.after === version && it.before !== version);
-  const isOwn = (it: Version) =>
-    it.kind === "pin" ||
-    (it.kind === "image" &&
-      (it.name === "" || `-${name}-`.includes(`-${shortImageName(it.name)}-`) || versions.every((one) => isAlike(one, it))));
+  const isOwn = (it: Version) => standsForApp(name, it, versions);
   const changed = versions.filter((it) => moveTo(it) !== undefined);
-  const chosen = changed.find(isOwn) ?? changed[0] ?? ownVersionOf(name, versions);
+  // All versions of a new app are new, so none of its parts stands out.
+  const replaced = changed.find((it) => moveTo(it)?.before !== "");
+  const own = changed.filter(isOwn);
+  const chosen = own.find((it) => it.kind === "image") ?? own[0] ?? replaced ?? ownVersionOf(name, versions);
   // A version that only some clusters get must not be said of all.
   if (chosen === undefined || versions.some((it) => isAlike(it, chosen) && it.version !== chosen.version)) return { name };
   const { version, isSetInValues } = chosen;
   const before = moveTo(chosen)?.before;
   // A chart in the repository often keeps its first number for ever. It stands for the app only when somebody raises it.
-  const of = chosen.kind === "chart" ? !before && "chart" : !isOwn(chosen) && shortImageName(chosen.name);
+  const of = isOwn(chosen) ? chosen.kind === "chart" && !before && "chart" : shortImageName(chosen.name);
   return { name, version, ...(before && { before }), ...(of && { of }), ...(isSetInValues && { isSetInValues }) };
+}
+
+/** A bundle of several charts lists all their versions on each side. */
+function chartMove({ chartVersion }: BundleChange): readonly BeforeAndAfter[] {
+  const [before = [], after = []] = [chartVersion?.before, chartVersion?.after].map((it) => it?.split(", "));
+  const left = before.filter((it) => !after.includes(it));
+  const came = after.filter((it) => !before.includes(it));
+  return came.map((it) => ({ before: came.length === 1 ? left.join(", ") : "", after: it }));
 }

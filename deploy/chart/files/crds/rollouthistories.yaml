@@ -192,97 +192,7 @@ spec:
                             type: boolean
                             enum:
                               - true
-                    lastChange:
-                      description: The newest pull request or push that changed the target.
-                      type: object
-                      required:
-                        - commit
-                        - title
-                        - author
-                        - url
-                      properties:
-                        number:
-                          type: number
-                        commit:
-                          type: string
-                        title:
-                          type: string
-                        author:
-                          type: string
-                        url:
-                          type: string
-                    groups:
-                      description: Set if the clusters differ in their versions. The last group has all clusters that no other names.
-                      type: array
-                      items:
-                        type: object
-                        required:
-                          - versions
-                        properties:
-                          versions:
-                            type: array
-                            items:
-                              type: object
-                              required:
-                                - kind
-                                - name
-                                - version
-                              properties:
-                                kind:
-                                  type: string
-                                  enum:
-                                    - pin
-                                    - chart
-                                    - image
-                                name:
-                                  type: string
-                                version:
-                                  type: string
-                                isSetInValues:
-                                  type: boolean
-                                  enum:
-                                    - true
-                          clusters:
-                            type: array
-                            items:
-                              type: string
-                running:
-                  description: The last commit that ran on every cluster.
-                  type: object
-                  required:
-                    - commit
-                    - title
-                    - sinceMs
-                  properties:
-                    commit:
-                      type: string
-                    title:
-                      type: string
-                    sinceMs:
-                      type: number
-                      minimum: 0
-                      maximum: 8640000000000000
-                    versions:
-                      description: The pinned tag, the charts' versions and the images' tags, as far as they are certain.
-                      type: array
-                      items:
-                        type: object
-                        required:
-                          - kind
-                          - name
-                          - version
-                        properties:
-                          kind:
-                            type: string
-                            enum:
-                              - pin
-                              - chart
-                              - image
-                          name:
-                            type: string
-                          version:
-                            type: string
-                          isSetInValues:
+                          isMoved:
                             type: boolean
                             enum:
                               - true
@@ -333,6 +243,112 @@ spec:
                                 version:
                                   type: string
                                 isSetInValues:
+                                  type: boolean
+                                  enum:
+                                    - true
+                                isMoved:
+                                  type: boolean
+                                  enum:
+                                    - true
+                          clusters:
+                            type: array
+                            items:
+                              type: string
+                running:
+                  description: The last commit that ran on every cluster.
+                  type: object
+                  required:
+                    - commit
+                    - title
+                    - sinceMs
+                  properties:
+                    commit:
+                      type: string
+                    title:
+                      type: string
+                    sinceMs:
+                      type: number
+                      minimum: 0
+                      maximum: 8640000000000000
+                    versions:
+                      description: The pinned tag, the charts' versions and the images' tags, as far as they are certain.
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - kind
+                          - name
+                          - version
+                        properties:
+                          kind:
+                            type: string
+                            enum:
+                              - pin
+                              - chart
+                              - image
+                          name:
+                            type: string
+                          version:
+                            type: string
+                          isSetInValues:
+                            type: boolean
+                            enum:
+                              - true
+                          isMoved:
+                            type: boolean
+                            enum:
+                              - true
+                    lastChange:
+                      description: The newest pull request or push that changed the target.
+                      type: object
+                      required:
+                        - commit
+                        - title
+                        - author
+                        - url
+                      properties:
+                        number:
+                          type: number
+                        commit:
+                          type: string
+                        title:
+                          type: string
+                        author:
+                          type: string
+                        url:
+                          type: string
+                    groups:
+                      description: Set if the clusters differ in their versions. The last group has all clusters that no other names.
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - versions
+                        properties:
+                          versions:
+                            type: array
+                            items:
+                              type: object
+                              required:
+                                - kind
+                                - name
+                                - version
+                              properties:
+                                kind:
+                                  type: string
+                                  enum:
+                                    - pin
+                                    - chart
+                                    - image
+                                name:
+                                  type: string
+                                version:
+                                  type: string
+                                isSetInValues:
+                                  type: boolean
+                                  enum:
+                                    - true
+                                isMoved:
                                   type: boolean
                                   enum:
                                     - true

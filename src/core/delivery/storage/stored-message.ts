@@ -79,6 +79,7 @@ export const storedVersion = z.object({
   name: text,
   version: text,
   isSetInValues: z.literal(true).optional(),
+  isMoved: z.literal(true).optional(),
 } satisfies Shape<Version>);
 
 const bundleChanges = z.array(
