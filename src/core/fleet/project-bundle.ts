@@ -10,7 +10,7 @@ import { sourceLabelsOf } from "./source-labels.ts";
 import { withheldOf } from "./withheld.ts";
 
 /** What a Bundle's files show. */
-export type BundleContent = Pick<BundleRecord, "versions" | "digests" | "taggedImage" | "isConfiguration">;
+export type BundleContent = Pick<BundleRecord, "versions" | "digests" | "taggedImage" | "isConfiguration" | "below">;
 export type ContentOf = (bundle: RawObject) => BundleContent;
 
 /** A Bundle that belongs to a GitRepo or a HelmOp; null for other Bundles, which have no commit. */

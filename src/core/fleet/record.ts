@@ -112,6 +112,8 @@ export interface BundleRecord {
   readonly taggedImage?: TaggedImage;
   /** Set if its files show that it has only CRDs and configuration. */
   readonly isConfiguration?: true;
+  /** The names that Bundles of its subfolders would have. Fleet puts their files into this one too. */
+  readonly below?: readonly string[];
   /** `helm.releaseName`, and the namespace that fleet.yaml names. Each is absent if it is not set, or is a template. */
   readonly releaseName?: string;
   readonly releaseNamespace?: string;

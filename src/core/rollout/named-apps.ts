@@ -69,11 +69,13 @@ export function appNaming(naming: Pick<Naming, "rollout" | "labels" | "bundles">
 }
 
 export function namedApps(naming: Naming): NamedApps {
-  const { rollout, bundles, count, changes, labels, versionsOf } = naming;
+  const { rollout, changes, labels, versionsOf } = naming;
   const { gitRepo, targetBundles, key } = rollout;
   const all = [...(targetBundles?.byName.values() ?? [])];
   const moved = [...(changes?.changed ?? []), ...(changes?.added ?? [])];
-  const isOneApp = isOneAppWith(bundles, naming);
+  const bundles = withoutParents(naming, moved);
+  const count = naming.count - naming.bundles.length + bundles.length;
+  const isOneApp = isOneAppWith(naming.bundles, naming);
   const nameOf = appNaming(naming);
   const ofBundle = (bundle: string): NamedApp => {
     const [found, name] = [targetBundles?.byName.get(bundle), nameOf(bundle)];
@@ -97,6 +99,16 @@ export function namedApps(naming: Naming): NamedApps {
     ...(labels?.stage && { stage: labels.stage }),
     ...(cluster && { cluster }),
   };
+}
+
+/** A parent folder's bundle changes with the apps below it. Beside them, it is named only for its own failure or version. */
+function withoutParents({ bundles, rollout }: Naming, moved: readonly BundleChange[]): readonly string[] {
+  const named = new Set(bundles);
+  return bundles.filter((name) => {
+    const { record, failed } = rollout.targetBundles?.byName.get(name) ?? {};
+    const hasMoved = moved.some((it) => it.name === name && (it.images !== undefined || chartMove(it).length > 0));
+    return failed !== undefined || hasMoved || record?.below?.some((it) => it !== name && named.has(it)) !== true;
+  });
 }
 
 /** Names what the change has moved, the app's own version first. If nothing has moved, it names the app's own. */

@@ -7,6 +7,7 @@ import { troubleOf } from "./bundle-trouble.ts";
 import { countClusters } from "./count-clusters.ts";
 import type { Findings } from "./find-reasons.ts";
 import { type JudgedDeployment, hasFormerIds, isLabelled, okMsOf } from "./judged.ts";
+import { withOwnVersions } from "./parent-bundle.ts";
 import { reasonCodes } from "./reason-codes.ts";
 import type { BundleOnCluster, Rollout, TargetBundle, TargetBundles } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
@@ -39,6 +40,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   const mayDiffer = present.length > 1 || present[0]?.digests !== undefined || phase === "failed";
   const isSettled = phase === "ready" || (isConfirmed && mayDiffer && alarm.passed(findings.confirmedMs + timing.settleMs));
   const made = phase === "ready" ? null : countsByBundle(whole.tally);
+  const ownPartOf = withOwnVersions(present);
   const bundles = present.map((record): TargetBundle => {
     const own = byBundle.get(record.name) ?? [];
     const isKnown =
@@ -47,7 +49,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     const verdict = isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase };
     const alone = present.length === 1 ? rollout : verdict.alone;
     return {
-      ...factsOf(record, own, { isKnown }),
+      ...factsOf(ownPartOf(record), own, { isKnown }),
       ...verdict,
       failed: made === null ? undefined : bundleFailure({ own, alone: isWritten ? alone : undefined }, whole),
       changedBy: own.find((it) => it.changedBy !== "")?.changedBy ?? "",

@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import { posix } from "node:path";
+import { bundleNameOf } from "../../core/fleet/bundle-name.ts";
 import { isExact } from "../../core/fleet/helm-op.ts";
 import { namedLikeApp } from "../../core/fleet/own-version.ts";
 import { gitValuesOf, hasOtherValues } from "../../core/fleet/helm-values.ts";
@@ -17,6 +18,8 @@ import { type Variant, digestsOf } from "./variant-digests.ts";
 
 /** The clusters of further variants show no versions. */
 const variantsMax = 20;
+const subfoldersMax = 1_000;
+const depthMax = 8;
 
 /** Reads each Bundle's files only when its spec has changed. Most events are about its status. */
 export class KnownVersions {
@@ -48,6 +51,7 @@ export function contentOf(bundle: RawObject): BundleContent {
     ...(read.digests.length > 0 && { digests: Object.fromEntries(read.digests.slice(0, variantsMax)) }),
     ...checkedImage(objectOf(read.taggedImage)),
     ...(read.isConfiguration === true && { isConfiguration: true }),
+    ...(read.below.length > 0 && { below: read.below }),
   };
 }
 
@@ -57,8 +61,9 @@ function checkedImage({ name: written, isDefault }: RawObject): Pick<BundleConte
 }
 
 /** A recording has what the files showed in place of them. */
-function recordedVariants({ versions, digests, taggedImage, isConfiguration }: RawObject) {
+function recordedVariants({ versions, digests, taggedImage, isConfiguration, below }: RawObject) {
   return {
+    below: listOf(below).slice(0, subfoldersMax).map(nameOf),
     taggedImage,
     isConfiguration,
     versions: Object.entries(objectOf(versions)).map(([key, it]) => [key, recorded(it)] as const),
@@ -93,11 +98,22 @@ function readVariants(spec: RawObject, resources: readonly unknown[], name: stri
   const isAllRead = variants.length < variantsMax && !variants.some(([, it], index) => lacksChart(objectOf(it["helm"]), index));
   return {
     versions,
+    below: name === "" ? [] : subfoldersOf(files).map((it) => bundleNameOf(name, it)),
     taggedImage: isAllRead && gitValuesOf(spec) && unlessUncertain(() => [sharedTaggedImage(readers, files)])[0],
     isConfiguration: isAllRead && unlessUncertain(() => [isOnlyConfiguration(files)])[0],
     // The versions may have used up what one reading of the files may cost.
     digests: unlessUncertain(() => digestsOf(readers, new BundleFiles(resources))),
   };
+}
+
+/** A chart's templates, and what Fleet has downloaded, are no Bundles. */
+function subfoldersOf({ names }: BundleFiles): readonly string[] {
+  const folders = new Set(names.map((it) => posix.dirname(it).replace(/(?:^|\/)(?:\.|templates(?:\/|$)).*/, "")));
+  const around = [...folders].slice(0, subfoldersMax).flatMap((folder) => {
+    const parts = folder.split("/", depthMax);
+    return folder === "" ? [] : parts.map((_, index) => parts.slice(0, index + 1).join("/"));
+  });
+  return [...new Set(around)].slice(0, subfoldersMax);
 }
 
 /** Kustomize can give a chart's image another name. */
@@ -130,7 +146,9 @@ function versionsWith(
   };
   const inFolder = unlessUncertain(() => (chart === null ? [] : chartsIn(chart, files)));
   const found = unlessUncertain(containers);
-  const objects = found.filter((it) => it.isChart).map(({ image: { name, tag } }) => ({ name, version: isExact(tag) ? tag : "" }));
+  const objects = found
+    .filter((it) => it.isChart)
+    .map(({ image: { name, tag } }) => ({ name, version: isExact(tag) ? tag : "" }));
   const versions = listedVersions([
     ...[...inFolder, ...objects].flatMap(chartVersion),
     ...found.flatMap((it) => (it.isChart !== true && it.image.name !== "" && imageVersion(it.image)) || []),

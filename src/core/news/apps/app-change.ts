@@ -1,10 +1,11 @@
 import { slowFromMs } from "../../delivery/deciding/waiting.ts";
-import type { ToldApp, ToldFailure } from "../../delivery/stream/told-apps.ts";
+import { type ToldApp, type ToldFailure, isUnsettled } from "../../delivery/stream/told-apps.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { shortHash } from "../../fleet/short-hash.ts";
 import { limits } from "../../limits.ts";
 import { type Entry, hasLeft, idOf, isCertain } from "../../pull-requests/ledger.ts";
 import { differenceOf, differenceOfStamps } from "../../rollout/bundle-difference.ts";
+import { changesWithChild } from "../../rollout/parent-bundle.ts";
 import type { BundleFacts, BundleOnCluster, TargetBundle } from "../../rollout/rollout.ts";
 import type { AppEvent } from "../../template/event-types.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
@@ -47,6 +48,14 @@ export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly App
   const success = isNew && !isTroubled ? [expected(deployedEvent(pass))] : [];
   if (told?.failure !== undefined) return [...success, expected("AppRecovered")];
   return isTroubled ? [expected("AppFailed")] : success;
+}
+
+/** True if a parent folder's bundle only repeats the news of an app below it. A failure, its end and a new version are its own. */
+export function isEchoOfChild({ event, before, after }: AppChange, { targetBundles: { byName } }: AppPass): boolean {
+  const bundle = byName.get(after.identity.bundle);
+  if (bundle === undefined || event === "AppFailed" || event === "AppRemoved" || (before && isUnsettled(before.record)))
+    return false;
+  return changesWithChild(bundle, byName) && isSameValue(before?.record.ran?.versions, bundle.facts.versions);
 }
 
 /** The record of an app that has no news, if it needs an update; otherwise undefined. */

@@ -17,9 +17,9 @@ import { Alarm } from "../../rollout/alarm.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { mayBeOnTarget } from "../../rollout/target-bundles.ts";
 import { takeRule } from "../news.ts";
-import { changeOfApp, expectedOfApp, refreshedRecord } from "./app-change.ts";
+import { changeOfApp, expectedOfApp, isEchoOfChild, refreshedRecord } from "./app-change.ts";
 import { lacksLandings } from "./app-message.ts";
-import { type AppPass, findingEntries, identifying, nextRecord } from "./app-pass.ts";
+import { type AppChange, type AppPass, findingEntries, identifying, nextRecord } from "./app-pass.ts";
 import { removalOfApp } from "./app-removal.ts";
 import { Gathering, batchesOf } from "./batches.ts";
 import { changeOfGitRepo } from "./git-repo-failure.ts";
@@ -127,12 +127,13 @@ function tellChanges(pass: AppPass, gathering: Gathering): DeliveryEffect[] {
   const ofBundles = new Map(bundles.map((it) => [it, changeOfApp(it, pass)]));
   const removals = [...held.byBundle.values()].map((it) => removalOfApp(it, pass));
   const found = [...ofBundles.values(), ...removals, changeOfGitRepo(pass)].filter((it) => it !== undefined);
-  const { news = [], others = [] } = Object.groupBy(found, (it) => (isNewsTo(held.rule, it) ? "news" : "others"));
+  const isNews = (it: AppChange) => isNewsTo(held.rule, it) && !isEchoOfChild(it, pass);
+  const { news = [], others = [] } = Object.groupBy(found, (it) => (isNews(it) ? "news" : "others"));
   keep(held, { records: others.flatMap(unheard) }, alarm.now);
   if (news.length === 0) return [];
   const expected = bundles.flatMap((it) => (ofBundles.get(it) === undefined ? expectedOfApp(it, pass) : []));
   const base = baseMessage(pass);
-  return batchesOf([...news, ...expected.filter((it) => isNewsTo(held.rule, it))]).flatMap((batch) => {
+  return batchesOf([...news, ...expected.filter(isNews)]).flatMap((batch) => {
     if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) })) return [];
     // The commit that a message names is stored with it, for the order after a restart.
     markUnsaved(held.state, pass.stream, { isUrgent: false, now: alarm.now });
