@@ -1,7 +1,8 @@
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
-import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
+import { type Recording, readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
+import { objectOf } from "../../src/core/fleet/raw-value.ts";
 import { recipeSpec } from "../samples/recipe.ts";
 import { recordingsFolder } from "./replayed.ts";
 
@@ -13,7 +14,7 @@ const notification = (name: string, spec: object) => ({
 });
 
 /** What the recipes for Slack and PagerDuty send about one target, in a recording of test/recordings/beside-gitea. */
-async function toldOf(name: string, target: string) {
+async function toldOf(name: string, target: string, as = (it: Recording) => it) {
   const file = resolve(recordingsFolder, "beside-gitea", name);
   const targets = ["dev", "test", "prod"].map((env) => ({ name: env, match: { clusterSelector: { matchLabels: { env } } } }));
   const gitea = { apiUrl: "https://gitea.example.com", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
@@ -21,7 +22,7 @@ async function toldOf(name: string, target: string) {
     notification("deployments", { targets, destinations: [{ name: "status", gitea: { ...gitea, commitStatus: {} } }] }),
     ...["slack", "pagerduty"].map((it) => notification(it, { ...recipeSpec(it), targetsFrom: "deployments" })),
   ];
-  const [recording, commits] = [await readRecording(`${file}.jsonl.gz`), await readCommits(`${file}.commits.jsonl`)];
+  const [recording, commits] = [as(await readRecording(`${file}.jsonl.gz`)), await readCommits(`${file}.commits.jsonl`)];
   const requests: ReplayedRequest[] = [];
   await replayRecording({ recording, commits, notifications, gitHubConfirms: true }, (it) => requests.push(it));
   const bodies = (destination: string) =>
@@ -65,10 +66,10 @@ test("among 18 apps, each failure has its own name, cause, pull request and aler
 
 test("an app whose folder moves out of the paths is uninstalled, with the reason and without an alert of its own", async () => {
   const { chat, pages } = await toldOf("outside", "prod");
-  // Once pay has gone, cart is the only bundle, and so has the GitRepo's name.
-  for (const [app, name] of Object.entries({ pay: "pay", cart: "move" }))
+  // Once pay has gone, cart is the only bundle. It keeps its name.
+  for (const app of ["pay", "cart"])
     expect(chat).toContain(
-      `🗑️ ${name} is uninstalled from prod · Its folder moved from apps/${app} to services/${app}, which is outside the paths of the GitRepo move · Move ${app} to services/`,
+      `🗑️ ${app} is uninstalled from prod · Its folder moved from apps/${app} to services/${app}, which is outside the paths of the GitRepo move · Move ${app} to services/`,
     );
   // With its last folder gone, Fleet's Job fails. That is the GitRepo's alert.
   expect(pages).toEqual(["trigger", "resolve"]);
@@ -78,4 +79,17 @@ test("a crash is blamed on the change that began it, not on a later change of th
   const { chat } = await toldOf("crash", "");
   const failures = chat.filter((it) => it.startsWith("❌"));
   expect(failures.map((it) => it.split(" · ").slice(2))).toEqual([["New cache"], ["Another cache"]]);
+});
+
+test("the bundle of a parent folder is not announced beside the app below it", async () => {
+  const asParent = (object: unknown) => {
+    const { kind, metadata, spec } = objectOf(object);
+    if (kind !== "Bundle" || objectOf(metadata)["name"] !== "move-apps-cart") return objectOf(object);
+    return { ...objectOf(object), spec: { ...objectOf(spec), resources: { below: ["move-apps-pay"] } } };
+  };
+  const { chat } = await toldOf("outside", "prod", (it) => ({
+    ...it,
+    changes: it.changes.map((change) => ({ ...change, object: asParent(change.object) })),
+  }));
+  expect(chat[0]).toMatch(/^✅ pay 1.0.0 is deployed to prod/);
 });

@@ -10,6 +10,8 @@ export interface BundlesReport {
   readonly text: string | undefined;
   /** The GitRepo's bundles on all targets. Absent until Fleet has written those of the commit. */
   readonly count: number | undefined;
+  /** See `Ledger.isDivided`. */
+  readonly isDivided?: true | undefined;
   /** See `TargetBundles.isSettled`. */
   readonly isSettled: boolean;
   /** True if clusters read different files of a bundle, so that new ids prove no change. */

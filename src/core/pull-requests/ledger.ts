@@ -30,6 +30,8 @@ export interface Ledger {
   readonly gapVersion?: number | undefined;
   /** Set until the first outcome if an earlier release has told a part of what the ledger is about to find. */
   readonly isResumed?: true | undefined;
+  /** Set once the GitRepo has had several bundles. The last that is left of them then keeps its name. */
+  readonly isDivided?: true | undefined;
   /** Oldest first. */
   readonly entries: readonly Entry[];
   /** Absent if no bundle of the target has Helm values from git. */

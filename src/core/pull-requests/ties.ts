@@ -44,7 +44,9 @@ export function withTies(ledger: Ledger, { rollout, describe }: Tying): Ledger {
     return { ...entry, bundles, isShared, changes, ...(isFinal && { folders: undefined }) };
   });
   const bundles = isFinal ? seenBundles(targetBundles, before) : ledger.bundles;
-  return isSameValue(bundles, ledger.bundles) ? tied : { ...tied, bundles };
+  if (isSameValue(bundles, ledger.bundles)) return tied;
+  // Noting this only with other bundles saves a write of every stream after an upgrade.
+  return { ...tied, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { isDivided: true }) };
 }
 
 function seenBundles({ byName }: TargetBundles, before: ReadonlyMap<string, SeenBundle>): readonly SeenBundle[] {

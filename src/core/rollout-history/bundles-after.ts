@@ -38,8 +38,9 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
     const takesAlong = message.event === "GitRepoRemoved" || (report !== undefined && message.rollout.phase === "failed");
     return { bundle, bundleCount, bundles: bundles?.flatMap((it) => (takesAlong && isGone(it) ? after(it, message) : it)) };
   }
-  const { count, each, isSettled } = report;
-  if (count < 2) return { bundle: each[0]?.names, bundleCount: undefined, bundles: undefined };
+  const { count, each, isSettled, isDivided } = report;
+  if (count < 2 && (isDivided !== true || bundles === undefined))
+    return { bundle: each[0]?.names, bundleCount: undefined, bundles: undefined };
   if (count > bundlesMax) return { bundle: undefined, bundleCount: count, bundles: undefined };
   const known = new Map((bundles ?? onlyBundleOf(whole.before)).map((it) => [it.bundle.name, it]));
   const isFirstLook = known.size === 0;

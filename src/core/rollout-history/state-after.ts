@@ -23,12 +23,16 @@ export interface Told {
 export function stateAfter(before: RolloutHistory | null, told: Told, content: Content = {}): RolloutHistory | null {
   const message = before === null ? told.message : withOtherContent(told.message, before, content);
   const after = (isRemoval(message.rollout) ? emptied : changed)(before, { ...told, message });
-  return after && withContent(withOrderedVersions(after), { before, message, content });
+  return after && withContent(withShownVersions(after, message), { before, message, content });
 }
 
-function withOrderedVersions(history: RolloutHistory): RolloutHistory {
+/** Fleet's Job can uninstall the only bundle and then fail. No version runs then, although no removal has succeeded. */
+function withShownVersions(history: RolloutHistory, { rollout: { failure, bundles } }: Message): RolloutHistory {
   const { current, running, rollouts } = history;
-  return { ...history, current: withMovedFirst(current, rollouts), running: running && withMovedFirst(running, rollouts) };
+  const isUninstalled = bundles === 0 && failure?.uninstalled !== undefined;
+  const shown = <Known extends Pick<CurrentCommit, "versions">>(it: Known) =>
+    isUninstalled ? { ...it, versions: undefined } : withMovedFirst(it, rollouts);
+  return { ...history, current: shown(current), running: running && shown(running) };
 }
 
 function changed(before: RolloutHistory | null, { message, rule }: Told): RolloutHistory | null {
@@ -123,7 +127,15 @@ function removed(before: RolloutHistory, message: Message): RolloutHistory {
   const clusters = { total: 0, ready: 0, failed: 0, offline: 0 };
   return {
     ...before,
-    current: { ...before.current, state: "removed", sinceMs: deletedMs, clusters, cause: "" },
+    current: {
+      ...before.current,
+      state: "removed",
+      versions: undefined,
+      groups: undefined,
+      sinceMs: deletedMs,
+      clusters,
+      cause: "",
+    },
     running: undefined,
     gate: undefined,
     deletedMs,

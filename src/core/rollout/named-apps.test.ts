@@ -1,9 +1,13 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../test/samples/rollout.ts";
+import { contentOf } from "../../kubernetes/versions/bundle-versions.ts";
+import type { BundleRecord } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
 import { appText } from "../message/app-words.ts";
 import { changesSince } from "../message/changes.ts";
 import { namedApps } from "./named-apps.ts";
+import { withOwnVersions } from "./parent-bundle.ts";
+import type { TargetBundles } from "./rollout.ts";
 
 /** `chart:1.0 shop:2` is a chart and an image. */
 function factsOf(text: string) {
@@ -35,4 +39,47 @@ test.each([
   );
   const naming = { bundles: [facts.name], count: 1, changes, labels: undefined, versionsOf: () => facts.versions };
   expect(namedApps({ rollout: sampleRollout("a", "ready"), ...naming }).listed.map(appText)).toEqual([text]);
+});
+
+/** The first line's apps if all these bundles of the GitRepo shop have changed. */
+function namesOf(...records: readonly (Pick<BundleRecord, "name" | "below" | "releaseName"> & { cluster?: string })[]) {
+  const bundles = records.map(({ cluster: key = "a", ...record }) => {
+    const bundle = { record, facts: { name: record.name }, isOnTarget: true, clusters: () => [{ key }] };
+    return [record.name, bundle] as const;
+  });
+  const targetBundles = { byName: new Map(bundles) } as unknown as TargetBundles;
+  const naming = { bundles: records.map((it) => it.name), count: records.length, changes: undefined, labels: undefined };
+  const { listed, more } = namedApps({
+    rollout: { ...sampleRollout("a", "ready"), targetBundles },
+    ...naming,
+    versionsOf: () => [],
+  });
+  return [...listed.map((it) => it.name), ...(more ? [more] : [])].join();
+}
+
+test("parent folders do not push an app out of the first line, and a neighbour with a longer name is no child", () => {
+  const parents = ["shop-a", "shop-a-b", "shop-a-b-c"].map((name) => ({ name, below: ["shop-a-b-c-radio"] }));
+  expect(namesOf(...parents, { name: "shop-a-b-c-radio" })).toBe("a-b-c-radio");
+  expect(namesOf({ name: "shop-dns" }, { name: "shop-dns-zones" })).toBe("dns,dns-zones");
+});
+
+test("a release names its app unless another has that name on the same cluster", () => {
+  const on = (cluster: string) => [
+    { name: "shop-east-cert-mana", releaseName: "cert-manager" },
+    { name: "shop-west-cert-mana", releaseName: "cert-manager", cluster },
+  ];
+  expect([namesOf(...on("b")), namesOf(...on("a"))]).toEqual(["cert-manager", "east-cert-mana,west-cert-mana"]);
+});
+
+test("a parent folder's bundle does not have the versions of the app below it", () => {
+  const recordOf = (name: string, files: Readonly<Record<string, string>>) => {
+    const resources = Object.entries(files).map(([file, image]) => ({
+      name: file,
+      content: JSON.stringify({ kind: "Pod", spec: { containers: [{ image }] } }),
+    }));
+    return { name, ...contentOf({ metadata: { name }, spec: { resources } }) } as BundleRecord;
+  };
+  const parent = recordOf("shop-media", { "a.json": "index:1", "radio/pods/a.json": "radio:2" });
+  const own = withOwnVersions([parent, recordOf("shop-media-radio", { "pods/a.json": "radio:2" })])(parent);
+  expect(own.versions?.[""]?.map((it) => it.name)).toEqual(["index"]);
 });

@@ -1,5 +1,7 @@
+import { bundleNaming } from "../fleet/app-name.ts";
 import { shortNaming } from "../fleet/bundle-name.ts";
 import { isAlike, ownVersionOf, standsForApp } from "../fleet/own-version.ts";
+import { isSameValue } from "../fleet/same-record.ts";
 import { shortImageName, type Version } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import type { BeforeAndAfter, BundleChange, Changes } from "./bundle-changes.ts";
@@ -45,26 +47,36 @@ interface Naming {
   readonly count: number;
   readonly changes: Changes | undefined;
   readonly labels: { readonly app?: string | undefined; readonly stage?: string | undefined } | undefined;
+  /** See `Ledger.isDivided`. */
+  readonly isDivided?: boolean | undefined;
   /** The versions of one bundle, or else of the whole GitRepo. */
   readonly versionsOf: (facts?: BundleFacts) => readonly Version[];
 }
 
-/** As on the board, a GitRepo is one app if it has one bundle or the label of an app. Otherwise each bundle is one. */
-function isOneAppWith(bundles: readonly string[], { rollout, labels }: Pick<Naming, "rollout" | "labels">): boolean {
-  return labels?.app !== undefined || new Set([...(rollout.targetBundles?.byName.keys() ?? []), ...bundles]).size <= 1;
+/** As on the board, a GitRepo is one app if it has only ever had one bundle, or has the label of an app. Otherwise each bundle is one. */
+function isOneAppWith(
+  bundles: readonly string[],
+  { rollout, labels, isDivided }: Pick<Naming, "rollout" | "labels" | "isDivided">,
+): boolean {
+  const { size } = new Set([...(rollout.targetBundles?.byName.keys() ?? []), ...bundles]);
+  return labels?.app !== undefined || (size <= 1 && isDivided !== true);
 }
 
 /** Returns a function that gives the name of a bundle's app. `bundles` are those that will be asked for, if some of them may be gone. */
-export function appNaming(naming: Pick<Naming, "rollout" | "labels" | "bundles">): (bundle: string) => string {
+export function appNaming(naming: Pick<Naming, "rollout" | "labels" | "bundles" | "isDivided">): (bundle: string) => string {
   const { gitRepo, targetBundles } = naming.rollout;
   if (isOneAppWith(naming.bundles, naming)) return () => naming.labels?.app ?? gitRepo.name;
   const shortNameOf = shortNaming(gitRepo);
-  let holders: ReadonlyMap<string, readonly TargetBundle[]> | undefined;
+  let nameOf: ((bundle: TargetBundle) => string) | undefined;
   return (bundle) => {
-    const release = targetBundles?.byName.get(bundle)?.record.releaseName;
-    if (release === undefined) return shortNameOf(bundle);
-    holders ??= Map.groupBy(targetBundles?.byName.values() ?? [], (it) => it.record.releaseName ?? shortNameOf(it.facts.name));
-    return holders.get(release)?.length === 1 ? release : shortNameOf(bundle);
+    const found = targetBundles?.byName.get(bundle);
+    if (found?.record.releaseName === undefined) return shortNameOf(bundle);
+    nameOf ??= bundleNaming(targetBundles?.byName.values() ?? [], ({ record, clusters }) => ({
+      releaseName: record.releaseName,
+      shortName: shortNameOf(record.name),
+      clusters: () => clusters().map((it) => it.key),
+    }));
+    return nameOf(found);
   };
 }
 
@@ -73,7 +85,9 @@ export function namedApps(naming: Naming): NamedApps {
   const { gitRepo, targetBundles, key } = rollout;
   const all = [...(targetBundles?.byName.values() ?? [])];
   const moved = [...(changes?.changed ?? []), ...(changes?.added ?? [])];
-  const bundles = withoutParents(naming, moved);
+  // A landing is tied to no bundle if there is only one.
+  const isOfSole = naming.bundles.length === 0 && all.length === 1;
+  const bundles = isOfSole ? all.map((it) => it.facts.name) : withoutParents(naming, moved);
   const count = naming.count - naming.bundles.length + bundles.length;
   const isOneApp = isOneAppWith(naming.bundles, naming);
   const nameOf = appNaming(naming);
@@ -84,7 +98,8 @@ export function namedApps(naming: Naming): NamedApps {
     return withVersion(name, found.isKnown ? versionsOf(found.facts) : [], own);
   };
   const named = isOneApp ? [] : bundles.toSorted().slice(0, limits.namesInDescriptionMax).map(ofBundle);
-  const kept = named.filter((it) => it.isRemoved !== true);
+  // An app can have a bundle for each cluster.
+  const kept = named.filter((app, index) => app.isRemoved !== true && named.findIndex((it) => isSameValue(it, app)) === index);
   // An app whose folder was moved has lost one bundle and got another.
   const removed = named.filter((app) => kept.every((it) => it.name !== app.name));
   const isWhole = named.length === 0;

@@ -61,6 +61,8 @@ function withImage(
   if (isPattern || tagSuffix !== undefined || typeof newTag === "number") throw new Error("an entry of images is not plain");
   const version = newTag || digest ? { tag: nameOf(newTag), digest: nameOf(digest) } : {};
   return containers.map((it) =>
-    it.image.name === name && it.isChart !== true ? { ...it, image: { ...it.image, name: nameOf(newName) || name, ...version } } : it,
+    it.image.name === name && it.isChart !== true
+      ? { ...it, image: { ...it.image, name: nameOf(newName) || name, ...version } }
+      : it,
   );
 }

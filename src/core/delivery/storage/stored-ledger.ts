@@ -61,6 +61,7 @@ export const storedLedger = z.object({
   version: number,
   gapVersion: number.optional(),
   isResumed: z.literal(true).optional(),
+  isDivided: z.literal(true).optional(),
   entries: text.transform((it) => (it === "" ? [] : inflated(it))).pipe(z.array(storedEntry)),
   tags: valueTags.optional(),
   packedTags: text.transform(inflated).pipe(valueTags).optional(),

@@ -62,9 +62,9 @@ export function nextRecord(before: Held | undefined, fields: Partial<ToldApp> & 
 }
 
 /** Returns a function that says who a bundle's app is. */
-export function identifying(rollout: Rollout): AppPass["identityOf"] {
+export function identifying(rollout: Rollout, { isDivided }: Ledger): AppPass["identityOf"] {
   const labels = stageLabelsOf(rollout.gitRepo);
-  const nameOf = appNaming({ rollout, labels, bundles: [] });
+  const nameOf = appNaming({ rollout, labels, isDivided, bundles: [] });
   return ({ name: bundle, releaseNamespace: namespace = "", labels: written }) => {
     const deployed = {
       gitRepo: rollout.gitRepo.name,

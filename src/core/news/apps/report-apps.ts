@@ -64,7 +64,7 @@ export function reportApps(
   const gathering = new Gathering(stream, alarm);
   const isFirstSight = stream.apps === undefined;
   const isAdmitted = admitCommit({ ...reported, stream }, { gathering, alarm });
-  const finding = { identityOf: identifying(rollout), entriesOf: findingEntries(stream.ledger, targetBundles) };
+  const finding = { identityOf: identifying(rollout, stream.ledger), entriesOf: findingEntries(stream.ledger, targetBundles) };
   const isForced = isAdmitted && stream.apps?.forceSyncGeneration !== rollout.key.forceSyncGeneration;
   const pass: AppPass = { held, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, isForced, ...finding };
   if (isFirstSight) beginRecords(pass);

@@ -1,3 +1,4 @@
+import { bundleNaming } from "../../fleet/app-name.ts";
 import { isCutName } from "../../fleet/bundle-name.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { BundleNames } from "../../message/bundles-report.ts";
@@ -13,12 +14,16 @@ export interface BundleMember extends Member {
 }
 
 /** Divides bundles into apps. Those of one repository and owner are one app if a name agrees, and their places differ. */
-export function groupedByBundle(members: readonly BundleMember[]): { name: string; members: readonly BundleMember[] }[] {
+export function groupedByBundle(all: readonly BundleMember[]): { name: string; members: readonly BundleMember[] }[] {
+  const members = withoutMoved(all);
   const shortNameOf = withUncutNames(members);
-  const releases = Map.groupBy(members, (it) => `${gitRepoOf(it)} ${it.bundle.releaseName ?? shortNameOf(it)}`);
-  // Two apps of one GitRepo can each have a release "postgres". Only on other clusters is that the same app again.
-  const ambiguous = new Set([...releases.values()].filter((same) => apart(same, () => "").length > 1).flat());
-  const nameOf = (it: BundleMember) => (ambiguous.has(it) ? undefined : it.bundle.releaseName) ?? shortNameOf(it);
+  const read = (it: BundleMember) => ({
+    releaseName: it.bundle.releaseName,
+    shortName: shortNameOf(it),
+    clusters: () => clustersOf(it),
+  });
+  const namings = new Map([...Map.groupBy(members, gitRepoOf)].map(([gitRepo, own]) => [gitRepo, bundleNaming(own, read)]));
+  const nameOf = (it: BundleMember) => namings.get(gitRepoOf(it))?.(it) ?? shortNameOf(it);
   const keysOf = (it: BundleMember) => {
     const word = stageWordIn(wordsOf(shortNameOf(it)));
     const names = [
@@ -32,6 +37,18 @@ export function groupedByBundle(members: readonly BundleMember[]): { name: strin
   return joined(members, keysOf)
     .flatMap((same) => apart(same, placeOnCluster))
     .map((same) => ({ name: commonName(same, [nameOf, shortNameOf]), members: same }));
+}
+
+/** After a move of its folder, an app runs as another bundle. The removed one would only take its name away. */
+function withoutMoved(members: readonly BundleMember[]): readonly BundleMember[] {
+  const keyOf = (it: BundleMember) => `${gitRepoOf(it)} ${it.bundle.shortName} ${it.bundle.releaseNamespace}`;
+  const isGone = (it: BundleMember) => it.targets.every((one) => hasEnded(one) || one.current.clusters.total === 0);
+  const running = new Set(members.filter((it) => !isGone(it)).map(keyOf));
+  return members.filter((it) => !isGone(it) || !running.has(keyOf(it)));
+}
+
+function clustersOf({ targets, namespace }: BundleMember): readonly string[] {
+  return targets.flatMap((it) => (hasEnded(it) ? [] : (it.clusters ?? []))).map((it) => it.key ?? `${namespace}/${it.name}`);
 }
 
 function commonName(members: readonly BundleMember[], namings: readonly ((member: BundleMember) => string)[]): string {
@@ -78,8 +95,7 @@ function apart(
   const groups: { readonly members: BundleMember[]; readonly places: Set<string> }[] = [];
   for (const member of members) {
     const place = placeOf(member);
-    const clusters = member.targets.flatMap((it) => (hasEnded(it) ? [] : (it.clusters ?? [])));
-    const places = clusters.map((it) => `${it.key ?? `${member.namespace}/${it.name}`} ${place}`);
+    const places = clustersOf(member).map((it) => `${it} ${place}`);
     const group = groups.find((it) => places.every((one) => !it.places.has(one))) ?? { members: [], places: new Set<string>() };
     if (group.members.push(member) === 1) groups.push(group);
     for (const it of places) group.places.add(it);

@@ -153,5 +153,6 @@ export function namedAppsOf(
   const { rollout } = sources;
   const ofBundle = versionsByBundle(sources);
   const versions = (facts?: BundleFacts) => (facts ? ofBundle(facts) : (versionsOf(sources) ?? []));
-  return namedApps({ rollout, bundles, count, changes, labels: stageLabelsOf(rollout.gitRepo), versionsOf: versions });
+  const labels = stageLabelsOf(rollout.gitRepo);
+  return namedApps({ rollout, bundles, count, changes, labels, isDivided: sources.ledger.isDivided, versionsOf: versions });
 }

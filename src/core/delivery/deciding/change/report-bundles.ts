@@ -24,7 +24,8 @@ export function reportBundles(draft: Draft, landings: BundlesReport["landings"])
   const bundles = sortedBundles(rollout);
   const [shortNameOf, versionsOf] = [shortNaming(gitRepo), versionsByBundle(draft)];
   const each = bundles.map((bundle): BundleReport => {
-    const { facts, record, phase, alone, isKnown, clusterCount } = bundle;
+    const { facts, record, phase, isKnown, clusterCount } = bundle;
+    const alone = byName.size === 1 && phase !== "ready" ? rollout : bundle.alone;
     const { name, releaseName, releaseNamespace, isConfiguration } = record;
     const isLikeTarget =
       clusterCount === rollout.clusters.total &&
@@ -53,6 +54,7 @@ export function reportBundles(draft: Draft, landings: BundlesReport["landings"])
   return {
     text: bundlesText(draft),
     count,
+    isDivided: ledger.isDivided,
     isSettled,
     hasVariants: bundles.some(hasVariants),
     whole,
