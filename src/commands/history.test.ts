@@ -32,7 +32,8 @@ test("lists a GitRepo's rollouts, and says where the list ends", async () => {
     "STARTED                  COMMIT   OUTCOME      TOOK  BRINGS       AUTHOR       TITLE
     2026-11-02 15:00:00 UTC  6eaf654  deploying    -     -            The Octocat  Change 6 (#6)
     2026-11-02 14:00:00 UTC  3633d88  recovered    60 s  #5,#6,#7,+2  The Octocat  Change 5 (#5)
-      failed until 2026-11-02 14:11:00 UTC: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable
+      failed until 2026-11-02 14:11:00 UTC: 1/3 clusters failed: c1: shop-web: Deployment.apps "web":
+        spec.selector: field is immutable
     2026-11-02 13:00:00 UTC  0f98b1f  deployed     60 s  -            The Octocat  Change 4 (#4)
       a rollback from 512572f
       took away #3 (rollback)
@@ -45,11 +46,11 @@ test("lists a GitRepo's rollouts, and says where the list ends", async () => {
   expect(await shown(history, "shop", "-o", "wide")).toContain("#5,#6,#7,#8,#9");
 });
 
-test("shows the versions that fit, and a title without the host's words for a merge", async () => {
+test("shows every version when wide, and a title without the host's words for a merge", async () => {
   const versions = ["web", "worker", "migrations"].map((name) => ({ kind: "image", name, version: "1.20.0" }) as const);
   const title = `Revert "Merge pull request 'Tea' (#4) from tea into main"`;
   const { shown } = await historyTerminal([sampleHistory({ rollouts: [rollout(1, { versions, title })] })]);
-  expect(await shown(history, "shop")).toMatch(/web:1.20.0, worker:1.20.0 \+1 .* Revert "Tea"\n/);
+  expect(await shown(history, "shop", "-o", "wide")).toMatch(/web:1.20.0, worker:1.20.0, \S+:1.20.0 .* Revert "Tea"\n/);
 });
 
 test("tells a pull request that was overwritten from one that is in doubt", async () => {
@@ -68,20 +69,22 @@ test("tells a pull request that was overwritten from one that is in doubt", asyn
 test("without a name it lists every GitRepo, and with an object's name one target", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   expect(await shown(history)).toMatchInlineSnapshot(`
-    "STARTED                  GITREPO  TARGET   COMMIT   OUTCOME   TOOK  BRINGS  AUTHOR       TITLE
-    2026-11-02 22:00:00 UTC  pay      -        3ae9238  failed    60 s  #13     The Octocat  Rename web
+    "STARTED                  GITREPO  TARGET   COMMIT   OUTCOME   BRINGS  TITLE
+    2026-11-02 22:00:00 UTC  pay      -        3ae9238  failed    #13     Rename web
       failed: 1/3 clusters failed: c1: spec.selector: field is immutable
-    2026-11-02 21:00:00 UTC  shop     staging  224f844  deployed  60 s  #12     The Octocat  Add wish lists
-    2026-11-02 19:00:00 UTC  shop     prod     6ee34ae  deployed  60 s  #10     The Octocat  Revert "Cache prices"
+    2026-11-02 21:00:00 UTC  shop     staging  224f844  deployed  #12     Add wish lists
+    2026-11-02 19:00:00 UTC  shop     prod     6ee34ae  deployed  #10     Revert "Cache prices"
       took away #9 (revert)
-    2026-11-02 19:00:00 UTC  shop     staging  6ee34ae  deployed  60 s  #10     The Octocat  Revert "Cache prices"
+    2026-11-02 19:00:00 UTC  shop     staging  6ee34ae  deployed  #10     Revert "Cache prices"
       took away #9 (revert)
-    2026-11-02 18:00:00 UTC  shop     prod     64d7d56  deployed  60 s  #9      The Octocat  Cache prices
-    2026-11-02 18:00:00 UTC  shop     staging  64d7d56  deployed  60 s  #9      The Octocat  Cache prices
-    2026-11-02 11:00:00 UTC  pay      -        78b3ba1  deployed  60 s  #2      The Octocat  Take cards
-    2026-11-02 10:00:00 UTC  shop     prod     0f98b1f  deployed  60 s  #1      The Octocat  Add search
-    2026-11-02 10:00:00 UTC  shop     staging  0f98b1f  deployed  60 s  #1      The Octocat  Add search
-    What ran before 2026-11-02 10:00:00 UTC is not known, and for some stages before 2026-11-02 11:00:00 UTC."
+    2026-11-02 18:00:00 UTC  shop     prod     64d7d56  deployed  #9      Cache prices
+    2026-11-02 18:00:00 UTC  shop     staging  64d7d56  deployed  #9      Cache prices
+    2026-11-02 11:00:00 UTC  pay      -        78b3ba1  deployed  #2      Take cards
+    2026-11-02 10:00:00 UTC  shop     prod     0f98b1f  deployed  #1      Add search
+    2026-11-02 10:00:00 UTC  shop     staging  0f98b1f  deployed  #1      Add search
+    In every row: TOOK 60 s, AUTHOR The Octocat
+    What ran before 2026-11-02 10:00:00 UTC is not known, and for some stages before 2026-11-02
+      11:00:00 UTC."
   `);
   expect(await shown(history, "shop.prod")).not.toContain("staging");
 });

@@ -64,7 +64,8 @@ describe("the table of apps and stages", () => {
     expect(await shown(status)).toMatchInlineSnapshot(`
       "APP   STAGE         RUNS       SINCE          STATE              TITLE
       new   -             not known  -              failed 3ae9238
-        for 29 min: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable
+        for 29 min: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is
+          immutable
         with Change 13 (#13)
       cart  cart-staging  78b3ba1    11 h ago       deploying 3ae9238  Change 2 (#2)
         for 30 min: Change 13 (#13)
@@ -73,10 +74,11 @@ describe("the table of apps and stages", () => {
         for 11 h"
     `);
     expect(await shown(status, "cart-prod")).toMatchInlineSnapshot(`
-      "APP   STAGE         RUNS     SINCE          STATE              TITLE
-      cart  cart-staging  78b3ba1  11 h ago       deploying 3ae9238  Change 2 (#2)
+      "STAGE         RUNS     SINCE          STATE              TITLE
+      cart-staging  78b3ba1  11 h ago       deploying 3ae9238  Change 2 (#2)
         for 30 min: Change 13 (#13)
-      cart  cart-prod     0f98b1f  over 12 h ago  deployed           Change 1 (#1)
+      cart-prod     0f98b1f  over 12 h ago  deployed           Change 1 (#1)
+      In every row: APP cart
 
       cart-staging has, and cart-prod lacks:
         #2 Change 2"
@@ -128,9 +130,10 @@ describe("where a change is", () => {
     const { shown } = await historyTerminal(everything);
     expect(await shown(status, "-A", "--pull-request", "12")).toMatchInlineSnapshot(`
       "github.com/acme/shop #12 Add wish lists
-      NAMESPACE      APP   STAGE    STATE    SINCE       DETAIL
-      fleet-default  shop  staging  runs     89 min ago  came with 224f844
-      fleet-default  shop  prod     not yet  -           the stage runs 6ee34ae
+      STAGE    STATE    SINCE       DETAIL
+      staging  runs     89 min ago  came with 224f844
+      prod     not yet  -           the stage runs 6ee34ae
+      In every row: NAMESPACE fleet-default, APP shop
       No rollout of this repository's other app names it.
 
       gitlab.example.com/team/web/blog !12 Blog
@@ -146,9 +149,10 @@ describe("where a change is", () => {
     answers.push(await shown(status, "--commit", "abcdef0"));
     expect(answers.join("\n\n")).toMatchInlineSnapshot(`
       "github.com/acme/shop #9 Cache prices
-      APP   STAGE    STATE     SINCE    DETAIL
-      shop  staging  reverted  3 h ago  with 6ee34ae
-      shop  prod     reverted  3 h ago  with 6ee34ae
+      STAGE
+      staging
+      prod
+      In every row: APP shop, STATE reverted, SINCE 3 h ago, DETAIL with 6ee34ae
       No rollout of this repository's other app names it.
 
       github.com/acme/shop #13 Rename web
@@ -160,7 +164,8 @@ describe("where a change is", () => {
       It may be older than the history, not be deployed yet, or have changed nothing.
 
       abcdef0: not known. No rollout since 2026-11-02 10:00:00 UTC names it.
-      It may be older than the history, not be deployed yet, have changed nothing, or have come with a later commit.
+      It may be older than the history, not be deployed yet, have changed nothing, or have come with a
+        later commit.
       For a commit of a pull request, use --pull-request."
     `);
   });

@@ -4,7 +4,7 @@ import { platformHistory } from "../samples/bundled-histories.ts";
 import { busyWeeks, sampleFleetCounts } from "../samples/busy-weeks.ts";
 import { stagedHistories, stagedNowMs } from "../samples/staged-histories.ts";
 
-const view = { now: stagedNowMs, offsetAt: () => 0, width: 120, showsNamespaces: false };
+const view = { now: stagedNowMs, offsetAt: () => 0, width: 100, showsNamespaces: false };
 const weeks = busyWeeks(stagedNowMs);
 const present = { counts: sampleFleetCounts(weeks), silent: [] };
 const status = (asked: Asked) => askHistory("status", weeks, { ...asked, present, view });

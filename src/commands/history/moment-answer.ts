@@ -2,8 +2,8 @@ import { shortSha } from "../../core/message/names.ts";
 import { appsOf } from "../../core/rollout-history/questions/apps.ts";
 import { type Moment, ranAt } from "../../core/rollout-history/questions/ran-at.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
-import { table } from "../terminal/table.ts";
-import { type Answer, type View, agoText, placeJson, timeJson, timeText, versionsText } from "../terminal/view.ts";
+import { line, table } from "../terminal/table.ts";
+import { type Answer, type View, agoText, placeJson, timeJson, timeText, versionCell } from "../terminal/view.ts";
 import { changeOf, rolloutJson } from "./rollouts-answer.ts";
 import { type Listed, placeCellsAmong } from "./with-bundles.ts";
 
@@ -31,7 +31,7 @@ export function momentAnswer(asked: Listed, atMs: number, view: View): Answer {
           ran?.deployedMs === undefined ? "" : `${ran.wasFound === true ? "before " : ""}${timeText(ran.deployedMs, view)}`;
         const cells = {
           ...placeCells(history),
-          VERSION: versionsText(ran, view),
+          VERSION: versionCell(asked.nameOf(history), ran, view),
           RAN: ran === undefined ? (state === "removed" ? "nothing" : "not known") : shortSha(ran.commit),
           SINCE: since,
           STATE: state === "unknown" ? "" : `${state} ${shortSha(underWay?.commit ?? "")}`,
@@ -39,7 +39,7 @@ export function momentAnswer(asked: Listed, atMs: number, view: View): Answer {
         };
         return { cells, notes: [state === "unknown" ? whyUnknown(history, atMs, view) : noteOf(moment)] };
       });
-      return `At ${timeText(atMs, view)}, ${agoText(atMs, view)}:\n${table(rows, view.width)}`;
+      return line(`At ${timeText(atMs, view)}, ${agoText(atMs, view)}:`, view.width) + table(rows, view.width);
     },
     json: () => ({
       time: timeJson(atMs),

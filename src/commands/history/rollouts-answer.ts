@@ -4,8 +4,8 @@ import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
 import { numberText, plainTitle, shownOutcome } from "../../core/rollout-history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
-import { type Row, table } from "../terminal/table.ts";
-import { type Answer, type View, authorText, placeJson, timeJson, timeText, versionsText } from "../terminal/view.ts";
+import { type Row, line, table } from "../terminal/table.ts";
+import { type Answer, type View, authorText, placeJson, timeJson, timeText, versionCell } from "../terminal/view.ts";
 import { type Listed, placeCellsAmong } from "./with-bundles.ts";
 
 /** This keeps one long cell from widening every row. `-o wide` shows all. */
@@ -18,7 +18,11 @@ export function rolloutsAnswer(asked: Listed, view: View): Answer {
   return {
     text: () => {
       const rows = withoutRepeats(newestFirst([...histories, ...bundles])).map(({ history, rollout }) => ({
-        cells: { STARTED: timeText(rollout.startedMs, view), ...placeCells(history), ...rolloutCells(rollout, view) },
+        cells: {
+          STARTED: timeText(rollout.startedMs, view),
+          ...placeCells(history),
+          ...rolloutCells(asked.nameOf(history), rollout, view),
+        },
         notes: notesOf(rollout, view),
       }));
       return `${rows.length === 0 ? "" : table(rows, view.width)}${boundsText(histories, view)}`;
@@ -61,14 +65,14 @@ function figuresJson(history: RolloutHistory, { now }: View): object {
   return { fromTime: timeJson(fromMs), ...figures };
 }
 
-function rolloutCells(rollout: PastRollout, view: View): Row["cells"] {
+function rolloutCells(app: string, rollout: PastRollout, view: View): Row["cells"] {
   const { commit, outcome, startedMs, endedMs, wasFound, pullRequests, pushes = [], mayLackPullRequests } = rollout;
   const brought = [...pullRequests.map(numberText), ...pushes.map((it) => shortSha(it.commit))];
   const shown = view.width === Infinity ? brought : brought.slice(0, landingsMax);
   const more = brought.length > shown.length ? [`+${brought.length - shown.length}`] : [];
   const { title, author } = changeOf(rollout);
   return {
-    VERSION: versionsText(rollout, view),
+    VERSION: versionCell(app, rollout, view),
     COMMIT: shortSha(commit),
     OUTCOME: outcome === "rolledBack" ? "rolled back" : shownOutcome(rollout) === "heldUp" ? "held up" : outcome,
     TOOK: endedMs === undefined || wasFound === true ? "" : duration(endedMs - startedMs),
@@ -110,10 +114,19 @@ function boundsText(histories: readonly RolloutHistory[], view: View): string {
   const starts = histories.map((it) => it.knownSinceMs).sort((one, other) => one - other);
   const [first, last] = [timeText(starts[0] ?? 0, view), timeText(starts.at(-1) ?? 0, view)];
   const ends = histories.filter((it) => it.current.state === "unknown").map((it) => it.current.sinceMs);
-  const before = `What ran before ${first} is not known${first === last ? "" : `, and for some stages before ${last}`}.\n`;
+  const before = line(
+    `What ran before ${first} is not known${first === last ? "" : `, and for some stages before ${last}`}.`,
+    view.width,
+  );
   if (ends.length === 0) return before;
   const some = ends.length < histories.length ? " for some stages" : "";
-  return `${before}What ran after ${timeText(Math.min(...ends), view)} is not known${some}: no Notification keeps the history any more.\n`;
+  return (
+    before +
+    line(
+      `What ran after ${timeText(Math.min(...ends), view)} is not known${some}: no Notification keeps the history any more.`,
+      view.width,
+    )
+  );
 }
 
 export function rolloutJson(rollout: PastRollout): object {

@@ -13,6 +13,8 @@ export interface Listed {
   readonly bundles: readonly RolloutHistory[];
   /** The name of a bundle's app; "" for a whole GitRepo. */
   readonly appOf: (history: RolloutHistory) => string;
+  /** The name by which its own version is found. A whole GitRepo has one too. */
+  readonly nameOf: (history: RolloutHistory) => string;
 }
 
 export function withBundles({ all, named }: Pick<Found, "all" | "named">): Listed {
@@ -23,6 +25,7 @@ export function withBundles({ all, named }: Pick<Found, "all" | "named">): Liste
     histories,
     bundles: histories.flatMap(bundlesIn).filter((it) => names.has(it)),
     appOf: (it) => (it.whole === undefined ? "" : (names.get(it) ?? it.bundle?.shortName ?? "")),
+    nameOf: (it) => names.get(it) ?? it.bundle?.shortName ?? it.gitRepo,
   };
 }
 

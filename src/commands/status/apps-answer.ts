@@ -6,8 +6,8 @@ import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/
 import { numberText, plainTitle, titleOf, versionText } from "../../core/rollout-history/recognised.ts";
 import type { RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
-import { type Row, line, table } from "../terminal/table.ts";
-import { type Answer, type View, agoText, authorText, versionsText } from "../terminal/view.ts";
+import { type Row, indented, line, table } from "../terminal/table.ts";
+import { type Answer, type View, agoText, authorText, versionCell, versionsText } from "../terminal/view.ts";
 import { type Apps, appsJson } from "./apps-json.ts";
 
 /** The table of apps and stages. Only `showsLacking` makes it unpack any rollouts, so it stays quick for many apps. */
@@ -51,9 +51,9 @@ export function clusterAnswer(
 ): Answer {
   const { text, json } = appsAnswer(apps, { showsLacking: false }, view);
   const stages = unlistedCount === 1 ? "1 stage does" : `${unlistedCount} stages do`;
-  const more = unlistedCount === 0 ? "" : `There may be more: the history of ${stages} not list all clusters.\n`;
+  const more = unlistedCount === 0 ? "" : line(`There may be more: the history of ${stages} not list all clusters.`, view.width);
   return {
-    text: () => `${line(`On the cluster ${cluster}:`)}${text()}${more}`,
+    text: () => `${line(`On the cluster ${cluster}:`, view.width)}${text()}${more}`,
     json: () => ({ cluster, ...json(), isComplete: unlistedCount === 0 }),
   };
 }
@@ -71,7 +71,7 @@ function rowOf(app: App, stage: Stage, view: View): Row {
   return {
     cells: {
       ...stageCells(app, stage, view),
-      VERSION: versionsText(runs && withOwnVersions(runs, stage), view),
+      VERSION: versionCell(app.name, runs && withOwnVersions(runs, stage), view),
       RUNS: runs === undefined ? (current.state === "removed" ? "nothing" : "not known") : shortSha(runs.commit),
       SINCE: `${sinceMs !== undefined && sinceMs <= knownSinceMs ? "over " : ""}${agoText(sinceMs, view)}`,
       STATE: stateText(stage, runs?.commit),
@@ -108,9 +108,7 @@ function notesOf(stage: Stage, { now }: View): readonly string[] {
   const author = current.lastChange?.author ? ` (${current.lastChange.author})` : "";
   const isNews = !hasEnded(history) && current.commit !== running?.commit && !isOnlyDegraded(history);
   const brought = isNews
-    ? [versionsText(withOwnVersions(current, stage), { width: Infinity }), changeText(current, history) + author]
-        .filter(Boolean)
-        .join(", ")
+    ? [versionsText(withOwnVersions(current, stage)), changeText(current, history) + author].filter(Boolean).join(", ")
     : "";
   const about = current.cause || brought;
   const since = `for ${duration(now - current.sinceMs)}${about === "" ? "" : `: ${about}`}`;
@@ -137,13 +135,13 @@ function lackingText({ from, to, changes, versions, isComplete }: Lacking, subje
     ),
   ];
   if (items.length > 0) {
-    const more = isComplete ? "" : "  There may be more, which the history does not show.\n";
-    return `\n${line(`${subject}${from.name} has, and ${to.name} lacks:`)}${items.map((it) => `  ${line(it, width - 2)}`).join("")}${more}`;
+    const more = isComplete ? "" : indented("There may be more, which the history does not show.", width);
+    return `\n${line(`${subject}${from.name} has, and ${to.name} lacks:`, width)}${items.map((it) => indented(it, width)).join("")}${more}`;
   }
   if (isComplete)
-    return versions === undefined ? "" : `\n${line(`${to.name} runs every version that is known of ${from.name}.`)}`;
+    return versions === undefined ? "" : `\n${line(`${to.name} runs every version that is known of ${from.name}.`, width)}`;
   const why = versions === undefined ? "" : ": they have different sources or values, and not all their versions are known";
-  return `\n${line(`What ${from.name} has and ${to.name} lacks is not known${why}.`)}`;
+  return `\n${line(`What ${from.name} has and ${to.name} lacks is not known${why}.`, width)}`;
 }
 
 export function changeName(change: Change): string {

@@ -29,7 +29,8 @@ export function changeAnswer({ shown, wholes }: Apps, asked: AskedChange, view: 
   );
   const knownSinceMs = histories.reduce((min, it) => Math.min(min, it.knownSinceMs), view.now);
   return {
-    text: () => followed.map((it) => followedText(it, view)).join("\n") || notKnownText(asked, timeText(knownSinceMs, view)),
+    text: () =>
+      followed.map((it) => followedText(it, view)).join("\n") || notKnownText(asked, timeText(knownSinceMs, view), view),
     json: () => ({
       changes: followed.map(({ change, places }) => ({
         ...changeJson(change),
@@ -69,13 +70,13 @@ function stagesJson(places: readonly Place[], wholes: readonly App[], view: View
   });
 }
 
-function notKnownText(asked: AskedChange, since: string): string {
+function notKnownText(asked: AskedChange, since: string, { width }: View): string {
   const name = "number" in asked ? `${asked.repository}#${asked.number}` : asked.commit;
   const causes =
     "number" in asked
       ? "It may be older than the history, not be deployed yet, or have changed nothing."
       : "It may be older than the history, not be deployed yet, have changed nothing, or have come with a later commit.\nFor a commit of a pull request, use --pull-request.";
-  return `${line(`${name}: not known. No rollout since ${since} names it.`)}${causes}\n`;
+  return [`${name}: not known. No rollout since ${since} names it.`, ...causes.split("\n")].map((it) => line(it, width)).join("");
 }
 
 function followedText({ change, places, otherApps }: Followed, view: View): string {
@@ -88,9 +89,9 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
     },
     notes: [unreadyText(it.stage), it.stage.trouble ?? ""],
   }));
-  const others = `No rollout of this repository's ${otherApps === 1 ? "other app" : `${otherApps} other apps`} names it.\n`;
+  const others = `No rollout of this repository's ${otherApps === 1 ? "other app" : `${otherApps} other apps`} names it.`;
   const heading = line(`${change.repository} ${changeName(change)} ${change.title}`, view.width);
-  return `${heading}${table(rows, view.width)}${otherApps === 0 ? "" : others}`;
+  return `${heading}${table(rows, view.width)}${otherApps === 0 ? "" : line(others, view.width)}`;
 }
 
 function unreadyText({ state, present }: Stage): string {

@@ -24,7 +24,8 @@ describe("whether run is running", () => {
 
   test("every answer begins with the time when it was last seen", async () => {
     const { shown, run } = await terminal([written("shop", "signalman")], { signalman: 480 });
-    const top = /^Signalman has not been seen since 2026-11-02 22:22:00 UTC, 8 min ago\. What follows is the state of that time/;
+    const top =
+      /^Signalman has not been seen since 2026-11-02 22:22:00 UTC, 8 min ago\. What follows is the state of\s+that time/;
     expect(await shown(status)).toMatch(top);
     expect(await shown(status, "--pull-request=1")).toMatch(top);
     expect(await shown(history, "shop")).toMatch(top);
@@ -42,7 +43,7 @@ describe("whether run is running", () => {
       "one shard",
       [written("pay", "signalman-shard-eu")],
       { signalman: 1, "signalman-shard-eu": 60 },
-      /^Signalman's shard eu has .* shown of pay is/,
+      /^Signalman's shard eu has .* shown of\s+pay is/,
     ],
     ["a retired shard's removed GitRepo needs no writer", [removed], { signalman: 1 }, /^APP/],
   ])("%s", async (_, others, leases, top) => {
@@ -56,7 +57,7 @@ describe("whether run is running", () => {
     expect(await run(status)).toEqual({
       exitCode: 0,
       stdout: expect.stringMatching(/^APP/) as string,
-      stderr: expect.stringMatching(/whether Signalman is running is not known.*signalman-lease-reader/) as string,
+      stderr: expect.stringMatching(/whether Signalman is running is not known.*\n.*signalman-lease-reader/) as string,
     });
   });
 });
@@ -81,7 +82,9 @@ async function withFleet(histories: readonly RolloutHistory[], readyClusters: nu
   const gitRepo = started.objects.create(kinds.gitRepo, { metadata: { name: "shop" } }, options);
   started.objects.replace(kinds.gitRepo, { ...gitRepo, status: { ...counted, ...more } }, { ...options, subresource: "status" });
   const states = async (...args: string[]) =>
-    [...(await started.shown(status, ...args)).matchAll(/ago +(.*?) +Change/g)].map((it) => it[1]?.replaceAll(/ +/g, " "));
+    [...(await started.shown(status, "-o", "wide", ...args)).matchAll(/ago +(.*?) +Change/g)].map((it) =>
+      it[1]?.replaceAll(/ +/g, " "),
+    );
   return { ...started, states };
 }
 
@@ -132,7 +135,8 @@ describe("what runs on a cluster", () => {
       "On the cluster berlin:
       APP   RUNS       STATE            TITLE
       pay   512572f    failed           Change 3 (#3)
-        for 10 h: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable
+        for 10 h: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is
+          immutable
         with Change 3 (#3)
         berlin ran it well when the stage failed
       shop  not known  waiting 78b3ba1

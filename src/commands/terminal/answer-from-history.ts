@@ -21,7 +21,7 @@ import { type Answer, type View, timeJson, timeText } from "./view.ts";
 import type { GitRepoName } from "../missing-git-repo-error.ts";
 
 /** The width of lines that do not go to a terminal. */
-const pipeWidth = 160;
+const pipeWidth = 100;
 
 export interface Found {
   /** Everything that was read. */
@@ -68,7 +68,7 @@ async function ask(subcommand: "status" | "history", call: Call, question: Quest
     if (typeof answer === "string") say(answer);
     else if (settings.historyOutput === "json") stdout.write(printableJson({ ...silentJson(silent), ...answer.json() }));
     else if (all.length > 0) stdout.write(silent.map((it) => silentLine(it, view)).join("") + answer.text());
-    if (doubt !== "") say(doubt);
+    if (doubt !== "") stderr.write(line(`signalman ${subcommand}: ${doubt}`, view.width));
     return typeof answer === "string" ? 1 : 0;
   } catch (error) {
     say(historyProblem(error, namespace));
@@ -77,7 +77,10 @@ async function ask(subcommand: "status" | "history", call: Call, question: Quest
 }
 
 function silentLine(writer: SilentWriter, view: View): string {
-  return `${line(silenceText(writer, view.now, (ms) => timeText(ms, view)))}\n`;
+  return `${line(
+    silenceText(writer, view.now, (ms) => timeText(ms, view)),
+    view.width,
+  )}\n`;
 }
 
 function silentJson(silent: readonly SilentWriter[]): object {

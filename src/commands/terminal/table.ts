@@ -1,5 +1,7 @@
-import { cut } from "../../core/template/cut.ts";
+import { ellipsis } from "../../core/template/cut.ts";
 import { oneLine } from "../../core/template/one-line.ts";
+import { columnWidths, gap, isElastic, minorColumns, nameColumns, textColumns, totalOf, wrappedColumn } from "./column-widths.ts";
+import { cutEnd, cutNames, widthOf, wrap } from "./width.ts";
 
 export interface Row {
   /** The cells by the names of their columns. */
@@ -8,31 +10,106 @@ export interface Row {
   readonly notes?: readonly string[];
 }
 
-/** However narrow the terminal is, the last column keeps this many characters. */
-const lastColumnMin = 40;
+type Cells = Row["cells"];
+
+/** These keep one long cause or title from filling the screen. `-o wide` shows all. */
+const noteMax = 320;
+const sharedTextMax = 60;
+
+/** Stands in a cell whose text is below the row. */
+const moved = "see below";
 
 /**
- * A table as kubectl prints one. A column without any text is left out, and the last one is cut at `width`. Every text is made
- * one printable line here, so that no title can move the cursor or forge a row.
+ * A table as kubectl prints one, of at most `width`. A column without any text is left out. So is one that is the same in all of
+ * several rows, and a line below the table says it once. Every text is made one printable line here, so that no title can move
+ * the cursor or forge a row.
  */
 export function table(rows: readonly Row[], width: number): string {
-  const names = Object.keys(rows[0]?.cells ?? {}).filter((name) => rows.some((it) => it.cells[name]));
-  const lines = [names, ...rows.map(({ cells }) => names.map((name) => oneLine(cells[name] ?? "")))];
-  const widths = names
-    .slice(0, -1)
-    .map((_, column) => lines.reduce((max, it) => Math.max(max, widthOf(it[column] ?? "")), 0) + 2);
-  const lastWidth = Math.max(lastColumnMin, width - widths.reduce((sum, it) => sum + it, 0));
-  const texts = lines.map((cells, index) => {
-    const padded = widths.map((columnWidth, column) => pad(cells[column] || "-", columnWidth));
-    const notes = (rows[index - 1]?.notes ?? []).filter((it) => it !== "").map((it) => `  ${line(it, width - 2)}`);
-    return `${[...padded, cut(cells.at(-1) ?? "", lastWidth)].join("").trimEnd()}\n${notes.join("")}`;
+  const all = rows.map(({ cells }) => Object.fromEntries(Object.entries(cells).map(([name, it]) => [name, oneLine(it)])));
+  const [first = {}] = all;
+  const filled = Object.keys(first).filter((name) => all.some((it) => it[name]));
+  const differing = filled.filter((name) => all.some((it) => it[name] !== first[name]));
+  const names = width === Infinity || differing.length === 0 ? filled : differing;
+  const cells = totalOf(wantedWidths(names, all)) > width && names.includes("APP") ? all.map(withShortStage) : all;
+  const widths = columnWidths(wantedWidths(names, cells), width);
+  const columns = [...widths].filter(([, it]) => it > 0).map(([name, it]) => columnOf(name, cells, it));
+  const body = cells.map((own, index) => {
+    const isBelow = (name: string) =>
+      widths.get(name) === 0 ? !minorColumns.has(name) : !isElastic(name) && widthOf(own[name] ?? "") > (widths.get(name) ?? 0);
+    const below = names.filter((name) => own[name] && isBelow(name)).map((name) => `${name} ${own[name]}`);
+    const notes = (rows[index]?.notes ?? []).map((it) => (width === Infinity ? it : cutEnd(oneLine(it), noteMax)));
+    const lines = [below.join(", "), ...notes].filter((it) => it !== "").map((it) => indented(it, width));
+    return (
+      rowText(
+        columns,
+        columns.map((it) => it.texts[index] ?? ""),
+      ) + lines.join("")
+    );
   });
-  return texts.join("");
+  const shared = filled.filter((name) => !names.includes(name)).map((name) => sharedText(name, first));
+  const lacking = names.filter((name) => widths.get(name) === 0 && minorColumns.has(name));
+  return [
+    rowText(
+      columns,
+      columns.map((it) => cutEnd(it.name, it.width)),
+    ),
+    ...body,
+    shared.length === 0 ? "" : line(`In every row: ${shared.join(", ")}`, width),
+    lacking.length === 0 ? "" : line(`-o wide also shows ${lacking.join(", ")}.`, width),
+  ].join("");
 }
 
-/** Untrusted text as one line of the output. */
+function wantedWidths(names: readonly string[], rows: readonly Cells[]): ReadonlyMap<string, number> {
+  return new Map(names.map((name) => [name, rows.reduce((max, it) => Math.max(max, widthOf(it[name] ?? "")), name.length)]));
+}
+
+/** A stage is often named like its app, as in "shop-prod". That part is the first to go, because the row has it already. */
+function withShortStage(cells: Cells): Cells {
+  const { APP = "", STAGE = "" } = cells;
+  const prefix = `${APP.split("/").at(-1)}-`;
+  return STAGE.startsWith(prefix) ? { ...cells, STAGE: ellipsis + STAGE.slice(prefix.length) } : cells;
+}
+
+function columnOf(name: string, rows: readonly Cells[], width: number) {
+  const whole = rows.map((it) => it[name] ?? "");
+  const shortNames = nameColumns.has(name) ? cutNames(whole, width) : undefined;
+  const shortened = (text: string) => {
+    if (name === wrappedColumn) return wrap(cutEnd(text, noteMax), width).join("\n");
+    return shortNames?.get(text) ?? (textColumns.has(name) ? cutEnd(text, width) : moved);
+  };
+  const texts = whole.map((it) => (widthOf(it) <= width ? it : shortened(it)));
+  return {
+    name,
+    texts,
+    width: Math.min(
+      width,
+      texts.reduce((max, it) => Math.max(max, widthOf(it)), name.length),
+    ),
+  };
+}
+
+function rowText(columns: readonly { readonly width: number }[], texts: readonly string[]): string {
+  const start = columns
+    .slice(0, -1)
+    .map((it, index) => pad(texts[index] || "-", it.width + gap))
+    .join("");
+  const last = (texts.at(-1) ?? "").replaceAll("\n", () => `\n${" ".repeat(widthOf(start))}`);
+  return `${`${start}${last}`.trimEnd()}\n`;
+}
+
+function sharedText(name: string, { [name]: text = "" }: Cells): string {
+  return `${name} ${textColumns.has(name) ? cutEnd(text, sharedTextMax) : text}`;
+}
+
+/** Untrusted text as one line of the output, or as several if it is wider than `width`. Those are indented, unlike a row. */
 export function line(text: string, width = Infinity): string {
-  return `${cut(oneLine(text), Math.max(lastColumnMin, width))}\n`;
+  const printable = oneLine(text);
+  return `${widthOf(printable) <= width ? printable : wrap(printable, width - 2).join("\n  ")}\n`;
+}
+
+/** The same, below a row or a heading. */
+export function indented(text: string, width: number): string {
+  return `  ${line(text, width - 2).replaceAll(/\n(?=.)/g, "\n  ")}`;
 }
 
 /** JSON.stringify leaves characters that a terminal obeys, such as U+009B and those that reverse text. They are escaped too. */
@@ -47,11 +124,4 @@ export function printableJson(value: unknown): string {
 
 function pad(text: string, width: number): string {
   return text + " ".repeat(width - widthOf(text));
-}
-
-/** Terminals give two cells to East Asian characters and emoji, and none to accents. */
-function widthOf(text: string): number {
-  if (/^[ -~]*$/.test(text)) return text.length;
-  const wide = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{Emoji_Presentation}]/gu;
-  return Array.from(text.replaceAll(/\p{M}/gu, "").replaceAll(wide, "..")).length;
 }

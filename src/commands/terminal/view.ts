@@ -1,3 +1,4 @@
+import { ownVersionOf } from "../../core/fleet/own-version.ts";
 import { valuesRemark } from "../../core/fleet/values-remark.ts";
 import { versionText } from "../../core/rollout-history/recognised.ts";
 import type { Recognised, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
@@ -9,7 +10,7 @@ export interface View {
   readonly now: number;
   /** The minutes by which the reader's clock was ahead of UTC at a time. */
   readonly offsetAt: (ms: number) => number;
-  /** Lines are cut near this many characters. */
+  /** No line is wider than this. It is Infinity for `-o wide`, which shows everything. */
   readonly width: number;
   readonly showsNamespaces: boolean;
 }
@@ -42,22 +43,21 @@ export function placeJson({ namespace, gitRepo, target, whole, bundle }: Rollout
   return { namespace, gitRepo, target, ...(whole && { bundle: bundle?.name }) };
 }
 
-/** These keep one long cell from widening every row. `-o wide` shows all. */
-const versionsWidth = 36;
+/** This keeps one long cell from widening every row. `-o wide` shows all. */
 const authorWidth = 20;
 
 export function authorText(author: string, { width }: View): string {
   return width === Infinity ? author : cut(author, authorWidth);
 }
 
-/** As many whole versions as fit, and the number of the others. */
-export function versionsText({ versions = [] }: Recognised = {}, view: Pick<View, "width">): string {
-  const width = view.width === Infinity ? Infinity : versionsWidth;
-  const all = [...new Map(versions.map((it) => [versionText(it), it])).values()];
-  // The remark on a tag that is not known to run takes no room from the versions, and is never cut.
-  const texts = all.map((it) => cut(versionText({ ...it, isSetInValues: undefined }), width));
-  const shown = all.flatMap((it, index) =>
-    texts.slice(0, index + 1).join(", ").length <= width ? `${texts[index]}${valuesRemark(it)}` : [],
-  );
-  return `${shown.join(", ")}${shown.length < all.length ? ` +${all.length - shown.length}` : ""}`;
+/** Every version, each with its name. */
+export function versionsText({ versions = [] }: Recognised = {}): string {
+  return [...new Set(versions.map(versionText))].join(", ");
+}
+
+/** The app's own version, without the name that its row has already. `-o wide` shows all. */
+export function versionCell(app: string, known: Recognised | undefined, { width }: View): string {
+  if (width === Infinity) return versionsText(known);
+  const own = ownVersionOf(app, known?.versions ?? []);
+  return own === undefined ? "" : `${own.version}${valuesRemark(own)}`;
 }

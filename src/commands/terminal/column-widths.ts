@@ -1,0 +1,51 @@
+/** Names lose their middle, and texts their end. No other cell is ever cut: it moves below its row instead. */
+export const nameColumns: ReadonlySet<string> = new Set(["NAMESPACE", "APP", "GITREPO", "STAGE", "TARGET"]);
+export const textColumns: ReadonlySet<string> = new Set(["AUTHOR", "TITLE"]);
+
+/** Its sentences go on in the next line, so it must be the last column. */
+export const wrappedColumn = "DETAIL";
+
+/** Without room for these, only `-o wide` has them. The cells of any other column move below their rows. */
+export const minorColumns: ReadonlySet<string> = new Set([...textColumns, "TOOK", "BRINGS", "CLUSTERS", "RUNS", "SINCE"]);
+
+export const gap = 2;
+
+/** What a table gives up until it fits, in this order: columns, and the width that each keeps. With 0 it has no column. */
+const sacrifices: readonly Readonly<Record<string, number>>[] = [
+  { TITLE: 32, AUTHOR: 13, DETAIL: 40, VERSION: 25, APP: 32, GITREPO: 24, STAGE: 20, TARGET: 20, NAMESPACE: 20 },
+  { TITLE: 24, AUTHOR: 0, GATE: 0, TOOK: 0, DETAIL: 20 },
+  { VERSION: 18, APP: 24, GITREPO: 16, STAGE: 12, TARGET: 12, NAMESPACE: 13, CLUSTERS: 0, TITLE: 18, RUNS: 0, BRINGS: 0 },
+  { TITLE: 0, DETAIL: 0, APP: 16, SINCE: 0, VERSION: 9, STATE: 9 },
+  { NAMESPACE: 9, GITREPO: 10, STAGE: 8, TARGET: 8, APP: 10 },
+  { COMMIT: 0, RAN: 0, OUTCOME: 0, STATE: 0, VERSION: 0, NAMESPACE: 0, TARGET: 0, STAGE: 0, GITREPO: 0, STARTED: 0, APP: 3 },
+];
+
+/** Whether the cells of this column can be made to fit any width. */
+export function isElastic(name: string): boolean {
+  return nameColumns.has(name) || textColumns.has(name) || name === wrappedColumn;
+}
+
+export function totalOf(widths: ReadonlyMap<string, number>): number {
+  return [...widths.values()].reduce((sum, it) => sum + (it === 0 ? 0 : it + gap), -gap);
+}
+
+/** The width of each column in a table of at most `width`, from the widths that would show everything. */
+export function columnWidths(wanted: ReadonlyMap<string, number>, width: number): ReadonlyMap<string, number> {
+  const widths = new Map(wanted);
+  const given: (readonly [name: string, before: number, after: number])[] = [];
+  for (const [name, after] of sacrifices.flatMap((it) => Object.entries(it))) {
+    if (totalOf(widths) <= width) break;
+    const before = widths.get(name) ?? 0;
+    if (before <= after) continue;
+    given.unshift([name, before, after]);
+    widths.set(name, after);
+  }
+  // The last sacrifice may have freed more than was needed, so the earlier ones are taken back as far as there is room.
+  for (const [name, before, after] of given) {
+    if (widths.get(name) !== after) continue;
+    widths.set(name, before);
+    const excess = Math.max(0, totalOf(widths) - width);
+    if (excess > 0) widths.set(name, after > 0 && isElastic(name) ? Math.max(after, before - excess) : after);
+  }
+  return widths;
+}

@@ -1,0 +1,64 @@
+import { describe, expect, test } from "vitest";
+import { type Asked, askHistory, columnsOf } from "../../../test/samples/ask-history.ts";
+import { platformHistory } from "../../../test/samples/bundled-histories.ts";
+import { sampleFleetCounts } from "../../../test/samples/busy-weeks.ts";
+import { crowdedApps, oneCluster, threeStages } from "../../../test/samples/crowded-histories.ts";
+import { historyTerminal } from "../../../test/samples/history-terminal.ts";
+import { status } from "../status.ts";
+import { widthOf } from "./width.ts";
+
+const present = { counts: sampleFleetCounts(threeStages), silent: [] };
+const widerThan = (width: number, text: string) => text.split("\n").filter((it) => widthOf(it) > width);
+
+describe.each([160, 100, 80, 45])("in %i columns", (width) => {
+  const view = { width };
+
+  test.each<["status" | "history", Asked]>([
+    ["status", {}],
+    ["status", { view: { showsNamespaces: true } }],
+    ["status", { name: "media-1-operator" }],
+    ["status", { cluster: "lisbon" }],
+    ["status", { pullRequest: 104 }],
+    ["status", { pullRequest: 9_999 }],
+    ["history", { view: { showsNamespaces: true } }],
+    ["history", { at: "1h" }],
+  ])("every line of %s %j fits", (subcommand, asked) => {
+    const answer = askHistory(subcommand, [...oneCluster, ...threeStages], { ...asked, present, view: { ...asked.view, width } });
+    expect(widerThan(width, answer.text())).toEqual([]);
+  });
+
+  test("140 apps on one cluster have distinct names and whole versions, and their state is said once", () => {
+    const answer = askHistory("status", oneCluster, { view });
+    const text = answer.text();
+    expect(widerThan(width, text)).toEqual([]);
+    expect(new Set(columnsOf(answer, "APP")).size).toBe(140);
+    // Only a version that is longer than a line goes on in the next.
+    for (const [version, apps] of Map.groupBy(crowdedApps, (it) => it.version))
+      expect((version.length > width - 6 ? text.replaceAll("\n    ", "") : text).split(version)).toHaveLength(apps.length + 1);
+    expect(text.match(/STATE.*/g)).toEqual([expect.stringContaining("STATE deployed")]);
+  });
+
+  test("40 apps in three stages keep their names, versions, failures and causes", () => {
+    const answer = askHistory("status", threeStages, { present, view });
+    expect(new Set(columnsOf(answer, "APP")).size).toBe(40);
+    expect(new Set(columnsOf(answer, "APP", "STAGE")).size).toBe(120);
+    expect(columnsOf(answer, "VERSION").filter((it) => /^\d+\.\d\.0$/.test(it))).toHaveLength(120);
+    expect(answer.text().match(/failed [\da-f]{7}/g)).toHaveLength(5);
+    expect(answer.text().match(/field\s+is\s+immutable/g)).toHaveLength(5);
+  });
+});
+
+test("a pipe gets 100 columns, and -o wide everything", async () => {
+  const { shown } = await historyTerminal(threeStages);
+  const [normal, wide] = [await shown(status), await shown(status, "-o", "wide")];
+  expect(widerThan(100, normal)).toEqual([]);
+  expect(normal).toContain("-o wide also shows RUNS, AUTHOR.");
+  expect(wide).toMatch(/^media-1-operator +dev +media-1-operator:1\.3\.0 +38ec477 /m);
+  expect(wide).not.toMatch(/…|see below/);
+});
+
+test("one row keeps its columns, and -o wide keeps those that repeat", () => {
+  const one = askHistory("status", [platformHistory], { name: "wiki", view: { width: 100 } });
+  expect(columnsOf(one, "APP", "VERSION", "STATE")).toEqual(["wiki | 2.4.0 | deployed"]);
+  expect(columnsOf(askHistory("status", [platformHistory]), "STATE")).toEqual(["deployed", "deployed", "deployed"]);
+});
