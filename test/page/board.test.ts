@@ -106,8 +106,8 @@ async function shows(place: string, text: string | RegExp): Promise<void> {
 describe("the board, in a browser and below a prefix", () => {
   test("has trouble first, the versions, the last change, what a stage lacks, and the gate's time", async () => {
     await open(views.board);
-    await shows(".app h2", "hostile shop payments postgres search website");
-    await shows(".cell", /shop: ?2\.13\.0 on staging lacks 1 gate \d h Failed shop: ?2\.12\.0 on production lacks 4/);
+    await shows(".app h2", "hostile shop payments search postgres website");
+    await shows(".cell", /2\.13\.0 on staging lacks 1 gate \d h Failed 2\.12\.0 on production lacks 4/);
     await open(views.app);
     const shop = ".stage";
     await shows(
@@ -127,10 +127,10 @@ describe("the board, in a browser and below a prefix", () => {
 
   test("shows one cluster, and all again", async () => {
     await open(views.board);
-    await page.getByRole("combobox").selectOption("lab");
+    await page.getByRole("combobox", { name: "Cluster" }).selectOption("lab");
     await shows("#counts", "What runs on lab");
-    await shows(".stage-name", /^on payments-dev on dev$/);
-    await page.getByRole("combobox").selectOption("");
+    await shows(".stage-name", /^on dev on payments-dev$/);
+    await page.getByRole("combobox", { name: "Cluster" }).selectOption("");
     await shows("#counts", "What runs where");
   });
 

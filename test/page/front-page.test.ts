@@ -5,9 +5,10 @@ import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
 import { startSampleBoard, writeHistories } from "../samples/board.ts";
 import { commonLayout } from "../samples/common-layout.ts";
-import { sampleHistory, samplePastRollout } from "../samples/rollout-history.ts";
+import { oneCluster, threeStages } from "../samples/large-layouts.ts";
+import { sampleCommit, sampleHistory, samplePastRollout } from "../samples/rollout-history.ts";
 import { startChromium } from "./chromium.ts";
-import { findPoorContrast } from "./looks.ts";
+import { findCrampedTexts, findPoorContrast } from "./looks.ts";
 
 let browser: Awaited<ReturnType<typeof startChromium>>;
 let page: Page;
@@ -41,7 +42,7 @@ test("25 healthy apps fit one screen, each in a line that hints at its last chan
   expect(await textsOf("h1 > .good")).toEqual(["All 28 apps are deployed"]);
   expect((await edgesOf(".app", "bottom")).filter((it) => it <= 900)).toHaveLength(25);
   expect(Math.max(...(await edgesOf(".app", "height")))).toBeLessThan(32);
-  expect(await textsOf(".app")).toContainEqual(expect.stringMatching(/^basket.*basket:2\.5\.0.*lacks 2#351 Keep a guest's/));
+  expect(await textsOf(".app")).toContainEqual(expect.stringMatching(/^basket.*2\.5\.0.*lacks 2#351 Keep a guest's/));
 });
 
 test("among a hundred apps trouble comes first with its cause, and stages line up at both widths", async () => {
@@ -62,6 +63,55 @@ test("among a hundred apps trouble comes first with its cause, and stages line u
   }
   await page.getByRole("link", { name: "1 deploying" }).click();
   await expect.poll(() => textsOf(".app h2")).toEqual(["payments"]);
+});
+
+async function expectToFit(): Promise<void> {
+  for (const width of [390, 1_280]) {
+    await page.setViewportSize({ width, height: 900 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+    expect(await page.evaluate(findCrampedTexts)).toEqual([]);
+  }
+}
+
+const lineOf = (name: string) => `.app:has(h2 a:text-is("${name}"))`;
+
+test("140 apps on one cluster without a history have the cluster's name, their own whole versions, and no last change", async () => {
+  await open(oneCluster(Date.now()));
+  expect(await textsOf(".titles span")).toEqual(["App", "home-prod-1", "Last change"]);
+  expect(await page.locator(".change").allTextContents()).toEqual(Array.from({ length: 140 }, () => ""));
+  expect(await textsOf(`${lineOf("home-assistant")} .version`)).toEqual(["2024.10.3-alpine"]);
+  expect(await textsOf(`${lineOf("network-tools")} .runs`)).toEqual(["Deployed"]);
+  await expectToFit();
+  await page.getByRole("link", { name: "network-tools", exact: true }).click();
+  await expect.poll(() => textsOf(".stage .versions li")).toHaveLength(5);
+});
+
+test("a namespace narrows the list, and stays in the address through a search and a reload", async () => {
+  await open(oneCluster(Date.now()));
+  await page.getByRole("combobox", { name: "Namespace" }).selectOption("monitoring");
+  await expect.poll(() => textsOf("h1")).toEqual(["All 42 apps are deployed"]);
+  await page.getByRole("searchbox").fill("-14");
+  await page.reload();
+  await expect.poll(() => textsOf("h1")).toEqual(["All 3 matching apps are deployed"]);
+  expect(new URL(page.url()).search).toBe("?namespace=monitoring&find=-14");
+});
+
+test("40 apps in three stages begin with the failure and today's changes, and hint only at what is surely lacking", async () => {
+  await open(threeStages(Date.now()));
+  const first = ["pihole", "rancher-monitoring", "synthetic-endpoint-probe-exporter", "cert-manager", "cert-manager-2"];
+  expect((await textsOf(".app h2")).slice(0, 5)).toEqual(first);
+  expect(await textsOf(".cell small")).toEqual(["lacks 1"]);
+  await expectToFit();
+  await page.getByRole("link", { name: "cert-manager", exact: true }).click();
+  await expect.poll(() => textsOf(".stage")).toContainEqual(expect.stringContaining("What it lacks of dev is not known"));
+});
+
+test("a failing bundle names its own commit and leads to its error, though a neighbour's commit came later", async () => {
+  await open(threeStages(Date.now()));
+  expect(await textsOf(`${lineOf("pihole")} .change .sha`)).toEqual([sampleCommit(7).slice(0, 7)]);
+  await page.locator(".cell.bad").click();
+  await expect.poll(() => textsOf("#error pre")).toEqual([expect.stringContaining("cannot patch")]);
+  expect(page.url()).toContain(sampleCommit(7));
 });
 
 test("configuration is folded away, and a click or a search shows it", async () => {
@@ -86,7 +136,7 @@ test("a line admits a cluster that was left out, and a tag that is only set in v
     sampleHistory({ current: { ...sampleHistory().current, versions }, clusters: [{ name: "tokyo", isBehind: true }] }),
   ]);
   expect(await textsOf("h1 > .wait")).toEqual(["1 app is deployed, with 1 warning"]);
-  expect((await textsOf(".apps")).join()).toMatch(/older commit: tokyo.*tag v7\*.*1 left out.*\* Set in values/);
+  expect((await textsOf(".apps")).join()).toMatch(/older commit: tokyo.*v7\*.*1 left out.*\* Set in values/);
 });
 
 test("the timeline shows versions, also of a rollout that kept its version, and of one that failed", async () => {

@@ -41,6 +41,24 @@ export function findPoorContrast(): string[] {
   return poor;
 }
 
+/** In the browser: names and versions on the board that are shortened, reach out of their place, or touch another text. */
+export function findCrampedTexts(): string[] {
+  return [...document.querySelectorAll(".app")].flatMap((line) => {
+    const texts = [...line.querySelectorAll("h2, .version, .hint")].map((element) => {
+      const range = document.createRange();
+      range.selectNodeContents(element);
+      return { element, box: range.getBoundingClientRect() };
+    });
+    const cramped = texts.filter(({ element, box }) => {
+      const place = (element.closest(".cell, .app-name") ?? line).getBoundingClientRect();
+      const touches = ({ box: it }: { box: DOMRect }) =>
+        it !== box && it.left < box.right && box.left < it.right && it.top < box.bottom && box.top < it.bottom;
+      return element.textContent.includes("…") || box.right > place.right + 1 || texts.some(touches);
+    });
+    return cramped.map((it) => it.element.textContent);
+  });
+}
+
 /** In the browser: finds controls and images without an accessible name. */
 export function findUnnamed(): string[] {
   const all = [...document.querySelectorAll("button, a, summary, [role], [tabindex='0'], section")];

@@ -16,12 +16,14 @@ export interface Address {
   readonly period?: string;
   /** On the board: only what runs on this cluster. */
   readonly cluster?: string;
+  /** On the board: only the stages that deploy to this namespace, or whose GitRepo or HelmOp is in it. */
+  readonly namespace?: string;
   /** The board's filter, and its page from 1. */
   readonly find?: string;
   readonly page?: string;
 }
 
-const names = ["app", "bundle", "target", "commit", "started", "period", "cluster", "find", "page"] as const;
+const names = ["app", "bundle", "target", "commit", "started", "period", "cluster", "namespace", "find", "page"] as const;
 
 export function readAddress(query: URLSearchParams): Address {
   return Object.fromEntries(names.map((name) => [name, query.get(name)?.trim() ?? ""]).filter(([, value]) => value !== ""));

@@ -1,12 +1,15 @@
+import { ownVersionOf } from "../../core/fleet/own-version.ts";
+import { helmOpNameOf } from "../../core/fleet/helm-op.ts";
 import { listNames } from "../../core/message/names.ts";
-import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
+import { type App, gitRepoOf, inTroubleOrder, type Stage, withStages } from "../../core/rollout-history/questions/apps.ts";
 import { hasUnwellBundle } from "../../core/rollout-history/questions/bundle-apps.ts";
 import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
 import type { Present } from "../../core/rollout-history/questions/present.ts";
 import { versionText } from "../../core/rollout-history/recognised.ts";
 import { type Address, searchWordsOf } from "./address.ts";
+import { changedTodayMs, isAsFirstSeen } from "./own-changes.ts";
 import { appAddressOf, leftOutOf, stageNow, stagesNow } from "./stages-now.ts";
-import type { BoardView } from "./views.ts";
+import type { BoardView, StageNow } from "./views.ts";
 
 /** What a stage lacks may be read from its rollouts, which take about 10 ms for each app to unpack. */
 const appsOnPage = 150;
@@ -16,26 +19,54 @@ const lackingListed = 3;
 const clustersListed = 300;
 
 /** The front page. `known` is sorted, trouble first. */
-export function boardView(known: readonly App[], address: Address, present: Present): BoardView {
-  const { cluster, find } = address;
+export function boardView(
+  known: readonly App[],
+  address: Address,
+  { present, now }: { present: Present; now: number },
+): BoardView {
+  const { cluster, namespace, find } = address;
   const all = withNamedStages(known);
+  const within = namespace === undefined ? all : inNamespace(all, namespace);
   const { apps: shown, unlistedCount } =
-    cluster === undefined ? { apps: all, unlistedCount: 0 } : contentsOf(all, cluster, present);
+    cluster === undefined ? { apps: within, unlistedCount: 0 } : contentsOf(within, cluster, present);
   const words = find?.toLowerCase().split(/\s+/);
   const matching = words === undefined ? shown : shown.filter((it) => hasWords(it, words));
   const folded = new Set(words !== undefined || shown.every(mayFold) ? [] : shown.filter(mayFold));
-  const sorted = [...matching.filter((it) => !folded.has(it)), ...folded];
+  const listed = matching.filter((it) => !folded.has(it));
+  const changedMs = new Map(listed.map((it) => [it, it.state === "deployed" ? changedTodayMs(it, now) : 0]));
+  const newestFirst = (one: App, other: App) => (changedMs.get(other) ?? 0) - (changedMs.get(one) ?? 0);
+  const sorted = [...[...Map.groupBy(listed, (it) => it.state).values()].flatMap((it) => it.sort(newestFirst)), ...folded];
   const pages = Math.max(1, Math.ceil(sorted.length / appsOnPage));
   const page = Math.min(pages, Math.max(1, Number.parseInt(address.page ?? "", 10) || 1));
   const apps = sorted.slice((page - 1) * appsOnPage, page * appsOnPage).map((app) => ({
     namespace: app.namespace,
     name: app.name,
-    stages: cluster === undefined ? stagesNow(app, lackingListed) : app.stages.map(stageNow),
+    stages: asCells(cluster === undefined ? stagesNow(app, lackingListed) : app.stages.map(stageNow), app),
+    ...(changedMs.get(app) && { hasChangedToday: true as const }),
     ...(folded.has(app) && { isFolded: true as const }),
   }));
   const counts = [...Map.groupBy(matching, (it) => it.state)].map(([state, { length }]) => ({ state, count: length }));
   const clusters = clusterNamesOf(all).slice(0, clustersListed);
-  return { kind: "board", apps, page, pages, counts, clusters, unlistedCount, caveats: caveatsIn(matching) };
+  const namespaces = [...new Set(all.flatMap((app) => app.stages.flatMap(namespacesOf)))].sort();
+  return { kind: "board", apps, page, pages, counts, clusters, namespaces, unlistedCount, caveats: caveatsIn(matching) };
+}
+
+/** A platform team thinks of where an app is installed, and a tenant of where its GitRepos are. */
+function namespacesOf({ history: { namespace, bundle } }: Stage): readonly string[] {
+  return bundle?.releaseNamespace ? [bundle.releaseNamespace, namespace] : [namespace];
+}
+
+function inNamespace(apps: readonly App[], namespace: string): readonly App[] {
+  const isWithin = (it: Stage) => namespacesOf(it).includes(namespace);
+  return inTroubleOrder(apps.flatMap((app) => withStages(app, app.stages.filter(isWithin))));
+}
+
+function asCells(shown: readonly StageNow[], { name, stages }: App): readonly StageNow[] {
+  return shown.map((it, index) => ({
+    ...it,
+    ownVersion: ownVersionOf(helmOpNameOf(name) ?? name, it.current.versions),
+    isAsFirstSeen: isAsFirstSeen((stages[index] as Stage).history) || undefined,
+  }));
 }
 
 /** If a GitRepo is a stage of other apps, then an app that only this GitRepo has belongs in that column too. */
@@ -75,6 +106,7 @@ function caveatsIn(apps: readonly App[]): NonNullable<BoardView["caveats"]> {
 function hasWords({ name, stages }: App, words: readonly string[]): boolean {
   const texts = stages.flatMap(({ name: stage, state, history }) => [
     `${gitRepoOf(history)} ${appAddressOf(history).bundle ?? ""} ${stage} ${searchWordsOf(state)}`,
+    history.bundle?.releaseNamespace ?? "",
     ...(history.current.versions ?? []).map(versionText),
     ...(history.clusters ?? []).map((it) => it.name),
   ]);

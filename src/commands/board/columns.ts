@@ -2,7 +2,7 @@ import { stagePlaceOf, stageWordIn, wordsOf } from "../../core/fleet/stage-words
 
 interface Staged {
   readonly name: string;
-  readonly stages: readonly { readonly name: string; readonly target: string }[];
+  readonly stages: readonly { readonly name: string; readonly target: string; readonly isCluster?: true | undefined }[];
 }
 
 export interface Column {
@@ -23,9 +23,9 @@ const tablesMax = 4;
 
 /** The column of each stage. The GitRepos `shop-prod` and `pay-prod` share one, and so does the target `production`. */
 export function columnsOf({ name: app, stages }: Staged): readonly Column[] {
-  const titles = stages.map(({ name, target }) => {
+  const titles = stages.map(({ name, target, isCluster }) => {
     const own = wordsOf(name).filter((it) => !wordsOf(app).includes(it));
-    const word = target === "" ? stageWordIn(own) : undefined;
+    const word = target === "" && !isCluster ? stageWordIn(own) : undefined;
     return word === undefined ? name : own.slice(word.before.length).join("-");
   });
   const choices = [

@@ -4,6 +4,7 @@ import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/
 import { titleOf } from "../../core/rollout-history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import type { Address } from "./address.ts";
+import { troubledCommitOf } from "./own-changes.ts";
 import type { StageNow } from "./views.ts";
 
 /** The stages of an app, each with at most `listedMax` of the changes or versions that it lacks. */
@@ -31,8 +32,11 @@ export function stageNow(stage: Stage): StageNow {
   // A cluster that was left out may have neither the commit's versions nor its change.
   const isLeftOut = onCluster !== undefined && running === undefined && current.state === "deployed";
   const recognised = isLeftOut ? { title: "", versions: undefined, lastChange: undefined } : { title: titleOf(current, history) };
+  const onlyCluster = onCluster ?? (history.clusters?.length === 1 ? history.clusters[0] : undefined);
   return {
-    name: name || (onCluster ? "" : "all clusters"),
+    name: name || (onlyCluster?.name ?? "all clusters"),
+    isCluster: (name === "" && onlyCluster !== undefined) || undefined,
+    troubledCommit: troubledCommitOf(history),
     ...appAddressOf(history),
     target,
     state,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { busyWeeks } from "../../../test/samples/busy-weeks.ts";
 import { commonLayout } from "../../../test/samples/common-layout.ts";
+import { oneCluster } from "../../../test/samples/large-layouts.ts";
 import {
   firstRolloutMs,
   sampleCommit,
@@ -69,6 +70,21 @@ test("a cluster has a view of its own, and the filter finds it", () => {
   expect(cells({ find: "berlin" })).toEqual([["fleet-default/shop-staging", "fleet-default/shop-prod"]]);
   expect(shown({ cluster: "rome" }, ...histories)).toMatchObject({ apps: [], clusters: ["b", "berlin", "c", "lisbon"] });
   expect(shown({ app }, ...histories)).toMatchObject({ kind: "app", name: "shop" });
+});
+
+test("an app that was added today comes first, unlike those that came with the install", () => {
+  const [whole] = oneCluster(firstRolloutMs + 49 * hourMs) as [RolloutHistory];
+  const added = { ...sampleHistory({ rollouts: [rollout(49)] }), bundle: { name: "platform-apps-zulip", shortName: "zulip" } };
+  const { apps } = shown({}, { ...whole, bundles: [...(whole.bundles ?? []), added] }) as BoardView;
+  expect([apps[0]?.name, apps.filter((it) => it.hasChangedToday).length]).toEqual(["zulip", 1]);
+});
+
+test("a namespace may also be that of the GitRepo", () => {
+  const histories = ["team-a", "team-b"].map((namespace) => sampleHistory({ namespace }));
+  expect(shown({ namespace: "team-b" }, ...histories)).toMatchObject({
+    apps: [{ namespace: "team-b" }],
+    namespaces: ["team-a", "team-b"],
+  });
 });
 
 test("a cell of a monorepo's app never bears the title of another app's commit", () => {

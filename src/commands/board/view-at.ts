@@ -26,7 +26,7 @@ interface Known {
 export function viewAt(address: Address, known: Known): View {
   const { now } = known;
   const shown = bundleAppsOf(known.apps);
-  if (address.app === undefined) return boardView(shown, address, known.present);
+  if (address.app === undefined) return boardView(shown, address, known);
   // A commit's status links to its whole GitRepo.
   const apps = [...shown, ...known.apps];
   const found = appsAt(address, apps);

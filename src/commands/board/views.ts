@@ -8,6 +8,7 @@ import type {
   RolloutHistory,
   RolloutOutcome,
   RunningCommit,
+  Version,
 } from "../../core/rollout-history/rollout-history.ts";
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
 import type { Writers } from "../history-writers.ts";
@@ -39,6 +40,8 @@ export interface BoardView {
   readonly counts: readonly { readonly state: StageState; readonly count: number }[];
   /** The first few hundred clusters, to choose one from. */
   readonly clusters: readonly string[];
+  /** The namespaces of all apps, to choose one from. */
+  readonly namespaces: readonly string[];
   /** With a cluster: the number of stages that it may have too, because their history does not list all their clusters. */
   readonly unlistedCount: number;
   /** What qualifies a "deployed" among the apps that match, and the first names of those that it concerns. */
@@ -51,6 +54,8 @@ export interface ListedApp {
   readonly stages: readonly StageNow[];
   /** Set for a healthy bundle that has only CRDs or configuration. These come last. */
   readonly isFolded?: true;
+  /** Set for a healthy app that changed in the last 24 hours. These come before the other healthy ones. */
+  readonly hasChangedToday?: true;
 }
 
 /** A stage as it is now. */
@@ -59,6 +64,14 @@ export interface StageNow
   /** The titles are those of the stage's last change. The stored counts are left out, because they are not the present ones. */
   readonly current: Omit<CurrentCommit, "clusters">;
   readonly running?: RunningCommit | undefined;
+  /** Only on the front page: the version that the app's owner would name. Absent if that is not known. */
+  readonly ownVersion?: Version | undefined;
+  /** Only on the front page: set if the stage has not changed since the history began. */
+  readonly isAsFirstSeen?: true | undefined;
+  /** For a bundle in trouble: the commit of its own last rollout. `current.commit` may be a neighbour's later one. */
+  readonly troubledCommit?: string | undefined;
+  /** Set if `name` is that of the stage's only cluster. */
+  readonly isCluster?: true | undefined;
   /** One line on clusters that differ from the rest. */
   readonly remark?: string | undefined;
   /** The clusters that a success did not wait for. Absent if there are none. */

@@ -18,20 +18,25 @@ export function AppLines({ view: { apps, caveats } }: { view: BoardView }) {
   const isTroubled = (app: ListedApp) => app.stages.some((it) => needsAttention(it.state));
   const rankOf = (table: Table<ListedApp>) => apps.findIndex((it) => it === table.apps[0]);
   const troubled = only(isTroubled).sort((one, other) => rankOf(one) - rankOf(other));
+  const isCalm = (app: ListedApp) => !isTroubled(app) && !app.isFolded;
+  // One table has its news at the top. Among several, the news of the second would be below all of the first.
+  const isNews = (app: ListedApp) =>
+    tables.length > 1 && (app.hasChangedToday ?? app.stages.some((it) => it.state === "deploying"));
   const foldedCount = apps.filter((it) => it.isFolded).length;
   const drawn = (some: readonly Table<ListedApp>[]) => some.map((it, index) => <Lines key={index} table={it} all={apps} />);
   return (
     <div class="apps">
       {drawn(troubled)}
       <Caveats caveats={caveats} />
-      {drawn(only((it) => !isTroubled(it) && !it.isFolded))}
+      {drawn(only((it) => isCalm(it) && isNews(it)))}
+      {drawn(only((it) => isCalm(it) && !isNews(it)))}
       {foldedCount > 0 && (
         <details id="folded">
           <summary>{counted(foldedCount, "bundle")} with only CRDs or configuration</summary>
           <div class="apps">{drawn(only((it) => it.isFolded === true))}</div>
         </details>
       )}
-      {apps.some((app) => app.stages.some(({ current }) => current.versions?.some((it) => it.isSetInValues))) && (
+      {apps.some((app) => app.stages.some((it) => it.ownVersion?.isSetInValues)) && (
         <p class="soft" id="footnote">
           * Set in values. The chart may not read that key.
         </p>
@@ -48,7 +53,7 @@ function Lines({ table: { columns, apps }, all }: { table: Table<ListedApp>; all
         <div class="cells">
           {columns.map(({ key, title }) => (
             <span key={key} title={title}>
-              {title || "Version"}
+              {title}
             </span>
           ))}
           {columns.length === 0 && <span>Stages</span>}
@@ -84,9 +89,6 @@ function Line({ app, columns, place }: { app: ListedApp; columns: readonly Colum
   const isExplained = (it: StageNow) => needsAttention(it.state) || (it.state === "deploying" && causeOf(it) !== "");
   const causes = grouped(stages.filter(isExplained), (it) => `${it.state} ${causeOf(it)}`);
   causes.sort(([one], [other]) => Number(toneOf(other.state) === "bad") - Number(toneOf(one.state) === "bad"));
-  // Beside a cause, the change of another stage would get the blame.
-  const changed = causes[0]?.[0] ?? stages.reduce((one, other) => (other.current.sinceMs > one.current.sinceMs ? other : one));
-  const { sinceMs } = changed.current;
   return (
     <li class="app">
       <div class="app-name" title={`${namespace}/${name}`}>
@@ -97,13 +99,10 @@ function Line({ app, columns, place }: { app: ListedApp; columns: readonly Colum
       </div>
       <div class="cells">
         {cells.map((same, index) => (
-          <Cell key={index} app={app} stages={same} versionsMax={columns.length === 1 ? 3 : 1} />
+          <Cell key={index} stages={same} />
         ))}
       </div>
-      <div class="change">
-        <LastChange stage={changed} />
-        {causes.length === 0 && <Time ms={sinceMs}>{duration(Date.now() - sinceMs)}</Time>}
-      </div>
+      <Change stages={stages} troubled={causes[0]?.[0]} />
       {causes.slice(0, causesShown).map((same) => (
         <Cause key={same[0].name} stages={same} />
       ))}
@@ -111,6 +110,22 @@ function Line({ app, columns, place }: { app: ListedApp; columns: readonly Colum
         <p class="why soft">and {counted(causes.slice(causesShown).flat().length, "more stage")}</p>
       )}
     </li>
+  );
+}
+
+/** It is empty if there is nothing to tell, so that the apps which have changed stand out. */
+function Change({ stages, troubled }: { stages: readonly StageNow[]; troubled: StageNow | undefined }) {
+  const [newest] = stages.filter((it) => !it.isAsFirstSeen).sort((one, other) => other.current.sinceMs - one.current.sinceMs);
+  // Beside a cause, the change of another stage would get the blame.
+  const stage = troubled ?? newest;
+  if (stage === undefined) return <div class="change" />;
+  const { title, lastChange, sinceMs } = stage.current;
+  const isKnown = title !== "" || lastChange !== undefined || stage.troubledCommit !== undefined;
+  return (
+    <div class="change">
+      {isKnown && <LastChange stage={stage} />}
+      {troubled === undefined && <Time ms={sinceMs}>{duration(Date.now() - sinceMs)}</Time>}
+    </div>
   );
 }
 
@@ -133,7 +148,7 @@ function causeOf({ state, current, trouble }: StageNow): string {
 
 function Cause({ stages }: { stages: Alike }) {
   const [stage] = stages;
-  const { app, bundle, target, current } = stage;
+  const { app, bundle, target, current, troubledCommit = current.commit } = stage;
   const names = stages.map((it) => it.name).filter((it) => it !== "" && it !== "all clusters");
   return (
     <div class={`why ${toneOf(stage.state)}`}>
@@ -154,7 +169,7 @@ function Cause({ stages }: { stages: Alike }) {
         {causeOf(stage)}
       </p>
       {causeOf(stage).includes(" differs in ") && (
-        <a href={linkTo({ app, bundle, target, commit: current.commit })}>How to let Fleet ignore these fields</a>
+        <a href={linkTo({ app, bundle, target, commit: troubledCommit })}>How to let Fleet ignore these fields</a>
       )}
     </div>
   );

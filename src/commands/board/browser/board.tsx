@@ -5,14 +5,15 @@ import { replaceAddress } from "./navigation.ts";
 
 /** `address` is what the reader has typed, and `answered` what the view is about. They differ until the next answer. */
 export function Board({ view, address, answered, isCurrent }: BoardProps & { answered: Address }) {
-  const { page, pages, clusters } = view;
-  const { cluster } = address;
+  const { page, pages, clusters, namespaces } = view;
+  const { cluster, namespace } = address;
   return (
     <>
       <div class="heading front">
         <Headline view={view} address={answered} isCurrent={isCurrent} />
         <form class="row" onSubmit={(event) => event.preventDefault()}>
-          {(clusters.length > 0 || cluster !== undefined) && <ClusterMenu clusters={clusters} address={address} />}
+          {(clusters.length > 1 || cluster !== undefined) && <Menu by="cluster" choices={clusters} address={address} />}
+          {(namespaces.length > 1 || namespace !== undefined) && <Menu by="namespace" choices={namespaces} address={address} />}
           <Filter address={address} />
         </form>
       </div>
@@ -31,23 +32,25 @@ export function Board({ view, address, answered, isCurrent }: BoardProps & { ans
   );
 }
 
-function ClusterMenu({ clusters, address: { cluster = "", find = "" } }: { clusters: readonly string[]; address: Address }) {
+function Menu({ by, choices, address }: { by: "cluster" | "namespace"; choices: readonly string[]; address: Address }) {
+  const chosen = address[by] ?? "";
   return (
     <select
-      aria-label="Cluster"
-      value={cluster}
-      onChange={(event) => replaceAddress({ cluster: event.currentTarget.value, find })}
+      aria-label={by === "cluster" ? "Cluster" : "Namespace"}
+      value={chosen}
+      onChange={(event) => replaceAddress({ ...address, page: "", [by]: event.currentTarget.value })}
     >
-      {[...new Set(["", ...clusters, cluster])].map((it) => (
+      {[...new Set(["", ...choices, chosen])].map((it) => (
         <option key={it} value={it}>
-          {it || "All clusters"}
+          {it || `All ${by}s`}
         </option>
       ))}
     </select>
   );
 }
 
-function Filter({ address: { cluster = "", find = "" } }: { address: Address }) {
+function Filter({ address }: { address: Address }) {
+  const { find = "" } = address;
   // The address has no spaces at its ends, so the field is set only if it says something else.
   const follow = (input: HTMLInputElement | null) => {
     if (input !== null && input.value.trim() !== find) input.value = find;
@@ -58,7 +61,7 @@ function Filter({ address: { cluster = "", find = "" } }: { address: Address }) 
       type="search"
       aria-label="Filter apps"
       placeholder="Name, version or state"
-      onInput={(event) => replaceAddress({ cluster, find: event.currentTarget.value })}
+      onInput={(event) => replaceAddress({ ...address, page: "", find: event.currentTarget.value })}
     />
   );
 }

@@ -1,14 +1,10 @@
-import { helmOpNameOf } from "../../../core/fleet/helm-op.ts";
 import { shortSha } from "../../../core/message/names.ts";
-import { numberText, plainTitle, shortName, versionText } from "../../../core/rollout-history/recognised.ts";
-import type { Version } from "../../../core/rollout-history/rollout-history.ts";
+import { numberText, plainTitle, versionText } from "../../../core/rollout-history/recognised.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
-import { tellingFirst } from "../telling-versions.ts";
-import type { ListedApp, StageNow } from "../views.ts";
+import type { StageNow } from "../views.ts";
 import { Mark, toneOf, wordOf } from "./marks.tsx";
 import { lacksText } from "./stage.tsx";
-import { prefixOf } from "./texts.tsx";
 
 /** Equal for stages that one cell can stand for. */
 export function looksOf({ state, current, unseenSinceMs, trouble, remark, gate }: StageNow): string {
@@ -23,7 +19,7 @@ export function looksOf({ state, current, unseenSinceMs, trouble, remark, gate }
 }
 
 /** A stage within its app's line, or several that look alike. The app's view has all that the tooltip says. */
-export function Cell({ app, stages, versionsMax }: { app: ListedApp; stages: readonly StageNow[]; versionsMax: number }) {
+export function Cell({ stages }: { stages: readonly StageNow[] }) {
   const [stage] = stages;
   if (stage === undefined)
     return (
@@ -31,54 +27,33 @@ export function Cell({ app, stages, versionsMax }: { app: ListedApp; stages: rea
         –
       </span>
     );
-  const { state, current, bundle, target, unseenSinceMs } = stage;
+  const { state, current, bundle, target, unseenSinceMs, troubledCommit = current.commit } = stage;
   const hasEnded = state === "removed" || state === "unknown";
-  const versions = hasEnded
-    ? []
-    : tellingFirst(
-        current,
-        app.stages.map((it) => it.current),
-        app.name,
-      );
-  const shown = versions.slice(0, versionsMax);
+  const versions = hasEnded ? [] : (current.versions ?? []);
+  const shown = hasEnded ? undefined : stage.ownVersion;
   const names = stages.map((it) => it.name).join(", ");
   const isOne = stages.length === 1;
   return (
     <a
       class={`cell ${toneOf(state)} ${unseenSinceMs === undefined ? "" : "unseen"}`}
-      href={linkTo({ app: stage.app, bundle, ...(isOne && { target, commit: current.commit }) })}
+      href={linkTo({ app: stage.app, bundle, ...(isOne && { target, commit: troubledCommit }) })}
       title={[`${names && `${names}: `}${wordOf(state)}`, ...versions.map(versionText), ...(isOne ? detailsOf(stage) : [])].join(
         "\n",
       )}
     >
       <span class="runs">
         <Mark state={state} text="" />
-        <span class={shown.length === 0 && state !== "deploying" ? "word" : "spoken"}>{wordOf(state)}</span>
-        {shown.map((it) => (
-          <ShortVersion key={`${it.kind} ${it.name} ${it.version}`} version={it} app={app.name} />
-        ))}
-        {versions.length > shown.length && <small>+{versions.length - shown.length}</small>}
+        <span class={shown === undefined && state !== "deploying" ? "word" : "spoken"}>{wordOf(state)}</span>
+        {shown && (
+          <strong class="version">
+            {shown.version.split(/(?=[+@])/).flatMap((part, index) => (index === 0 ? part : [<wbr key={index} />, part]))}
+            {shown.isSetInValues && "*"}
+          </strong>
+        )}
       </span>
       <span class="stage-name">{names && `on ${stages.length > 2 ? `${stages.length} stages` : names}`}</span>
       {!hasEnded && <Hints stage={stages.find((it) => it.lacks?.count) ?? stage} />}
     </a>
-  );
-}
-
-const versionLengthMax = 15;
-
-/** Long tags differ at either end, by a release's number or by a commit. */
-function ShortVersion({ version: it, app }: { version: Version; app: string }) {
-  const { kind, version, isSetInValues } = it;
-  const isOwnChart = kind === "chart" && shortName(it) === (helmOpNameOf(app) ?? app);
-  return (
-    <span class="version">
-      <span>{isOwnChart ? "chart " : prefixOf(it)}</span>
-      <strong>
-        {version.length > versionLengthMax ? `${version.slice(0, 7)}…${version.slice(-6)}` : version}
-        {isSetInValues && "*"}
-      </strong>
-    </span>
   );
 }
 
@@ -101,7 +76,6 @@ function Hints({ stage: { state, lacks, gate, trouble, remark, leftOutCount } }:
           {lacks.isComplete ? "" : "+"}
         </small>
       )}
-      {lacks?.count === 0 && <small>may differ</small>}
       {gate?.state === "pending" && <small>gate {leftMs > 0 ? duration(leftMs) : "waits"}</small>}
       {gate?.state === "failed" && <small>gate closed</small>}
     </>
@@ -114,7 +88,7 @@ function detailsOf({ present, current: { lastChange, title }, trouble, remark, l
     lastChange && `Last change: ${numberText(lastChange) || shortSha(lastChange.commit)} ${title}`,
     trouble,
     remark,
-    lacks && lacksText(lacks),
+    lacks?.count ? lacksText(lacks) : undefined,
     ...(lacks?.changes ?? []).map((it) => `  ${numberText(it) || shortSha(it.commit)} ${plainTitle(it)}`),
     ...(lacks?.versions ?? []).map((it) => `  ${versionText(it.version)}`),
   ].filter((it) => it !== undefined);

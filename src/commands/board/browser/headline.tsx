@@ -20,10 +20,13 @@ export function Headline({ view, address, isCurrent }: BoardProps) {
         <Mark state={isCurrent ? state : "unknown"} text={isCurrent ? text : `Last known: ${text}`} />
       </h1>
       <p class="row soft" id="counts">
-        <span>{address.cluster === undefined ? "What runs where" : `What runs on ${address.cluster}`}</span>
+        <span>
+          {address.cluster === undefined ? "What runs where" : `What runs on ${address.cluster}`}
+          {address.namespace && `, in ${address.namespace}`}
+        </span>
         {counts.length > 1 &&
           counts.map((it) => (
-            <a key={it.state} href={linkTo({ cluster: address.cluster ?? "", find: searchWordsOf(it.state) })}>
+            <a key={it.state} href={linkTo({ ...address, page: "", find: searchWordsOf(it.state) })}>
               <Mark state={it.state} text={`${it.count} ${wordOf(it.state).toLowerCase()}`} />
             </a>
           ))}

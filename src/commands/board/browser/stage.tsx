@@ -25,7 +25,7 @@ function Stage({ stage }: { stage: StageNow }) {
   return (
     <li class={`stage ${toneOf(state)} ${unseenSinceMs === undefined ? "" : "unseen"}`}>
       <p class="stage-name">{name}</p>
-      {!hasEnded && <Versions {...current} />}
+      {!hasEnded && <Versions {...current} listedMax={Infinity} />}
       <p class="row">
         <Mark state={state} />
         <Standing stage={stage} />
@@ -67,8 +67,9 @@ export function LastDeployed({ stage: { app, bundle, target, current, running } 
   );
 }
 
-export function LastChange({ stage: { app, bundle, target, current } }: { stage: StageNow }) {
-  const { commit, title, lastChange, versions = [] } = current;
+export function LastChange({ stage: { app, bundle, target, current, troubledCommit } }: { stage: StageNow }) {
+  const { title, lastChange, versions = [] } = current;
+  const commit = troubledCommit ?? current.commit;
   const href = linkTo({ app, bundle, target, commit });
   // A HelmOp has no change but its version, which the cell shows already.
   if (versions.some((it) => it.version === commit))
@@ -82,7 +83,9 @@ export function LastChange({ stage: { app, bundle, target, current } }: { stage:
     <>
       <a class="commit" href={href} title={title}>
         {number ? <span class="sha">{number}</span> : <Sha commit={lastChange?.commit ?? commit} />} <bdi>{title}</bdi>
-        {title === "" && lastChange === undefined && <span class="soft">The last change is not known</span>}
+        {title === "" && lastChange === undefined && troubledCommit === undefined && (
+          <span class="soft">The last change is not known</span>
+        )}
       </a>
       {lastChange?.author && (
         <p class="commit soft">
