@@ -239,6 +239,7 @@ describe("the board, in a browser and below a prefix", () => {
       "troubled-poll": { conditions: [{ type: "GitPolling", status: "False", message: "authentication required" }] },
       "troubled-job": {
         commit: sampleCommit(99),
+        gitJobStatus: "Failed",
         conditions: [{ type: "Stalled", status: "True", message: "no resource found" }],
       },
     };
