@@ -73,7 +73,7 @@ async function measure(stand: Stand, size: Size): Promise<readonly Measure[]> {
 
 async function ofReaders({ api }: Stand, { bundles, isQuick = false }: Size): Promise<readonly Measure[]> {
   const scope = ["-A", `--kubeconfig=${api.kubeconfigPath}`];
-  const listed = (await status(scope)).stdout.match(/:[\d.]+ .* deployed/g)?.length;
+  const listed = (await status([...scope, "-o", "wide"])).stdout.match(/:[\d.]+ .* deployed/g)?.length;
   if (listed !== bundles) throw new Error(`status shows the versions of ${listed} of ${bundles} apps`);
   const boardMb = await firstView(scope, isQuick ? [] : await compiledCommand());
   const timed = async (what: string, work: () => Promise<unknown>) => {

@@ -1,5 +1,6 @@
-import { ownVersionOf } from "../../core/fleet/own-version.ts";
+import { ownVersionOf, standsForApp } from "../../core/fleet/own-version.ts";
 import { helmOpNameOf } from "../../core/fleet/helm-op.ts";
+import type { Version } from "../../core/fleet/version.ts";
 import { listNames } from "../../core/message/names.ts";
 import { type App, gitRepoOf, inTroubleOrder, type Stage, withStages } from "../../core/rollout-history/questions/apps.ts";
 import { hasUnwellBundle } from "../../core/rollout-history/questions/bundle-apps.ts";
@@ -64,9 +65,15 @@ function inNamespace(apps: readonly App[], namespace: string): readonly App[] {
 function asCells(shown: readonly StageNow[], { name, stages }: App): readonly StageNow[] {
   return shown.map((it, index) => ({
     ...it,
-    ownVersion: ownVersionOf(helmOpNameOf(name) ?? name, it.current.versions),
+    ownVersion: versionInCell(helmOpNameOf(name) ?? name, it.current.versions),
     isAsFirstSeen: isAsFirstSeen((stages[index] as Stage).history) || undefined,
   }));
+}
+
+/** A cell has no room to say whose version it shows. So it shows none in the place of a sidecar's. */
+function versionInCell(app: string, versions: readonly Version[] = []): Version | undefined {
+  const own = ownVersionOf(app, versions);
+  return own && standsForApp(app, own, versions) ? own : undefined;
 }
 
 /** If a GitRepo is a stage of other apps, then an app that only this GitRepo has belongs in that column too. */

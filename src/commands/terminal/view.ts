@@ -1,4 +1,4 @@
-import { ownVersionOf } from "../../core/fleet/own-version.ts";
+import { ownVersionOf, standsForApp } from "../../core/fleet/own-version.ts";
 import { valuesRemark } from "../../core/fleet/values-remark.ts";
 import { versionText } from "../../core/rollout-history/recognised.ts";
 import type { Recognised, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
@@ -58,6 +58,8 @@ export function versionsText({ versions = [] }: Recognised = {}): string {
 /** The app's own version, without the name that its row has already. `-o wide` shows all. */
 export function versionCell(app: string, known: Recognised | undefined, { width }: View): string {
   if (width === Infinity) return versionsText(known);
-  const own = ownVersionOf(app, known?.versions ?? []);
-  return own === undefined ? "" : `${own.version}${valuesRemark(own)}`;
+  const { versions = [] } = known ?? {};
+  const own = ownVersionOf(app, versions);
+  if (own === undefined) return "";
+  return standsForApp(app, own, versions) ? `${own.version}${valuesRemark(own)}` : versionText(own);
 }
