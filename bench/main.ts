@@ -1,3 +1,4 @@
+import { trickle } from "./figures/trickle.ts";
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { hasRealServer } from "./api-server.ts";
@@ -36,6 +37,7 @@ const figures: readonly Figure[] = [
   history,
   manyBundles,
   mostBundles,
+  trickle,
   scale,
   growth,
   start,

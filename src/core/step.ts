@@ -1,3 +1,4 @@
+import { judgeWithMore } from "./judging/await-more.ts";
 import { type DeliveryInput, dueMs as deliveryDueMs, dueEffects, take as takeDelivery } from "./delivery/step.ts";
 import { takeWorkloadAnswer } from "./judging/explain-judgements.ts";
 import { isOfCluster, reportClusters, touchClusters } from "./news/cluster-news.ts";
@@ -201,6 +202,7 @@ function takeRecordChange(state: CoreState, change: RecordChange, now: number): 
   const checkedIn = routineCheckinOf(change, state.inventory);
   for (const uid of state.inventory.apply(change)) {
     if (kind === "GitRepo") takeGitRepo(state, uid, now);
+    else if (kind === "Bundle" || kind === "BundleDeployment") judgeWithMore(state, uid, now);
     else if (checkedIn === null || awaitsCheckin(state.memories.get(uid), checkedIn)) state.toJudge.add(uid);
   }
   if (kind === "Cluster" || kind === "ClusterGroup") touchClusters(state);

@@ -18,6 +18,8 @@ export interface EstateOptions {
   /** Reports c1 as the target staging, and c2 as prod. A bundle's staging.yaml and prod.yaml are then their Helm values. */
   readonly hasStages?: boolean;
   readonly seed?: number;
+  /** Leaves the Notification out, so that only the simulators work. */
+  readonly isSilent?: boolean;
   /** More fields of the destination for statuses, and of its `commitStatus`. */
   readonly status?: { readonly unchanged?: string; readonly scope?: string };
   readonly workloadAccess?: WorkloadAccess | undefined;
@@ -42,6 +44,7 @@ export async function startEstate({
   gitRepos = [{ name: "house", paths: ["apps"] }],
   hasStages = false,
   seed = 1,
+  isSilent = false,
   status = {},
   workloadAccess,
 }: EstateOptions) {
@@ -71,7 +74,7 @@ export async function startEstate({
     stage.fleet.addGitRepo({ repo: host.url, branch: "main", ...it, ...targets });
   }
   await stage.rest();
-  await stage.notify("team", specOf(stage.receiverUrl, hasStages, status));
+  if (!isSilent) await stage.notify("team", specOf(stage.receiverUrl, hasStages, status));
   const comment = (number: number) =>
     world
       .comments(host.fullName, number)

@@ -26,7 +26,7 @@ export function factsOf(
 ): Pick<TargetBundle, "facts" | "values"> {
   const { name, uid, generation, sourceLabels, gitValues } = bundle;
   const sum = sumOf(judged);
-  const { chartVersion, versions } = versionsOf(bundle, sum);
+  const { chartVersion, versions } = knownVersionsOf(bundle, sum);
   const byVariant = [...sum.variants].sort().map((it) => [it, ofVariant(bundle.versions, it) ?? []] as const);
   const isKept = bundle.keepsResources ?? (judged.length > 0 && judged.every((it) => it.deployment.keepsResources));
   const facts: BundleFacts = {
@@ -61,6 +61,17 @@ function digestOf({ digests }: BundleRecord, { byId }: Sum, isBlocked: boolean):
 }
 
 const noVersions = { chartVersion: "", versions: [] };
+
+/** A cache, because each verdict asks for each bundle on each target, and the answer changes only with the Bundle. */
+const knownVersions = new WeakMap<BundleRecord, Map<string, ReturnType<typeof versionsOf>>>();
+
+function knownVersionsOf(bundle: BundleRecord, sum: Sum): ReturnType<typeof versionsOf> {
+  const key = `${[...sum.variants].join()} ${[...sum.chartVersions].join()}`;
+  const known = knownVersions.get(bundle) ?? new Map<string, ReturnType<typeof versionsOf>>();
+  const found = known.get(key) ?? versionsOf(bundle, sum);
+  knownVersions.set(bundle, known.set(key, found));
+  return found;
+}
 
 /** The chart in the Bundle says more than `helm.version`, which may be a range. A Bundle that Fleet keeps in a registry has no files. */
 function versionsOf({ versions }: BundleRecord, sum: Sum): { chartVersion: string; versions: readonly Version[] } {

@@ -48,9 +48,13 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     const isApart = made !== null && present.length > 1 && isWritten;
     const verdict = isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase };
     const alone = present.length === 1 ? rollout : verdict.alone;
+    const { facts, values } = factsOf(ownPartOf(record), own, { isKnown });
+    // This runs for each bundle in each verdict. An object that begins with a spread takes V8 several times as long to build.
     return {
-      ...factsOf(ownPartOf(record), own, { isKnown }),
-      ...verdict,
+      facts,
+      values,
+      phase: verdict.phase,
+      alone: verdict.alone,
       failed: made === null ? undefined : bundleFailure({ own, alone: isWritten ? alone : undefined }, whole),
       changedBy: own.find((it) => it.changedBy !== "")?.changedBy ?? "",
       record,
