@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { version } from "../../src/telemetry/version.ts";
 import { until } from "../e2e/until.ts";
 import { apply, get, left, namespace, rolledOut, shell } from "./cluster.ts";
 import { Reader } from "./reader.ts";
@@ -37,7 +38,7 @@ test("README.md installs it: by its chart, under restricted Pod Security, also i
 });
 
 test("docs/guide/upgrading.md upgrades it and rolls it back", async () => {
-  const upgrading = new Reader("docs/guide/upgrading.md", "Upgrade and roll back", { TAG: "0.1.0" });
+  const upgrading = new Reader("docs/guide/upgrading.md", "Upgrade and roll back", { TAG: version });
   for (const command of ["helm upgrade", "helm rollback"]) {
     await upgrading.runs(command);
     await shell(rolledOut);

@@ -7,6 +7,7 @@ import { parse } from "yaml";
 import { type HttpFace, startHttpFace } from "../../simulator/faces/http-face.ts";
 import { type Authority, createAuthority } from "../../simulator/world/certificates.ts";
 import type { BundleOutcome } from "../../simulator/world/fleet-content.ts";
+import { version } from "../../src/telemetry/version.ts";
 import { until } from "../e2e/until.ts";
 import { allCases, cases, healthyPod, manifestOf, marker, registry } from "../workloads/cases.ts";
 import { apply, get, namespace, root, shell, workspace } from "./cluster.ts";
@@ -128,9 +129,9 @@ test("through a proxy with Rancher's paths, a success shows the image that runs,
   await page.runs("rancherTokenSecretName", { RANCHER_URL: rancher.url, TOKEN: token });
   await applyIn("shop", manifestOf(healthyPod));
   await shell("kubectl rollout status deployment/web --namespace=shop");
-  await deploy("shop", manifestOf(healthyPod).replace("0.1.0", "{{ .Values.image.tag }}"), { kind: "ok" });
-  await expect.poll(() => comment("shop")).toContain("shop 0.1.0 is deployed");
-  expect(await page.runs("explain")).toContain("shop-app runs signalman 0.1.0 (seen on berlin)");
+  await deploy("shop", manifestOf(healthyPod).replace(version, "{{ .Values.image.tag }}"), { kind: "ok" });
+  await expect.poll(() => comment("shop")).toContain(`shop ${version} is deployed`);
+  expect(await page.runs("explain")).toContain(`shop-app runs signalman ${version} (seen on berlin)`);
   page.isDone();
 
   const explain = () =>

@@ -1,4 +1,5 @@
 import { stringify } from "yaml";
+import { version } from "../../src/telemetry/version.ts";
 
 /** A workload named `web`, and what its author is to read. test/node/workloads.test.ts runs each, and records its objects. */
 export interface Case {
@@ -14,7 +15,7 @@ export const marker = "hunter2-marker";
 /** Only the node's own network has this address. */
 export const registry = { host: "127.0.0.1", port: 5000 };
 
-const image = "signalman:0.1.0";
+const image = `signalman:${version}`;
 const running = (script: string, more: object = {}) => ({
   name: "app",
   image,

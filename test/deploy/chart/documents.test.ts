@@ -76,12 +76,12 @@ test("fleet.yaml: Helm renders the chart with the example's settings", () => {
 test("kustomization.yaml: the example's changes take effect", () => {
   cpSync(join(root, "deploy"), join(folder, "deploy"), { recursive: true });
   mkdirSync(join(folder, "mine"));
-  writeFileSync(join(folder, "mine/kustomization.yaml"), block("overlay").replace("newTag: 0.1.0", "newTag: 0.2.0"));
+  writeFileSync(join(folder, "mine/kustomization.yaml"), block("overlay").replace(/newTag: .*/, "newTag: mine"));
   // kubectl is installed where helm is.
   const PATH = `${process.env["PATH"] ?? ""}${delimiter}${dirname(helm)}`;
   const made = execFileSync("kubectl", ["kustomize", join(folder, "mine")], { encoding: "utf8", env: { ...process.env, PATH } });
   const objects = parseAllDocuments(made).map((it) => it.toJS() as Manifest);
   const pods = podsOf(new Map(objects.map((it) => [`${it.kind} ${it.metadata.name}`, it])));
-  expect(pods.containers[0].image).toBe("registry.example.com/signalman:0.2.0");
+  expect(pods.containers[0].image).toBe("registry.example.com/signalman:mine");
   expect(variablesOf(pods)).toMatchObject({ REPOSITORY_POLICY: "team-a=acme/shop" });
 });
