@@ -1,35 +1,39 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { version } from "../../src/telemetry/version.ts";
 import { until } from "../e2e/until.ts";
 import { namespace, rolledOut, shell } from "./cluster.ts";
 import { Reader } from "./reader.ts";
-import { isKnown, latest } from "./releases.ts";
+import { beforeRecommended, isKnown, latest } from "./releases.ts";
 import { Stage } from "./stage.ts";
 
 const page = "docs/guide/upgrading.md";
 let stage: Stage;
 let folder: string;
 
-beforeAll(async () => {
-  stage = await Stage.start();
-  folder = await mkdtemp(join(tmpdir(), "signalman-released-"));
-});
-
-afterAll(async () => {
-  await stage?.stop();
-  await rm(folder, { recursive: true, force: true });
-});
+/** Gives the tests of a `describe` an empty cluster. */
+function useNewStage(): void {
+  beforeAll(async () => {
+    stage = await Stage.start();
+    folder = await mkdtemp(join(tmpdir(), "signalman-released-"));
+  });
+  afterAll(async () => {
+    await stage?.stop();
+    await rm(folder, { recursive: true, force: true });
+  });
+}
 
 const comments = (number: number) => stage.github.comments("acme/shop", number).map(({ body }) => body);
 
-/** Merges a pull request, and waits for its status and its comment. */
-async function merge(number: number, text = "Deployed to 2/2 clusters"): Promise<void> {
+/** Merges a pull request, and waits for its status and its comment. Returns its commit. */
+async function merge(number: number, text = "Deployed to 2/2 clusters"): Promise<string> {
   const sha = await stage.fleet.commit("shop");
   stage.fleet.pullRequest("shop", { number, sha });
   await until("the status is green", () => stage.status("shop", sha) === `success ${text}`);
   await until("the pull request has its comment", () => comments(number).join().includes("✅"));
+  return sha;
 }
 
 /** What the recommended settings could change in the cluster. */
@@ -43,30 +47,29 @@ async function settings() {
   };
 }
 
-test.skipIf(!isKnown)("the latest release, installed by its own README, keeps its settings in an upgrade", async () => {
+/** Installs a release by its own README, with a short settle time, and adds the GitRepo `shop`. */
+async function install(release: string): Promise<void> {
   const readme = new Reader("README.md", "Install", { GITHUB_API_URL: stage.gitHubUrl });
   await readme.runs("docker build");
   await readme.runs("bin/signalman setup");
-  await shell(`git archive ${latest} README.md deploy | tar --extract --directory=${folder}`);
-  const [install = "false"] = /^helm upgrade --install[^`]+/m.exec(await readFile(join(folder, "README.md"), "utf8")) ?? [];
-  await shell(`cd ${folder} && ${install.trim()} --set image.tag=release-${latest}`);
+  await shell(`git archive ${release} README.md deploy | tar --extract --directory=${folder}`);
+  const [command = "false"] = /^helm upgrade --install[^`]+/m.exec(await readFile(join(folder, "README.md"), "utf8")) ?? [];
+  await shell(`cd ${folder} && ${command.trim()} --set image.tag=release-${release},clusterNotification.spec.timing.settle=3s`);
   await stage.fleet.commit("shop");
   stage.github.install("acme/shop");
   stage.fleet.addGitRepo("shop");
-  await merge(1);
-  const before = { settings: await settings(), comments: comments(1) };
-  expect(before.settings.bindings).toContain("system:authenticated");
+}
 
-  await new Reader(page, "Upgrade and roll back", { TAG: "0.1.0" }).runs("helm upgrade");
+async function upgrade(): Promise<void> {
+  await new Reader(page, "Upgrade and roll back", { TAG: version }).runs("helm upgrade");
   await shell(rolledOut);
   expect(await shell(`kubectl get deployment signalman --namespace=${namespace} --output=jsonpath={..image}`)).toContain(
-    ":0.1.0",
+    `:${version}`,
   );
-  await merge(2);
-  expect({ settings: await settings(), comments: comments(1) }).toEqual(before);
-});
+}
 
-test.skipIf(!isKnown)("it can then switch to the recommended settings", async () => {
+/** Sets `recommended=byApp`, and checks that the next commit gets the status of its app. */
+async function switchToRecommended(): Promise<void> {
   const before = await settings();
   const guide = new Reader(page, "Switch to the recommended settings");
   expect(await guide.runs("recommended=byApp")).not.toContain("override");
@@ -79,4 +82,45 @@ test.skipIf(!isKnown)("it can then switch to the recommended settings", async ()
   expect(after.notification).toBe(before.notification.replace('"commitStatus":{}', '"commitStatus":{"scope":"apps"}'));
   expect([1, 2, 3].map((it) => comments(it).length)).toEqual([1, 1, 1]);
   expect(stage.github.violations).toEqual([]);
+}
+
+describe.skipIf(!isKnown)("the last release without `recommended`, installed by its own README", () => {
+  useNewStage();
+
+  test("keeps its settings in an upgrade", async () => {
+    await install(beforeRecommended);
+    await merge(1);
+    const before = { settings: await settings(), comments: comments(1) };
+    expect(before.settings.bindings).toContain("system:authenticated");
+
+    await upgrade();
+    await merge(2);
+    expect({ settings: await settings(), comments: comments(1) }).toEqual(before);
+  });
+
+  test("can then switch to the recommended settings", switchToRecommended);
+});
+
+describe.skipIf(!isKnown)("the latest release, installed by its own README with `recommended=true`", () => {
+  useNewStage();
+
+  test("keeps its settings and its stored data in an upgrade, and tells nothing again", async () => {
+    await install(latest);
+    const seen = await stage.fleet.commit("shop");
+    await until("a first commit is reported", () => stage.status("shop", seen) === "success Deployed to 2/2 clusters");
+    const sha = await merge(1);
+    const told = () => ({ statuses: stage.github.statuses("acme/shop", sha).length, comments: comments(1) });
+    const before = { settings: await settings(), told: told() };
+    expect(before.settings.flags).toContain("--require-secret-label");
+
+    await upgrade();
+    // Its status is still about the whole GitRepo.
+    const next = await merge(2);
+    expect({ settings: await settings(), told: told() }).toEqual(before);
+    const history = () => shell("bin/signalman history -A -o json");
+    await until("the history has the new commit", async () => (await history()).includes(next));
+    expect(await history()).toContain(sha);
+  });
+
+  test("gives the next commit the status of its app after `recommended=byApp`", switchToRecommended);
 });

@@ -1,8 +1,11 @@
 import { shell } from "./cluster.ts";
 
-/** The first release and the latest. Their manifests and images come from git, so a shallow clone skips their tests. */
+/** The releases to upgrade from. Their manifests and images come from git, so a shallow clone skips their tests. */
 export const first = "de42d83";
-export const latest = "6f65138b";
-export const isKnown =
-  (await shell(`git cat-file -e ${first}^{commit} && git cat-file -e ${latest}^{commit} && echo known || true`)) !== "";
+/** The last release whose chart has no value `recommended`. */
+export const beforeRecommended = "6f65138b";
+export const latest = "fc2e82b8";
+
+const checks = [first, beforeRecommended, latest].map((it) => `git cat-file -e ${it}^{commit}`);
+export const isKnown = (await shell(`${checks.join(" && ")} && echo known || true`)) !== "";
 export const imageOf = (release: string) => `registry.example.com/signalman:release-${release}`;
