@@ -51,7 +51,7 @@ test.each([
 
 test("only the page about upgrading speaks of earlier versions", () => {
   const files = globSync(["README.md", "docs/{.,guide,reference}/*.md", "deploy/chart/templates/NOTES.txt"], { cwd: root });
-  const mention = /earlier\s+(?:version|release)|upgrade\s+from|6f65138b|18933d9d/i;
+  const mention = /earlier\s+(?:version|release)|upgrade\s+from|\b0\.1\.0\s+(?:could|to)\b/i;
   expect(files.filter((it) => mention.test(textsOf(it).join("")))).toEqual(["docs/guide/upgrading.md"]);
 });
 
