@@ -1,6 +1,6 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { jsonOrText, objectOf } from "../core/fleet/raw-value.ts";
-import { compileCondition, type Expression } from "../core/notification/conditions/condition.ts";
+import { compileCondition, type CompiledExpression } from "../core/notification/conditions/condition.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
 import { cut } from "../core/template/cut.ts";
 import { oneLine } from "../core/template/one-line.ts";
@@ -70,10 +70,10 @@ function reasonIn(answer: unknown): string {
 }
 
 /** A cache by configuration and source, because compiling an expression takes longer than evaluating it. */
-const compiled = new WeakMap<object, Map<string, Expression>>();
+const compiled = new WeakMap<object, Map<string, CompiledExpression>>();
 
-export function expressionOf(config: object, source: string): Expression {
-  const known = compiled.get(config) ?? new Map<string, Expression>();
+export function expressionOf(config: object, source: string): CompiledExpression {
+  const known = compiled.get(config) ?? new Map<string, CompiledExpression>();
   const expression = known.get(source) ?? compileCondition(source);
   compiled.set(config, known.set(source, expression));
   return expression;

@@ -13,7 +13,7 @@ const quietMs = 5_000;
 const patienceMs = 3_000;
 const lookEveryMs = 20;
 
-export interface Reading {
+export interface KnownHistories {
   /** null before the first list. */
   readonly histories: readonly RolloutHistory[] | null;
   /** Why they are missing or may be old, with the remedy; "" if they are current, or still being read for the first time. */
@@ -38,7 +38,7 @@ export class FollowedHistories {
   readonly #byUid = new Map<string, RolloutHistory>();
   readonly #reflector: Reflector<RolloutHistory>;
   #all: readonly RolloutHistory[] | null = null;
-  #reading: Promise<Reading> | null = null;
+  #reading: Promise<KnownHistories> | null = null;
   /** The histories count as current once the server was heard at or after this time. */
   #doubtMs: number;
   #failures = 0;
@@ -70,7 +70,7 @@ export class FollowedHistories {
   }
 
   /** Takes a few seconds only if the server is silent. */
-  read(): Promise<Reading> {
+  read(): Promise<KnownHistories> {
     return (this.#reading ??= this.#read().finally(() => (this.#reading = null)));
   }
 
@@ -78,7 +78,7 @@ export class FollowedHistories {
     await this.#reflector.stop();
   }
 
-  async #read(): Promise<Reading> {
+  async #read(): Promise<KnownHistories> {
     const { stats } = this.#reflector;
     const isHeard = await this.#hears();
     const problem = isHeard ? "" : await this.#problem();

@@ -1,6 +1,6 @@
 import { shortSha } from "../../core/message/names.ts";
 import { appsOf } from "../../core/rollout-history/questions/apps.ts";
-import { type Moment, ranAt } from "../../core/rollout-history/questions/ran-at.ts";
+import { type PastStage, ranAt } from "../../core/rollout-history/questions/ran-at.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText, versionCell } from "../terminal/view.ts";
@@ -51,7 +51,7 @@ export function momentAnswer(asked: Listed, atMs: number, view: View): Answer {
   };
 }
 
-function momentJson({ history, state, ran, underWay, cause }: Moment & { readonly history: RolloutHistory }): object {
+function momentJson({ history, state, ran, underWay, cause }: PastStage & { readonly history: RolloutHistory }): object {
   return {
     ...placeJson(history),
     state,
@@ -62,7 +62,7 @@ function momentJson({ history, state, ran, underWay, cause }: Moment & { readonl
   };
 }
 
-function noteOf({ underWay, cause }: Moment): string {
+function noteOf({ underWay, cause }: PastStage): string {
   if (underWay === undefined) return cause;
   const about = cause || changeOf(underWay).title;
   return `some clusters may have run ${shortSha(underWay.commit)}${about === "" ? "" : `: ${about}`}`;

@@ -1,6 +1,6 @@
 import { checkTemplate } from "../template/check-template.ts";
 import type { ContentType } from "../template/escaping.ts";
-import type { Shape } from "../template/shape.ts";
+import type { ValueShape } from "../template/shape.ts";
 import type { Complaint } from "./shared-schemas.ts";
 
 /** Checks the template in the field at `path`. `contentType` chooses the escaping, and `shape` is the data that it may read. */
@@ -9,7 +9,7 @@ export function templateComplaints(
   {
     path = [],
     ...kind
-  }: { readonly contentType: ContentType; readonly shape?: Shape; readonly path?: readonly (string | number)[] },
+  }: { readonly contentType: ContentType; readonly shape?: ValueShape; readonly path?: readonly (string | number)[] },
 ): readonly Complaint[] {
   return checkTemplate(source, kind).map(({ code, line, column, message }): Complaint => {
     return { code, path, message: `Line ${line}, column ${column}: ${message}`, at: { line, column } };

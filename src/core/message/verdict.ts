@@ -8,7 +8,7 @@ import type { Sentence } from "./sentence.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
 
 /** What a first line says of its apps. */
-export interface Verdict {
+export interface AppVerdict {
   readonly icon: string;
   /** See `Statement.verb`. */
   readonly verb: string;
@@ -25,7 +25,7 @@ const removalVerbs = {
 } as const;
 
 /** undefined for an event that is about neither apps nor a rollout. */
-export function verdictIn(message: Message): Verdict | undefined {
+export function verdictIn(message: Message): AppVerdict | undefined {
   const { event, rollout, endsFailure, appNews } = message;
   const { ready, total } = countsOf(message);
   const over = endsFailure === true ? "; the failure is over" : "";
@@ -72,13 +72,13 @@ function isLaterTrouble({ event, rollout, appNews }: Message): boolean {
   return event === "GitRepoDegraded" || rollout.failure?.isDrift === true || appNews?.isLater === true;
 }
 
-function successIn({ rollout, apps, endsFailure }: Message): Pick<Verdict, "icon" | "verb"> {
+function successIn({ rollout, apps, endsFailure }: Message): Pick<AppVerdict, "icon" | "verb"> {
   if (rollout.clusters.total === 0 && apps?.listed[0]?.isRemoved !== true) return { icon: "🗑️", verb: "has no clusters in" };
   const isChanged = rollout.changed && (apps?.isUnchanged !== true || apps.listed.some((it) => it.before !== undefined));
   return isChanged || endsFailure === true ? { icon: "✅", verb: "is deployed to" } : { icon: "➖", verb: "has no changes in" };
 }
 
-function troubleIn(message: Message): Verdict {
+function troubleIn(message: Message): AppVerdict {
   const rollout = ofNamedApps(message);
   const count = Math.min(rollout.clusters.failed, countsOf(message).total);
   const cause = message.event === "GitRepoDegraded" ? degradedSentence(rollout) : failureSentence(rollout);
@@ -98,7 +98,7 @@ function ofNamedApps({ rollout, apps }: Message): MessageRollout {
 }
 
 /** `shop 2.4.0 → 2.4.1 is deployed to prod`. */
-export function statementOf(message: Message, { verb, count, apps, more, stage }: Verdict & AppsInStage): string {
+export function statementOf(message: Message, { verb, count, apps, more, stage }: AppVerdict & AppsInStage): string {
   // Several GitRepos may have this bundle, and without a stage only their names tell them apart.
   const ofGitRepo = message.apps?.counts === undefined ? "" : ` (${message.gitRepo.name})`;
   const clusters = count === 0 ? "" : (message.apps?.cluster ?? clustersText(count, countsOf(message).total) + ofGitRepo);

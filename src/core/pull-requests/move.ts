@@ -19,16 +19,16 @@ export interface Move extends LandingsBetween {
   readonly to: Moment;
 }
 
-export interface Reading {
+export interface MoveContext {
   readonly place: Placing;
   /** The host's character before a pull request's number. */
   readonly numberPrefix: string;
 }
 
 /** Brings the ledger to another commit. No word changes, except that a landing which comes is open. */
-export function moved(ledger: Ledger, move: Move, reading: Reading): Ledger {
+export function moved(ledger: Ledger, move: Move, context: MoveContext): Ledger {
   const { to, gained, isExact } = move;
-  const moving = new Moving(ledger, to, reading);
+  const moving = new Moving(ledger, to, context);
   moving.leave(move, `the rollback to ${to.commit.slice(0, 7)}`);
   if (!isExact) moving.doubtAll();
   for (const landing of gained) moving.arrive(landing);
@@ -52,13 +52,13 @@ class Moving {
   readonly entries: Map<string, Entry>;
   readonly #from: Ledger;
   readonly #to: Moment;
-  readonly #reading: Reading;
+  readonly #context: MoveContext;
 
-  constructor(from: Ledger, to: Moment, reading: Reading) {
+  constructor(from: Ledger, to: Moment, context: MoveContext) {
     this.entries = new Map(from.entries.map((it) => [idOf(it), it]));
     this.#from = from;
     this.#to = to;
-    this.#reading = reading;
+    this.#context = context;
   }
 
   leave({ lost, between }: LandingsBetween, name: string): void {
@@ -103,7 +103,7 @@ class Moving {
   /** `carrier` is the name of the landing that brought this one from another branch. */
   arrive(landing: Landing, carrier?: string): void {
     const isOfCarrier = landing.isOfCarrier === true && carrier !== undefined;
-    const name = isOfCarrier ? carrier : nameOf(identityOf(landing), this.#reading.numberPrefix);
+    const name = isOfCarrier ? carrier : nameOf(identityOf(landing), this.#context.numberPrefix);
     const diff = wholeDiff(landing);
     const carried = landing.carries.filter((it) => !this.#isHere(it));
     const before = new Map(carried.length === 0 ? [] : this.entries);
@@ -147,11 +147,11 @@ class Moving {
   /** A landing that returns keeps its word until the next is given. One that restores lines which have failed shares that failure. */
   #enter(landing: Landing, { carrier, restoresFailure }: { carrier: string | undefined; restoresFailure: boolean }): void {
     const entry = this.#entryOf(landing, { isCarried: carrier !== undefined });
-    const movedOut = movedOutOf(landing.files, this.#reading.place);
+    const movedOut = movedOutOf(landing.files, this.#context.place);
     const fresh: Entry = {
       ...entry,
       ...(landing.pullRequest?.isCopy ? { copiedAs: carrier } : { carrier }),
-      folders: foldersOf(landing.files, this.#reading.place),
+      folders: foldersOf(landing.files, this.#context.place),
       ...(movedOut && { movedOut }),
       ...(restoresFailure && { state: { ...entry.state, hasFailed: true } }),
     };
@@ -172,7 +172,7 @@ class Moving {
 
   /** Returns the entries that it makes whole again. */
   #apply(landing: Landing, change: Omit<LaterChange, "mayConcern" | "own">): readonly Entry[] {
-    const own = placedTraceOf(landing, this.#reading.place);
+    const own = placedTraceOf(landing, this.#context.place);
     const later = { ...change, own, mayConcern: mayConcern(own.place) };
     const restored: Entry[] = [];
     for (const entry of this.entries.values()) {
@@ -183,7 +183,7 @@ class Moving {
       // One that was undone before it changed any bundle is tied anew, by the files that this landing restores.
       const isUntied = isRestored && entry.ran === undefined && entry.folders === undefined && !entry.bundles?.length;
       const files = landing.files?.filter((it) => isUntied && hasFile(entry, it.path)) ?? null;
-      const ties = isUntied && { folders: foldersOf(files, this.#reading.place), bundles: undefined };
+      const ties = isUntied && { folders: foldersOf(files, this.#context.place), bundles: undefined };
       // A change that the other history has too, line for line, has not left.
       const isBack = change.direction === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
       this.#put({ ...entry, changedBy: undefined, loss: undefined, ...trace, ...ties, ...(isBack && { leftWith: undefined }) });
@@ -197,7 +197,7 @@ class Moving {
     const reverted = new Set<string | undefined>();
     for (const entry of [...this.entries.values()].filter((it) => it.content === "undone" && it.changedBy === by).reverse()) {
       if (entry.loss !== "inverse" && !reverted.has(entry.carrier ?? entry.copiedAs)) continue;
-      reverted.add(nameOf(entry, this.#reading.numberPrefix));
+      reverted.add(nameOf(entry, this.#context.numberPrefix));
       this.#put({ ...entry, loss: "inverse" });
     }
   }
@@ -205,7 +205,7 @@ class Moving {
   #entryOf(landing: Landing, origin = { isCarried: true }): Entry {
     return {
       ...identityOf(landing),
-      ...placedTraceOf(landing, this.#reading.place, origin),
+      ...placedTraceOf(landing, this.#context.place, origin),
       pullRequest: landing.pullRequest ?? undefined,
       cameWith: this.#to.commit,
       state: { ...this.#to, word: "open" },
@@ -214,7 +214,7 @@ class Moving {
   }
 
   #placeOf({ files }: Landing): FilePlace {
-    return nearest(files?.map(this.#reading.place) ?? []);
+    return nearest(files?.map(this.#context.place) ?? []);
   }
 
   #put(entry: Entry): void {

@@ -1,15 +1,15 @@
-import { fieldNames, type Shape } from "./shape.ts";
+import { fieldNames, type ValueShape } from "./shape.ts";
 import type { CallExpression, HelperName } from "./syntax.ts";
 
 /** The static shapes of a helper's arguments; null for an argument that was already refused. */
-type Shapes = readonly (Shape | null)[];
+type Shapes = readonly (ValueShape | null)[];
 
-const text: Shape = { kind: "text" };
-const number: Shape = { kind: "number" };
-const boolean: Shape = { kind: "boolean" };
+const text: ValueShape = { kind: "text" };
+const number: ValueShape = { kind: "number" };
+const boolean: ValueShape = { kind: "boolean" };
 
 /** The shape of a helper's result, for arguments of these shapes. */
-export function resultOf(helper: HelperName, [one = null]: Shapes): Shape | null {
+export function resultOf(helper: HelperName, [one = null]: Shapes): ValueShape | null {
   switch (helper) {
     case "json":
     case "md":
@@ -60,7 +60,7 @@ export function callComplaint(
 
 const takes: Partial<Record<HelperName, string>> = { cut: "a string or a list", more: "a list", eq: "a string or a number" };
 
-export function aKind({ kind }: Shape): string {
+export function aKind({ kind }: ValueShape): string {
   const kinds = {
     text: "a string",
     number: "a number",

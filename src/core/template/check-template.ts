@@ -3,9 +3,9 @@ import { afterJson, isSameJsonPosition, type JsonPosition, jsonRefusal, jsonStar
 import { aKind, callComplaint, resultOf } from "./check-call.ts";
 import { jsonTrial } from "./json-trial.ts";
 import { parseTemplate } from "./parse-template.ts";
-import { contextShape, fieldNames, fieldOf, fullNames, type Shape, streamShape } from "./shape.ts";
+import { contextShape, fieldNames, fieldOf, fullNames, type ValueShape, streamShape } from "./shape.ts";
 import { nearest } from "./suggest.ts";
-import type { ConditionNode, ContextNode, Expression, OutputNode, PathExpression, Position, Template } from "./syntax.ts";
+import type { ConditionNode, ContextNode, Expression, OutputNode, PathExpression, TextPosition, Template } from "./syntax.ts";
 import type { TemplateProblem, TemplateProblemCode } from "./template-problem.ts";
 
 /**
@@ -14,7 +14,7 @@ import type { TemplateProblem, TemplateProblemCode } from "./template-problem.ts
  */
 export function checkTemplate(
   source: string,
-  { contentType, shape = contextShape }: { readonly contentType: ContentType; readonly shape?: Shape },
+  { contentType, shape = contextShape }: { readonly contentType: ContentType; readonly shape?: ValueShape },
 ): readonly TemplateProblem[] {
   const { template, problems } = parseTemplate(source);
   const escaping = escapings[contentType];
@@ -29,16 +29,16 @@ export function checkTemplate(
 
 /** `contexts[0]` is `this`; null: not known, because it was refused already. */
 interface Scope {
-  readonly contexts: readonly (Shape | null)[];
+  readonly contexts: readonly (ValueShape | null)[];
   readonly isInEach: number;
 }
 
 class Checker {
   readonly problems: TemplateProblem[];
   readonly #escaping: Escaping;
-  readonly #root: Shape;
+  readonly #root: ValueShape;
 
-  constructor({ escaping, root, problems }: { escaping: Escaping; root: Shape; problems: readonly TemplateProblem[] }) {
+  constructor({ escaping, root, problems }: { escaping: Escaping; root: ValueShape; problems: readonly TemplateProblem[] }) {
     this.#escaping = escaping;
     this.#root = root;
     this.problems = [...problems];
@@ -55,7 +55,7 @@ class Checker {
     return position;
   }
 
-  add(code: TemplateProblemCode, { line, column }: Position, message: string): void {
+  add(code: TemplateProblemCode, { line, column }: TextPosition, message: string): void {
     this.problems.push({ code, line, column, message });
   }
 
@@ -96,7 +96,7 @@ class Checker {
     return otherwise;
   }
 
-  #inside(node: ConditionNode | ContextNode, scope: Scope, shape: Shape | null): Scope {
+  #inside(node: ConditionNode | ContextNode, scope: Scope, shape: ValueShape | null): Scope {
     if (node.kind === "condition") return scope;
     if (node.kind === "with") {
       const isThis = node.value.kind === "path" && !node.value.isData && node.value.depth === 0 && node.value.parts.length === 0;
@@ -111,7 +111,7 @@ class Checker {
     return { contexts: [item, ...scope.contexts], isInEach: scope.isInEach + 1 };
   }
 
-  #expression(expression: Expression, scope: Scope): Shape | null {
+  #expression(expression: Expression, scope: Scope): ValueShape | null {
     switch (expression.kind) {
       case "literal":
         return literalShape(expression.value);
@@ -126,7 +126,7 @@ class Checker {
     }
   }
 
-  #data(path: PathExpression, scope: Scope): Shape | null {
+  #data(path: PathExpression, scope: Scope): ValueShape | null {
     const [name = "", ...rest] = path.parts;
     if (name === "root") return this.#follow(scope.contexts.at(-1) ?? null, { path, parts: rest, before: "@root." });
     if (["index", "key", "first", "last"].includes(name) && rest.length === 0 && path.depth < scope.isInEach) {
@@ -137,7 +137,7 @@ class Checker {
     return null;
   }
 
-  #field(path: PathExpression, scope: Scope): Shape | null {
+  #field(path: PathExpression, scope: Scope): ValueShape | null {
     if (path.depth >= scope.contexts.length) {
       this.add("TemplateUnknownField", path.position, `"${path.text}" goes above the root context. Remove the extra "../".`);
       return null;
@@ -146,9 +146,9 @@ class Checker {
   }
 
   #follow(
-    from: Shape | null,
+    from: ValueShape | null,
     { path, parts, before }: { path: PathExpression; parts: readonly string[]; before: string },
-  ): Shape | null {
+  ): ValueShape | null {
     let shape = from;
     let reached = before;
     for (const part of parts) {
@@ -168,7 +168,7 @@ class Checker {
 /** "There is no field …", with a suggestion: a similar name, or the same name elsewhere in the context. */
 function unknownField(
   path: PathExpression,
-  { root, shape, part, reached }: { root: Shape; shape: Shape; part: string; reached: string },
+  { root, shape, part, reached }: { root: ValueShape; shape: ValueShape; part: string; reached: string },
 ): string {
   if (root === streamShape && isInContext(path)) {
     const allowed = fullNames(root)
@@ -187,7 +187,7 @@ function unknownField(
 }
 
 /** The remedy for a template that reads a field of a value without fields. */
-function withoutFields(shape: Shape, { name, part }: { name: string; part: string }): string {
+function withoutFields(shape: ValueShape, { name, part }: { name: string; part: string }): string {
   const what = `"${name}" is ${aKind(shape)}`;
   if (shape.kind !== "list") return `${what}: write {{${name}}}.`;
   const inside = fieldOf(shape.item, part) === null ? "…" : `{{${part}}}`;
@@ -197,10 +197,10 @@ function withoutFields(shape: Shape, { name, part }: { name: string; part: strin
 /** True if other templates, which see a whole event, have the field. */
 function isInContext({ parts }: PathExpression): boolean {
   const names = parts[0] === "root" ? parts.slice(1) : parts;
-  return names.reduce<Shape | null>((shape, name) => shape && fieldOf(shape, name), contextShape) !== null;
+  return names.reduce<ValueShape | null>((shape, name) => shape && fieldOf(shape, name), contextShape) !== null;
 }
 
-function literalShape(value: unknown): Shape {
+function literalShape(value: unknown): ValueShape {
   if (typeof value === "number") return { kind: "number" };
   if (typeof value === "boolean") return { kind: "boolean" };
   return { kind: typeof value === "string" ? "text" : "nothing" };

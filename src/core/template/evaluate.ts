@@ -3,7 +3,7 @@ import { escapeFor, type Escaping, rawRefusal } from "./escaping.ts";
 import { asText, callHelper, isSafeIn } from "./helpers.ts";
 import { afterJson, jsonRefusal, jsonStart, type JsonPosition } from "./json-position.ts";
 import { isOpenRecord } from "./open-record.ts";
-import type { ConditionNode, ContextNode, Expression, OutputNode, PathExpression, Position, Template } from "./syntax.ts";
+import type { ConditionNode, ContextNode, Expression, OutputNode, PathExpression, TextPosition, Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblemCode } from "./template-problem.ts";
 
 export interface Rendering {
@@ -143,14 +143,14 @@ class Evaluation {
     }
   }
 
-  #write(text: string, position: Position): void {
+  #write(text: string, position: TextPosition): void {
     this.#step(position);
     this.#spend(text.length, position);
     this.#pieces.push(text);
     if (this.#escaping === "json") this.#json = afterJson(this.#json, text);
   }
 
-  #step(position: Position): void {
+  #step(position: TextPosition): void {
     this.#steps += 1;
     if (this.#steps <= templateStepsMax) return;
     throw failure(
@@ -160,7 +160,7 @@ class Evaluation {
     );
   }
 
-  #spend(units: number, position: Position): void {
+  #spend(units: number, position: TextPosition): void {
     this.#units += units;
     if (this.#units <= templateOutputMax) return;
     throw failure(
@@ -171,7 +171,7 @@ class Evaluation {
   }
 }
 
-const start: Position = { line: 1, column: 1 };
+const start: TextPosition = { line: 1, column: 1 };
 
 /** The scope of a body that keeps the context; as Handlebars does, an empty object stands in for a null one. */
 function sameContext(scope: Scope): Scope {
@@ -262,6 +262,6 @@ function assertJson(text: string): void {
   }
 }
 
-function failure(code: TemplateProblemCode, position: Position, message: string): TemplateError {
+function failure(code: TemplateProblemCode, position: TextPosition, message: string): TemplateError {
   return new TemplateError({ code, line: position.line, column: position.column, message });
 }

@@ -1,6 +1,6 @@
 import { renderTemplate } from "./evaluate.ts";
 import { openRecord } from "./open-record.ts";
-import type { Shape } from "./shape.ts";
+import type { ValueShape } from "./shape.ts";
 import type { Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";
 
@@ -8,12 +8,12 @@ import { TemplateError, type TemplateProblem } from "./template-problem.ts";
  * Renders a template with full and with empty sample data, and returns a problem only if both results are invalid JSON. Other
  * errors are ignored. A template that is invalid only for some events fails when such an event is sent.
  */
-export function jsonTrial(template: Template, shape: Shape): TemplateProblem | null {
+export function jsonTrial(template: Template, shape: ValueShape): TemplateProblem | null {
   const full = problemOf(template, { shape, isFull: true });
   return full === null || problemOf(template, { shape, isFull: false }) === null ? null : full;
 }
 
-function problemOf(template: Template, { shape, isFull }: { shape: Shape; isFull: boolean }): TemplateProblem | null {
+function problemOf(template: Template, { shape, isFull }: { shape: ValueShape; isFull: boolean }): TemplateProblem | null {
   try {
     renderTemplate(template, { context: sampleOf(shape, isFull) as object, escaping: "json" });
     return null;
@@ -24,7 +24,7 @@ function problemOf(template: Template, { shape, isFull }: { shape: Shape; isFull
 }
 
 /** A sample value of the shape. The sample text is a valid time, so that every helper accepts it. */
-function sampleOf(shape: Shape, isFull: boolean): unknown {
+function sampleOf(shape: ValueShape, isFull: boolean): unknown {
   switch (shape.kind) {
     case "text":
       return isFull ? "2026-11-23T12:00:00Z" : "";

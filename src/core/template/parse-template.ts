@@ -3,7 +3,7 @@ import { limits } from "../limits.ts";
 import { maskClosingBraces, unusedCharacter } from "./closing-braces.ts";
 import { oneLine } from "./one-line.ts";
 import { type ParsedTemplate, readTree } from "./read-tree.ts";
-import { type Position, positionAt, type Template } from "./syntax.ts";
+import { type TextPosition, positionAt, type Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";
 
 /** Blocks open at once, counted before parsing: Handlebars' parser copies its stack for every token. */
@@ -56,7 +56,7 @@ function parseBraces(source: string, mask: string): hbs.AST.Program {
   }
 }
 
-function tooDeepProblem(position: Position): TemplateProblem {
+function tooDeepProblem(position: TextPosition): TemplateProblem {
   const message = `Blocks and subexpressions are nested more than ${templateDepthMax} deep. Flatten the template.`;
   return { code: "TemplateTooLarge", ...position, message };
 }
@@ -65,7 +65,7 @@ function tooDeepProblem(position: Position): TemplateProblem {
  * Finds the position at which the nesting is too deep for the parser. Counts open blocks, links of else chains (taken as open to
  * the end) and the brackets of one tag. An estimate is enough, so tags are known by their first characters, even in comments.
  */
-function openBlocksExceeded(source: string): Position | null {
+function openBlocksExceeded(source: string): TextPosition | null {
   let blocks = 0;
   let links = 0;
   let brackets = 0;
@@ -82,7 +82,7 @@ function openBlocksExceeded(source: string): Position | null {
 }
 
 /** Finds, without recursion, a position at which the tree is too deep for a recursive walk; null if there is none. */
-function deepest(tree: hbs.AST.Program): Position | null {
+function deepest(tree: hbs.AST.Program): TextPosition | null {
   const open: { node: unknown; depth: number }[] = [{ node: tree, depth: 0 }];
   for (let item = open.pop(); item !== undefined; item = open.pop()) {
     if (typeof item.node !== "object" || item.node === null) continue;

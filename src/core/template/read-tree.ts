@@ -7,7 +7,7 @@ import {
   type HelperName,
   helpersOfTwo,
   type PathExpression,
-  type Position,
+  type TextPosition,
   type Template,
   type TemplateNode,
 } from "./syntax.ts";
@@ -183,7 +183,7 @@ class Reader {
   }
 }
 
-function positionOf({ loc }: { loc: hbs.AST.SourceLocation }): Position {
+function positionOf({ loc }: { loc: hbs.AST.SourceLocation }): TextPosition {
   return { line: loc.start.line, column: loc.start.column + 1 };
 }
 

@@ -2,11 +2,11 @@ import { z } from "zod";
 import { commentDataSchema, seenDataSchema, statusContextSchema, streamDataSchema, templateContextSchema } from "./event-data.ts";
 
 /** The static type of a value, with enough detail to check the field names that follow it. */
-export type Shape =
+export type ValueShape =
   | { readonly kind: "text" | "number" | "boolean" | "nothing" }
-  | { readonly kind: "list"; readonly item: Shape }
+  | { readonly kind: "list"; readonly item: ValueShape }
   /** `others`: the shape of every key that is not in `fields`, as for labels. */
-  | { readonly kind: "object"; readonly fields: ReadonlyMap<string, Shape>; readonly others?: Shape };
+  | { readonly kind: "object"; readonly fields: ReadonlyMap<string, ValueShape>; readonly others?: ValueShape };
 
 /** The part of JSON Schema that our own schemas become. */
 interface JsonSchema {
@@ -18,23 +18,23 @@ interface JsonSchema {
 }
 
 /** The data for templates (core/template/event-data.ts). */
-export const contextShape: Shape = shapeOf(z.toJSONSchema(templateContextSchema) as JsonSchema);
+export const contextShape: ValueShape = shapeOf(z.toJSONSchema(templateContextSchema) as JsonSchema);
 
 /** The data for conditions. */
-export const eventShape: Shape = shapeOf(z.toJSONSchema(seenDataSchema) as JsonSchema);
+export const eventShape: ValueShape = shapeOf(z.toJSONSchema(seenDataSchema) as JsonSchema);
 
 /** The data for the name of a commit status. */
-export const streamShape: Shape = shapeOf(z.toJSONSchema(streamDataSchema) as JsonSchema);
+export const streamShape: ValueShape = shapeOf(z.toJSONSchema(streamDataSchema) as JsonSchema);
 
 /** The data for the description of a commit status. */
-export const statusShape: Shape = shapeOf(z.toJSONSchema(statusContextSchema) as JsonSchema);
+export const statusShape: ValueShape = shapeOf(z.toJSONSchema(statusContextSchema) as JsonSchema);
 
 /** The data for the body of a pull request's comment. */
-export const commentShape: Shape = shapeOf(z.toJSONSchema(commentDataSchema) as JsonSchema);
+export const commentShape: ValueShape = shapeOf(z.toJSONSchema(commentDataSchema) as JsonSchema);
 
 /** The data for the templates of a webhook's follow-up, which remembers values of these names. */
-export function followUpShape(names: readonly string[]): Shape {
-  const remembered: Shape = { kind: "object", fields: new Map(names.map((it) => [it, { kind: "text" }])) };
+export function followUpShape(names: readonly string[]): ValueShape {
+  const remembered: ValueShape = { kind: "object", fields: new Map(names.map((it) => [it, { kind: "text" }])) };
   return {
     kind: "object",
     fields: new Map([...(contextShape.kind === "object" ? contextShape.fields : []), ["remembered", remembered]]),
@@ -42,7 +42,7 @@ export function followUpShape(names: readonly string[]): Shape {
 }
 
 /** The shape of a field, an item (`.[0]`) or a length; null if there is none of that name. */
-export function fieldOf(shape: Shape, name: string): Shape | null {
+export function fieldOf(shape: ValueShape, name: string): ValueShape | null {
   if (shape.kind === "object") return shape.fields.get(name) ?? shape.others ?? null;
   const hasLength = shape.kind === "list" || shape.kind === "text";
   if (hasLength && name === "length") return { kind: "number" };
@@ -50,15 +50,15 @@ export function fieldOf(shape: Shape, name: string): Shape | null {
 }
 
 /** The names that may follow a value of this shape. */
-export function fieldNames(shape: Shape): readonly string[] {
+export function fieldNames(shape: ValueShape): readonly string[] {
   if (shape.kind === "object") return [...shape.fields.keys()];
   return shape.kind === "list" || shape.kind === "text" ? ["length"] : [];
 }
 
 /** Every field of the context by its full name, the shallow ones first: `gitRepo.name`. Items of lists are left out. */
-export function fullNames(shape: Shape): readonly string[] {
+export function fullNames(shape: ValueShape): readonly string[] {
   const names: string[] = [];
-  const open: { prefix: string; shape: Shape }[] = [{ prefix: "", shape }];
+  const open: { prefix: string; shape: ValueShape }[] = [{ prefix: "", shape }];
   for (let next = open.shift(); next !== undefined; next = open.shift()) {
     if (next.shape.kind !== "object") continue;
     for (const [name, field] of next.shape.fields) {
@@ -69,7 +69,7 @@ export function fullNames(shape: Shape): readonly string[] {
   return names;
 }
 
-function shapeOf(schema: JsonSchema): Shape {
+function shapeOf(schema: JsonSchema): ValueShape {
   const alternative = schema.anyOf?.find((it) => it.type !== "null");
   if (alternative !== undefined) return shapeOf(alternative);
   switch (schema.type) {

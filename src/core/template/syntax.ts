@@ -1,11 +1,11 @@
 /** A position in a template. Line and column count from 1. */
-export interface Position {
+export interface TextPosition {
   readonly line: number;
   readonly column: number;
 }
 
 /** The position of the character at `index`. */
-export function positionAt(source: string, index: number): Position {
+export function positionAt(source: string, index: number): TextPosition {
   const lines = source.slice(0, index).split("\n");
   return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }
@@ -26,7 +26,7 @@ export interface OutputNode {
   readonly kind: "output";
   readonly raw: boolean;
   readonly value: Expression;
-  readonly position: Position;
+  readonly position: TextPosition;
 }
 
 /** `{{#if}}`, and `{{#unless}}` with its branches exchanged. */
@@ -36,7 +36,7 @@ export interface ConditionNode {
   readonly includeZero: Expression | null;
   readonly body: readonly TemplateNode[];
   readonly otherwise: readonly TemplateNode[];
-  readonly position: Position;
+  readonly position: TextPosition;
 }
 
 /** `{{#each}}` and `{{#with}}`, whose bodies have a context of their own. */
@@ -45,7 +45,7 @@ export interface ContextNode {
   readonly value: Expression;
   readonly body: readonly TemplateNode[];
   readonly otherwise: readonly TemplateNode[];
-  readonly position: Position;
+  readonly position: TextPosition;
 }
 
 export type Expression = LiteralExpression | PathExpression | CallExpression;
@@ -53,7 +53,7 @@ export type Expression = LiteralExpression | PathExpression | CallExpression;
 export interface LiteralExpression {
   readonly kind: "literal";
   readonly value: string | number | boolean | null | undefined;
-  readonly position: Position;
+  readonly position: TextPosition;
 }
 
 /** `a.b`, `this`, `../a`; `@index` if `isData`. No parts: the context itself. */
@@ -65,7 +65,7 @@ export interface PathExpression {
   readonly parts: readonly string[];
   /** As it was written. */
   readonly text: string;
-  readonly position: Position;
+  readonly position: TextPosition;
 }
 
 export interface CallExpression {
@@ -73,7 +73,7 @@ export interface CallExpression {
   readonly helper: HelperName;
   /** As many as the helper takes (`helpersOfTwo`). */
   readonly parameters: readonly Expression[];
-  readonly position: Position;
+  readonly position: TextPosition;
 }
 
 /** The helpers that an expression may call. `if`, `unless`, `each` and `with` are blocks. */

@@ -1,4 +1,4 @@
-import type { Position } from "./syntax.ts";
+import type { TextPosition } from "./syntax.ts";
 
 /** These codes are stable. The messages are for people and may change. */
 export type TemplateProblemCode =
@@ -13,7 +13,7 @@ export type TemplateProblemCode =
   | "TemplateBudget";
 
 /** An error in a template, with its position and remedy. Line and column count from 1. */
-export interface TemplateProblem extends Position {
+export interface TemplateProblem extends TextPosition {
   readonly code: TemplateProblemCode;
   readonly message: string;
 }

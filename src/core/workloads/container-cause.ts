@@ -1,5 +1,5 @@
 import { type RawObject, nameOf, numberOf, objectOf, timeMsOf } from "../fleet/raw-value.ts";
-import { type Finding, type Reading, rawMessage } from "./finding.ts";
+import { type Finding, type Phrasing, rawMessage } from "./finding.ts";
 import { pullFinding } from "./pull-cause.ts";
 import { memoryFinding, startFinding } from "./start-cause.ts";
 import { fieldOf, objectsAt } from "./workload.ts";
@@ -12,7 +12,7 @@ interface Container {
 }
 
 /** What each container that is not ready shows. */
-export function containerFindings(pod: unknown, { subject, quote }: Reading): readonly Finding[] {
+export function containerFindings(pod: unknown, { subject, quote }: Phrasing): readonly Finding[] {
   const all = containersOf(pod);
   const hasSeveral = objectsAt(pod, "spec.containers").length > 1;
   // The kubelet stops the sidecars when the Pod's work has ended, so their exit says nothing.
@@ -48,14 +48,14 @@ function hasEnded({ status }: Container): boolean {
   return fieldOf(status, "state.terminated") !== undefined;
 }
 
-function waiting(container: Container, reading: Reading): Finding | undefined {
+function waiting(container: Container, phrasing: Phrasing): Finding | undefined {
   const { spec, status } = container;
   const reason = nameOf(fieldOf(status, "state.waiting.reason"));
   const message = rawMessage(fieldOf(status, "state.waiting.message"));
-  if (reason.startsWith("CreateContainer")) return startFinding({ spec, step: "created", message }, reading);
-  if (reason === "RunContainerError") return startFinding({ spec, step: "started", message }, reading);
-  if (reason === "PostStartHookError") return { kind: "configuration", text: `${reading.subject}: its postStart hook fails` };
-  return pullFinding({ image: imageIn(message, container), reason, message }, reading);
+  if (reason.startsWith("CreateContainer")) return startFinding({ spec, step: "created", message }, phrasing);
+  if (reason === "RunContainerError") return startFinding({ spec, step: "started", message }, phrasing);
+  if (reason === "PostStartHookError") return { kind: "configuration", text: `${phrasing.subject}: its postStart hook fails` };
+  return pullFinding({ image: imageIn(message, container), reason, message }, phrasing);
 }
 
 /** A container waits also for the images that it mounts as volumes. */
@@ -65,20 +65,20 @@ function imageIn(message: string, { spec, pod }: Container): string {
   return [own, ...mounted].find((it) => it !== "" && message.includes(it)) ?? own;
 }
 
-function exited(container: Container, reading: Reading): Finding | undefined {
+function exited(container: Container, phrasing: Phrasing): Finding | undefined {
   const { spec, status, pod } = container;
   const ended = fieldOf(status, "state.terminated") ?? fieldOf(status, "lastState.terminated");
   if (ended === undefined || hasRecovered(container)) return undefined;
   const { reason, message } = objectOf(ended);
   const [restarts, exitCode] = [numberOf(status["restartCount"]), numberOf(fieldOf(ended, "exitCode"))];
-  if (reason === "OOMKilled") return memoryFinding("killed for memory", spec, reading);
+  if (reason === "OOMKilled") return memoryFinding("killed for memory", spec, phrasing);
   if (reason === "StartError" || reason === "ContainerCannotRun")
-    return startFinding({ spec, step: "started", message: rawMessage(message) }, reading);
+    return startFinding({ spec, step: "started", message: rawMessage(message) }, phrasing);
   // The node has lost the container, as in a reboot, and made up the exit code.
   if (reason === "Unknown" || reason === "ContainerStatusUnknown") return undefined;
   const isMeantToEnd = container.role === "init container" || (container.role === "container" && !runsForever(pod));
   if (exitCode === 0 && (restarts === 0 || isMeantToEnd)) return undefined;
-  const { subject } = reading;
+  const { subject } = phrasing;
   // Many apps exit once, because they start before their database.
   if (restarts === 0 && !hasFailed(pod) && fieldOf(pod, "spec.restartPolicy") !== "Never")
     return { kind: "slow", text: `${subject}: has exited once, with exit code ${exitCode}` };
@@ -93,7 +93,7 @@ function hasRecovered({ status, pod }: Container): boolean {
   return runningMs > 0 && (numberOf(status["restartCount"]) < 2 || unreadyMs > runningMs);
 }
 
-function running({ status }: Container, { subject }: Reading): Finding | undefined {
+function running({ status }: Container, { subject }: Phrasing): Finding | undefined {
   return fieldOf(status, "state.running") === undefined
     ? undefined
     : { kind: "slow", text: `${subject}: running, but not ready` };

@@ -9,7 +9,7 @@ export interface Finding {
   readonly text: string;
 }
 
-export interface Reading {
+export interface Phrasing {
   /** What the sentence begins with. */
   readonly subject: string;
   /** Every text from a Pod passes through this. All other words are Signalman's own. */

@@ -4,7 +4,7 @@ import { type ErrorText, readResourceError, safeText } from "../fleet/errors/rea
 import { nameOf, objectOf, textOf } from "../fleet/raw-value.ts";
 import { limits } from "../limits.ts";
 import { conditionOf, containerFindings } from "./container-cause.ts";
-import { type Finding, type Reading, causeKinds, quoteMax, rawMessage } from "./finding.ts";
+import { type Finding, type Phrasing, causeKinds, quoteMax, rawMessage } from "./finding.ts";
 import { schedulingFinding } from "./scheduling-cause.ts";
 import { type Workload, fieldOf, objectsAt, workloadKinds } from "./workload.ts";
 
@@ -47,19 +47,19 @@ export function withFormerDetail(cause: PodCause, former: PodCause | undefined):
   return former?.text.startsWith(cause.text.replace(/ \(seen on [^]*/, ": ")) === true ? former : cause;
 }
 
-function findingsOf(pod: unknown, reading: Reading): readonly Finding[] {
+function findingsOf(pod: unknown, phrasing: Phrasing): readonly Finding[] {
   if (conditionOf(pod, "Ready")["status"] === "True") return [];
   const [stopped, scheduled] = [stoppedBy(pod), conditionOf(pod, "PodScheduled")];
-  const slow = (words: string): Finding[] => [{ kind: "slow", text: `${reading.subject}: ${words}` }];
+  const slow = (words: string): Finding[] => [{ kind: "slow", text: `${phrasing.subject}: ${words}` }];
   if (stopped !== undefined) return slow(stopped);
   if (scheduled["reason"] === "SchedulingGated") return slow("waits for its schedulingGates");
   if (scheduled["reason"] === "Unschedulable")
     return fieldOf(pod, "status.nominatedNodeName")
       ? slow("waits for other Pods to make room")
-      : [schedulingFinding(rawMessage(scheduled["message"]), reading)];
-  const ofContainers = containerFindings(pod, reading);
+      : [schedulingFinding(rawMessage(scheduled["message"]), phrasing)];
+  const ofContainers = containerFindings(pod, phrasing);
   return ofContainers.length === 0 && conditionOf(pod, "PodReadyToStartContainers")["status"] === "False"
-    ? unmounted(pod, reading)
+    ? unmounted(pod, phrasing)
     : ofContainers;
 }
 
@@ -73,7 +73,7 @@ function stoppedBy(pod: unknown): string | undefined {
 }
 
 /** Only an Event says that a mounted Secret is missing, and Events are not read. The Pod shows which ones it needs. */
-function unmounted(pod: unknown, { subject, quote }: Reading): readonly Finding[] {
+function unmounted(pod: unknown, { subject, quote }: Phrasing): readonly Finding[] {
   const needed = objectsAt(pod, "spec.volumes").flatMap(({ secret, configMap }) => {
     const { secretName, name, optional } = objectOf(secret ?? configMap);
     return (secretName ?? name) === undefined || optional === true

@@ -1,6 +1,6 @@
 import { safeText } from "../fleet/errors/read-error.ts";
 import { shortImageName } from "../fleet/version.ts";
-import { type Finding, type Reading, type Wording, quoteMax } from "./finding.ts";
+import { type Finding, type Phrasing, type Wording, quoteMax } from "./finding.ts";
 
 /** Each reason for which the kubelet lets a container wait for its image, and what the reason alone says. */
 const imageReasons = new Map([
@@ -54,7 +54,7 @@ const nextTry =
 /** Why an image cannot be pulled; undefined if the container waits for something else. */
 export function pullFinding(
   { image, reason, message }: { readonly image: string; readonly reason: string; readonly message: string },
-  { subject, quote }: Reading,
+  { subject, quote }: Phrasing,
 ): Finding | undefined {
   const ofReason = imageReasons.get(reason);
   if (ofReason === undefined) return undefined;

@@ -1,4 +1,4 @@
-import type { Finding, Reading, Wording } from "./finding.ts";
+import type { Finding, Phrasing, Wording } from "./finding.ts";
 
 const lackOfRoom = /^(?:Insufficient |Too many pods)/;
 const taint = /had (?:untolerated )?taint/;
@@ -46,7 +46,7 @@ const resourceNames: readonly Wording[] = [
 ];
 
 /** Why the scheduler finds no node, in none of its own words: they name taints and claims. */
-export function schedulingFinding(message: string, { subject }: Reading): Finding {
+export function schedulingFinding(message: string, { subject }: Phrasing): Finding {
   // What follows "preemption" is about nodes without some of their Pods.
   const [own = ""] = message.split(/\bpreemption: /);
   const [, words, kind = "scheduling"] = beforeNodes.find(([pattern]) => pattern.test(own)) ?? [];

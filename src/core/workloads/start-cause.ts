@@ -1,5 +1,5 @@
 import type { RawObject } from "../fleet/raw-value.ts";
-import type { Finding, Reading, Wording } from "./finding.ts";
+import type { Finding, Phrasing, Wording } from "./finding.ts";
 import { fieldOf } from "./workload.ts";
 
 /** The runtimes differ in the step at which the same fault shows, so one list serves for creating and for starting. */
@@ -24,22 +24,22 @@ const startErrors: readonly Wording[] = [
 /** Why a container could not be created or started. The message may quote its command or its environment, so it is never shown. */
 export function startFinding(
   { spec, step, message }: { readonly spec: RawObject; readonly step: "created" | "started"; readonly message: string },
-  reading: Reading,
+  phrasing: Phrasing,
 ): Finding {
-  const missing = missingReference(message, reading);
-  if (missing !== undefined) return { kind: "configuration", text: `${reading.subject}: ${missing}` };
+  const missing = missingReference(message, phrasing);
+  if (missing !== undefined) return { kind: "configuration", text: `${phrasing.subject}: ${missing}` };
   const [, words = `its container cannot be ${step}`, kind = "configuration"] =
     startErrors.find(([pattern]) => pattern.test(message)) ?? [];
-  return kind === "memory" ? memoryFinding(words, spec, reading) : { kind, text: `${reading.subject}: ${words}` };
+  return kind === "memory" ? memoryFinding(words, spec, phrasing) : { kind, text: `${phrasing.subject}: ${words}` };
 }
 
-export function memoryFinding(words: string, spec: RawObject, { subject, quote }: Reading): Finding {
+export function memoryFinding(words: string, spec: RawObject, { subject, quote }: Phrasing): Finding {
   const limit = fieldOf(spec, "resources.limits.memory");
   return { kind: "memory", text: `${subject}: ${words}, ${limit === undefined ? "no limit" : `limit ${quote(limit)}`}` };
 }
 
 /** Only a whole message of the kubelet's counts, so that what is quoted is surely a name or a key. */
-function missingReference(message: string, { quote }: Reading): string | undefined {
+function missingReference(message: string, { quote }: Phrasing): string | undefined {
   const missing = /^(secret|configmap)s? "([-a-z0-9.]+)" not found$/.exec(message);
   if (missing !== null) return `${missing[1] === "secret" ? "Secret" : "ConfigMap"} ${quote(missing[2])} is missing`;
   const lacking = /^[Cc]ouldn't find key ([-\w.]+) in (Secret|ConfigMap) [-a-z0-9]+\/([-a-z0-9.]+)$/.exec(message);

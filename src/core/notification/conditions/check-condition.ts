@@ -1,6 +1,6 @@
-import { eventShape, fieldNames, fieldOf, fullNames, type Shape } from "../../template/shape.ts";
+import { eventShape, fieldNames, fieldOf, fullNames, type ValueShape } from "../../template/shape.ts";
 import { nearest } from "../../template/suggest.ts";
-import { type Position, positionAt } from "../../template/syntax.ts";
+import { type TextPosition, positionAt } from "../../template/syntax.ts";
 import { aKind, operandComplaint } from "./check-operands.ts";
 import { hasFunction, parseCondition } from "./condition.ts";
 import { type Parsed, partsOf } from "./metered-environment.ts";
@@ -11,7 +11,7 @@ import type { ProblemCode } from "../../fields/problem-codes.ts";
 /** Steps of all patterns of one `when` together, as RE2 compiles them: typical patterns have 50. */
 const patternSizeMax = 500;
 
-export interface ConditionProblem extends Position {
+export interface ConditionProblem extends TextPosition {
   readonly code: ProblemCode;
   readonly message: string;
 }
@@ -20,7 +20,7 @@ type Expression = Parsed["expr"];
 type Kind<Case extends string> = Extract<NonNullable<Expression["exprKind"]>, { case: Case }>["value"];
 
 /** The top-level names of an expression, each with its shape; null if the shape is unknown. */
-export type Root = ReadonlyMap<string, Shape | null>;
+export type Root = ReadonlyMap<string, ValueShape | null>;
 
 const eventRoot: Root = eventShape.kind === "object" ? eventShape.fields : new Map();
 
@@ -55,14 +55,14 @@ export function checkCondition(
 
 interface Scope {
   /** The variables of macros: `p` in `pullRequests.exists(p, …)`. */
-  readonly names: ReadonlyMap<string, Shape | null>;
+  readonly names: ReadonlyMap<string, ValueShape | null>;
   readonly isInBody: boolean;
 }
 
 const operators = /^(?:[!-]_|_.*_|@.*)$/;
 const comparisons = new Set(["_==_", "_!=_", "_<_", "_<=_", "_>_", "_>=_"]);
 const logic = new Set(["_&&_", "_||_", "!_"]);
-const results: Readonly<Record<string, Shape>> = {
+const results: Readonly<Record<string, ValueShape>> = {
   ...Object.fromEntries(
     ["contains", "startsWith", "endsWith", "matches", "bool", "@in", "@not_strictly_false"].map((it) => [
       it,
@@ -95,7 +95,7 @@ class Checker {
   }
 
   /** Checks an expression and returns its shape; null if the shape depends on the event or the expression was refused. */
-  shape(expression: Expression, scope: Scope): Shape | null {
+  shape(expression: Expression, scope: Scope): ValueShape | null {
     const { exprKind } = expression;
     switch (exprKind.case) {
       case "constExpr":
@@ -120,7 +120,7 @@ class Checker {
     }
   }
 
-  #name(expression: Expression, name: string, { names }: Scope): Shape | null {
+  #name(expression: Expression, name: string, { names }: Scope): ValueShape | null {
     if (names.has(name)) return names.get(name) ?? null;
     if (types.has(name)) return null;
     if (!this.#root.has(name)) {
@@ -131,7 +131,7 @@ class Checker {
     return this.#root.get(name) ?? null;
   }
 
-  #field(expression: Expression, { operand, field, testOnly }: Kind<"selectExpr">, scope: Scope): Shape | null {
+  #field(expression: Expression, { operand, field, testOnly }: Kind<"selectExpr">, scope: Scope): ValueShape | null {
     const owner = operand === undefined ? null : this.shape(operand, scope);
     if (owner === null) return testOnly ? { kind: "boolean" } : null;
     const found = owner.kind === "object" ? fieldOf(owner, field) : null;
@@ -142,7 +142,7 @@ class Checker {
     return testOnly ? { kind: "boolean" } : found;
   }
 
-  #call(expression: Expression, call: Kind<"callExpr">, scope: Scope): Shape | null {
+  #call(expression: Expression, call: Kind<"callExpr">, scope: Scope): ValueShape | null {
     const { function: name, target, args } = call;
     const owner = target === undefined ? null : this.shape(target, scope);
     const shapes = args.map((it) => this.shape(it, scope));
@@ -168,14 +168,14 @@ class Checker {
     return Object.hasOwn(results, name) ? (results[name] ?? null) : null;
   }
 
-  #compare(expression: Expression, name: string, [one = null, other = null]: readonly (Shape | null)[]): void {
+  #compare(expression: Expression, name: string, [one = null, other = null]: readonly (ValueShape | null)[]): void {
     if (one === null || other === null || one.kind === other.kind) return;
     const isEquality = name === "_==_" || name === "_!=_";
     if (isEquality && (one.kind === "nothing" || other.kind === "nothing")) return;
     this.add("ConditionType", expression, `This compares ${aKind(one)} with ${aKind(other)}. Compare values of the same type.`);
   }
 
-  #needBoolean(expression: Expression, shape: Shape | null): void {
+  #needBoolean(expression: Expression, shape: ValueShape | null): void {
     if (shape === null || shape.kind === "boolean") return;
     this.add("ConditionType", expression, `This is ${aKind(shape)}, not true or false. Compare it with something.`);
   }
@@ -205,7 +205,7 @@ class Checker {
     expression: Expression,
     { iterVar, iterRange, loopStep, accuVar }: Kind<"comprehensionExpr">,
     scope: Scope,
-  ): Shape | null {
+  ): ValueShape | null {
     const range = iterRange === undefined ? null : this.shape(iterRange, scope);
     const macro = this.#parsed.sourceInfo?.macroCalls[String(expression.id)]?.exprKind;
     const name = macro?.case === "callExpr" ? macro.value.function : "";
@@ -228,7 +228,7 @@ class Checker {
 /** CEL's built-in type names. */
 const types = new Set(["bool", "bytes", "double", "int", "list", "map", "null_type", "string", "type", "uint"]);
 
-function constantShape(kind: string | undefined): Shape | null {
+function constantShape(kind: string | undefined): ValueShape | null {
   switch (kind) {
     case "boolValue":
       return { kind: "boolean" };
@@ -250,7 +250,7 @@ function unknownName(name: string, root: Root): string {
   return `There is no "${name}" here. Write ${only}.${name} for a field of the ${only}.`;
 }
 
-function unknownField(name: string, { shape, before }: { shape: Shape; before: string }): string {
+function unknownField(name: string, { shape, before }: { shape: ValueShape; before: string }): string {
   const what = `There is no field "${before}${name}".`;
   const names = shape.kind === "object" ? fieldNames(shape) : [];
   const near = nearest(name, names);

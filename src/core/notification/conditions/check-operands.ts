@@ -1,14 +1,14 @@
 import { aKind as inTemplate } from "../../template/check-call.ts";
-import type { Shape } from "../../template/shape.ts";
+import type { ValueShape } from "../../template/shape.ts";
 
 /** The shapes of the operands of a CEL function or operator. A shape is null if it depends on the event. */
 interface Operands {
   /** The value that a method is called on; null for an operator or a function. */
-  readonly target: Shape | null;
-  readonly args: readonly (Shape | null)[];
+  readonly target: ValueShape | null;
+  readonly args: readonly (ValueShape | null)[];
 }
 
-type Kinds = readonly Shape["kind"][];
+type Kinds = readonly ValueShape["kind"][];
 
 const arithmetic: Readonly<Record<string, string>> = { "_-_": "-", "_*_": "*", "_/_": "/", "_%_": "%", "-_": "-" };
 const ofTexts = new Set(["contains", "startsWith", "endsWith", "matches"]);
@@ -30,12 +30,12 @@ export function operandComplaint(name: string, { target, args }: Operands): stri
   return "";
 }
 
-function typeMismatch(shapes: readonly (Shape | null)[], allowed: Kinds, rule: string): string {
+function typeMismatch(shapes: readonly (ValueShape | null)[], allowed: Kinds, rule: string): string {
   const found = shapes.find((it) => it !== null && !allowed.includes(it.kind));
   return found === undefined || found === null ? "" : `${rule}; this is ${aKind(found)}.`;
 }
 
 /** "a number". What a template calls nothing is null in CEL. */
-export function aKind(shape: Shape): string {
+export function aKind(shape: ValueShape): string {
   return shape.kind === "nothing" ? "null" : inTemplate(shape);
 }

@@ -19,7 +19,7 @@ export interface Condition {
 }
 
 /** An expression with any result, compiled. */
-export interface Expression extends Condition {
+export interface CompiledExpression extends Condition {
   /** Its value, with whole numbers as BigInt; undefined if it cannot be evaluated. */
   read(data: object): unknown;
 }
@@ -44,7 +44,7 @@ export function parseCondition(source: string): Parsed {
 }
 
 /** Compiles an expression in which `checkCondition` finds nothing wrong. */
-export function compileCondition(source: string): Expression {
+export function compileCondition(source: string): CompiledExpression {
   const meter = new ConditionMeter();
   const parsed = parseCondition(source);
   meterLoops(parsed.expr);

@@ -1,8 +1,8 @@
-import type { Shape } from "../../template/shape.ts";
+import type { ValueShape } from "../../template/shape.ts";
 
 /** What an expression must give, and the words for one that does not. */
 export interface WantedResult {
-  readonly kinds: readonly Shape["kind"][];
+  readonly kinds: readonly ValueShape["kind"][];
   /** Ends "This is a list, …". */
   readonly remedy: string;
   /** Ends "This is not CEL. Write …". */

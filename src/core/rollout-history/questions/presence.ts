@@ -58,16 +58,16 @@ const takenStates: Readonly<Record<TakenAway["by"], PresenceState>> = {
 /** What a stage's own rollouts say about a change; null if none of them names it. */
 export function presenceIn(history: RolloutHistory, change: Change): Presence | null {
   const { rollouts, current } = history;
-  const reading = readingOf(history, change);
-  const named = rollouts.find((it) => reading.brings(it) || reading.takes(it) !== undefined);
+  const filters = filtersOf(history, change);
+  const named = rollouts.find((it) => filters.brings(it) || filters.takes(it) !== undefined);
   if (named === undefined) return null;
   const ended = endedPresence(history);
   if (ended !== null) return ended;
-  const settled = settledPresence(history, change, reading);
+  const settled = settledPresence(history, change, filters);
   const underWay = rolloutsUnderWay(history);
   if (settled?.state === "runs" || settled?.state === "ran") {
     const arrival = { brought: settled.rollout ?? named, change, history };
-    const leaving = underWay.find((it) => reading.takes(it) !== undefined || rollsBack(it, arrival));
+    const leaving = underWay.find((it) => filters.takes(it) !== undefined || rollsBack(it, arrival));
     if (leaving !== undefined) return { state: "leaving", sinceMs: leaving.startedMs, rollout: leaving };
     const edit = editOf(idOf({ number: change.number ?? 0, commit: change.commit }), rollouts);
     if (edit !== undefined) return { ...settled, state: edit.isSuperseded ? "superseded" : "ran", by: edit.by };
@@ -78,8 +78,8 @@ export function presenceIn(history: RolloutHistory, change: Change): Presence | 
       ? { ...settled, state: "degraded", sinceMs: failure.sinceMs }
       : settled;
   }
-  if (settled !== null && !(underWay.includes(named) && reading.brings(named))) return settled;
-  return reading.brings(named) ? unfinishedPresence(history, named) : unfinishedRemoval(named, underWay);
+  if (settled !== null && !(underWay.includes(named) && filters.brings(named))) return settled;
+  return filters.brings(named) ? unfinishedPresence(history, named) : unfinishedRemoval(named, underWay);
 }
 
 /** The state of every change on a stage that is deleted, or whose history is not kept any more; null for any other stage. */
@@ -110,13 +110,13 @@ export function isDeployed({ deployedMs }: PastRollout): boolean {
   return deployedMs !== undefined;
 }
 
-export interface Reading {
+export interface ChangeFilters {
   readonly brings: (rollout: PastRollout) => boolean;
   readonly takes: (rollout: PastRollout) => Pick<TakenAway, "by"> | undefined;
 }
 
 /** Tests for the rollouts that name a change. A rollout of its very commit brings it, even if the git host named nothing, unless that commit is known to have changed nothing here, or this is one bundle among several. */
-export function readingOf(history: RolloutHistory, change: Change): Reading {
+export function filtersOf(history: RolloutHistory, change: Change): ChangeFilters {
   const isIt = (it: PastPullRequest) =>
     it.number === change.number &&
     (it.mergeCommit === change.commit || changeOfPullRequest(it, history).repository === change.repository);
@@ -129,7 +129,7 @@ export function readingOf(history: RolloutHistory, change: Change): Reading {
 }
 
 /** What the rollouts that reached every cluster say. The newest one that names the change decides, unless a later one leaves doubt. */
-function settledPresence(history: RolloutHistory, change: Change, { brings, takes }: Reading): Presence | null {
+function settledPresence(history: RolloutHistory, change: Change, { brings, takes }: ChangeFilters): Presence | null {
   const deployed = history.rollouts.filter(isDeployed);
   const index = deployed.findIndex((it) => brings(it) || takes(it) !== undefined);
   const rollout = deployed[index];

@@ -1,7 +1,7 @@
 import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
 
 /** A stage at one moment of its past. */
-export interface Moment {
+export interface PastStage {
   readonly state: "deployed" | "deploying" | "failed" | "degraded" | "removed" | "unknown";
   /** The last rollout that had reached every cluster. Absent if none is known. */
   readonly ran?: PastRollout | undefined;
@@ -12,7 +12,7 @@ export interface Moment {
 }
 
 /** What ran on a stage at a time. It is "unknown" before the history, and after that was last kept. */
-export function ranAt({ rollouts, knownSinceMs, current, deletedMs = Infinity }: RolloutHistory, atMs: number): Moment {
+export function ranAt({ rollouts, knownSinceMs, current, deletedMs = Infinity }: RolloutHistory, atMs: number): PastStage {
   const knownUntilMs = current.state === "unknown" ? current.sinceMs : Infinity;
   if (atMs < knownSinceMs || atMs >= knownUntilMs) return { state: "unknown", cause: "" };
   const begun = rollouts.filter((it) => it.startedMs <= atMs);

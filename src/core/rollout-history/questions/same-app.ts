@@ -5,26 +5,26 @@ import type { RolloutHistory } from "../rollout-history.ts";
 import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "../../fleet/stage-words.ts";
 
 /** A GitRepo or HelmOp, as one of its histories shows it. */
-export type Source = Pick<
+export type AppSource = Pick<
   RolloutHistory,
   "namespace" | "gitRepo" | "repo" | "branch" | "paths" | "isPinned" | "isGranted" | "labels" | "bundle"
 >;
 
 /** Anybody can name a repository in a GitRepo. So without a grant for it, a tenant's history is the tenant's alone. Else "". */
-export function ownerOf({ namespace, isGranted }: Pick<Source, "namespace" | "isGranted">): string {
+export function ownerOf({ namespace, isGranted }: Pick<AppSource, "namespace" | "isGranted">): string {
   return isGranted === true || isPlatformNamespace(namespace) ? "" : namespace;
 }
 
-export function wordsOfName({ gitRepo }: Source): readonly string[] {
+export function wordsOfName({ gitRepo }: AppSource): readonly string[] {
   return wordsOf(helmOpNameOf(gitRepo) ?? gitRepo);
 }
 
-export function wordsOfBundle({ bundle }: Source): readonly string[] {
+export function wordsOfBundle({ bundle }: AppSource): readonly string[] {
   return wordsOf(bundle?.shortName ?? "");
 }
 
 /** Divides GitRepos into apps. One with the label of an app belongs to that app, and so does a guessed app of that name. */
-export function groupedByApp<Member extends Source>(sources: readonly Member[]): { name: string; members: Member[] }[] {
+export function groupedByApp<Member extends AppSource>(sources: readonly Member[]): { name: string; members: Member[] }[] {
   const staged = new Set([...Map.groupBy(sources, foldersOf)].filter(([, same]) => hasRevisions(same)).map(([key]) => key));
   const guessed = joined(sources, (it) => guessedKeys(it, staged)).flatMap((members, index) => {
     const name = guessedName(members);
@@ -43,26 +43,26 @@ export function groupedByApp<Member extends Source>(sources: readonly Member[]):
 }
 
 /** A label reaches into another namespace only among the platform's, or within a repository for which both have a grant. */
-function labelKeys(source: Source, app: string): readonly string[] {
+function labelKeys(source: AppSource, app: string): readonly string[] {
   const { namespace, repo } = source;
   const scopes = [[isPlatformNamespace(namespace) ? "" : namespace], [ownerOf(source), repositoryKeyOf(repo) || namespace]];
   return scopes.map((it) => JSON.stringify([app.toLowerCase(), ...it]));
 }
 
 /** Many apps share one chart, so HelmOps of the same chart are not stages of each other. */
-function foldersOf(source: Source): string {
+function foldersOf(source: AppSource): string {
   const { repo, paths = [], namespace, gitRepo } = source;
   if (repo === "" || helmOpNameOf(gitRepo) !== null) return `${namespace}/${gitRepo}`;
   return JSON.stringify([ownerOf(source), repositoryKeyOf(repo), paths.toSorted()]);
 }
 
 /** A pin counts even while it is equal to the others, so that a promotion does not divide the app. */
-function hasRevisions(sources: readonly Source[]): boolean {
+function hasRevisions(sources: readonly AppSource[]): boolean {
   return sources.some((it) => it.isPinned === true || it.branch !== sources[0]?.branch);
 }
 
 /** Two GitRepos that have one of these keys in common are stages of one app. */
-function guessedKeys(source: Source, staged: ReadonlySet<string>): readonly string[] {
+function guessedKeys(source: AppSource, staged: ReadonlySet<string>): readonly string[] {
   const { namespace, gitRepo, repo, paths = [], labels } = source;
   const kind = helmOpNameOf(gitRepo) === null ? "GitRepo" : "HelmOp";
   const repository = [ownerOf(source), repositoryKeyOf(repo) || namespace];
@@ -88,8 +88,8 @@ function ownStageBlanked(path: string, stage = ""): string {
 }
 
 /** The words that all names have: `shop` for `shop-stg` and `prd-shop`. Else what they have beside a stage, else their folder's. */
-function guessedName(sources: readonly Source[]): string {
-  const [first] = sources as [Source];
+function guessedName(sources: readonly AppSource[]): string {
+  const [first] = sources as [AppSource];
   if (sources.every((it) => it.gitRepo === first.gitRepo)) return first.gitRepo;
   const stems = sources.map((it) => {
     const word = stageWordIn(wordsOfName(it));

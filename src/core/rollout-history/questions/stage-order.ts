@@ -1,4 +1,4 @@
-import { type Source, commonWords, without, wordsOfBundle, wordsOfName } from "./same-app.ts";
+import { type AppSource, commonWords, without, wordsOfBundle, wordsOfName } from "./same-app.ts";
 import { stageFolderOf, stagePlaceOf, stageWordIn, unknownPlace } from "../../fleet/stage-words.ts";
 
 /** A GitRepo of an app. Those with the same `step` get a change side by side, as the regions of production do. */
@@ -11,7 +11,7 @@ export interface Placed<Member> {
  * Orders the GitRepos of one app, which come sorted by name. Fleet does not know in which order they get a change. So their labels
  * decide, and else their usual names. Among equals, one with a gate is first.
  */
-export function inStageOrder<Member extends Source & { readonly hasGate: boolean }>(
+export function inStageOrder<Member extends AppSource & { readonly hasGate: boolean }>(
   members: readonly Member[],
 ): Placed<Member>[] {
   const common = commonWords(members.map(wordsOfName));
@@ -36,8 +36,8 @@ export function inStageOrder<Member extends Source & { readonly hasGate: boolean
 
 /** Only what differs between the GitRepos can name a stage. So `dev` says nothing in `dev-portal-staging` and `dev-portal`. */
 function guessedPlace(
-  source: Source,
-  { members, common, ofBundles }: { members: readonly Source[]; common: readonly string[]; ofBundles: readonly string[] },
+  source: AppSource,
+  { members, common, ofBundles }: { members: readonly AppSource[]; common: readonly string[]; ofBundles: readonly string[] },
 ): number {
   const { labels, paths = [], branch, namespace, repo } = source;
   const ownPaths = paths.filter((path) => members.some((it) => it.paths?.includes(path) !== true));

@@ -7,7 +7,7 @@ import {
   endedPresence,
   isDeployed,
   presenceIn,
-  readingOf,
+  filtersOf,
   rolloutsUnderWay,
 } from "./presence.ts";
 
@@ -28,7 +28,7 @@ type Shown = ReturnType<typeof shownBy>;
 
 /** What all stages together show of a change. An app may have hundreds, so this is read once. */
 function shownBy(stages: readonly Stage[], change: Change) {
-  const arrivals = stages.flatMap(({ history }) => history.rollouts.findLast(readingOf(history, change).brings) ?? []);
+  const arrivals = stages.flatMap(({ history }) => history.rollouts.findLast(filtersOf(history, change).brings) ?? []);
   return {
     hasArrived: arrivals.length > 0,
     firstSeenMs: Math.min(...arrivals.map((it) => (it.wasFound === true ? -Infinity : it.startedMs))),
@@ -88,14 +88,14 @@ function presenceByOthers(
 /** True if a change that does not run on the stage is still an ancestor of its commit. */
 function isInCurrent(change: Change, history: RolloutHistory): boolean {
   const states: readonly (PresenceState | undefined)[] = ["failed", "heldUp", "reverted", "overwritten", "unconfirmed"];
-  const since = history.rollouts.slice(0, history.rollouts.findIndex(readingOf(history, change).brings) + 1);
+  const since = history.rollouts.slice(0, history.rollouts.findIndex(filtersOf(history, change).brings) + 1);
   return states.includes(presenceIn(history, change)?.state) && since.every((it) => it.rolledBackFrom === undefined);
 }
 
 /** The commits of a stage that are known to have the change. */
 function commitsWith(change: Change, history: RolloutHistory): readonly string[] {
   const { rollouts, running } = history;
-  const bringing = rollouts.filter(readingOf(history, change).brings).map((it) => it.commit);
+  const bringing = rollouts.filter(filtersOf(history, change).brings).map((it) => it.commit);
   const { state, rollout, by } = presenceIn(history, change) ?? {};
   if (rollout === undefined || (state !== "runs" && state !== "degraded" && by === undefined)) return bringing;
   const later = rollouts.slice(0, rollouts.indexOf(rollout)).filter(isDeployed);
