@@ -1,5 +1,6 @@
 import type { RelationOf } from "../git/relation.ts";
 import { limits } from "../limits.ts";
+import { phaseOf } from "../rollout/phase.ts";
 import type { ClusterCounts, GitRepoCounts, Rollout } from "../rollout/rollout.ts";
 import type { RepositoryGroup } from "./repository-group.ts";
 
@@ -38,7 +39,7 @@ export function combineRollouts(
       generation: sum(sorted, (it) => it.key.generation),
       forceSyncGeneration: sum(sorted, (it) => it.key.forceSyncGeneration),
     },
-    phase: failed !== null ? "failed" : gitRepos.ready === gitRepos.total ? "ready" : "deploying",
+    phase: phaseOf({ hasFailed: failed !== null, isDeployed: gitRepos.ready === gitRepos.total }),
     applied: there.length === sorted.length && there.every((it) => it.applied),
     confirming: false,
     waitingFor: sorted.flatMap((it) => it.waitingFor).slice(0, limits.reasonsMax),

@@ -2,6 +2,7 @@ import type { Alarm } from "./alarm.ts";
 import { countClusters } from "./count-clusters.ts";
 import { clusterFailure } from "./find-failure.ts";
 import { type JudgedDeployment, isLabelled } from "./judged.ts";
+import { phaseOf } from "./phase.ts";
 import type { Failure, Rollout } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 import { failingOf } from "./tally-clusters.ts";
@@ -32,7 +33,7 @@ export function bundleFailure(
   if (failure === null) return undefined;
   return {
     ...rollout,
-    phase: "failed",
+    phase: phaseOf({ hasFailed: true, isDeployed: false }),
     confirming: false,
     waitingFor: [],
     failure,

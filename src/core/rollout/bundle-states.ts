@@ -4,6 +4,7 @@ import { Alarm } from "./alarm.ts";
 import type { Division, Scope } from "./scope.ts";
 import type { Assignment } from "./assignment.ts";
 import { healthMessage, steadySinceMs } from "./health.ts";
+import { phaseOf } from "./phase.ts";
 import { graceEndMs, verdictOf } from "./verdict-of.ts";
 import { whyNotApplied, whyNotConfirmed } from "./why-not-applied.ts";
 
@@ -53,6 +54,9 @@ export function bundleStates(
   return { states, wakeAtMs: alarm.nextMs };
 }
 
+const stateOfPhase = { deploying: "open", ready: "deployed", failed: "failed" } as const;
+
+/** Drift is no phase, so it is told apart first. Every other state follows from the phase. */
 function stateOf(
   { deployment, assignment, scope }: { deployment: BundleDeploymentRecord; assignment: Assignment; scope: Scope },
   { isSettled, isCorrected, alarm }: { isSettled: boolean; isCorrected: boolean; alarm: Alarm },
@@ -60,18 +64,18 @@ function stateOf(
   const { timing, memory } = scope;
   const { health, labelledMs } = assignment;
   if (labelledMs === Infinity) return "open";
-  if (health.code === null) {
-    const okMs = Math.max(labelledMs, steadySinceMs(health, timing.notReadyDeadlineMs));
-    return isSettled && alarm.passed(okMs + timing.settleMs) ? "deployed" : "open";
-  }
   if (health.code === "Modified" && !isCorrected) {
     return alarm.passed(health.codeMs + Math.max(timing.settleMs, limits.errorGraceMinMs)) ? "drifted" : "open";
   }
   // Drift can be older than its correction, which begins with a rollout.
   if (health.code === "Modified" && !alarm.passed(graceEndMs(health, memory.startedMs, { timing, memory }))) return "open";
-  const { status } = verdictOf(
-    { health, cluster: scope.view.clusterOf(deployment), scope, bundleName: deployment.bundleName },
-    alarm,
-  );
-  return status === "failed" ? "failed" : "open";
+  const { bundleName } = deployment;
+  const phase = phaseOf({
+    hasFailed:
+      health.code !== null &&
+      verdictOf({ health, cluster: scope.view.clusterOf(deployment), scope, bundleName }, alarm).status === "failed",
+    isDeployed: health.code === null && isSettled,
+    hasSettled: () => alarm.passed(Math.max(labelledMs, steadySinceMs(health, timing.notReadyDeadlineMs)) + timing.settleMs),
+  });
+  return stateOfPhase[phase];
 }

@@ -4,11 +4,12 @@ import { Alarm } from "./alarm.ts";
 import { findFailure } from "./find-failure.ts";
 import type { JudgedDeployment } from "./judged.ts";
 import { withOwnVersion } from "./helm-op-version.ts";
+import { phaseOf } from "./phase.ts";
 import { remediesOf } from "./remedies.ts";
 import { afterOwnChanges } from "./standing-failure.ts";
 import { stillRunning } from "./former-commit.ts";
 import { type Findings, findReasons, reasonOf } from "./find-reasons.ts";
-import type { Reason, Rollout, RolloutPhase } from "./rollout.ts";
+import type { Reason, Rollout } from "./rollout.ts";
 import { type Tally, tallyClusters } from "./tally-clusters.ts";
 import { isWanted, wantsBranchHead } from "./is-wanted.ts";
 import {
@@ -46,11 +47,13 @@ export function judge({ view, memory, ...standards }: Subject & JudgingSettings,
  * Judges the rollout in each target; the result is by target name. Pure: the same arguments give the same result. Costs O(the
  * GitRepo's BundleDeployments), however many targets share them.
  *
- * `phaseOf` alone decides the phase:
+ * `phaseOf` (phase.ts) makes the phase from the evidence that is gathered here:
  * - **deploying** while a condition of `readyRule` is broken, and during the settle time, which starts when
  *   the last part is met, and starts again after any part breaks.
  * - **ready** when the settle time is over, also after a failure.
  * - **failed** if a problem will not fix itself or has outlasted its grace (find-failure.ts).
+ *
+ * Bundles and groups get their phases from it too. Only a target without clusters is overruled later (judging/occupancy.ts).
  */
 export function judgeTargets(division: Division, now: number): ReadonlyMap<string, Judgement> {
   const onlyBundle = dividingByBundle(division);
@@ -90,7 +93,11 @@ function judgeScope(scope: Scope, { tally, findings }: { tally: Tally; findings:
       ? afterOwnChanges({ scope, tally, findings }, found, alarm)
       : { failure: found, isConfirming: false };
   const change = withUnappliedChange(tally.change, found, scope);
-  const phase = phaseOf({ failure: failure !== null, findings, settleMs: timing.settleMs }, alarm);
+  const phase = phaseOf({
+    hasFailed: failure !== null,
+    isDeployed: findings.reasons.length === 0,
+    hasSettled: () => alarm.passed(findings.settlingSinceMs + timing.settleMs),
+  });
   if (memory.refused !== null) alarm.passed(memory.refused.sinceMs + limits.refusedMs);
   if (memory.job.outcome === "notSeen") alarm.passed(memory.startedMs + limits.watchLagMs);
   const confirming = phase === "deploying" && findings.reasons.length === 0;
@@ -122,16 +129,6 @@ function judgeScope(scope: Scope, { tally, findings }: { tally: Tally; findings:
     wakeAtMs: alarm.nextMs,
     wantsBranchHeadAfterMs,
   };
-}
-
-/** The only function that decides the phase. */
-function phaseOf(
-  { failure, findings, settleMs }: { failure: boolean; findings: Findings; settleMs: number },
-  alarm: Alarm,
-): RolloutPhase {
-  if (failure) return "failed";
-  if (findings.reasons.length > 0) return "deploying";
-  return alarm.passed(findings.settlingSinceMs + settleMs) ? "ready" : "deploying";
 }
 
 function settling({ settlingSinceMs, confirmedMs }: Findings): Reason {

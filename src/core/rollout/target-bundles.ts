@@ -8,6 +8,7 @@ import { countClusters } from "./count-clusters.ts";
 import type { Findings } from "./find-reasons.ts";
 import { type JudgedDeployment, hasFormerIds, isLabelled, okMsOf } from "./judged.ts";
 import { withOwnVersions } from "./parent-bundle.ts";
+import { phaseOf } from "./phase.ts";
 import { reasonCodes } from "./reason-codes.ts";
 import type { BundleOnCluster, Rollout, TargetBundle, TargetBundles } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
@@ -93,11 +94,14 @@ function verdictOn(
   { scope: { memory, timing }, alarm, judgeAlone }: Whole,
 ): Pick<TargetBundle, "phase" | "alone"> {
   const okMs = Math.max(okMsOf(own), memory.bundles.get(record.uid)?.health.okMs ?? Infinity);
-  if (isKnown && okMs !== Infinity) return { phase: isSettled && alarm.passed(okMs + timing.settleMs) ? "ready" : "deploying" };
+  const runs = isKnown && okMs !== Infinity;
   // Each commit labels every BundleDeployment anew. That alone is not worth a verdict on each bundle.
   const isOnlyLabelling = !isSettled && own.length > 0 && own.every((it) => it.verdict.status === "ready");
-  const alone = isOnlyLabelling && memory.bundles.get(record.uid)?.health.code === null ? undefined : judgeAlone(record);
-  return { phase: alone?.phase ?? "deploying", alone };
+  const alone =
+    runs || (isOnlyLabelling && memory.bundles.get(record.uid)?.health.code === null) ? undefined : judgeAlone(record);
+  if (alone !== undefined) return { phase: alone.phase, alone };
+  const hasSettled = () => alarm.passed(okMs + timing.settleMs);
+  return { phase: phaseOf({ hasFailed: false, isDeployed: runs && isSettled, hasSettled }) };
 }
 
 function isPassedOn({ uid }: BundleRecord, own: readonly JudgedDeployment[], { memory }: Scope): boolean {
