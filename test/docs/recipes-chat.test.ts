@@ -4,20 +4,20 @@ import type { Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { webhookBody } from "../../src/core/message/webhook-body.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
-import type { Failure } from "../../src/core/rollout/rollout.ts";
+import type { Damage, Origin } from "../../src/core/rollout/failure-states.ts";
 import { recipe } from "../samples/recipe.ts";
 import { json, ThreadUnderTest } from "../webhooks/thread-under-test.ts";
 
 const mentions = { Ada: "U1", grace: "U2", linus: "U3" };
 const remembered = { id: "1", ts: "1", channel: "C1" };
-const failure: Failure = { kind: "job", message: "chart requires kubeVersion: >=1.40 <2 && <@1> *a* newer agent", clusters: [] };
+const failure = { kind: "job", message: "chart requires kubeVersion: >=1.40 <2 && <@1> *a* newer agent", clusters: [] } as const;
 
 function byAuthors(message: Message): Message {
   const authors = ["ada", "stranger", "constructor", "Grace", "ada"];
   return { ...message, pullRequests: message.pullRequests.flatMap((it) => authors.map((author) => ({ ...it, author }))) };
 }
 
-const failed = (fields: Partial<Failure> = {}) =>
+const failed = (fields: Origin & Damage = {}) =>
   byAuthors(sampleMessage("GitRepoFailed", { rollout: { failure: { ...failure, ...fields } } }));
 
 /** The requests that notify people: the first post, and a living message's reply. Each as compact JSON. */
@@ -58,7 +58,11 @@ describe.each([
   });
 
   test("a success, an older failure and a change by hand mention nobody", () => {
-    const messages = [byAuthors(sampleMessage("GitRepoReady")), failed({ standingSinceMs: 1 }), failed({ isDrift: true })];
+    const messages = [
+      byAuthors(sampleMessage("GitRepoReady")),
+      failed({ standingSinceMs: 1 }),
+      failed({ isOnlyModified: true, isDrift: true }),
+    ];
     expect(messages.flatMap((it) => posts(name, it)).join()).not.toMatch(/@U\d|<at>/);
   });
 });

@@ -6,6 +6,7 @@ import { isFullSha } from "../git/copies.ts";
 import { parseRepository, repositoryKey } from "../git/parse-repository.ts";
 import { printable } from "../fields/found.ts";
 import { proposeGrant } from "../notification/resolving/repository-policy.ts";
+import { adopted } from "../rollout/blame.ts";
 import type { Rollout } from "../rollout/rollout.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { knownGitOf } from "../state/known-git-of.ts";
@@ -96,10 +97,11 @@ function ofApplication(application: Application, { repo, commit }: { repo: strin
   const key = { ...rollout.key, commit, generation: 0, forceSyncGeneration: 0 };
   const moved = { ...rollout, gitRepo: { ...rollout.gitRepo, repo }, key };
   if (rollout.failure === null) return asChange(moved);
-  const { causeCommit: _, standingSinceMs, ...failure } = rollout.failure;
+  const { standingSinceMs } = rollout.failure;
+  const { causeCommit: _, ...failure } = adopted(rollout.failure);
   // "Before this commit" means the configuration's commit. It holds for the application only if that commit is the bump.
   const isStanding = standingSinceMs !== undefined && rollout.changed && !failsItself(application);
-  return asChange({ ...moved, failure: { ...failure, ...(isStanding && { standingSinceMs }) } });
+  return asChange({ ...moved, failure: isStanding ? { ...failure, standingSinceMs } : failure });
 }
 
 /** The labelled bundles that go to a cluster of the rule's target. */

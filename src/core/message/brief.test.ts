@@ -16,7 +16,11 @@ test.each([
   ["GitRepoReady", { apps: undefined, rollout: { changed: false } }, "➖ shop has no changes in prod"],
   ["GitRepoReady", { apps: undefined, rollout: { clusters: { ready: 0, total: 0 } } }, "🗑️ shop has no clusters in prod"],
   ["GitRepoFailed", { apps: undefined, rollout: { failure: { ...failure, standingSinceMs: 0 } } }, "⚠️ shop is failing in prod"],
-  ["GitRepoFailed", { rollout: { failure: { ...failure, isDrift: true } } }, "⚠️ web 2.4.1 was changed outside git in prod"],
+  [
+    "GitRepoFailed",
+    { rollout: { failure: { ...failure, isOnlyModified: true, isDrift: true } } },
+    "⚠️ web 2.4.1 was changed outside git in prod",
+  ],
   ["GitRepoDegraded", {}, "❌ web 2.4.1 is no longer healthy in prod"],
   ["GitRepoRolledBack", {}, "↩️ shop was rolled back in prod to 1d0c3e2"],
   ["GitRepoReadable", {}, "fleet-default/shop (prod): Fleet reads the repository again"],

@@ -16,7 +16,7 @@ export interface CommentRow {
   readonly state: CommentData["rows"][number]["state"];
   /** Plain text that replaces the words for `state`, such as what the rollout waits for. Untrusted. */
   readonly headline?: string | undefined;
-  /** See `Failure.isDrift`. It chooses the words for the state "failed". */
+  /** See `Drifted.isDrift`. It chooses the words for the state "failed". */
   readonly isDrift?: true | undefined;
   /** The commit that Fleet deployed, or tries to deploy. It contains this pull request. */
   readonly commit: string;

@@ -1,3 +1,4 @@
+import { adopted } from "../rollout/blame.ts";
 import type { Message } from "./message.ts";
 import type { Sentence } from "./sentence.ts";
 import { dayMinute } from "./names.ts";
@@ -33,8 +34,7 @@ export function asSeenBy(commit: string, message: Message): Message {
 export function asOwnFailure(message: Message): Message {
   const { rollout } = message;
   if (rollout.failure === null) return message;
-  const { standingSinceMs: _sinceMs, ...failure } = rollout.failure;
-  return { ...message, rollout: { ...rollout, failure } };
+  return { ...message, rollout: { ...rollout, failure: adopted(rollout.failure) } };
 }
 
 /** True if `commit` only shares the standing failure: it came in with the commit that caused it. */

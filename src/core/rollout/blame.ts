@@ -1,5 +1,6 @@
 import type { Assignment } from "./assignment.ts";
 import { remainingTrouble } from "./earlier-trouble.ts";
+import type { Adopted, Standing } from "./failure-states.ts";
 import type { RolloutMemory } from "./memory.ts";
 import type { Failure } from "./rollout.ts";
 
@@ -9,11 +10,9 @@ import type { Failure } from "./rollout.ts";
 export interface Blame {
   /** Since when its problem lasts, if that began before the commit reached it; otherwise Infinity. */
   readonly standingSinceMs: number;
-  /** With `standingSinceMs`: see `Failure.causeCommit`; "" if it is not known. */
+  /** With `standingSinceMs`: see `Standing.causeCommit`; "" if it is not known. */
   readonly causeCommit: string;
 }
-
-export type Standing = Pick<Failure, "standingSinceMs" | "causeCommit" | "beganLater" | "hasOpenChange">;
 
 const own: Blame = { standingSinceMs: Infinity, causeCommit: "" };
 
@@ -52,4 +51,9 @@ export function standingOf(failing: readonly (Blame & { readonly changedBy: stri
     ...(standingSinceMs >= memory.commitMs && { beganLater: true }),
     ...(failing.some((it) => it.changedBy === memory.key?.commit) && { hasOpenChange: true }),
   };
+}
+
+/** The failure as seen by a commit that answers for it. */
+export function adopted({ standingSinceMs: _sinceMs, ...failure }: Failure): Failure & Adopted {
+  return failure as Failure & Adopted;
 }

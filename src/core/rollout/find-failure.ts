@@ -2,6 +2,7 @@ import { rewordForHelmOp } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { blameOf, standingOf } from "./blame.ts";
+import type { Caused } from "./failure-states.ts";
 import { type Findings, bundlesWithError } from "./find-reasons.ts";
 import { healthMessage } from "./health.ts";
 import { isUnreadable, jobFailure } from "./job-failure.ts";
@@ -63,10 +64,11 @@ export function clusterFailure(scope: Scope, tally: Pick<Tally, "failing" | "jud
     }));
   const message = clusters.find((it) => it.message !== "")?.message ?? "";
   const isOnlyModified = failing.every(({ assignment: { health } }) => health.code === "Modified" && health.soundMs !== Infinity);
-  return { kind: "cluster", message, clusters, ...standing, ...(isOnlyModified && { isOnlyModified }) };
+  const failure: Failure = { kind: "cluster", message, clusters, ...standing };
+  return isOnlyModified ? { ...failure, isOnlyModified } : failure;
 }
 
-function deadlineFailure({ view }: Scope, reason: Reason): Failure {
+function deadlineFailure({ view }: Scope, reason: Reason): Failure & Caused {
   return { kind: "deadline", message: rewordForHelmOp(view.gitRepo.name, overdueSentence(reason)), clusters: [] };
 }
 
@@ -85,8 +87,8 @@ function bundleFailures({ view, memory, timing }: Scope, alarm: Alarm): readonly
     if (code !== "BundleError" || labelledMs === Infinity || !alarm.passed(graceEndMs(health, errorMs, { timing, memory })))
       return [];
     const blame = blameOf(assignment, { changedBy, sinceMs: errorMs }, memory);
-    const standing = blame.standingSinceMs === Infinity ? {} : standingOf([{ ...blame, changedBy }], memory);
-    return [{ kind: "bundle", message: `${view.bundles.get(uid)?.name}: ${message}`, clusters: [], ...standing }];
+    const failure: Failure = { kind: "bundle", message: `${view.bundles.get(uid)?.name}: ${message}`, clusters: [] };
+    return [blame.standingSinceMs === Infinity ? failure : { ...failure, ...standingOf([{ ...blame, changedBy }], memory) }];
   });
 }
 

@@ -20,13 +20,13 @@ export function jobFailure({ memory }: Subject, reasons: readonly Reason[]): Fai
   // The Job deletes the bundles that it no longer finds, before it fails.
   const uninstalled = [...memory.removed.bundles].filter((it) => !memory.bundlesByName.has(it)).sort();
   const before = uninstalled.length === 0 ? sameFailureBefore(memory) : null;
-  return {
+  const failure: Failure = {
     kind: "job",
     message,
     clusters: [],
     ...(uninstalled.length > 0 && { uninstalled: uninstalled.slice(0, limits.namesInDescriptionMax) }),
-    ...(before !== null && { standingSinceMs: before.sinceMs, causeCommit: before.commit }),
   };
+  return before === null ? failure : { ...failure, standingSinceMs: before.sinceMs, causeCommit: before.commit };
 }
 
 /** The value of `RolloutMemory.failedJob` for the rollout that follows this one. */

@@ -1,6 +1,7 @@
 import type { GitValues } from "../fleet/helm-values.ts";
 import type { BundleRecord, GitRepoRecord } from "../fleet/record.ts";
 import type { BundleVersions, Version } from "../fleet/version.ts";
+import type { Damage, Origin } from "./failure-states.ts";
 import type { ReasonCode } from "./reason-codes.ts";
 
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
@@ -31,30 +32,16 @@ export interface Reason {
   readonly checkinMs?: number | undefined;
 }
 
-/** The cause of a failed rollout. `clusters` is empty unless `kind` is "cluster". */
-export interface Failure {
+/** The cause of a failed rollout. It is in one state of `Origin`, and in one of `Damage`. */
+export type Failure = FailureFacts & Origin & Damage;
+
+/** What a failure has in every state. `clusters` is empty unless `kind` is "cluster". */
+interface FailureFacts {
   readonly kind: "job" | "accepted" | "bundle" | "cluster" | "deadline" | "repository";
   /** The explanation for people, from Fleet's own message; cut, untrusted. */
   readonly message: string;
   /** At most `limits.listedClustersMax` entries, sorted by name; `clusters.failed` has the count. */
   readonly clusters: readonly ClusterFailure[];
-  /**
-   * Set if nothing that fails is this commit's doing: the time when the trouble began. That was before the commit, which left it
-   * alone or did not fix it, or else the commit changed nothing.
-   */
-  readonly standingSinceMs?: number;
-  /** With `standingSinceMs`: the commit that had last changed what fails when the trouble began, if that is known. */
-  readonly causeCommit?: string;
-  /** With `standingSinceMs`: set if the trouble began after this commit had arrived. */
-  readonly beganLater?: true;
-  /** With `standingSinceMs`: set if the commit's own change does not run well: it is in what fails, or still on its way. */
-  readonly hasOpenChange?: true;
-  /** With `standingSinceMs`: set if Fleet keeps the commit's own change from some clusters because of this failure. */
-  readonly holdsChangeBack?: true;
-  /** Set if nothing is wrong with the failed clusters but live resources that differ from the commit. */
-  readonly isOnlyModified?: true;
-  /** With `isOnlyModified`: set if the commit ran unmodified before. Only a stream knows that (`withDrift`). */
-  readonly isDrift?: true;
   /** The first few bundles that a failed Job had already deleted. */
   readonly uninstalled?: readonly string[];
 }

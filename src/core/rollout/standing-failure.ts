@@ -1,5 +1,6 @@
 import type { Alarm } from "./alarm.ts";
-import { type Blame, type Standing, closedCause, standingOf } from "./blame.ts";
+import { type Blame, closedCause, standingOf } from "./blame.ts";
+import type { Caused, Standing } from "./failure-states.ts";
 import { type Findings, bundlesWithError } from "./find-reasons.ts";
 import { type JudgedDeployment, isLabelled, okMsOf } from "./judged.ts";
 import type { RolloutMemory } from "./memory.ts";
@@ -14,7 +15,7 @@ import type { Tally } from "./tally-clusters.ts";
  */
 export function afterOwnChanges(
   { scope, tally, findings }: { scope: Scope; tally: Tally; findings: Findings },
-  standing: Failure,
+  standing: Failure & Standing,
   alarm: Alarm,
 ): { readonly failure: Failure | null; readonly isConfirming: boolean } {
   const { memory, timing } = scope;
@@ -64,7 +65,7 @@ function isWithheldBy({ waitsFor, deployment }: JudgedDeployment, failedBundles:
 export function laterFailure(
   { failing, judged, change }: Pick<Tally, "failing" | "judged" | "change">,
   memory: RolloutMemory,
-): Standing {
+): Caused | Standing {
   if (change !== "none" || judged.some((it) => it.labelledMs === Infinity)) return {};
   const later = failing.filter((it) => it.standingSinceMs === Infinity);
   if (later.some((it) => it.changedBy !== "") || later.every((it) => it.assignment.health.code === "Modified")) return {};

@@ -128,11 +128,6 @@ function shownRollout(changes: readonly AppChange[], pass: AppPass): Pick<Messag
 
 /** Whether a failure is older than Fleet's commit says nothing about an app, whose own change the message names. */
 function ownFailure({ kind, message, clusters, uninstalled, isOnlyModified }: Failure, isLater: boolean): Failure {
-  return {
-    kind,
-    message,
-    clusters,
-    ...(uninstalled && { uninstalled }),
-    ...(isOnlyModified && isLater && { isOnlyModified, isDrift: true }),
-  };
+  const failure: Failure = { kind, message, clusters, ...(uninstalled && { uninstalled }) };
+  return isOnlyModified && isLater ? { ...failure, isOnlyModified, isDrift: true } : failure;
 }

@@ -82,13 +82,13 @@ export function withFocus(rollout: Rollout, focus: FailureFocus | undefined): Ro
   const clusters = [...own.failure.clusters, ...others].slice(0, limits.listedClustersMax);
   // The verdict on one bundle does not know that the commit's change fails or waits in another.
   const isChangeOpen = failure.standingSinceMs === undefined || failure.hasOpenChange === true;
-  const ofCommit = own.failure.standingSinceMs !== undefined && {
+  const ofCommit = {
     ...(isChangeOpen && { hasOpenChange: true as const }),
     ...(failure.holdsChangeBack && { holdsChangeBack: true as const }),
   };
   return {
     ...rest,
-    failure: { ...own.failure, ...ofCommit, clusters },
+    failure: own.failure.standingSinceMs === undefined ? { ...own.failure, clusters } : { ...own.failure, ...ofCommit, clusters },
     ...(own.workloadUrl !== undefined && { workloadUrl: own.workloadUrl }),
   };
 }
