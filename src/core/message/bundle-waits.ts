@@ -1,10 +1,10 @@
 import { splitHint } from "../fleet/errors/read-error.ts";
 import { limits } from "../limits.ts";
 import type { Reason, Rollout } from "../rollout/rollout.ts";
+import { isPodCause } from "../rollout/pod-cause-text.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { waitingOpening } from "./comment-words.ts";
 import { reportedRollout } from "./compose.ts";
-import { seenOnCluster } from "./cut-to-cause.ts";
 import type { MessageRollout } from "./message.ts";
 import { progress } from "./progress.ts";
 import { writeSentence } from "./sentence.ts";
@@ -27,5 +27,5 @@ export function waitingHeadline(rollout: MessageRollout): string {
 }
 
 function hasPodCause(reasons: readonly Reason[]): boolean {
-  return reasons.some((it) => it.code === "NotReady" && seenOnCluster.test(splitHint(it.message)[0]));
+  return reasons.some((it) => it.code === "NotReady" && isPodCause(splitHint(it.message)[0]));
 }

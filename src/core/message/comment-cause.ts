@@ -1,9 +1,10 @@
 import { remedyAdvice, remedyPlace } from "../rollout/remedies.ts";
 import { escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
+import { readCause, writeCause } from "../rollout/pod-cause-text.ts";
 import { clustersText, enumerated } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { gitRepoName, type RowNaming, waitOf } from "./comment-words.ts";
-import { cutToCause, seenOnCluster } from "./cut-to-cause.ts";
+import { cutToCause } from "./cut-to-cause.ts";
 import { bundleErrorLine, errorBlock } from "./error-text.ts";
 import { listNames } from "./names.ts";
 import { workloadLink } from "./workload-link.ts";
@@ -33,7 +34,7 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): 
   const title = titleOf(sumOf(rows), nameOf === undefined ? "" : ` in ${enumerated(rows.map(nameOf))}`);
   const forms = rows.map(causeForms);
   const shared = forms[0]?.find((text, index) => forms.every((it) => it[index] === text)) ?? "";
-  const seenOn = [...new Set(rows.flatMap((it) => seenOnCluster.exec(causeOf(it) ?? "")?.[1] ?? []))];
+  const seenOn = [...new Set(rows.flatMap((it) => readCause(causeOf(it) ?? "").seenOn ?? []))];
   const cause = seenOn.length === 0 ? shared : podCauseText(shared, { seenOn, said: `${verdict} ${escapeMarkdown(title)}` });
   const whole = first.state === "failed" ? errorBlock(first.failureMessage) : "";
   const said = cutToCause(causeOf(first) ?? "", causeMax);
@@ -54,14 +55,14 @@ function podCauseText(cause: string, { seenOn, said }: { seenOn: readonly string
   const [start = "", workload = "", verb] = /^(\S+)(?: (crashes))?: /.exec(cause) ?? [];
   const isOwn = isSaid(workload) && !said.includes(" and ");
   const rest = isOwn ? (verb === undefined || isSaid(verb) ? "" : `${verb}: `) + cause.slice(start.length) : cause;
-  return seenOn.every(isSaid) ? rest : `${rest} (seen on ${listNames(seenOn, seenOn.length)})`;
+  return seenOn.every(isSaid) ? rest : writeCause({ cause: rest, seenOn: listNames(seenOn, seenOn.length) });
 }
 
 /** What was wrong with a change that is no longer there. */
 export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): string[] {
-  const causes = rows.flatMap((it) => it.formerCause ?? []);
-  return [...Map.groupBy(causes, (it) => it.replace(seenOnCluster, ""))].map(([cause, same]) => {
-    const seenOn = [...new Set(same.flatMap((it) => seenOnCluster.exec(it)?.[1] ?? []))];
+  const causes = rows.flatMap((it) => it.formerCause ?? []).map(readCause);
+  return [...Map.groupBy(causes, (it) => it.cause)].map(([cause, same]) => {
+    const seenOn = [...new Set(same.flatMap((it) => it.seenOn ?? []))];
     return `**What was wrong**\n${quoted(seenOn.length === 0 ? cause : podCauseText(cause, { seenOn, said: verdict }))}\n`;
   });
 }
@@ -120,7 +121,7 @@ export function causeOf(row: CommentRow): string | undefined {
  * began, in a resource's namespace, and in the bundle's name.
  */
 function causeForms(row: CommentRow): readonly string[] {
-  const [cause = "", gitRepo] = [causeOf(row)?.replace(seenOnCluster, ""), gitRepoName(row)];
+  const [{ cause }, gitRepo] = [readCause(causeOf(row) ?? ""), gitRepoName(row)];
   const bundleStart = row.state === "failed" ? -1 : cause.lastIndexOf(`: ${gitRepo}-`);
   const timeless = (bundleStart === -1 ? cause : cause.slice(bundleStart + 2)).replace(
     / since \d\d:\d\d UTC|, \d+ restarts?$/,

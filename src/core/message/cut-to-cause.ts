@@ -1,4 +1,5 @@
 import { cut, ellipsis, lengthOf } from "../template/cut.ts";
+import { isPodCause } from "../rollout/pod-cause-text.ts";
 import { betweenErrors } from "./joined-errors.ts";
 
 /** `spec.template.spec.containers[0].resources.requests:`, with its last two parts as a group. */
@@ -11,9 +12,6 @@ const fieldPath = /(?<=^| )(?:spec|metadata)(?:\.[\w[\]]+)+\.([\w[\]]+\.[\w[\]]+
 const refused =
   /(?:(?<=\w "[^"]{0,253}": )|(?<=^| )(?=(?:…|spec\.|metadata\.)\w))[^\s:]+: (?:(?:"(?:[^"\\]|\\.)*"|-?\d+|\[withheld\]): )?|(?<= is forbidden: )exceeded quota: /u;
 
-/** The end of a cause that was read from Pods. */
-export const seenOnCluster = / \(seen on (\S+)\)$/;
-
 /** A cause up to this length is worth more than the name of the object. A longer one explains a rule, and its start is enough. */
 const wholeCauseMax = 60;
 const causeStartMin = 24;
@@ -24,7 +22,7 @@ const causeStartMin = 24;
  */
 export function cutToCause(error: string, max: number): string {
   if (lengthOf(error) <= max) return error;
-  if (seenOnCluster.test(error)) return cutPodCause(error, max);
+  if (isPodCause(error)) return cutPodCause(error, max);
   const errors = error.split(betweenErrors);
   return errors.length > 1 ? cutErrors(errors, max) : cutError(error, max);
 }

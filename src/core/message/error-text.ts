@@ -2,7 +2,8 @@ import { splitHint } from "../fleet/errors/read-error.ts";
 import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine, printable } from "../template/one-line.ts";
-import { cutToCause, seenOnCluster } from "./cut-to-cause.ts";
+import { isPodCause } from "../rollout/pod-cause-text.ts";
+import { cutToCause } from "./cut-to-cause.ts";
 import { betweenErrors, joinedErrors } from "./joined-errors.ts";
 
 /** Go wraps errors as `action: cause: cause`. These patterns match actions that mean nothing to a user of Fleet. */
@@ -43,7 +44,7 @@ function causeOf(error: string): string {
 export function bundleErrorLine({ bundle, message }: { bundle: string; message: string }): string {
   const line = errorLine(message);
   // A Pod's cause begins with its workload, which often has the name of the app.
-  const isNamed = seenOnCluster.test(line) && `-${bundle}`.endsWith(`-${/^[^\s:]+/.exec(line)?.[0]}`);
+  const isNamed = isPodCause(line) && `-${bundle}`.endsWith(`-${/^[^\s:]+/.exec(line)?.[0]}`);
   return line === "" || bundle === "" || isNamed ? line : `${cut(oneLine(bundle), limits.nameInTextMax)}: ${line}`;
 }
 

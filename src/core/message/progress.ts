@@ -1,6 +1,6 @@
 import { type ReasonCode, isConfirmation, isMissingDependency } from "../rollout/reason-codes.ts";
 import type { Reason } from "../rollout/rollout.ts";
-import { seenOnCluster } from "./cut-to-cause.ts";
+import { isPodCause } from "../rollout/pod-cause-text.ts";
 import type { MessageRollout } from "./message.ts";
 import { limits } from "../limits.ts";
 import { oneLine } from "../template/one-line.ts";
@@ -32,7 +32,7 @@ export function progress(rollout: MessageRollout): Sentence {
   if (isAllReady) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
   if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { opening: paused(clusters.paused) };
   // A Pod's cause names its own cluster.
-  if (seenOnCluster.test(why.reason ?? "")) return { opening: countReady(rollout), ...why };
+  if (isPodCause(why.reason ?? "")) return { opening: countReady(rollout), ...why };
   // The names of offline, paused or failing clusters would seem to belong to another cluster's error.
   const namesOthers = clusters.offline + clusters.paused > 0 || clusters.failedNames.some((it) => it !== cause?.cluster);
   const isAmbiguous = cause?.checkinMs === undefined ? namesOthers : clusters.total - clusters.ready > 1;

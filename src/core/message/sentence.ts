@@ -1,6 +1,7 @@
 import { limits } from "../limits.ts";
 import { cut, lengthOf } from "../template/cut.ts";
-import { cutToCause, seenOnCluster } from "./cut-to-cause.ts";
+import { isPodCause } from "../rollout/pod-cause-text.ts";
+import { cutToCause } from "./cut-to-cause.ts";
 import { listNames } from "./names.ts";
 
 /** The minimum room for an error in a description. Names are dropped first. */
@@ -25,7 +26,7 @@ export function writeSentence({ opening, names = [], count = names.length, reaso
   for (let shown = Math.min(names.length, limits.namesInDescriptionMax); shown > 0; shown -= 1) {
     const withNames = `${opening}: ${listNames(names, count, shown)}`;
     const reserved =
-      reason === "" ? 0 : Math.min(lengthOf(reason), shown > 1 || seenOnCluster.test(reason) ? max : errorInDescriptionMin) + 2;
+      reason === "" ? 0 : Math.min(lengthOf(reason), shown > 1 || isPodCause(reason) ? max : errorInDescriptionMin) + 2;
     if (lengthOf(withNames) + reserved > max) continue;
     start = withNames;
     break;

@@ -5,6 +5,7 @@ import type { Message } from "../message/message.ts";
 import { progress } from "../message/progress.ts";
 import { writeSentence } from "../message/sentence.ts";
 import { differenceOfStamps } from "../rollout/bundle-difference.ts";
+import { readStamp } from "../rollout/stamp.ts";
 import { boundedBundles } from "./bounded.ts";
 import { historyOfBundle } from "./bundle-history.ts";
 import { messageAbout } from "./bundle-message.ts";
@@ -111,7 +112,7 @@ function changeOf({ stamp, rollout }: BundleReport, own: BundleHistory | undefin
   if (stamp === undefined) return undefined;
   if (own?.stamp === undefined || own.deletedMs !== undefined) return "some";
   if (isRepeat(message, own)) return "none";
-  const isRevised = stamp.split(":")[0] !== own.stamp.split(":")[0];
+  const isRevised = readStamp(stamp).revision !== readStamp(own.stamp).revision;
   return differenceOfStamps(own.stamp, stamp) !== "none" || (isRevised && hasOwnFailure(rollout)) ? "some" : "none";
 }
 

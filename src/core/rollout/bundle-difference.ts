@@ -1,4 +1,5 @@
 import type { BundleFacts, TargetBundle } from "./rollout.ts";
+import { type Digest, readDigest, readStamp } from "./stamp.ts";
 
 // Did a change touch this bundle on this target? Comments, histories, `rollout.changes` and the events about apps all ask here.
 // Fleet's ids alone (whose-change.ts) do not say it: another stage's overlay gives new ids to the same files.
@@ -15,18 +16,17 @@ export type Difference = "none" | "options" | "files" | "unknown";
 export function differenceOf(before: Compared, after: Compared): Difference {
   if (before.revision === after.revision) return "none";
   if (before.digest === undefined || after.digest === undefined) return "unknown";
-  const [[filesBefore, optionsBefore], [files, options]] = [before.digest.split(":"), after.digest.split(":")];
-  if (files !== filesBefore && files !== "" && filesBefore !== "") return "files";
-  return options === optionsBefore ? "none" : "options";
+  return differenceOfDigests(readDigest(before.digest), readDigest(after.digest));
 }
 
-/** A stamp is a revision, a colon and a digest. Its hash of the files is empty if they are not known. */
 export function differenceOfStamps(before: string, after: string): Difference {
-  const parted = (stamp: string): Compared => {
-    const [revision = "", ...digest] = stamp.split(":");
-    return { revision, digest: digest.join(":") };
-  };
-  return differenceOf(parted(before), parted(after));
+  const [former, stamp] = [readStamp(before), readStamp(after)];
+  return former.revision === stamp.revision ? "none" : differenceOfDigests(former, stamp);
+}
+
+function differenceOfDigests(before: Digest, after: Digest): Difference {
+  if (after.files !== before.files && after.files !== "" && before.files !== "") return "files";
+  return after.options === before.options ? "none" : "options";
 }
 
 /**

@@ -6,6 +6,7 @@ import { type Version, listedVersions, ofVariant } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import { type JudgedDeployment, hasFormerIds } from "./judged.ts";
 import type { BundleFacts, TargetBundle } from "./rollout.ts";
+import { writeDigest } from "./stamp.ts";
 
 const optionIdLength = 6;
 const optionIdsMax = 8;
@@ -57,7 +58,8 @@ function sumOf(judged: readonly JudgedDeployment[]): Sum {
 function digestOf({ digests }: BundleRecord, { byId }: Sum, isBlocked: boolean): string {
   const files = [...byId].map(([id, { variant = "" }]) => ofVariant(digests, variant) ?? id.slice(0, id.lastIndexOf(":")));
   const options = [...byId.keys()].map((id) => id.slice(id.lastIndexOf(":") + 1));
-  return [files, [...options, String(isBlocked)]].map((it) => shortHash([...new Set(it)].sort().join())).join(":");
+  const hashOf = (all: readonly string[]) => shortHash([...new Set(all)].sort().join());
+  return writeDigest({ files: hashOf(files), options: hashOf([...options, String(isBlocked)]) });
 }
 
 const noVersions = { chartVersion: "", versions: [] };

@@ -3,6 +3,7 @@ import { withheldMark } from "../fleet/errors/known-forms.ts";
 import { type ErrorText, readResourceError, safeText } from "../fleet/errors/read-error.ts";
 import { nameOf, objectOf, textOf } from "../fleet/raw-value.ts";
 import { limits } from "../limits.ts";
+import { addsDetail, writeCause } from "../rollout/pod-cause-text.ts";
 import { conditionOf, containerFindings } from "./container-cause.ts";
 import { type Finding, type Phrasing, causeKinds, quoteMax, rawMessage } from "./finding.ts";
 import { schedulingFinding } from "./scheduling-cause.ts";
@@ -34,7 +35,7 @@ export function podCauseOf(
   // One Pod may only back off from a pull, while another says why.
   const found = all.find((it) => it.text.startsWith(`${first.text}: `)) ?? first;
   const source = sourceOf(workloadKinds[workload.kind].plural, { metadata: workload }, isFed);
-  const text = readResourceError({ kind: workload.kind, about: `${found.text} (seen on ${cluster})` }, source);
+  const text = readResourceError({ kind: workload.kind, about: writeCause({ cause: found.text, seenOn: cluster }) }, source);
   return { workload, kind: found.kind, text };
 }
 
@@ -44,7 +45,7 @@ export function mostTelling<Found extends Finding>(all: readonly Found[]): Found
 
 /** Between two tries, an older kubelet says only that it backs off from pulling an image, and not why. */
 export function withFormerDetail(cause: PodCause, former: PodCause | undefined): PodCause {
-  return former?.text.startsWith(cause.text.replace(/ \(seen on [^]*/, ": ")) === true ? former : cause;
+  return former !== undefined && addsDetail(former.text, cause.text) ? former : cause;
 }
 
 function findingsOf(pod: unknown, phrasing: Phrasing): readonly Finding[] {

@@ -5,6 +5,7 @@ import { placementTexts } from "../../message/placement.ts";
 import { statusDescription } from "../../message/status-description.ts";
 import type { DestinationConfig } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
+import { withoutRestarts } from "../../rollout/pod-cause-text.ts";
 
 /** Stands for the text of a success that a webhook got without its pull requests. */
 export const pendingListText = "pull requests pending";
@@ -21,7 +22,7 @@ export function shownText(type: DestinationConfig["type"] | "", message: Message
     ].join(" ");
   const { state, description } = statusDescription(message);
   // A crashing Pod restarts every five minutes for ever, and each count would be another status.
-  return `${state} ${description.replace(/, \d+ restarts?(?= \(seen on )/, "")}`;
+  return `${state} ${withoutRestarts(description)}`;
 }
 
 /**

@@ -7,6 +7,7 @@ import { type Entry, hasLeft, idOf, isCertain } from "../../pull-requests/ledger
 import { differenceOf, differenceOfStamps } from "../../rollout/bundle-difference.ts";
 import { changesWithChild } from "../../rollout/parent-bundle.ts";
 import type { BundleFacts, BundleOnCluster, TargetBundle } from "../../rollout/rollout.ts";
+import { readDigest, readStamp, writeStamp } from "../../rollout/stamp.ts";
 import type { AppEvent } from "../../template/event-types.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import type { Held } from "./held-apps.ts";
@@ -93,7 +94,7 @@ function hasNewContent({ facts, changedBy }: TargetBundle, ran: BundleFacts | un
 /** True if a forced sync explains all that differs from the content that ran. */
 function isOnlyForced({ bundle, told }: Pick<Subject, "bundle" | "told">, pass: AppPass): boolean {
   if (!pass.isForced || told?.ran === undefined || told.underWay !== undefined) return false;
-  const [files, filesBefore] = [bundle.facts, told.ran].map((it) => it.digest?.split(":")[0]);
+  const [files, filesBefore] = [bundle.facts, told.ran].map((it) => it.digest && readDigest(it.digest).files);
   return (files === undefined || files === filesBefore) && untoldEntries({ bundle, told }, pass).length === 0;
 }
 
@@ -175,7 +176,7 @@ function failureOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
 }
 
 function stampOf({ facts: { revision, digest } }: TargetBundle): string {
-  return digest === undefined ? "" : `${revision}:${digest}`;
+  return digest === undefined ? "" : writeStamp({ revision, ...readDigest(digest) });
 }
 
 /** The value of `AppChange.cause`. Apps that no commit has changed fail for one reason if the same clusters show the same symptom. */
@@ -215,7 +216,8 @@ function progressOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const { events } = pass.held.rule;
   const { revision: stamp, digest } = bundle.facts;
   const isCertainChange = targetBundles.isWritten && (digest !== undefined || bundle.record.digests === undefined);
-  if (!isCertainChange || (told?.failure && (pass.isForced || told.failure.stamp.startsWith(`${stamp}:`)))) return undefined;
+  if (!isCertainChange || (told?.failure && (pass.isForced || readStamp(told.failure.stamp).revision === stamp)))
+    return undefined;
   const verdict = targetBundles.byName.size === 1 ? rollout : bundle.alone;
   const said = told?.underWay?.stamp === stamp ? told.underWay.cause : undefined;
   const isSlow = events.has("AppWaiting") && verdict?.phase === "deploying" && alarm.passed(slowFromMs(verdict));

@@ -1,5 +1,6 @@
 import { helmOpNameOf } from "../../fleet/helm-op.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
+import { readStamp, writeDigest } from "../../rollout/stamp.ts";
 import type { PastRollout, RolloutHistory, Version } from "../rollout-history.ts";
 import { type App, type Stage, gitRepoOf } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
@@ -85,7 +86,7 @@ function lackingVersions(from: Stage, to: Stage): Lacking {
   // Stages that share a chart mostly differ in the tags of their values, which may not be known.
   const wanted = helmOpNameOf(from.history.gitRepo) === null ? "image" : "chart";
   const [one, other] = [from, to].map(({ history }) =>
-    history.current.state === "deployed" ? history.stamp?.replace(/^[^:]*/, "") : undefined,
+    history.current.state === "deployed" && history.stamp !== undefined ? writeDigest(readStamp(history.stamp)) : undefined,
   );
   const isEqual = one !== undefined && one === other;
   const isComplete = isEqual || (ahead.some((it) => it.kind === wanted) && compared.every((it) => it.instead.length > 0));

@@ -7,6 +7,7 @@ import { progress } from "../../../message/progress.ts";
 import { type Entry, type Ledger, type OwnCause, hasLeft, isOpen, withEntries } from "../../../pull-requests/ledger.ts";
 import type { Rollout, TargetBundle } from "../../../rollout/rollout.ts";
 import { oneLine } from "../../../template/one-line.ts";
+import { withoutRestarts } from "../../../rollout/pod-cause-text.ts";
 
 const causeMax = 240;
 
@@ -46,5 +47,5 @@ export function troubledBundleOf({ troubled = [] }: Entry, { targetBundles }: Ro
 
 /** A crashing Pod restarts for ever, and each count would be another write. */
 function lineOf(text: string): string {
-  return cutToCause(oneLine(splitHint(text)[0]).replace(/, \d+ restarts?(?= \(seen on )/, ""), causeMax);
+  return cutToCause(withoutRestarts(oneLine(splitHint(text)[0])), causeMax);
 }

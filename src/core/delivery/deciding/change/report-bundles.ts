@@ -9,6 +9,7 @@ import { placedClusters } from "../../../message/placement.ts";
 import { type Entry, idOf, isEdited, isGreen, isOpen } from "../../../pull-requests/ledger.ts";
 import type { Rollout, TargetBundle } from "../../../rollout/rollout.ts";
 import { runningImages, versionsOnCluster } from "../../../rollout/running-images.ts";
+import { type Stamp, readDigest, writeStamp } from "../../../rollout/stamp.ts";
 import { mayBeOnTarget } from "../../../rollout/target-bundles.ts";
 import type { Draft } from "../pass.ts";
 import { numberPrefixOf } from "./pull-request-news.ts";
@@ -108,11 +109,14 @@ function contentOf(bundles: readonly TargetBundle[], draft: Sources): Content {
 /** A bundle that fails, or that Fleet withholds from some clusters, may not show its digest for long. Its revision then stands for that. */
 function stampOf(bundles: readonly TargetBundle[]): string | undefined {
   if (bundles.some((it) => !it.isKnown && it.phase !== "failed" && (!it.isChanged || hasVariants(it)))) return undefined;
-  const stamps = bundles.map(({ facts: { revision, digest = `:${revision}` } }) => `${revision}:${digest}`.split(":"));
-  if (stamps.length === 1) return stamps[0]?.join(":");
-  const hashOf = (index: number) =>
-    stamps.some((it) => it[index] === "") ? "" : shortHash(stamps.map((it) => it[index]).join());
-  return [0, 1, 2].map(hashOf).join(":");
+  const stamps = bundles.map(({ facts: { revision, digest } }): Stamp => ({
+    revision,
+    ...(digest === undefined ? { files: "", options: revision } : readDigest(digest)),
+  }));
+  const [only] = stamps.length === 1 ? stamps : [];
+  const hashOf = (field: keyof Stamp) =>
+    stamps.some((it) => it[field] === "") ? "" : shortHash(stamps.map((it) => it[field]).join());
+  return writeStamp(only ?? { revision: hashOf("revision"), files: hashOf("files"), options: hashOf("options") });
 }
 
 function groupsOf({ facts, clusters }: TargetBundle): Content["groups"] {
