@@ -2,6 +2,8 @@ import { bundles, startEstate } from "../../test/bundles/estate.ts";
 import { type Figure, type Measure, atMost } from "../figure.ts";
 
 const rounds = 3;
+/** The simulated Fleet needs some minutes to label 1,500 apps. */
+const mergeMs = 300_000;
 
 /** Fleet labels every BundleDeployment anew for a commit, one by one. A flood would let Signalman take them all in one step. */
 export const trickle: Figure = {
@@ -28,7 +30,7 @@ async function cpuMsOfMerge(apps: number, { isSilent }: { readonly isSilent: boo
   let leastMs = Infinity;
   for (let round = 1; round <= rounds; round += 1) {
     const before = process.cpuUsage();
-    const { sha } = await it.merge("Bump", bundles({ "apps/a0": `acme/a0:${round}` }), 120_000);
+    const { sha } = await it.merge("Bump", bundles({ "apps/a0": `acme/a0:${round}` }), mergeMs);
     const { user, system } = process.cpuUsage(before);
     if (!isSilent && !(await it.stateOn(sha)).startsWith("success")) throw new Error(`merge ${round} got no success`);
     leastMs = Math.min(leastMs, (user + system) / 1_000);

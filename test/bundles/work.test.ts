@@ -14,8 +14,8 @@ async function workOfMerge(apps: number) {
   return verdicts;
 }
 
-test("each verdict reads all apps, so a merge among ten times as many needs hardly more of them", async () => {
-  expect(await workOfMerge(150)).toBeLessThan(2 * (await workOfMerge(15)));
+test("each verdict reads all apps, so a merge among ten times as many must not need more of them", async () => {
+  expect(await workOfMerge(150)).toBeLessThanOrEqual((await workOfMerge(15)) + 3);
 });
 
 test("an app's trouble among many is judged within a second of Fleet's report", async () => {

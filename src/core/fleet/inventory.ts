@@ -71,18 +71,19 @@ export class Inventory {
   /** Applies one change and returns the uids of the affected GitRepos, which must be judged again. */
   apply(change: RecordChange): ReadonlySet<string> {
     const touched = new Set<string>();
-    for (const placed of this.#clusterNamespaces.changesFor(change, this.#recordOf(change))) {
-      for (const admitted of this.#admission.changesFor(placed, this.#recordOf(placed))) this.#apply(admitted, touched);
+    for (const placed of this.#clusterNamespaces.changesFor(change, this.recordOf(change))) {
+      for (const admitted of this.#admission.changesFor(placed, this.recordOf(placed))) this.#apply(admitted, touched);
     }
     return touched;
   }
 
-  #recordOf(change: RecordChange): FleetRecord | undefined {
+  /** The record that the change would replace or remove. */
+  recordOf(change: RecordChange): FleetRecord | undefined {
     return this.#records.get(change.kind === "put" ? change.record.uid : change.uid);
   }
 
   #apply(change: RecordChange, touched: Set<string>): void {
-    const before = this.#recordOf(change);
+    const before = this.recordOf(change);
     if (change.kind === "put" && before !== undefined && isSameRecord(before, change.record)) return;
     const isUpdate = change.kind === "put" && before !== undefined && placeOf(before) === placeOf(change.record);
     if (before !== undefined && !isUpdate) this.#remove(before, touched);

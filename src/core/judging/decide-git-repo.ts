@@ -64,6 +64,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     return [];
   }
   state.decided.set(uid, now);
+  state.relabelled.delete(uid);
   state.references.forget(uid);
   const rules = rulesInOrder(state, gitRepo);
   const memory = remember(state, gitRepo);

@@ -59,6 +59,8 @@ export interface CoreState {
   readonly repositoryGroups: RepositoryGroups;
   /** When a GitRepo was judged last, by uid. */
   readonly decided: Map<string, number>;
+  /** By uid: when each row of new labels that no verdict has seen will have been quiet for long enough (judging/await-more.ts). */
+  readonly relabelled: Map<string, Wakes>;
   isSynced: boolean;
   /** False if HelmOps cannot be read here: then it is unknown which of them are deleted. */
   seesHelmOps: boolean;
@@ -123,6 +125,7 @@ export function newCoreState({
     watched: nothingWatched(),
     repositoryGroups: new RepositoryGroups(),
     decided: new Map(),
+    relabelled: new Map(),
     isSynced: false,
     seesHelmOps: true,
     toCheckForOrphans: [],
