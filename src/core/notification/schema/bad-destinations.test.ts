@@ -96,7 +96,7 @@ test("the error for every bad destination says where, what was found, what is al
     WrongType spec.destinations[0].github.pullRequestComment.announceFailures: Found "ada"; expected true or false.
 
     # announceFailures on a status
-    UnknownField spec.destinations[0].github.commitStatus.announceFailures: There is no field "announceFailures" here. Allowed: context, description, group, healthyFor, unreadyGrace, pullRequestHeads, targetUrl.
+    UnknownField spec.destinations[0].github.commitStatus.announceFailures: There is no field "announceFailures" here. Allowed: context, description, group, scope, healthyFor, unreadyGrace, pullRequestHeads, targetUrl.
 
     # a comment with a field of events
     TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 3: There is no field "commit". Allowed: installation, pullRequest, rows.
