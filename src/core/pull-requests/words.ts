@@ -162,9 +162,11 @@ function isUndone({ content, impact, place }: Entry): boolean {
  */
 function isForOthers(entry: Entry, { entries }: Ledger, { commit }: Moment): boolean {
   const { state, impact, cameWith } = entry;
-  // Two landings that cancel each other in one poll leave the ids as they were, although each is a change.
-  if (entries.some((it) => it.cameWith === cameWith && it.state.word === "reverted" && it.state.commit === cameWith))
-    return false;
+  // Two landings that cancel each other in one poll leave the ids as they were, although each is a change. The first of them then
+  // reads "reverted", and it is open again once Fleet goes back to a commit between the two.
+  const isCancelled = (it: Entry) => it.cameWith === cameWith && it.state.word === "reverted" && it.state.commit === cameWith;
+  const isBack = (it: Entry) => hasLeft(entry) && !hasLeft(it) && it.cameWith === commit && isOpen(it.state);
+  if (entries.some((it) => isCancelled(it) || isBack(it))) return false;
   if (state.word === "unchanged") return true;
   const isWaiting = state.word === "open" || state.word === "heldUp";
   return isWaiting && cameWith !== commit && (impact === "none" || changesNoBundle(entry));
