@@ -68,7 +68,7 @@ const noVersions = { chartVersion: "", versions: [] };
 const knownVersions = new WeakMap<BundleRecord, Map<string, ReturnType<typeof versionsOf>>>();
 
 function knownVersionsOf(bundle: BundleRecord, sum: Sum): ReturnType<typeof versionsOf> {
-  const key = `${[...sum.variants].join()} ${[...sum.chartVersions].join()}`;
+  const key = JSON.stringify([[...sum.variants], [...sum.chartVersions]]);
   const known = knownVersions.get(bundle) ?? new Map<string, ReturnType<typeof versionsOf>>();
   const found = known.get(key) ?? versionsOf(bundle, sum);
   knownVersions.set(bundle, known.set(key, found));
