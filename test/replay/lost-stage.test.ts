@@ -47,7 +47,7 @@ test("drop: the pull request that takes the app off production is told so, and t
   ).toEqual([]);
   const [during, after] = [await historyTerminal(historiesAt(drop, 1_900)), await historyTerminal(historiesAt(drop, Infinity))];
   expect((await during.run(status, "--pull-request=2")).stdout).toMatch(/prod +removed .* taken off this stage by 43cd1f2/);
-  expect((await after.run(status, "--pull-request=1")).stdout).toMatch(/prod +runs /);
+  expect((await after.run(status, "--pull-request=1", "-o=wide")).stdout).toMatch(/prod +runs /);
 });
 
 /** What `status` says if the histories have stopped at one second, and Fleet is at another. */
