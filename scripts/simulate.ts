@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads";
 import type { Violation } from "../simulator/checkers/violation.ts";
 import { type JudgedWorld, judgeWorld } from "../simulator/simulation/judge-world.ts";
-import { knownFaultOf } from "../simulator/simulation/known-faults.ts";
+import { knownFaultOf, sortOutKnown } from "../simulator/simulation/known-faults.ts";
 import { storyOf } from "../simulator/simulation/play.ts";
 import { sabotageSeeds } from "../simulator/simulation/sabotage-seeds.ts";
 import { sabotages } from "../simulator/simulation/sabotages.ts";
@@ -94,9 +94,9 @@ async function playShare({ from, end, step }: Share): Promise<Sum> {
 
 /** Prints the names of the known faults that a world shows, and returns its other violations. */
 function withoutKnownFaults({ world, violations }: JudgedWorld, worldSeed: number): readonly Violation[] {
-  const byFault = Map.groupBy(violations, (it) => world && knownFaultOf(it, world));
-  for (const name of byFault.keys()) if (name !== null) console.log(`seed ${worldSeed}: known fault: ${name}`);
-  return byFault.get(null) ?? [];
+  const { known, others } = sortOutKnown(violations, world);
+  for (const name of known) console.log(`seed ${worldSeed}: known fault: ${name}`);
+  return others;
 }
 
 function messagesOf({ ledger }: SimulatedWorld): number {

@@ -24,6 +24,15 @@ export function knownFaultOf(violation: Violation, world: SimulatedWorld): strin
   return Object.entries(knownFaults).find(([, it]) => isShown(it))?.[0] ?? null;
 }
 
+/** The names of the known faults among some violations, and the violations that are new. */
+export function sortOutKnown(
+  violations: readonly Violation[],
+  world: SimulatedWorld | null,
+): { readonly known: readonly string[]; readonly others: readonly Violation[] } {
+  const byFault = Map.groupBy(violations, (it) => world && knownFaultOf(it, world));
+  return { known: [...byFault.keys()].filter((it) => it !== null), others: byFault.get(null) ?? [] };
+}
+
 /** Asks `holds` about the status that a violation quotes. */
 function aboutStatus(holds: (status: Status, world: SimulatedWorld) => boolean): KnownFault["appliesTo"] {
   return ({ ms, text }, world) => {

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-import { knownFaultOf, knownFaults } from "../../simulator/simulation/known-faults.ts";
+import { knownFaults, sortOutKnown } from "../../simulator/simulation/known-faults.ts";
 import { playScenario } from "../scenarios/player.ts";
 import { parseScenario, receivedMark } from "../scenarios/scenario.ts";
 
@@ -18,15 +18,16 @@ test.each(Object.keys(knownFaults))("the scenario %s is expected to fail", async
 
 test.each(Object.keys(knownFaults))("%s is recognised in the world of its scenario", async (name) => {
   const text = readFileSync(join(import.meta.dirname, `../scenarios/known-faults/${name}.txt`), "utf8");
-  const found: (string | null)[] = [];
+  const found: unknown[] = [];
   await playScenario(parseScenario(text), (world) => {
     const heads = new Set([...world.repositories[0]!.commits.values()].map((it) => it.pullRequest?.headSha));
     const { ms, context, sha, description } = world.ledger
       .of("status")
       .filter((it) => !it.description.startsWith("Failed, and") || heads.has(it.sha))
       .findLast((it) => /( clusters|this commit,) failed|^Failed, and/.test(it.description))!;
-    for (const promise of [knownFaults[name]!.promise, "truth"])
-      found.push(knownFaultOf({ promise, ms, text: `${context} ${sha} says "${description}"` }, world));
+    const quote = `${context} ${sha} says "${description}"`;
+    const violations = [knownFaults[name]!.promise, "truth"].map((promise) => ({ promise, ms, text: quote }));
+    found.push(sortOutKnown(violations, world));
   });
-  expect(found).toEqual([name, null]);
+  expect(found).toEqual([{ known: [name], others: [expect.objectContaining({ promise: "truth" })] }]);
 });

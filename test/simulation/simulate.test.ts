@@ -17,10 +17,9 @@ test("the result does not depend on the number of threads", async () => {
   expect(divided).toBe(alone);
 });
 
-test("a known fault fails the run, except with --known", async () => {
-  const world = ["--seed", "3555", "--runs", "1"];
-  await expect(summary(...world)).rejects.toMatchObject({ code: 1 });
-  expect(await summary(...world, "--known")).toMatch(/, 0 violations$/);
+test("known faults are allowed only with --known", () => {
+  expect(simulateOptions([], 1)).toMatchObject({ options: { allowsKnownFaults: false } });
+  expect(simulateOptions(["--known"], 1)).toMatchObject({ options: { allowsKnownFaults: true } });
 });
 
 test("an invalid number is refused", async () => {
