@@ -40,7 +40,7 @@ test.concurrent.for([
   const withoutNode = (text: string) => text.replaceAll(/Node\.js\/[^"]+/g, "Node.js");
   expect(replayed).toMatchObject({ status: 0, stdout: expect.stringContaining(`Node.js/${oldest}`) as string });
   expect(withoutNode(replayed.stdout)).toBe(withoutNode(fromTheClone));
-  expect(fromTheClone).toContain("Deployed to");
+  expect(fromTheClone).toContain("s02 deployed to 2/2 clusters");
 
   expect(await servedScript(folder)).toContain("What runs where");
 
