@@ -221,7 +221,7 @@ function rollback(known: Known): readonly StoryStep[] {
           // Fleet may first run a Job for the pinned commit, which clones the branch. The newest commit then changes nothing.
           expectStatus(known.newest, "success", /3\/3 clusters/),
           expectStatus(headSha, "success", /3\/3 clusters/),
-                    // The quick commits have changed its prices.
+          // The quick commits have changed its prices.
           expectComment(number, /was replaced .*; web 2\.4\.1 is deployed/),
           expectFleetShows(known.newest),
         ];

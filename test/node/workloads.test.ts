@@ -102,7 +102,7 @@ test.each(allCases)("%s: the status and the comment name the cause, and the clus
   const said = new RegExp(`${cause.source} \\(seen on berlin\\)`);
   const patience = { timeout: 150_000, interval: 500 };
   await expect.poll(() => stage.status(name, commits.get(name)!), patience).toMatch(said);
-    // A comment leaves the restarts out, because each would cost an edit.
+  // A comment leaves the restarts out, because each would cost an edit.
   await expect.poll(() => comment(name), patience).toMatch(new RegExp(said.source.replace(String.raw`, \d+ restarts?`, "")));
 });
 
