@@ -104,7 +104,7 @@ export interface Entry extends Trace {
  * - unchanged: it changed nothing here.
  * - failed: its rollout fails · heldUp: the rollout fails for an older cause, or for the files of others.
  * - deployed: the target ran healthy with all its lines. That is a past fact, which later edits do not revise.
- * - changed: the target ran healthy with a part of it, or with newer values. It was never seen running whole.
+ * - changed: the target ran healthy with a part of it, or with newer values. It may have run whole before a rollback.
  * - unconfirmed: a later change may have removed it, or switched it off.
  * - reverted: a landing is its inverse, or it failed and none of its lines is left · rolledBack: Fleet has left its commit.
  */
@@ -129,7 +129,6 @@ export interface EntryState extends Moment {
   readonly sharedWith?: readonly string[] | undefined;
   /** Set from a failure, or from a sign of one, until it runs whole. */
   readonly hasFailed?: true | undefined;
-
   /** Only with "changed": set if none of the lines that it added is left. */
   readonly isSuperseded?: true | undefined;
   /** Only in a comment: the landing that took lines from it after it ran. */
