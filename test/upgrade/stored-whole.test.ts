@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
+import type { KeptHistory } from "../../src/core/rollout-history/kept-history.ts";
+import { appEvents } from "../../src/core/template/event-types.ts";
 import { fromHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 
 const folder = join(import.meta.dirname, "stored");
@@ -39,9 +41,9 @@ function withoutMigrated(json: string): string {
   return JSON.stringify(Object.fromEntries(fields), (name, value: unknown) => (migrated.has(name) ? undefined : value));
 }
 
-/** Unpacks a ledger's entries as they are stored, without the product's reader. */
-function withPlainEntries(json: string): string {
-  return json.replace(/(?<="entries":)"([^"]+)"/, (_, packed: string) =>
+/** Unpacks a ledger's entries and bundles, and the records of apps, as they are stored, without the product's reader. */
+function withPlainLists(json: string): string {
+  return json.replace(/(?<="(?:entries|bundles|records)":)"([^"]+)"/g, (_, packed: string) =>
     inflateRawSync(Buffer.from(packed, "base64")).toString(),
   );
 }
@@ -77,7 +79,7 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
     ["a row with an error", /"failureMessage":"[^"]/],
     ["a waiting message with an error", /"failure":\{"kind":"\w+","message":"[^"]/],
   ])("has a stream with %s", (_, pattern) => {
-    expect(streams.some((it) => pattern.test(withPlainEntries(it)))).toBe(true);
+    expect(streams.some((it) => pattern.test(withPlainLists(it)))).toBe(true);
   });
 
   test.each([
@@ -95,8 +97,8 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
       const written = storeStream(restoreStream(text)!);
       // An older journal is packed when it is written, so it is compared as it is read again.
       const history = hasLedger ? {} : { history: restoreStream(written)?.journal };
-      const again = withPlainEntries(JSON.stringify({ ...JSON.parse(written), ...history }));
-      const before = withPlainEntries(hasLedger ? text : withoutMigrated(text));
+      const again = withPlainLists(JSON.stringify({ ...JSON.parse(written), ...history }));
+      const before = withPlainLists(hasLedger ? text : withoutMigrated(text));
       expect(withErrorsAsFlags(again), text).toMatchObject(withErrorsAsFlags(before));
     }
   });
@@ -107,5 +109,26 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
       const read = JSON.stringify(fromHistoryObject(object));
       expect(withErrorsAsFlags(read), line).toMatchObject(withErrorsAsFlags(JSON.stringify(kept)));
     }
+  });
+});
+
+describe("what 9134bb0 stored of apps", () => {
+  const streams = linesOf("0.2.0-9134bb0.jsonl").map(withPlainLists);
+  const histories = linesOf("histories", "0.2.0-9134bb0.jsonl");
+
+  test.each<Sought>([
+    ...appEvents.map((event): Sought => [`a waiting ${event}`, new RegExp(`"queue":\\[\\{[^\\]]*"event":"${event}"`)]),
+    ["an open alert", /"name":"pagerduty".*"subject":"app\/.*"queue":\[\].*"failure":\{"stamp"/],
+    ["an app that is on its way", /"underWay":\{"stamp"/],
+    ["an app that is gone", /"isGone":true/],
+    ["an entry with its apps", /"entries":\[.*"apps":\{"commit"/],
+    ["a status by app", /"destinationType":"commitStatus".*"shownText":"failure pay 2 failed on/],
+  ])("has a stream with %s", (_, pattern) => {
+    expect(streams.some((it) => pattern.test(it))).toBe(true);
+  });
+
+  test.each(["deployed", "failed", "degraded"])("has a history with a bundle that is %s", (state) => {
+    const kept = histories.map((it) => (JSON.parse(it) as { kept: KeptHistory }).kept);
+    expect(kept.flatMap((it) => it.history.bundles ?? []).map((it) => it.current.state)).toContain(state);
   });
 });

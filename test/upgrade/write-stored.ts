@@ -16,10 +16,11 @@ import { bundles, startEstate } from "../bundles/estate.ts";
 import { furtherStories, knownStories } from "../pull-requests/known-stories.ts";
 import { playVirtually, simulatedHosts } from "../pull-requests/play-virtually.ts";
 import { besideGitea } from "../replay/beside-gitea.ts";
+import { playAppStory } from "./app-stories.ts";
 
 /**
  * `node test/upgrade/write-stored.ts VERSION`, before a release: keeps what that version stores, one stream of each kind in each of
- * its states and one RolloutHistory in each of its states. They are taken from random worlds, stories of pull requests and recordings.
+ * its states and one RolloutHistory in each of its states. They are taken from random worlds, stories of pull requests and of apps, and recordings.
  * Files of earlier versions are never changed: the tests beside this file ask that each later version reads them.
  */
 const [version = ""] = process.argv.slice(2);
@@ -42,7 +43,9 @@ for (const name of ["ren", "vers"]) await besideGitea(name, "audit", "history");
 await besideGitea("tags", "targets");
 await keepReplayedHistories();
 await playManyBundles();
-keepStreams(save.mock.calls.flatMap(({ arguments: [document] }) => document.spec.streams));
+keepStreams(takeSaved());
+await playAppStory(keepHistory);
+keepStreams(takeSaved(), statesOfApps);
 
 write(join("stored", `${version}.jsonl`), streams);
 write(join("stored", "histories", `${version}.jsonl`), histories);
@@ -72,8 +75,14 @@ function savedIn({ ledger }: SimulatedWorld): readonly string[] {
   return ledger.of("save").flatMap((it) => it.streams);
 }
 
-function keepStreams(texts: readonly string[]): void {
-  for (const text of new Set(texts)) for (const state of statesOfStream(text)) keep(streams, { state, text, shortLength: 3_000 });
+function takeSaved(): readonly string[] {
+  const texts = save.mock.calls.flatMap(({ arguments: [document] }) => document.spec.streams);
+  save.mock.resetCalls();
+  return texts;
+}
+
+function keepStreams(texts: readonly string[], statesOf = statesOfStream): void {
+  for (const text of new Set(texts)) for (const state of statesOf(text)) keep(streams, { state, text, shortLength: 3_000 });
 }
 
 /** Prefers the most detailed text that is still short. */
@@ -101,6 +110,20 @@ function statesOfStream(text: string): readonly string[] {
   return [...states.map((it) => `${destinationType} ${it}`), ...fieldsIn(parts)];
 }
 
+/** The states of a stream in the story of apps. They are kept apart, because a status by app is stored under the type of any status. */
+function statesOfApps(text: string): readonly string[] {
+  const { destinationType, identity, apps, queue, ledger } = restoreStream(text)!;
+  const records = [...(apps?.records.values() ?? [])];
+  const kind = identity.subject === "" ? destinationType : `${identity.notification.name} holds apps`;
+  const ofRecords = records.map(
+    (it) => `${queue[0]?.event} fails ${it.failure !== undefined} under way ${it.underWay !== undefined}`,
+  );
+  const messages = queue.map((it) => ({ apps: it.apps, appNews: it.appNews, failing: it.failing }));
+  const states = [`${queue[0]?.event}`, ...(identity.subject === "" ? [] : ofRecords)].map((it) => `${kind} ${it}`);
+  const fields = fieldsIn({ records, messages, ledger: ledger.entries.map((it) => it.apps) });
+  return [...states, ...fields, ...fieldsIn({ ledger }).filter((it) => it.includes("cause"))].map((it) => `by app: ${it}`);
+}
+
 /** The paths of all fields that have a value, such as "ledger.entries.state.by". */
 function fieldsIn(value: unknown): readonly string[] {
   if (Array.isArray(value)) return [...new Set(value.flatMap(fieldsIn))];
@@ -117,9 +140,13 @@ function keepHistory(kept: KeptHistory): void {
   const fields = Object.entries(newest ?? {}).flatMap(([name, value]) => (value === undefined ? [] : [`with ${name}`]));
   const takenAway = (newest?.takenAway ?? []).map((it) => `taken away by ${it.by}`);
   const outcomes = rollouts.slice(0, 2).map((it) => `after ${it.outcome}`);
+  const ofBundles = (kept.history.bundles ?? []).flatMap((it) => [
+    `bundle ${it.current.state} ${it.rollouts[0]?.outcome}`,
+    ...Object.entries(it).flatMap(([name, value]) => (value === undefined ? [] : [`bundle with ${name}`])),
+  ]);
   const text = JSON.stringify({ object: toHistoryObject(kept), kept });
-  for (const state of [`${current.state} ${newest?.outcome}`, `gate ${gate?.state}`, ...fields, ...takenAway, ...outcomes])
-    keep(histories, { state, text, shortLength: 7_000 });
+  const states = [`${current.state} ${newest?.outcome}`, `gate ${gate?.state}`, ...fields, ...takenAway, ...outcomes];
+  for (const state of [...states, ...ofBundles]) keep(histories, { state, text, shortLength: 7_000 });
 }
 
 /** The worlds have no destination that keeps a history or remembers values, so these seams add them. */

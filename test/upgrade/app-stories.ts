@@ -1,0 +1,54 @@
+import type { KeptHistory } from "../../src/core/rollout-history/kept-history.ts";
+import { apps, failsMs, type OnCall, shipped, startOnCall } from "../apps/on-call.ts";
+import { bundles } from "../bundles/estate.ts";
+import { everyCluster } from "../workloads/downstream.ts";
+
+const image = (app: string, name: string) => bundles({ [`apps/${app}`]: name });
+const removed = (app: string) => ({ [`apps/${app}/fleet.yaml`]: null, [`apps/${app}/main.yaml`]: null });
+const names = ["cart", "disks", "mail", "pay", "radio", "wiki"];
+
+/**
+ * Takes six apps in two stages through every App event, with statuses by app, a pager and a chat that edits its messages. It ends
+ * with open alerts. `onHistory` gets each history that is written.
+ */
+export async function playAppStory(onHistory: (kept: KeptHistory) => void): Promise<void> {
+  const options = { files: apps(...names), status: { scope: "apps" }, workloadAccess: everyCluster };
+  await using it = await startOnCall(options, { thread: shipped("slack-one-message") });
+  const { store } = it.stage.histories;
+  const update = store.update.bind(store);
+  store.update = (place, change, signal) => {
+    const noted: typeof change = (before) => {
+      const kept = change(before);
+      if (kept !== null) onHistory(kept);
+      return kept;
+    };
+    return update(place, noted, signal);
+  };
+  await changeApps(it);
+  await breakApps(it);
+}
+
+async function changeApps(it: OnCall): Promise<void> {
+  await it.merge("Cart", image("cart", "acme/cart:2"));
+  it.stage.fleet.setRevision("house", it.first);
+  await it.pass();
+  it.stage.fleet.setRevision("house", "");
+  await it.pass();
+  await it.host.git.commit(image("disks", "slow/disks:2"), { message: "Push" });
+  await it.publish();
+  await it.pass();
+  await it.merge("No radio", removed("radio"), failsMs);
+  await it.merge("Hello", { "README.md": "Hello\n" });
+}
+
+async function breakApps(it: OnCall): Promise<void> {
+  await it.merge("Tidy", { "apps/cart/fleet.yaml": "labels2: [\n" }, failsMs);
+  await it.merge("Mend", { "apps/cart/fleet.yaml": "{}\n" }, failsMs);
+  for (const isHealthy of [false, true]) {
+    for (const app of ["cart", "mail"]) it.setHealthy(app, "c2", isHealthy);
+    await it.pass();
+  }
+  it.setWhole("wiki", "c2", false);
+  await it.merge("Wrong tag", image("pay", "nowhere/pay:2"), failsMs);
+  await it.merge("Cart beside them", image("cart", "acme/cart:3"), failsMs);
+}
