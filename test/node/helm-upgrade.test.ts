@@ -6,10 +6,12 @@ import { version } from "../../src/telemetry/version.ts";
 import { until } from "../e2e/until.ts";
 import { namespace, rolledOut, shell } from "./cluster.ts";
 import { Reader } from "./reader.ts";
-import { beforeRecommended, isKnown, latest } from "./releases.ts";
+import { beforeByApp, beforeRecommended, isKnown, latest } from "./releases.ts";
 import { Stage } from "./stage.ts";
 
 const page = "docs/guide/upgrading.md";
+const wholeText = "Deployed to 2/2 clusters";
+const appText = "shop deployed to 2/2 clusters";
 let stage: Stage;
 let folder: string;
 
@@ -28,7 +30,7 @@ function useNewStage(): void {
 const comments = (number: number) => stage.github.comments("acme/shop", number).map(({ body }) => body);
 
 /** Merges a pull request, and waits for its status and its comment. Returns its commit. */
-async function merge(number: number, text = "Deployed to 2/2 clusters"): Promise<string> {
+async function merge(number: number, text = wholeText): Promise<string> {
   const sha = await stage.fleet.commit("shop");
   stage.fleet.pullRequest("shop", { number, sha });
   await until("the status is green", () => stage.status("shop", sha) === `success ${text}`);
@@ -75,7 +77,7 @@ async function switchToRecommended(): Promise<void> {
   expect(await guide.runs("recommended=byApp")).not.toContain("override");
   guide.isDone();
   await shell(rolledOut);
-  await merge(3, "shop deployed to 2/2 clusters");
+  await merge(3, appText);
   const after = await settings();
   expect(after.bindings).not.toContain("system:authenticated");
   expect(after.flags).toContain("--require-secret-label");
@@ -101,26 +103,38 @@ describe.skipIf(!isKnown)("the last release without `recommended`, installed by 
   test("can then switch to the recommended settings", switchToRecommended);
 });
 
-describe.skipIf(!isKnown)("the latest release, installed by its own README with `recommended=true`", () => {
+/** Installs a release and upgrades it. `text` is the status of a merge, before and after. */
+async function upgradeQuietly(release: string, text: string): Promise<void> {
+  await install(release);
+  const seen = await stage.fleet.commit("shop");
+  // The first commit that Signalman sees gets the outcome of the whole GitRepo, whatever the scope.
+  const firstStatuses = new Set([`success ${wholeText}`, `success ${text}`]);
+  await until("a first commit is reported", () => firstStatuses.has(stage.status("shop", seen)));
+  const sha = await merge(1, text);
+  const told = () => ({ statuses: stage.github.statuses("acme/shop", sha).length, comments: comments(1) });
+  const before = { settings: await settings(), told: told() };
+  expect(before.settings.flags).toContain("--require-secret-label");
+
+  await upgrade();
+  const next = await merge(2, text);
+  expect({ settings: await settings(), told: told() }).toEqual(before);
+  const history = () => shell("bin/signalman history -A -o json");
+  await until("the history has the new commit", async () => (await history()).includes(next));
+  expect(await history()).toContain(sha);
+}
+
+describe.skipIf(!isKnown)("the last release that its own README installs with `recommended=true`", () => {
   useNewStage();
 
-  test("keeps its settings and its stored data in an upgrade, and tells nothing again", async () => {
-    await install(latest);
-    const seen = await stage.fleet.commit("shop");
-    await until("a first commit is reported", () => stage.status("shop", seen) === "success Deployed to 2/2 clusters");
-    const sha = await merge(1);
-    const told = () => ({ statuses: stage.github.statuses("acme/shop", sha).length, comments: comments(1) });
-    const before = { settings: await settings(), told: told() };
-    expect(before.settings.flags).toContain("--require-secret-label");
-
-    await upgrade();
-    // Its status is still about the whole GitRepo.
-    const next = await merge(2);
-    expect({ settings: await settings(), told: told() }).toEqual(before);
-    const history = () => shell("bin/signalman history -A -o json");
-    await until("the history has the new commit", async () => (await history()).includes(next));
-    expect(await history()).toContain(sha);
-  });
+  test("keeps its settings and its stored data in an upgrade, and tells nothing again", () =>
+    upgradeQuietly(beforeByApp, wholeText));
 
   test("gives the next commit the status of its app after `recommended=byApp`", switchToRecommended);
+});
+
+describe.skipIf(!isKnown)("the latest release, installed by its own README with `recommended=byApp`", () => {
+  useNewStage();
+
+  test("keeps its statuses by app and its stored data in an upgrade, and tells nothing again", () =>
+    upgradeQuietly(latest, appText));
 });

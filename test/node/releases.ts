@@ -4,8 +4,10 @@ import { shell } from "./cluster.ts";
 export const first = "de42d83";
 /** The last release whose chart has no value `recommended`. */
 export const beforeRecommended = "6f65138b";
-export const latest = "fc2e82b8";
+/** The last release whose README installs with `recommended=true`. */
+export const beforeByApp = "fc2e82b8";
+export const latest = "9134bb0e";
 
-const checks = [first, beforeRecommended, latest].map((it) => `git cat-file -e ${it}^{commit}`);
+const checks = [first, beforeRecommended, beforeByApp, latest].map((it) => `git cat-file -e ${it}^{commit}`);
 export const isKnown = (await shell(`${checks.join(" && ")} && echo known || true`)) !== "";
 export const imageOf = (release: string) => `registry.example.com/signalman:release-${release}`;
