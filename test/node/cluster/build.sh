@@ -20,9 +20,12 @@ make_base() {
     mv "$making" "$root"
   fi
   node=$here/../../../node_modules/node/bin/node
+  # An earlier release may pin another Node than this clone.
   if [ "$("$node" --version)" != "v$version" ]; then
-    echo "node: $context/Dockerfile wants Node $version, and node_modules has $("$node" --version): run npm ci" >&2
-    exit 1
+    local package
+    package=node-linux-$("$node" --print process.arch)
+    npm install --prefix "$folder/node-$version" --prefer-offline --no-audit --no-fund --ignore-scripts "$package@$version" >&2
+    node=$folder/node-$version/node_modules/$package/bin/node
   fi
   # Not `npm root --global`: that names a folder beside the Node that runs, which may be the clone's.
   npm=$(dirname "$(dirname "$(readlink --canonicalize "$(command -v npm)")")")
