@@ -35,7 +35,7 @@ addMissing(Map, "groupBy", groupInMap);
 addMissing(Object, "groupBy", groupInObject);
 // undici marks its objects so that they cannot be passed to another thread. Signalman passes none.
 addMissing(workerThreads, "markAsUncloneable", () => {});
-// undici needs this name to load. Signalman asks for no answers in zstd (http/guarded-fetch.ts).
+// undici needs this name to load. Signalman refuses an answer in zstd before it is decoded (http/guarded-fetch.ts).
 addMissing(zlib, "createZstdDecompress", () => {
   throw new Error("The answer is compressed with zstd, which needs Node 22.15 or newer");
 });

@@ -88,7 +88,7 @@ describe("what send shows is what the receiver got", () => {
     const [got] = receiver.requests;
     expect(got).toMatchObject({ headers: { "x-key": token }, status: 204 });
     expect(got?.headers["webhook-signature"]).toMatch(/^v1,/);
-    const ofTransport = new Set(["host", "connection", "content-length"]);
+    const ofTransport = new Set(["host", "connection", "content-length", "accept-encoding"]);
     const masked: Readonly<Record<string, string>> = { "x-key": "***", "webhook-signature": "v1,***" };
     for (const [name, value] of Object.entries(got?.headers ?? {})) {
       if (!ofTransport.has(name)) expect(stdout).toContain(`\n${name}: ${masked[name] ?? value}\n`);

@@ -49,6 +49,15 @@ describe("a destination with deliveredWhen", () => {
     expect(await outcomeOf({}, { answer: broken })).toEqual({ kind: "delivered" });
   });
 
+  test("a compressed answer counts by its status, and a remark says what was not checked", async () => {
+    const unreadable = "it is in Brotli";
+    const remarked = { kind: "delivered", remark: `webhook.deliveredWhen was not checked: ${unreadable}` };
+    expect(await outcomeOf({ deliveredWhen }, { answer: answer("", { unreadable }) })).toEqual(remarked);
+    expect(await outcomeOf({ deliveredWhen, perCommit: true }, { answer: answer("", { unreadable }) })).toEqual(remarked);
+    expect(await outcomeOf({}, { answer: answer("", { unreadable }) })).toEqual({ kind: "delivered" });
+    expect(await outcomeOf({}, { answer: answer("", { unreadable, status: 503 }) })).toMatchObject({ kind: "retry" });
+  });
+
   test.each(["ratelimited", "rate_limited", "request_timeout", "internal_error", "fatal_error", "service_unavailable"])(
     "Slack's %s is tried again",
     async (error) => {

@@ -34,6 +34,9 @@ const passingErrors: ReadonlyMap<string, number> = new Map([
 export function answerOutcome(config: WebhookConfig, response: HttpResponse, { receiver, secrets, now }: AnswerContext): Outcome {
   const { deliveredWhen } = config;
   if (deliveredWhen === "" || response.isAssumed === true) return { kind: "delivered" };
+  // The status says that the receiver has the message. Each retry would post it again, and get the same answer.
+  if (response.unreadable !== undefined)
+    return { kind: "delivered", remark: `webhook.deliveredWhen was not checked: ${response.unreadable}` };
   const answered = `${receiver} answered ${response.status}`;
   if (response.isBrokenOff === true) return { kind: "unknown", reason: `${answered}, but the response body is incomplete` };
   const answer = jsonOrText(response.body);

@@ -15,6 +15,8 @@ export type Remembering =
 
 /** Takes the values of `webhook.remember` from the answer to a first request. `secrets`: all that the request used. */
 export function rememberFrom(followUp: FollowUp, response: HttpResponse, secrets: Iterable<string>): Remembering {
+  if (response.unreadable !== undefined && Object.keys(followUp.remember).length > 0)
+    return { kind: "unusable", reason: response.unreadable };
   const answer = jsonOrText(response.body);
   const remembered: Record<string, string> = {};
   for (const [name, source] of Object.entries(followUp.remember)) {

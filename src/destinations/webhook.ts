@@ -27,14 +27,14 @@ export const webhook: Destination<WebhookConfig> = {
     if (config.perCommit === true) return await sendStatuses(trying);
     if (!hasFollowUp(config)) return (await sendFirst(trying)).outcome;
     const { followUp } = config;
-    const delivered = (values: Remembered): Outcome => {
+    const delivered = (outcome: Extract<Outcome, { kind: "delivered" }>, values: Remembered): Outcome => {
       const thread = threadAfter(config, message, values);
-      return { kind: "delivered", ...(thread !== null && { thread }) };
+      return { ...outcome, ...(thread !== null && { thread }) };
     };
     const remembered = rememberedFor(config, message, attempt.thread);
     if (remembered !== null) {
       const outcome = await sendFollowUps(trying, { followUp, remembered });
-      if (outcome !== "lost") return outcome.kind === "delivered" ? delivered(remembered) : outcome;
+      if (outcome !== "lost") return outcome.kind === "delivered" ? delivered(outcome, remembered) : outcome;
     }
     if (!mayBegin(followUp, message)) {
       const remark = `${receiverOf(config)} no longer has what the failure made, so nothing was sent`;
@@ -45,7 +45,7 @@ export const webhook: Destination<WebhookConfig> = {
     const taken = rememberFrom(followUp, response, secrets);
     // The receiver has the message, so a retry would only post it again.
     if (taken.kind === "unusable") return { kind: "delivered", remark: `no follow-up is possible: ${taken.reason}` };
-    return delivered(taken.remembered);
+    return delivered(outcome, taken.remembered);
   },
 };
 
@@ -72,7 +72,10 @@ async function sendStatuses(trying: WebhookTry): Promise<Outcome> {
       content: made("body", () => webhookBody(config, { message, stream, status })),
     }));
     const { outcome } = exchanged;
-    if (outcome.kind === "delivered") continue;
+    if (outcome.kind === "delivered") {
+      remark ||= outcome.remark ?? "";
+      continue;
+    }
     if (outcome.kind !== "park") return afterLateArrival(exchanged, trying.io.now());
     if (index === statuses.length - 1 || !refusals.has(outcome.code)) return outcome;
     remark = `commit ${shortSha(message.commit)} keeps its status: ${outcome.reason}`;
@@ -86,6 +89,7 @@ async function sendFollowUps(
   { followUp, remembered }: { followUp: FollowUp; remembered: Remembered },
 ): Promise<Outcome | "lost"> {
   const { config, message, stream } = trying.attempt;
+  let remark = "";
   for (const [index, request] of followUp.requests.entries()) {
     const field = `followUp.requests[${index}]`;
     const wanted = expressionOf(followUp, request.when).ask(eventDocument(message));
@@ -101,11 +105,14 @@ async function sendFollowUps(
       content: made(`${field}.body`, () => followUpBody(config, content)),
     }));
     const { outcome } = exchanged;
-    if (outcome.kind === "delivered") continue;
+    if (outcome.kind === "delivered") {
+      remark ||= outcome.remark ?? "";
+      continue;
+    }
     if (outcome.kind !== "park") return afterLateArrival(exchanged, trying.io.now());
     return isLost(followUp, exchanged) ? "lost" : { ...outcome, reason: `webhook.${field}: ${outcome.reason}` };
   }
-  return { kind: "delivered" };
+  return { kind: "delivered", ...(remark !== "" && { remark }) };
 }
 
 function isLost(followUp: FollowUp, { response }: Exchanged): boolean {

@@ -31,7 +31,7 @@ export interface HttpClientOptions {
 export interface HttpClient {
   /**
    * Sends one request and reads the response, whatever its status. Follows no redirect. `timeoutMs` covers the whole exchange. If
-   * the status arrives but the body does not end, returns the partial response.
+   * the status arrives but the body does not end, returns the partial response. A compressed body is not decoded.
    *
    * @throws EgressRefusedError if the guard refuses the address; HttpError if there is no response.
    */
@@ -70,7 +70,9 @@ export function createHttpClient({
   const own = new Agent({ connect: createGuardedConnector(noGuard, { ...options, tls: {} }), allowH2: false });
   return {
     async request(request, signal) {
-      const { method, headers, body, receiver, timeoutMs } = request;
+      const { method, body, receiver, timeoutMs } = request;
+      // A request without Accept-Encoding would allow the receiver every encoding.
+      const headers = { "accept-encoding": "identity", ...request.headers };
       const { origin, pathname, search } = parseUrl(request.url, receiver);
       const exchange = new Exchange(receiver, onDeparture);
       return exchange.run({ clock, timeoutMs, signal }, () => {

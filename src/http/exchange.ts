@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Dispatcher } from "undici";
 import type { HttpResponse } from "./request.ts";
+import { encodingRefusal } from "./content-encoding.ts";
 import { EgressRefusedError } from "./egress.ts";
 import { HttpError, type HttpErrorCode } from "./http-error.ts";
 import type { Clock } from "../clock/clock.ts";
@@ -83,8 +84,11 @@ export class Exchange implements Dispatcher.DispatchHandler {
 
   #answer(broken: Pick<HttpResponse, "isBrokenOff"> = {}): void {
     this.#isSettled = true;
-    const body = Buffer.concat(this.#chunks).toString("utf8");
-    this.#done.resolve({ status: this.#status, headers: this.#headers, body, ...broken });
+    const head = { status: this.#status, headers: this.#headers };
+    // The status counts even if the body is refused, because the receiver has acted on the request.
+    const unreadable = encodingRefusal(head, { sender: this.#receiver, offered: "identity" });
+    if (unreadable !== null) return this.#done.resolve({ ...head, body: "", unreadable });
+    this.#done.resolve({ ...head, body: Buffer.concat(this.#chunks).toString("utf8"), ...broken });
   }
 
   /** Once the status has arrived, it counts as the response, even if the body is incomplete. */

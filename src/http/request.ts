@@ -22,6 +22,8 @@ export interface HttpResponse {
   readonly body: string;
   /** Set if the body was interrupted or timed out. `body` is the part that arrived. */
   readonly isBrokenOff?: true;
+  /** Set if the body is compressed, and says so with a remedy. `body` is then "". */
+  readonly unreadable?: string;
   /** Set if nothing was sent (`render`, `replay`). The receiver is assumed to accept the message. */
   readonly isAssumed?: true;
 }

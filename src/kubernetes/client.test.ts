@@ -1,3 +1,4 @@
+import { gzipSync } from "node:zlib";
 import { Agent } from "undici";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
@@ -102,6 +103,21 @@ describe("the client", () => {
     const failure = await failureOf(client.get("/api/v1/namespaces/a/secrets/b", { signal }));
     expect(failure).toMatchObject({ reason: "InvalidAnswer", isUnknown: true });
     expect(failure.message).not.toContain("c2VjcmV0");
+  });
+
+  test.each([
+    [200, { status: 0, reason: "InvalidAnswer" }],
+    [409, { status: 409 }],
+  ])("refuses a compressed answer with the status %i, without waiting for its end", async (status, expected) => {
+    const clock = new VirtualClock(startMs);
+    const { kubeconfig } = await startScriptedServer({
+      lists: [(response) => response.writeHead(status, { "content-encoding": "gzip" }).write(gzipSync("{}"))],
+      watches: [],
+    });
+    const client = new KubernetesClient({ credentials: await credentialsOf(kubeconfig, clock), clock });
+    onTestFinished(() => client.close());
+    const message = `GET /api/v1/x: the API server answered ${status} with "gzip" as its Content-Encoding. Allowed: no encoding. Make the server, or the proxy before it, follow Accept-Encoding`;
+    expect(await failureOf(client.get("/api/v1/x", { signal }))).toMatchObject({ ...expected, message });
   });
 
   test("rejects an endless response", async () => {

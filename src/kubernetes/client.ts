@@ -3,6 +3,7 @@ import { type Dispatcher, request } from "undici";
 import { jsonOrText } from "../core/fleet/raw-value.ts";
 import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
+import { encodingRefusal } from "../http/content-encoding.ts";
 import type { Authorization, Credentials } from "./credentials.ts";
 import { Deadline } from "../clock/deadline.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
@@ -173,7 +174,9 @@ export class KubernetesClient {
       const authorization = await deadline.race(this.#credentials.authorize());
       // undici also ignores the signal while a request waits for its connection.
       const answer = await deadline.race(this.#send(call, authorization, deadline.signal));
-      if (answer.statusCode < 200 || answer.statusCode > 299) throw await this.#refused(answer);
+      const unreadable = dropIfEncoded(answer, call);
+      if (answer.statusCode < 200 || answer.statusCode > 299) throw await this.#refused(answer, unreadable);
+      if (unreadable !== null) throw invalidAnswer(unreadable);
       return await read(answer);
     } catch (error) {
       throw this.#failure(error, { call, deadline, afterMs });
@@ -196,6 +199,7 @@ export class KubernetesClient {
           call.isMetadataEnough === true
             ? metadataOnly(call.isList === true ? "PartialObjectMetadataList" : "PartialObjectMetadata")
             : "application/json",
+        "accept-encoding": "identity",
         "user-agent": "signalman",
         ...(body === undefined ? {} : { "content-type": contentType }),
         ...headers,
@@ -207,9 +211,9 @@ export class KubernetesClient {
     });
   }
 
-  async #refused({ statusCode, headers, body }: Answer): Promise<KubernetesError> {
+  async #refused({ statusCode, headers, body }: Answer, unreadable: string | null): Promise<KubernetesError> {
     if (statusCode === 401) this.#credentials.invalidate();
-    const text = await readText(body);
+    const text = unreadable ?? (await readText(body));
     const retryAfter = headers["retry-after"];
     return statusError({
       status: statusCode,
@@ -227,6 +231,14 @@ export class KubernetesClient {
     if (error instanceof KubernetesError) return error;
     return new KubernetesError({ status: 0, reason: "Disconnected", message: `${what}: ${causeOf(error)}` });
   }
+}
+
+/** Discards a compressed body, and returns why; null for a plain one. The body of a watch would never end by itself. */
+function dropIfEncoded({ statusCode: status, headers, body }: Answer, { method, path }: Call): string | null {
+  const refusal = encodingRefusal({ status, headers }, { sender: "the API server", offered: "identity" });
+  if (refusal === null) return null;
+  body.on("error", () => {}).destroy();
+  return `${method} ${path}: ${refusal}`;
 }
 
 async function readText(body: Readable): Promise<string> {

@@ -23,6 +23,25 @@ async function begun(written = chat): Promise<ThreadUnderTest> {
   return it;
 }
 
+describe("a compressed answer", () => {
+  const compressed = { status: 200, headers: {}, body: "", unreadable: "it is in Brotli" };
+
+  test("to a first request delivers the message once, and begins no thread", async () => {
+    const it = new ThreadUnderTest(chat);
+    it.answers.push(compressed);
+    expect(await it.look("a", "deploying")).toEqual(["POST /posts"]);
+    expect(it.outcomes).toEqual([{ kind: "delivered", remark: "no follow-up is possible: it is in Brotli" }]);
+  });
+
+  test("to a follow-up keeps the thread, and the later requests are sent", async () => {
+    const it = await begun({ ...chat, deliveredWhen: "answer.id > 0" });
+    it.answers.push(compressed);
+    expect(await it.look("a", "failed")).toEqual(["PATCH /posts/1", "POST /replies"]);
+    expect(it.outcomes.at(-1)).toMatchObject({ kind: "delivered", remark: expect.stringContaining("Brotli") as string });
+    expect(await it.look("a", "ready")).toEqual(["PATCH /posts/1"]);
+  });
+});
+
 describe("per commit", () => {
   test("later messages follow up, each request with the credentials and an id of its own; the next commit begins anew", async () => {
     const it = await begun();

@@ -121,7 +121,7 @@ async function sent(trial: Trial): Promise<ShownRequest[]> {
  * Hides the parts that are not compared: transport headers, values made from secrets, the library's name, the deployment's id.
  */
 function withoutTransport({ headers, url, ...request }: ShownRequest): ShownRequest {
-  const { host: _host, connection: _connection, "content-length": _length, ...told } = headers;
+  const { host: _host, connection: _connection, "content-length": _length, "accept-encoding": _encoding, ...told } = headers;
   const secret = ["authorization", "webhook-signature"].filter((it) => it in told).map((it) => [it, "***"]);
   const path = url.replace(/\/deployments\/\d+\//, "/deployments/1/");
   const agent = told["user-agent"]?.replace(/^(?:probot|octokit-rest\.js)\/\S+ /, "") ?? "";

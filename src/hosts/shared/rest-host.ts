@@ -2,6 +2,7 @@ import type { Clock } from "../../clock/clock.ts";
 import { steadyClock } from "../../clock/steady-clock.ts";
 import type { Site } from "../../core/destination/host.ts";
 import { type HostName, hosts } from "../../core/destination/hosts.ts";
+import { ContentEncodingError } from "../../http/content-encoding.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import { retryAfterUntil } from "../../http/retry-after.ts";
 import type { GitHost, HostedRepository, HostFailure } from "../../ports/git-host.ts";
@@ -63,7 +64,9 @@ export function restHost(dialect: Dialect, { site, memory, connect, clock = stea
     },
     failureOf(error, now) {
       if (error instanceof AnswerError) return answerFailure(error, { dialect, site }, now);
-      const reason = `${title} at ${site.webUrl} does not answer: ${errorText(causes(error).at(-1) ?? error)}`;
+      const cause = causes(error).at(-1) ?? error;
+      const reason =
+        cause instanceof ContentEncodingError ? cause.message : `${title} at ${site.webUrl} does not answer: ${errorText(cause)}`;
       const unsent = unsentFailure(error, { title, trustRemedy: `Set the CA in ${name}.tls.caSecretRef` }, now);
       return unsent ?? { kind: "lost", mayHaveArrived: !isNeverSent(error), settledMs: now + dialect.settleMs, reason };
     },

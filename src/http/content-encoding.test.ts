@@ -1,0 +1,111 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import zlib, { brotliCompressSync, deflateSync, gzipSync, zstdCompressSync } from "node:zlib";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { gitHubFailure } from "../hosts/github/failure.ts";
+import { newOctokit } from "../hosts/github/new-octokit.ts";
+import { createHttpClient, type HttpClient } from "./client.ts";
+
+const text = '{"ok":true}';
+const never = new AbortController().signal;
+const remedy = "Make the server, or the proxy before it, follow Accept-Encoding";
+
+/** Starts a server that gives each request this answer, and a client for it. */
+async function answering(encoding: string | string[], body: Buffer | string, status = 200) {
+  const offers: unknown[] = [];
+  const server = createServer((request, response) => {
+    offers.push(request.headers["accept-encoding"]);
+    response.statusCode = status;
+    response.setHeader("content-encoding", encoding).setHeader("etag", "first").end(body);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const http = createHttpClient({ egress: { strict: false, allow: ["127.0.0.1/32"] } });
+  onTestFinished(async () => {
+    await http.close();
+    server.close().closeAllConnections();
+  });
+  const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return { http, host, url: `http://${host}`, offers };
+}
+
+describe.each([
+  ["the git host of the settings", (http: HttpClient) => http.ownFetch],
+  ["a git host that a Notification names", (http: HttpClient) => http.fetchTrusting(null)],
+])("%s", (_, fetchOf) => {
+  test.each<[string | string[], Buffer | string]>([
+    ["gzip", gzipSync(text)],
+    ["GZip", gzipSync(text)],
+    ["x-gzip", gzipSync(text)],
+    ["gzip, identity", gzipSync(text)],
+    [["identity", "gzip"], gzipSync(text)],
+    ["Identity", text],
+    ["", text],
+  ])("is offered gzip, and its answer in %j is read", async (encoding, body) => {
+    const { http, url, offers } = await answering(encoding, body);
+    const response = await fetchOf(http)(url);
+    expect([offers, response.headers.get("etag"), await response.text()]).toEqual([["gzip"], "first", text]);
+  });
+
+  test.each<[string | string[], string, Buffer | string]>([
+    ["br", '"br"', brotliCompressSync(text)],
+    ["BR", '"br"', brotliCompressSync(text)],
+    ["zstd", '"zstd"', zstdCompressSync(text)],
+    ["deflate", '"deflate"', deflateSync(text)],
+    ["br,gzip", '"br, gzip"', gzipSync(brotliCompressSync(text))],
+    [["gzip", "br"], '"gzip, br"', brotliCompressSync(gzipSync(text))],
+    ["gzip, gzip", '"gzip, gzip"', gzipSync(gzipSync(text))],
+    ["token=of <somebody>", "an unknown value", text],
+  ])("has its answer in %j refused before a decoder is made", async (encoding, found, body) => {
+    const names = ["createBrotliDecompress", "createZstdDecompress", "createGunzip"] as const;
+    const decoders = names.map((it) => vi.spyOn(zlib, it));
+    onTestFinished(() => decoders.forEach((it) => it.mockRestore()));
+    const { http, url, host } = await answering(encoding, body);
+    const message = `${host} answered 200 with ${found} as its Content-Encoding. Allowed: gzip or no encoding. ${remedy}`;
+    await expect(fetchOf(http)(`${url}/private-path`)).rejects.toMatchObject({ cause: { message } });
+    expect(decoders.flatMap((it) => it.mock.calls.length)).toEqual([0, 0, 0]);
+  });
+
+  test("has gzip refused if the caller asks for a plain answer", async () => {
+    const { http, url, offers } = await answering("gzip", gzipSync(text));
+    const refused = fetchOf(http)(url, { headers: { "accept-encoding": "identity" } });
+    await expect(refused).rejects.toMatchObject({
+      cause: { message: expect.stringContaining("Allowed: no encoding") as string },
+    });
+    expect(offers).toEqual(["identity"]);
+  });
+
+  test.each([200, 204, 304])("may name any encoding in a %i without a body", async (status) => {
+    const { http, url } = await answering("br", "", status);
+    const response = await fetchOf(http)(url);
+    expect([response.status, await response.text()]).toEqual([status, ""]);
+  });
+});
+
+test("a write to GitHub whose answer is refused may have arrived, and its reason has the remedy", async () => {
+  const { http, url } = await answering("br", brotliCompressSync(text), 201);
+  const octokit = await newOctokit({ baseUrl: url, fetch: http.ownFetch });
+  const error = await octokit.request("POST /repos/acme/shop/issues/1/comments").catch((reason: unknown) => reason);
+  const reason = expect.stringMatching(/answered 201 with "br".*follow Accept-Encoding$/) as string;
+  expect(gitHubFailure(error, 0)).toMatchObject({ kind: "lost", mayHaveArrived: true, reason });
+});
+
+describe("a webhook's receiver", () => {
+  const post = (http: HttpClient, url: string) =>
+    http.request({ method: "POST", url, receiver: "the chat", headers: {}, body: "{}", timeoutMs: 600_000 }, never);
+
+  test.each([
+    ["br", brotliCompressSync(text)],
+    ["gzip", gzipSync(text)],
+  ])("is offered no encoding, and its answer in %s keeps its status without a body", async (encoding, body) => {
+    const { http, url, offers } = await answering(encoding, body, 202);
+    const unreadable = `the chat answered 202 with "${encoding}" as its Content-Encoding. Allowed: no encoding. ${remedy}`;
+    expect(await post(http, url)).toMatchObject({ status: 202, body: "", unreadable });
+    expect(offers).toEqual(["identity"]);
+  });
+
+  test("may call its plain answer identity", async () => {
+    const { http, url } = await answering("IDENTITY", text);
+    expect(await post(http, url)).toEqual({ status: 200, headers: expect.anything() as unknown, body: text });
+  });
+});
