@@ -118,6 +118,6 @@ function conflict(message: string): SettingProblem {
 function runtimeRefusals(): readonly SettingProblem[] {
   if (!generatesCode()) return [];
   const message =
-    "This Node process can generate code from strings, which is unsafe with templates from tenants. Start it as bin/signalman, or with --disallow-code-generation-from-strings.";
+    "This Node process can generate code from strings, which is unsafe with templates from tenants. Start Node with --disallow-code-generation-from-strings.";
   return [{ code: "UnsafeRuntime", message }];
 }

@@ -13,7 +13,7 @@ import type { KubernetesObject } from "../../simulator/world/kubernetes-object.t
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { createReceiverWorld, type ReceivedRequest, type ReceiverWorld } from "../../simulator/world/receiver.ts";
 import { PlayedFleet } from "./played-fleet.ts";
-import { startProduct } from "./product.ts";
+import { type ProductOptions, startProduct } from "./product.ts";
 
 export const namespace = "fleet-default";
 const token = "e2e-token";
@@ -43,7 +43,8 @@ export class SimulatedStage {
   static async start({
     env = {},
     beside,
-  }: { env?: Readonly<Record<string, string>>; beside?: SimulatedStage } = {}): Promise<SimulatedStage> {
+    program,
+  }: Pick<ProductOptions, "env" | "program"> & { beside?: SimulatedStage } = {}): Promise<SimulatedStage> {
     const now = () => Date.now();
     const objects = new KubernetesObjects({ nowMs: now() });
     for (const name of [namespace, "signalman"]) objects.create(kinds.namespace, { metadata: { name } }, { nowMs: now() });
@@ -65,6 +66,7 @@ export class SimulatedStage {
       gitHubUrl: faces[1].url,
       gitHubToken: token,
       podUid: "",
+      program,
       env: { REPOSITORY_POLICY: `${namespace}=acme/*`, ...env },
     });
     return new SimulatedStage({ objects, github, receiver, fleet, faces, folder, ownsGitHub: beside === undefined }, product);
