@@ -19,6 +19,7 @@ function restartWith(flags) {
   // On Windows the console gives Ctrl-C to the child too, and `kill` would end it at once.
   const passOn = (signal) => process.platform === "win32" || child.kill(signal);
   process.on("SIGTERM", passOn).on("SIGINT", passOn);
+  if (process.env.npm_lifecycle_event === "npx") stopWithParent(child);
   child.on("error", (error) => {
     process.stderr.write(`signalman: Node cannot be started with its flags: ${error.message}\n`);
     process.exitCode = 1;
@@ -28,6 +29,13 @@ function restartWith(flags) {
     process.exitCode = code === null ? 1 : code;
     if (signal !== null) process.kill(process.pid, signal);
   });
+}
+
+/** npx passes a signal on to a shell, which ends without passing it further. The only sign of that is a new parent. */
+function stopWithParent(child) {
+  const parent = process.ppid;
+  // A child that is already stopping would take another signal as the order to exit at once.
+  setInterval(() => process.ppid === parent || child.killed || child.kill("SIGTERM"), 500).unref();
 }
 
 /** Only `run` needs the flags, so the other subcommands save the second process. */

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
@@ -14,8 +14,11 @@ import { emptyFolder, installNode, released } from "./files.ts";
 import { root, type, typeWell } from "./terminal.ts";
 
 let oldestNode = "";
+/** The command, installed from the packed file. */
+let program = "";
 beforeAll(async () => {
   oldestNode = await installNode(`${manifest.engines.node.replace(">=", "")}.0`);
+  program = await install(released("signalman-VERSION.tgz"));
 });
 
 /** Installs the package, and returns the path of its command. */
@@ -26,10 +29,10 @@ async function install(source: string): Promise<string> {
 }
 
 test.concurrent.for([
-  ["the packed file", released("signalman-VERSION.tgz")],
-  ["a git URL", `git+file://${root}`],
-] as const)("from %s, run reports a rollout and stops on SIGTERM", async ([, source], context) => {
-  const stage = await SimulatedStage.start({ program: await install(source) });
+  ["the packed file", async () => program],
+  ["a git URL", () => install(`git+file://${root}`)],
+] as const)("from %s, run reports a rollout and stops on SIGTERM", async ([, installed], context) => {
+  const stage = await SimulatedStage.start({ program: await installed() });
   context.onTestFinished(async () => void (await stage.stop()));
   await stage.product.ready(patienceMs);
   stage.notify("shop", { destinations: [{ name: "status", github: { commitStatus: {} } }, stage.webhook("shop")] });
@@ -42,19 +45,19 @@ test.concurrent.for([
 });
 
 describe("run on the oldest Node", () => {
-  let program = "";
-  beforeAll(async () => {
-    program = await install(released("signalman-VERSION.tgz"));
-  });
-
   /** Starts `run` in a process group of its own. `ended` resolves once no process has its output open, so an orphan delays it. */
-  async function started() {
+  async function started([file, ...words]: readonly [string, ...string[]] = [program]) {
     const kubernetes = await startKubernetesApi(new KubernetesObjects({ nowMs: 0 }));
     const KUBECONFIG = join(emptyFolder(), "kubeconfig");
     writeFileSync(KUBECONFIG, kubernetes.kubeconfig);
-    const args = ["run", "--no-app", "--ops-port=0", "--host=127.0.0.1"];
-    const env = { PATH: oldestNode, KUBECONFIG };
-    const command = spawn(program, args, { env, detached: true, stdio: ["ignore", "pipe", "inherit"] });
+    const args = [...words, "run", "--no-app", "--ops-port=0", "--host=127.0.0.1"];
+    const env = { PATH: [oldestNode, process.env["PATH"]].join(delimiter), KUBECONFIG };
+    const command = spawn(file, args, {
+      cwd: join(program, "../../.."),
+      env,
+      detached: true,
+      stdio: ["ignore", "pipe", "inherit"],
+    });
     const pid = command.pid!;
     let log = "";
     command.stdout.on("data", (it) => (log += String(it)));
@@ -81,6 +84,12 @@ describe("run on the oldest Node", () => {
     const { pid, ended } = await started();
     process.kill(pid, "SIGKILL");
     expect(await ended).toEqual({ code: null, signal: "SIGKILL", isStopped: true });
+  });
+
+  test("stops if only the npx that has started it gets SIGTERM", async () => {
+    const { pid, ended } = await started(["npx", "--no", "signalman"]);
+    process.kill(pid, "SIGTERM");
+    expect(await ended).toMatchObject({ isStopped: true });
   });
 
   test("ends by the signal that has ended its child", async () => {
