@@ -3,10 +3,14 @@ import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { type Recording, readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
+import { readmeInstall } from "../samples/readme-install.ts";
 import { recipeSpec } from "../samples/recipe.ts";
 import { recordingsFolder } from "./replayed.ts";
+import { StatusTables } from "./status-tables.ts";
 
 // Any change of wording shows in the diff of texts.txt. `npx vitest run --project histories test/replay/texts --update` writes it.
+// "status" is a commit status for the whole GitRepo. "by-app" is one of the README's install, if the whole GitRepo has no such
+// text. "table" is what `signalman status` prints at the end, and "failing" is a row that it had when something began to fail.
 
 const files = readdirSync(recordingsFolder, { recursive: true, encoding: "utf8" }).filter((it) => /(?<!made-.*)\.gz$/.test(it));
 const gitea = { apiUrl: "https://gitea.example.com", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
@@ -24,8 +28,20 @@ function fed(recording: Recording): Recording {
   return { ...recording, changes };
 }
 
-/** The statuses, comments and chat messages of a recording. Each text stands once, where it first came. */
-async function textsOf(file: string, as = (it: Recording) => it): Promise<readonly string[]> {
+const { commitStatus: byApp } = readmeInstall().spec.destinations[0]!.github!;
+const appEvents = ["Deployed", "RolledBack", "Failed", "Recovered", "Removed"].map((it) => `App${it}`);
+
+/** What the README's install has beyond a status for the whole GitRepo and a comment, and a receiver of App events. */
+function destinationsByApp(onHost: (kind: object) => object): readonly object[] {
+  return [
+    { name: "by-app", unchanged: "skip", ...onHost({ commitStatus: { ...byApp, context: "apps/{{gitRepo.name}}" } }) },
+    { name: "event", events: appEvents, webhook: { url: "https://hooks.example.com" } },
+    { name: "history", history: {} },
+  ];
+}
+
+/** The statuses, comments, chat messages, App events and tables of a recording. Each text stands once, where it first came. */
+async function textsOf(file: string, { as = (it: Recording) => it, isByApp = true } = {}): Promise<readonly string[]> {
   const path = resolve(recordingsFolder, file);
   const [recording, commitsPath] = [as(await readRecording(path)), path.replace(".jsonl.gz", ".commits.jsonl")];
   const isBesideGitea = file.startsWith("beside-gitea/");
@@ -33,6 +49,7 @@ async function textsOf(file: string, as = (it: Recording) => it): Promise<readon
   const destinations = [
     { name: "status", unchanged: "skip", ...onHost({ commitStatus: {} }) },
     { name: "comment", unchanged: "skip", ...onHost({ pullRequestComment: {} }) },
+    ...(isByApp ? destinationsByApp(onHost) : []),
   ];
   const notifications = Object.entries({ deployments: { destinations }, slack: recipeSpec("slack") }).map(([name, spec]) => ({
     apiVersion: "signalman.dev/v1alpha1",
@@ -41,17 +58,42 @@ async function textsOf(file: string, as = (it: Recording) => it): Promise<readon
     spec: { helmOps: {}, ...spec },
   }));
   const commits = existsSync(commitsPath) ? await readCommits(commitsPath) : recording.meta.git;
-  const lines = new Set<string>();
-  await replayRecording({ recording, commits, notifications, gitHubConfirms: true }, (it) => lines.add(lineOf(it)));
-  return [...lines];
+  const [lines, tables] = [new Set<string>(), new StatusTables()];
+  const replay = { recording, commits, notifications, gitHubConfirms: true, histories: tables.store };
+  await replayRecording(replay, (it) => lines.add(lineOf(it)));
+  const repeatsStatus = (line: string) => line.startsWith("  by-app ") && lines.has(line.replace("by-app", "status"));
+  return [
+    ...[...lines].filter((it) => !repeatsStatus(it)),
+    ...tables.rowsAtFailures().map((it) => labelled("failing", it)),
+    ...tables.table().map((it) => labelled("table", it)),
+  ];
 }
 
 function lineOf({ destination, request }: ReplayedRequest): string {
   const { state, description, body, text } = request.body as Record<string, string>;
-  const plain = (body ?? text ?? `${state}: ${description}`)
-    .replaceAll(/<!--.*?-->|<sub>.*<\/sub>|<\/?(?:details|summary)>|^\|:.*|^#+ |[\\\u200b\u2060]/gm, "")
-    .replaceAll(/\b[0-9a-f]{7}(?:[0-9a-f]{33})?\b/g, "SHA");
-  return `  ${destination.padEnd(7)} ${plain.trim().replaceAll(/\s*\n\s*/g, " ⏎ ")}`;
+  if (destination === "event") return labelled(destination, eventText(request.body));
+  const plain = (body ?? text ?? `${state}: ${description}`).replaceAll(
+    /<!--.*?-->|<sub>.*<\/sub>|<\/?(?:details|summary)>|^\|:.*|^#+ |[\\\u200b\u2060]/gm,
+    "",
+  );
+  return labelled(destination, plain.trim().replaceAll(/\s*\n\s*/g, " ⏎ "));
+}
+
+interface Named {
+  readonly name: string;
+}
+
+/** What a filter reads of an App event. */
+function eventText(body: unknown): string {
+  const { type, data } = body as { type: string; data: { app: Named; apps: Named[]; stage?: string } };
+  const names = data.apps.length > 1 ? ` apps=${data.apps.map((it) => it.name).join()}` : "";
+  return `${type} app.name=${data.app.name}${data.stage ? ` stage=${data.stage}` : ""}${names}`;
+}
+
+function labelled(label: string, text: string): string {
+  // A SHA in a table keeps its width, so that the columns stay in line.
+  const sha = label === "table" ? "SHA____" : "SHA";
+  return `  ${label.padEnd(7)} ${text.replaceAll(/\b[0-9a-f]{7}(?:[0-9a-f]{33})?\b/g, sha)}`.trimEnd();
 }
 
 test("each real recording has the texts of texts.txt", async () => {
@@ -59,8 +101,12 @@ test("each real recording has the texts of texts.txt", async () => {
   for (const file of files.toSorted()) {
     const plain = fedUnseen.test(file) ? [] : await textsOf(file);
     // Only what goes wrong on a cluster reads differently if a Secret feeds the bundle.
-    const hasErrors = fedUnseen.test(file) || (file.includes("/") && plain.some((it) => /not ready|clusters failed/.test(it)));
-    const ofFed = hasErrors ? (await textsOf(file, fed)).filter((it) => !plain.includes(it)) : [];
+    const hasErrors =
+      fedUnseen.test(file) ||
+      (file.includes("/") && plain.some((it) => /^ {2}(?:status|comment|slack).*(?:not ready|clusters failed)/.test(it)));
+    // A second replay leaves out the destinations by app, which double its time and withhold the same words.
+    const again = { as: fed, isByApp: fedUnseen.test(file) };
+    const ofFed = hasErrors ? (await textsOf(file, again)).filter((it) => !plain.includes(it)) : [];
     lines.push(file, ...plain, ...(ofFed.length > 0 ? ["  if a Secret feeds the bundles:", ...ofFed] : []), "");
   }
   await expect(lines.join("\n")).toMatchFileSnapshot("texts.txt");

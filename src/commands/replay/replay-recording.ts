@@ -12,6 +12,7 @@ import { Engine } from "../../engine/engine.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { Workloads } from "../../kubernetes/workloads/connect-workloads.ts";
+import type { HistoryStore } from "../../ports/ports.ts";
 import { assumedIo, type ShownRequest } from "../assumed-io.ts";
 import { assumedSite } from "../assumed-site.ts";
 import { type Branch, polledHead } from "./polled-head.ts";
@@ -53,6 +54,8 @@ export interface Replay {
   readonly name?: string;
   /** A recording has no workloads. A caller that knows them can answer for its clusters. */
   readonly workloads?: Omit<Workloads, "close"> | undefined;
+  /** A caller that reads the histories can keep them itself. Their writes are then not among the requests. */
+  readonly histories?: HistoryStore | undefined;
 }
 
 /**
@@ -65,6 +68,7 @@ export async function replayRecording(
     commits,
     notifications,
     workloads,
+    histories,
     name = "",
     gitHubConfirms = false,
     settings = { gheHost: "", gitHubApiUrl: "" },
@@ -85,7 +89,10 @@ export async function replayRecording(
     host: recordedReader({ commits: recorded.commits, settings, clock, headOf }),
     io: (send) => {
       const show = (request: ShownRequest) => onRequest(replayed(send, request, clock.now() - recording.startedMs));
-      return assumedIo({ settings, account: send.rule.account, slots, hosts, onRequest: show });
+      return {
+        ...assumedIo({ settings, account: send.rule.account, slots, hosts, onRequest: show }),
+        ...(histories && { histories }),
+      };
     },
     workloads: workloads?.reader,
     slots,

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { RenderOptions } from "../../../scripts/generate/helm.ts";
+import { readmeInstall } from "../../samples/readme-install.ts";
 import { podsOf, refusal, render } from "./render.ts";
 
 const singleValues = [
@@ -47,6 +48,11 @@ test.each([
   expect(destinationsOf({ set: ["recommended=true", host] })?.[0]).toHaveProperty([name, "commitStatus"], {});
   expect(render({ set })).toEqual(render({ set: [...singleValues, "clusterNotification.scope=apps", host] }));
   expect(render({ set: [...set, "clusterNotification.scope="] })).toEqual(recommended(host));
+});
+
+test("byApp installs what the tests without Helm take for the README's install", () => {
+  const { name, spec } = readmeInstall();
+  expect(render({ set: ["recommended=byApp"] }).get(`ClusterNotification ${name}`)?.["spec"]).toEqual(spec);
 });
 
 test("byApp reaches a check run, and leaves a scope that is written", () => {
