@@ -10,7 +10,8 @@ import type { HistoryStore } from "../../src/ports/ports.ts";
 
 /** The RolloutHistories of a scenario, as JSON. They outlive every process. */
 export class KeptHistories {
-  readonly #objects = new Map<string, string>();
+  /** The JSON of each object, by its name. */
+  readonly objects = new Map<string, string>();
   /** Of histories, and of the Deliveries of the destination `history`, since they were last printed. */
   #writes = 0;
 
@@ -19,7 +20,7 @@ export class KeptHistories {
       const kept = change(this.#read(historyName(place)));
       if (kept === null) return;
       this.#writes += 1;
-      this.#objects.set(historyName(place), JSON.stringify(toHistoryObject(kept)));
+      this.objects.set(historyName(place), JSON.stringify(toHistoryObject(kept)));
     },
   };
 
@@ -35,7 +36,7 @@ export class KeptHistories {
   };
 
   get all(): readonly RolloutHistory[] {
-    return [...this.#objects.keys()].map((name) => this.#read(name)!.history);
+    return [...this.objects.keys()].map((name) => this.#read(name)!.history);
   }
 
   /** Each history, and below it its rollouts. Times count from `startMs`. */
@@ -44,7 +45,7 @@ export class KeptHistories {
       const seconds = Math.floor((ms - startMs) / 1_000);
       return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
     };
-    return [...this.#objects.keys()].sort().flatMap((name) => {
+    return [...this.objects.keys()].sort().flatMap((name) => {
       const { history } = this.#read(name)!;
       return [`${name}: ${headOf(history, time)}`, ...history.rollouts.map((it) => `  ${lineOf(it, time)}`)];
     });
@@ -76,7 +77,7 @@ export class KeptHistories {
   }
 
   #read(name: string) {
-    const json = this.#objects.get(name);
+    const json = this.objects.get(name);
     return json === undefined ? null : fromHistoryObject(JSON.parse(json));
   }
 }

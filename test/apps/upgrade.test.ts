@@ -1,0 +1,72 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { failsMs, heal, type LeftBehind, playFailures, type Post, startWorld, type World } from "../upgrade/open-alerts-world.ts";
+
+// An upgrade while alerts are open. test/upgrade/write-open-alerts.ts wrote each file with the version that it is named after.
+
+const folder = join(import.meta.dirname, "../upgrade/stored/open-alerts");
+
+/** Plays the story without Signalman, and puts all that the earlier version left into the world. The next restart is the upgrade. */
+async function prepareUpgrade(world: World, left: LeftBehind): Promise<void> {
+  const { stage, host } = world;
+  const writes = [...left.writes];
+  stage.kill();
+  await playFailures(world, left.notifications, async () => {
+    while (writes[0] !== undefined && writes[0].atMs <= world.now()) {
+      const { method, path, body } = writes.shift()!;
+      const headers = { authorization: `token ${host.token}`, "content-type": "application/json" };
+      const response = await fetch(`${host.apiUrl}${path}`, { method, headers, body: JSON.stringify(body) });
+      expect(response.ok, `${method} ${path}: ${await response.text()}`).toBe(true);
+    }
+  });
+  expect([host.git.head("main"), writes, world.posts], "the world in which the file was written").toEqual([left.head, [], []]);
+  world.writes.length = 0;
+  await stage.store(left.deliveries);
+  for (const [name, object] of Object.entries(left.histories)) stage.histories.objects.set(name, object);
+}
+
+/** Each page as "trigger /pagerduty KEY". */
+function pagesOf(posts: readonly Post[]): readonly string[] {
+  return posts.flatMap(({ path, body }) =>
+    "dedup_key" in body ? `${String(body["event_action"])} ${path} ${String(body["dedup_key"])}` : [],
+  );
+}
+
+function openAlerts(posts: readonly Post[]): readonly string[] {
+  const last = new Map(pagesOf(posts).map((it) => [it.replace(/^\w+ /, ""), it]));
+  return [...last].flatMap(([alert, page]) => (page.startsWith("trigger") ? alert : [])).toSorted();
+}
+
+describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
+  const left = JSON.parse(readFileSync(join(folder, file), "utf8")) as LeftBehind;
+  const open = openAlerts(left.pages);
+
+  test("begins with open alerts of each kind, and with failures on the git host", () => {
+    const kinds = [/^\/checker .*canary-checker$/, /^\/pagerduty .*canary-checker$/, /cart$/, /\/shop-dev\//, /\/shop-prod\//];
+    for (const kind of [...kinds, /harbour$/, /disks\+/]) expect(open).toContainEqual(expect.stringMatching(kind));
+    const written = JSON.stringify(left.writes);
+    for (const text of ['"state":"failure"', "### ❌"]) expect(written).toContain(text);
+  });
+
+  test("sends nothing, and each alert ends under its key when its apps are healthy", async () => {
+    await using world = await startWorld();
+    await prepareUpgrade(world, left);
+    const beginnings = () => world.stage.histories.all.map((it) => it.knownSinceMs);
+    const stored = beginnings();
+    await world.stage.restart(4 * failsMs);
+    // The second process reads what the first one made of the earlier records.
+    await world.stage.restart(failsMs);
+    expect({ posts: world.posts, writes: world.writes }).toEqual({ posts: [], writes: [] });
+    await heal(world);
+    expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
+    expect(beginnings(), "each history goes on").toEqual(stored);
+  });
+
+  test("would page again if it could not read the Deliveries", async () => {
+    await using world = await startWorld();
+    await prepareUpgrade(world, { ...left, deliveries: [] });
+    await world.stage.restart(failsMs);
+    expect(pagesOf(world.posts)).toContainEqual(expect.stringMatching(/^trigger/));
+  });
+});

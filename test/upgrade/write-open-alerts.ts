@@ -1,0 +1,47 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { shipped } from "../apps/on-call.ts";
+import { readmeInstall } from "../samples/readme-install.ts";
+import { type LeftBehind, playFailures, startWorld } from "./open-alerts-world.ts";
+
+/**
+ * `node test/upgrade/write-open-alerts.ts VERSION` keeps what the code in src/ leaves behind while many alerts are open.
+ * If a change of the simulators makes a file unfit for its world, write it again with the src/, deploy/ and docs/recipes/ of
+ * its own version. A file that the present code writes under an earlier version's name proves nothing.
+ */
+const [version = ""] = process.argv.slice(2);
+if (!/^\d+\.\d+\.\d+(-[0-9a-f]{7})?$/.test(version))
+  throw new Error("usage: node test/upgrade/write-open-alerts.ts 1.2.3[-COMMIT]");
+
+const targets = ["dev", "prod"].map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } }));
+const folder = join(import.meta.dirname, "stored/open-alerts");
+mkdirSync(folder, { recursive: true });
+
+for (const [name, more] of Object.entries({ [version]: {}, [`${version}-with-targets`]: { targets } })) {
+  const notifications = {
+    team: { ...readmeInstall().spec, ...more },
+    slack: shipped("slack"),
+    pagerduty: shipped("pagerduty"),
+    checker: pagerFor("checker"),
+  };
+  await using world = await startWorld();
+  await playFailures(world, notifications);
+  const left: LeftBehind = {
+    head: world.host.git.head("main")!,
+    notifications,
+    deliveries: await world.stage.stored(),
+    histories: Object.fromEntries(world.stage.histories.objects),
+    writes: world.writes,
+    pages: world.posts.filter((it) => "dedup_key" in it.body),
+  };
+  writeFileSync(join(folder, `${name}.jsonl`), `${JSON.stringify(left)}\n`);
+}
+
+/** The PagerDuty recipe for one app. Up to 9134bb0e, "checker" was the `app.name` of apps/canary-checker. */
+function pagerFor(app: string): object {
+  const [{ webhook }] = shipped("pagerduty").destinations as unknown as [{ webhook: object }];
+  return shipped("pagerduty", {
+    when: `app.name == "${app}" && (rollout.failure != null || endsFailure)`,
+    webhook: { ...webhook, url: `https://receiver.example.com/${app}` },
+  });
+}
