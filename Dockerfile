@@ -1,5 +1,5 @@
 # Signalman's image: Node, and the bundle that `scripts/build.ts` builds. It needs no node_modules.
-FROM node:24.21.0-slim AS build
+FROM node:24.24.0-slim AS build
 WORKDIR /signalman
 # The demo's simulated GitHub uses a real repository. It needs only the `git` binary, so the package is extracted without Perl.
 RUN apt-get update -qq && apt-get download -qq git && dpkg-deb --extract git_*.deb git
@@ -14,7 +14,7 @@ COPY simulator/ simulator/
 # The link src/main.ts keeps older manifests working, which start the program by that name.
 RUN node scripts/build.ts && ln -s main.js dist/src/main.ts
 
-FROM node:24.21.0-slim
+FROM node:24.24.0-slim
 WORKDIR /signalman
 # DNS lookups may use half of the thread pool, and an unanswered lookup blocks its thread for about 20 s.
 # With Node's default of 4 threads, two such receivers would block all others.

@@ -125,7 +125,7 @@ describe("the client", () => {
     const { kubeconfig } = await startScriptedServer({
       lists: [
         (response) => {
-          const more = () => response.write("x".repeat(1_000_000), () => response.destroyed || more());
+          const more = () => response.write("x".repeat(1_000_000), (error) => error ?? more());
           more();
         },
       ],
