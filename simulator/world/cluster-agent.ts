@@ -163,9 +163,12 @@ function monitored(deployment: BundleDeploymentState, nowMs: number, live: LiveC
   const summary = { message: [problem], state: "in-progress", transitioning: true };
   const patch = JSON.stringify({ data: { value: spec.content.manifest.slice(0, 40) } });
   const [unready = { apiVersion: "apps/v1", kind: "Deployment", name: "web", namespace }] = workloadsOf(deployment);
-  const text = isReady
-    ? `configmap.v1 ${namespace}/${name} modified ${patch}`
-    : `${unready.kind.toLowerCase()}.apps ${namespace}/${unready.name} [progressing] ${problem}`;
+  const workload = `${unready.kind.toLowerCase()}.apps ${namespace}/${unready.name}`;
+  const [difference, differenceText] =
+    live?.lacksWorkload === true
+      ? [{ ...unready, missing: true }, `${workload} missing`]
+      : [{ apiVersion: "v1", kind: "ConfigMap", name, namespace, patch }, `configmap.v1 ${namespace}/${name} modified ${patch}`];
+  const text = isReady ? differenceText : `${workload} [progressing] ${problem}`;
   const ready: ConditionChange =
     isReady && isWhole ? { type: "Ready", status: "True" } : { type: "Ready", status: "False", reason: "Error", message: text };
   return {
@@ -175,7 +178,7 @@ function monitored(deployment: BundleDeploymentState, nowMs: number, live: LiveC
       ready,
       { type: "Monitored", status: "True" },
     ]),
-    modifiedStatus: isWhole ? undefined : [{ apiVersion: "v1", kind: "ConfigMap", name, namespace, patch }],
+    modifiedStatus: isWhole ? undefined : [difference],
     nonModified: isWhole ? true : undefined,
     nonReadyStatus: isReady ? undefined : [{ ...unready, summary }],
     ready: isReady ? true : undefined,

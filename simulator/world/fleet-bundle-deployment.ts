@@ -117,7 +117,7 @@ function put({ objects }: FleetContext, deployment: BundleDeploymentState): void
   const options = {
     defaultNamespace: bundle.gitRepo.name,
     ...(forceSyncGeneration === 0 ? {} : { forceSyncGeneration }),
-    helm: {},
+    helm: bundle.spec["helm"] ?? {},
   };
   objects.put("BundleDeployment", {
     namespace,

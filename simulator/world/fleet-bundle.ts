@@ -41,13 +41,14 @@ export function writeBundle(context: FleetContext, gitRepo: GitRepoState, { path
   const identity = { namespace: gitRepo.namespace, name: bundleName(gitRepo, path) };
   const known = context.bundles.get(keyOf(identity));
   const { paused, forceSyncGeneration, targets, labels } = gitRepo.spec;
-  const { manifest, outcome, options = [], dependsOn = [], rollout = null } = content;
+  const { manifest, outcome, spec: ownSpec = {}, options = [], dependsOn = [], rollout = null } = content;
   const written = {
     inherited: { ...labels, ...content.labels },
     commit,
     sha,
     manifest,
     outcome,
+    spec: ownSpec,
     options,
     dependsOn,
     rollout,
@@ -198,7 +199,7 @@ function bundleLabels({
 function bundleSpec(
   bundle: Pick<
     BundleState,
-    "gitRepo" | "manifest" | "options" | "dependsOn" | "rollout" | "paused" | "forceSyncGeneration" | "targets"
+    "gitRepo" | "manifest" | "spec" | "options" | "dependsOn" | "rollout" | "paused" | "forceSyncGeneration" | "targets"
   >,
 ): Record<string, unknown> {
   const targets = bundle.targets.map(writtenTarget);
@@ -216,6 +217,7 @@ function bundleSpec(
     targets: [...bundle.options.map(({ matchLabels }) => ({ clusterSelector: { matchLabels }, helm: {} })), ...targets],
     // The values themselves are in a Secret.
     ...(bundle.options.length === 0 ? {} : { valuesHash: sha256(JSON.stringify(bundle.options)) }),
+    ...bundle.spec,
   };
 }
 

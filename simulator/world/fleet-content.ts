@@ -23,6 +23,8 @@ export interface BundleContent {
   readonly outcome: BundleOutcome;
   /** `labels` of the fleet.yaml, which the Bundle gets. Default: none. */
   readonly labels?: Labels;
+  /** Fields of the Bundle's spec that replace the plain ones, such as `helm` and `resources`. Default: none. */
+  readonly spec?: Readonly<Record<string, unknown>>;
   /** A cluster gets the first entry that it matches, as with `targetCustomizations`. Default: no values. */
   readonly options?: readonly BundleOptions[];
   /** Paths of the bundles that must be ready on a cluster before this bundle is applied there. Default: none. */

@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import type { Agenda, Running } from "./agenda.ts";
 import type { FleetCondition } from "./fleet-conditions.ts";
 import {
@@ -92,6 +93,8 @@ export interface BundleState {
   sha: string;
   manifest: string;
   outcome: BundleOutcome;
+  /** See `BundleContent.spec`. */
+  spec: Readonly<Record<string, unknown>>;
   options: readonly BundleOptions[];
   dependsOn: readonly string[];
   rollout: RolloutStrategy | null;
@@ -206,13 +209,14 @@ export function keyOf({ namespace, name }: { readonly namespace: string; readonl
   return `${namespace}/${name}`;
 }
 
-/** The name of the Bundle for a path of a GitRepo. */
+/** The name of the Bundle for a path of a GitRepo. Fleet cuts a name of over 53 characters, and ends it with a hash. */
 export function bundleName(gitRepo: Pick<GitRepoState, "name">, path: string): string {
-  return `${gitRepo.name}-${path}`.replaceAll("/", "-");
+  const name = `${gitRepo.name}-${path}`.replaceAll("/", "-");
+  return name.length <= 53 ? name : `${name.slice(0, 47).replace(/-$/, "")}-${hash("md5", name, "hex").slice(0, 5)}`;
 }
 
 /** The key of `ClusterState.live`. */
-export function liveKey(gitRepo: GitRepoState, path: string): string {
+export function liveKey(gitRepo: Pick<GitRepoState, "namespace" | "name">, path: string): string {
   return `${keyOf(gitRepo)}/${path}`;
 }
 
@@ -229,7 +233,7 @@ function takes({ clusterName, matchLabels }: FleetTarget, { name, labels }: Clus
 }
 
 /** The bundles of a commit that lie in the GitRepo's folders. */
-export function inPaths(tree: FleetTree, { paths }: GitRepoSpec): FleetTree {
+export function inPaths(tree: FleetTree, { paths }: Pick<GitRepoSpec, "paths">): FleetTree {
   if (paths === undefined) return tree;
   const isBelow = (names: readonly string[]) => (top: string) =>
     top.split("/").every((it, index) => (it === "*" ? index < names.length : it === names[index]));

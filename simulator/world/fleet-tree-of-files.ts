@@ -1,5 +1,6 @@
 import { parse } from "yaml";
 import { sha256, type BundleContent, type BundleOutcome, type FleetTree } from "./fleet-content.ts";
+import { helmSpecOf } from "./fleet-helm.ts";
 import { isMissingImage } from "./manifest-workloads.ts";
 
 const ok: BundleOutcome = { kind: "ok" };
@@ -15,6 +16,7 @@ const ok: BundleOutcome = { kind: "ok" };
  * - `image: slow/…`, which is no mistake: its Pods take about a minute to start.
  *
  * With `showsManifests`, a Bundle has its files as one text, so that their images can be read. Otherwise it has their hash.
+ * A bundle with `helm` in its fleet.yaml then has each file by its name, because a chart is read by those names.
  */
 export function treeOfFiles(files: ReadonlyMap<string, string>, { showsManifests = false } = {}): FleetTree {
   const tree = new Map<string, BundleContent>();
@@ -28,6 +30,7 @@ export function treeOfFiles(files: ReadonlyMap<string, string>, { showsManifests
     tree.set(folder, {
       manifest,
       ...labelsOf(files.get(path) ?? ""),
+      ...(showsManifests && helmSpecOf(new Map(own.map(([name, text]) => [name.slice(folder.length + 1), text])))),
       outcome: outcomeOf(files.get(path) ?? "", own.map(([, content]) => content).join("\n---\n")),
     });
   }
@@ -58,8 +61,9 @@ function outcomeOf(fleetYaml: string, manifests: string): BundleOutcome {
   return ok;
 }
 
-/** A Deployment with one container. */
-export function workload(name: string, image: string): string {
-  const pod = `    spec:\n      containers:\n        - name: ${name}\n          image: ${image}\n`;
+/** A Deployment with one container for each image. */
+export function workload(name: string, image: string, ...sidecars: readonly string[]): string {
+  const others = sidecars.map((it, index) => `        - name: sidecar-${index}\n          image: ${it}\n`).join("");
+  const pod = `    spec:\n      containers:\n        - name: ${name}\n          image: ${image}\n${others}`;
   return `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  template:\n${pod}`;
 }

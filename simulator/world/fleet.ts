@@ -200,7 +200,12 @@ export class Fleet {
 
   /** Simulates a manual edit of a bundle's live resource on one cluster (false), or undoes the edit (true). */
   setWhole(target: { gitRepo: string; path: string; cluster: string }, isWhole: boolean): void {
-    this.#changeLive(target, { isWhole });
+    this.#changeLive(target, { isWhole, lacksWorkload: false });
+  }
+
+  /** Simulates `kubectl delete` of a bundle's workload on one cluster. `setWhole` brings it back. */
+  deleteWorkload(target: { gitRepo: string; path: string; cluster: string }): void {
+    this.#changeLive(target, { isWhole: false, lacksWorkload: true });
   }
 
   // -- ground truth
@@ -211,7 +216,7 @@ export class Fleet {
 
   /** The GitRepo's bundles that really run on the cluster: bundle path → content. */
   runs(cluster: string, gitRepo: string): ReadonlyMap<string, LiveContent> {
-    const prefix = liveKey(this.#gitRepo(gitRepo), "");
+    const prefix = liveKey({ namespace: this.#cluster(cluster).namespace, name: this.#gitRepo(gitRepo).name }, "");
     const live = [...this.#cluster(cluster).live].filter(([key]) => key.startsWith(prefix));
     return new Map(live.map(([key, content]) => [key.slice(prefix.length), content]));
   }
@@ -271,7 +276,7 @@ export class Fleet {
     const key = liveKey(gitRepo, target.path);
     const live = cluster.live.get(key);
     if (live === undefined) return;
-    cluster.live.set(key, { ...live, ...change });
+    cluster.live.set(key, { ...live, ...change, touchedMs: this.nowMs });
     const bundle = [...this.#context.bundles.values()].find((each) => each.gitRepo === gitRepo && each.path === target.path);
     const deployment = bundle?.deployments.get(cluster.name);
     if (deployment !== undefined) noticeLater(this.#context, deployment);

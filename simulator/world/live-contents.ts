@@ -8,6 +8,10 @@ export interface LiveContent {
   readonly isHealthy: boolean;
   /** False if a resource differs from the manifest, after a partial apply or a manual edit. */
   readonly isWhole: boolean;
+  /** True if somebody has deleted its workload. It is then not whole. */
+  readonly lacksWorkload?: boolean;
+  /** When a story last changed it without a commit. Absent if it is as the agent applied it. */
+  readonly touchedMs?: number;
 }
 
 /** `GitRepo namespace/name/bundle path` → what really is live on one cluster; `revision` grows with every change. */
