@@ -11,12 +11,27 @@ import { rememberRanges } from "../pull-requests/play-virtually.ts";
 import { VirtualStage } from "../pull-requests/virtual-stage.ts";
 import { type Asked, askHistory } from "../samples/ask-history.ts";
 
+export interface EstateGitRepo {
+  readonly name: string;
+  readonly paths?: readonly string[];
+  /** Without one, it goes to every cluster of its namespace. */
+  readonly cluster?: string;
+  readonly branch?: string;
+  readonly labels?: Readonly<Record<string, string>>;
+  /** fleet-local has the one cluster "local", and a Notification of its own. */
+  readonly namespace?: "fleet-local";
+}
+
 export interface EstateOptions {
   readonly files: Files;
-  /** Default: "house" for the folder `apps`. One without a cluster goes to c1 and c2. */
-  readonly gitRepos?: readonly { name: string; paths?: readonly string[]; cluster?: string; branch?: string }[];
+  /** Default: "house" for the folder `apps`. */
+  readonly gitRepos?: readonly EstateGitRepo[];
   /** Reports c1 as the target staging, and c2 as prod. A bundle's staging.yaml and prod.yaml are then their Helm values. */
   readonly hasStages?: boolean;
+  /** Other names for those two targets. */
+  readonly stages?: { readonly c1: string; readonly c2: string };
+  /** Adds a webhook that gets the App events as JSON. */
+  readonly logsApps?: boolean;
   readonly seed?: number;
   /** Leaves the Notification out, so that only the simulators work. */
   readonly isSilent?: boolean;
@@ -36,18 +51,11 @@ export function bundles(images: Readonly<Record<string, string>>): Files {
 
 export type Estate = Awaited<ReturnType<typeof startEstate>>;
 
-const stages = { c1: "staging", c2: "prod" };
+const usualStages = { c1: "staging", c2: "prod" };
 
 /** A repository of many bundles on a simulated GitHub, with Fleet and Signalman under a virtual clock, as the README installs it. */
-export async function startEstate({
-  files,
-  gitRepos = [{ name: "house", paths: ["apps"] }],
-  hasStages = false,
-  seed = 1,
-  isSilent = false,
-  status = {},
-  workloadAccess,
-}: EstateOptions) {
+export async function startEstate(options: EstateOptions) {
+  const { files, gitRepos = [{ name: "house", paths: ["apps"] }], seed = 1, workloadAccess } = options;
   const clock = new VirtualClock(Date.UTC(2026, 10, 23, 12));
   const world = createGitHubWorld({ now: () => clock.now() });
   world.addToken(gitHubToken, "signalman-bot");
@@ -68,13 +76,8 @@ export async function startEstate({
   await host.git.createBranch("production", first);
   heads.set("production", first);
   stage.fleet.serve({ host, heads, trees, tags: new Map() });
-  for (const [cluster, name] of Object.entries(stages)) stage.fleet.setClusterLabels(cluster, { stage: name });
-  for (const { cluster, ...it } of gitRepos) {
-    const targets = cluster === undefined ? {} : { targets: [{ name: cluster, clusterName: cluster, matchLabels: {} }] };
-    stage.fleet.addGitRepo({ repo: host.url, branch: "main", ...it, ...targets });
-  }
-  await stage.rest();
-  if (!isSilent) await stage.notify("team", specOf(stage.receiverUrl, hasStages, status));
+  await install(stage, host.url, { ...options, gitRepos });
+  const merges: { number: number; sha: string; ms: number }[] = [];
   const comment = (number: number) =>
     world
       .comments(host.fullName, number)
@@ -84,6 +87,14 @@ export async function startEstate({
     stage,
     host,
     first,
+    gitRepos,
+    /** By commit: the bundles that Fleet reads from it. */
+    trees,
+    merges,
+    hasStatusesByApp: options.status?.scope === "apps",
+    /** The target that has this cluster; "" if there is none. */
+    targetOf: (cluster: string) =>
+      (options.hasStages && new Map(Object.entries(options.stages ?? usualStages)).get(cluster)) || "",
     publish,
     comment,
     now: () => clock.now(),
@@ -92,6 +103,7 @@ export async function startEstate({
       const { number, headSha } = await repository.openPullRequest({ title, author: `author${trees.size}` }, changed);
       await repository.mergePullRequest(number, "squash");
       const sha = await publish();
+      merges.push({ number, sha, ms: clock.now() });
       if (passMs > 0) await stage.pass(passMs);
       return { number, sha, headSha };
     },
@@ -111,12 +123,27 @@ export async function startEstate({
   };
 }
 
+async function install(stage: VirtualStage, repo: string, options: EstateOptions & Required<Pick<EstateOptions, "gitRepos">>) {
+  const { gitRepos, stages = usualStages, isSilent = false } = options;
+  const hasLocal = gitRepos.some((it) => it.namespace !== undefined);
+  for (const [cluster, name] of Object.entries(stages)) stage.fleet.setClusterLabels(cluster, { stage: name });
+  if (hasLocal) stage.fleet.addCluster({ name: "local", namespace: "fleet-local" });
+  for (const { cluster, ...it } of gitRepos) {
+    const targets = cluster === undefined ? {} : { targets: [{ name: cluster, clusterName: cluster, matchLabels: {} }] };
+    stage.fleet.addGitRepo({ repo, branch: "main", ...it, ...targets });
+  }
+  await stage.rest();
+  if (isSilent) return;
+  await stage.notify("team", specOf(stage.receiverUrl, options));
+  if (hasLocal) await stage.notify("local", specOf(stage.receiverUrl, { ...options, hasStages: false }), "fleet-local");
+}
+
 /** Fleet leaves files of values out of the content. */
 function treeOf(files: ReadonlyMap<string, string>): FleetTree {
   const content = new Map([...files].filter(([path]) => !/\/(?:staging|prod)\.yaml$/.test(path)));
   return new Map(
     [...treeOfFiles(content, { showsManifests: true })].map(([folder, bundle]) => {
-      const options = Object.values(stages).flatMap((stage) => {
+      const options = Object.values(usualStages).flatMap((stage) => {
         const values = files.get(`${folder}/${stage}.yaml`);
         return values === undefined ? [] : { matchLabels: { stage }, values, outcome: { kind: "ok" } as const };
       });
@@ -125,11 +152,9 @@ function treeOf(files: ReadonlyMap<string, string>): FleetTree {
   );
 }
 
-function specOf(
-  url: string,
-  hasStages: boolean,
-  { unchanged = "skip", ...commitStatus }: NonNullable<EstateOptions["status"]>,
-): object {
+function specOf(url: string, { hasStages = false, stages = usualStages, logsApps = false, status = {} }: EstateOptions): object {
+  const { unchanged = "skip", ...commitStatus } = status;
+  const appEvents = ["AppDeployed", "AppFailed", "AppRecovered", "AppRolledBack", "AppRemoved"];
   const body =
     '{"text": "{{type}}{{#each pullRequests}} #{{number}}{{/each}}{{#each mentions}} @{{login}}{{/each}}", "brief": {{json brief}} }';
   const mentions = { author1: "U1", author2: "U2", author3: "U3" };
@@ -141,6 +166,7 @@ function specOf(
       { name: "comment", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
       { name: "chat", unchanged: "skip", events, webhook: { url, format: "template", body, mentions } },
       { name: "history", history: {} },
+      ...(logsApps ? [{ name: "log", events: appEvents, webhook: { url } }] : []),
     ],
     ...(hasStages && { targets }),
   };

@@ -3,9 +3,9 @@ import type { Brief } from "../../src/core/template/brief-data.ts";
 import { everyCluster } from "../workloads/downstream.ts";
 import { type Estate, type EstateOptions, startEstate } from "./estate.ts";
 
-export const app = (name: string, image: string) => ({
+export const app = (name: string, image: string, ...sidecars: readonly string[]) => ({
   [`apps/${name}/fleet.yaml`]: "{}\n",
-  [`apps/${name}/main.yaml`]: workload(name, image),
+  [`apps/${name}/main.yaml`]: workload(name, image, ...sidecars),
 });
 export const one = app("web", "shop:2.4.0");
 export const several = { ...one, ...app("pay", "pay:1") };

@@ -17,10 +17,12 @@ export class KeptHistories {
 
   readonly store: HistoryStore = {
     update: async (place, change) => {
-      const kept = change(this.#read(historyName(place)));
+      // Two workspaces can each have a GitRepo of the same name.
+      const key = `${historyName(place)} ${place.namespace}`;
+      const kept = change(this.#read(key));
       if (kept === null) return;
       this.#writes += 1;
-      this.objects.set(historyName(place), JSON.stringify(toHistoryObject(kept)));
+      this.objects.set(key, JSON.stringify(toHistoryObject(kept)));
     },
   };
 
@@ -36,7 +38,7 @@ export class KeptHistories {
   };
 
   get all(): readonly RolloutHistory[] {
-    return [...this.objects.keys()].map((name) => this.#read(name)!.history);
+    return [...this.objects.keys()].map((key) => this.#read(key)!.history);
   }
 
   /** Each history, and below it its rollouts. Times count from `startMs`. */
@@ -45,9 +47,9 @@ export class KeptHistories {
       const seconds = Math.floor((ms - startMs) / 1_000);
       return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
     };
-    return [...this.objects.keys()].sort().flatMap((name) => {
-      const { history } = this.#read(name)!;
-      return [`${name}: ${headOf(history, time)}`, ...history.rollouts.map((it) => `  ${lineOf(it, time)}`)];
+    return [...this.objects.keys()].sort().flatMap((key) => {
+      const { history } = this.#read(key)!;
+      return [`${historyName(history)}: ${headOf(history, time)}`, ...history.rollouts.map((it) => `  ${lineOf(it, time)}`)];
     });
   }
 
@@ -76,8 +78,8 @@ export class KeptHistories {
     return writes;
   }
 
-  #read(name: string) {
-    const json = this.objects.get(name);
+  #read(key: string) {
+    const json = this.objects.get(key);
     return json === undefined ? null : fromHistoryObject(JSON.parse(json));
   }
 }
