@@ -1,0 +1,109 @@
+// The plain data that the law of agreement reads. The shapes are written out here, so that no type of the product can bend them.
+
+export type Question = "name" | "stage" | "version" | "health" | "cause";
+export type Finding = readonly [Question, string];
+
+/** What is wrong with an app on one cluster. Of several troubles, the first in this list counts. */
+export type Trouble = "refused" | "unready" | "deleted" | "edited";
+
+export interface Place {
+  readonly namespace: string;
+  readonly gitRepo: string;
+  readonly target: string;
+}
+
+/** One bundle on one target, as it really is in the simulated world. */
+export interface TrueApp extends Place {
+  readonly bundle: string;
+  readonly clusters: readonly string[];
+  readonly isRemoved: boolean;
+  /** By cluster. A healthy cluster is left out. */
+  readonly troubles: Readonly<Record<string, Trouble>>;
+  /** True if Fleet's Job cannot read the newest commit. */
+  readonly jobFails: boolean;
+  /** When a commit or a hand last changed it. */
+  readonly changedMs: number;
+  /** The pull request that last changed it here. `isBroken`: that content cannot run. `isHeld`: the failing Job keeps it back. */
+  readonly lastChange?: { readonly number: number; readonly isBroken: boolean; readonly isHeld: boolean };
+}
+
+/** What one pull request has got in one place. */
+export interface Reported extends Place {
+  readonly number: number;
+  /** The bundles that it changed there. */
+  readonly bundles: readonly string[];
+  /** The Markdown of its living comment; "" if it has none. */
+  readonly comment: string;
+  /** Absent unless the statuses have `scope: apps`. */
+  readonly status?: { readonly state: string; readonly description: string } | undefined;
+}
+
+export interface LoggedEvent {
+  readonly type: string;
+  readonly timestamp: string;
+  readonly data: {
+    readonly summary: string;
+    readonly stage?: string;
+    readonly gitRepo: { readonly namespace: string; readonly name: string };
+    readonly target: { readonly name: string };
+    readonly apps: readonly { readonly name: string; readonly bundle: string }[];
+    readonly rollout: { readonly clusters: { readonly failedNames: readonly string[] } };
+  };
+}
+
+/** `of` is absent if the number stands bare. */
+export interface OwnVersion {
+  readonly version: string;
+  readonly of?: string | undefined;
+}
+
+export interface ListedVersion {
+  readonly kind: string;
+  readonly name: string;
+  readonly version: string;
+  readonly isSetInValues?: boolean;
+}
+
+export interface BoardStage {
+  readonly name: string;
+  /** NAMESPACE/GITREPO. */
+  readonly app: string;
+  readonly target: string;
+  /** Absent for a GitRepo's only bundle. */
+  readonly bundle?: string;
+  readonly state: string;
+  readonly ownVersion?: OwnVersion;
+  readonly current: { readonly cause: string; readonly versions?: readonly ListedVersion[] };
+  readonly running?: { readonly versions?: readonly ListedVersion[] };
+}
+
+export interface JsonStage extends Place {
+  readonly name: string;
+  readonly current: { readonly state: string; readonly cause: string; readonly clusters: { readonly failed: number } };
+  readonly bundles?: readonly (JsonStage & { readonly app: string; readonly bundle: string })[] | null;
+}
+
+/** A world at rest, and all that Signalman says of it. */
+export interface Outputs {
+  readonly truths: readonly TrueApp[];
+  readonly reported: readonly Reported[];
+  /** In the order of their arrival. */
+  readonly events: readonly LoggedEvent[];
+  /** The text of `status` without `-o wide`. */
+  readonly statusText: string;
+  readonly statusJson: { readonly apps: readonly { readonly name: string; readonly stages: readonly JsonStage[] }[] };
+  readonly board: readonly { readonly name: string; readonly stages: readonly BoardStage[] }[];
+}
+
+/** An app as the board has it. The other outputs are held against this, and its health against the truth. */
+export interface Described {
+  readonly truth: TrueApp;
+  readonly name: string;
+  /** "" if the board names clusters in its place. */
+  readonly stage: string;
+  readonly cell: BoardStage;
+}
+
+export function isSamePlace(one: Place, other: Place): boolean {
+  return one.namespace === other.namespace && one.gitRepo === other.gitRepo && one.target === other.target;
+}

@@ -1,0 +1,74 @@
+import { beforeAll, expect, test } from "vitest";
+import { bundles } from "../bundles/estate.ts";
+import { disagreements } from "./agreement.ts";
+import type { Outputs, Question } from "./agreement-data.ts";
+import { deploysMs, startStory } from "./agreement-story.ts";
+import { gather } from "./gather.ts";
+import { apps, failsMs } from "./on-call.ts";
+
+let honest: Outputs;
+
+// One story serves all sabotages: cart 2 is deployed to both stages, and pay has a wrong tag in both.
+beforeAll(async () => {
+  await using it = await startStory({ files: apps("cart", "pay"), hasStages: true });
+  await it.merge("Two", bundles({ "apps/cart": "acme/cart:2" }), deploysMs);
+  await it.merge("Typo", bundles({ "apps/pay": "acme/pay:2.l" }), failsMs);
+  honest = await gather(it);
+});
+
+type Alter = <Value>(value: Value) => Value;
+
+const outputs = {
+  "the board": (alter) => ({ board: alter(honest.board) }),
+  status: (alter) => ({ statusText: alter(honest.statusText) }),
+  "status -o json": (alter) => ({ statusJson: alter(honest.statusJson) }),
+  "the event": (alter) => ({ events: alter(honest.events) }),
+  "the comment": (alter) => ({ reported: honest.reported.map((it) => ({ ...it, comment: alter(it.comment) })) }),
+  "the commit status": (alter) => ({
+    reported: honest.reported.map((it) => ({ ...it, status: alter(it.status ?? null) ?? undefined })),
+  }),
+} satisfies Record<string, (alter: Alter) => Partial<Outputs>>;
+
+const otherCause = [/not ready since[^"\\]*?0\/1/g, "ConfigMap house/pay differs in data.value"] as const;
+
+test("the law finds nothing in the outputs as they are", () => {
+  expect(disagreements(honest)).toEqual([]);
+});
+
+test.each<[Question, keyof typeof outputs, RegExp, string]>([
+  ["name", "the board", /"cause":"1/g, '"cause":"house-apps-pay: 1'],
+  ["name", "status", /cart/g, "kart"],
+  ["name", "status -o json", /"app":"cart"/g, '"app":"kart"'],
+  ["name", "the event", /"name":"cart"/g, '"name":"kart"'],
+  ["name", "the comment", /✅ cart/g, "✅ kart"],
+  ["name", "the commit status", /cart 2/g, "kart 2"],
+  ["stage", "the board", /"name":"prod"/g, '"name":"fleet-default"'],
+  ["stage", "status", /prod/g, "live"],
+  ["stage", "status -o json", /"name":"prod"/g, '"name":"live"'],
+  ["stage", "the event", /"stage":"prod"/g, '"stage":"live"'],
+  ["stage", "the comment", / and prod/g, " and live"],
+  ["stage", "the commit status", /cart 2/g, "cart 2 in live"],
+  ["version", "the board", /acme\/cart/g, "acme/redis"],
+  ["version", "status", / {2}2 {2}/g, "  7  "],
+  ["version", "the event", /→ 2 /g, "→ 7 "],
+  ["version", "the comment", /cart 2/g, "cart 7"],
+  ["version", "the commit status", /cart 2/g, "cart (redis 2)"],
+  ["health", "the board", /"state":"failed"/g, '"state":"deployed"'],
+  ["health", "the board", /c2: /g, "c1: "],
+  ["health", "status", /deployed/g, "degraded"],
+  ["health", "status -o json", /"failed":1/g, '"failed":0'],
+  ["health", "the event", /AppFailed/g, "AppRecovered"],
+  ["health", "the comment", /❌/g, "✅"],
+  ["health", "the commit status", /success/g, "failure"],
+  ["cause", "the board", ...otherCause],
+  ["cause", "status", ...otherCause],
+  ["cause", "status -o json", ...otherCause],
+  ["cause", "the event", ...otherCause],
+  ["cause", "the comment", ...otherCause],
+  ["cause", "the commit status", ...otherCause],
+])("sabotage: the law finds another %s in %s", (...[question, output, pattern, replacement]) => {
+  const alter: Alter = (value) => JSON.parse(JSON.stringify(value).replaceAll(pattern, replacement)) as typeof value;
+  const before = new Set(disagreements(honest));
+  const found = disagreements({ ...honest, ...outputs[output](alter) }).filter((it) => !before.has(it));
+  expect(found).toContainEqual(expect.stringMatching(`^${question}: [^:]*: ${output} `));
+});

@@ -1,0 +1,125 @@
+import { type Described, type Finding, isSamePlace, type Outputs, type TrueApp } from "./agreement-data.ts";
+import { inComment, inEvents, inStatus } from "./agreement-messages.ts";
+import { hasWord, isAmong, miscaused, repeatsName, statusTable, versionText } from "./agreement-words.ts";
+
+// The law: whenever a story rests, its comment, status, App event, `status` and the board's data agree on each app's name, stage,
+// own version, health and cause. The board is held against the simulated world, and every other output against the board. Nothing
+// here imports the product.
+
+/** Each finding begins with its question: `version: house-apps-cart in prod: status says …`. */
+export function disagreements(outputs: Outputs): readonly string[] {
+  const all = outputs.truths.flatMap((it) => describedOf(it, outputs) ?? []);
+  const checks = {
+    "the board": onBoard,
+    status: inTable,
+    "status -o json": inJson,
+    "the event": inEvents,
+    "the comment": inComment,
+    "the commit status": inStatus,
+  };
+  const findings = outputs.truths.flatMap((truth) => {
+    const place = `${truth.bundle} on ${truth.clusters.join(", ")}`;
+    const app = all.find((it) => it.truth === truth);
+    if (app === undefined) return [`name: ${place}: the board does not have it`];
+    const neighbours = all.filter((it) => it.truth.namespace === truth.namespace);
+    return Object.entries(checks).flatMap(([output, check]) =>
+      [...check(app, outputs, neighbours)].map(([question, text]) => `${question}: ${place}: ${output} ${text}`),
+    );
+  });
+  return [...new Set(findings)];
+}
+
+function describedOf(truth: TrueApp, { board }: Outputs): Described | undefined {
+  const cells = board.flatMap(({ name, stages }) => stages.map((cell) => ({ name, cell })));
+  const found = cells.find(
+    ({ cell: { app, target, bundle = truth.bundle } }) =>
+      app === `${truth.namespace}/${truth.gitRepo}` && target === truth.target && bundle === truth.bundle,
+  );
+  if (found === undefined) return undefined;
+  const hasStage = found.cell.name !== "all clusters" && !truth.clusters.some((it) => hasWord(found.cell.name, it));
+  return { ...found, truth, stage: hasStage ? found.cell.name.replace(` (${truth.target})`, "") : "" };
+}
+
+/** While the Job fails, a GitRepo's only bundle has the Job's failure. One of several is only behind. */
+function statesOf({ truth, cell }: Described): readonly string[] {
+  if (truth.isRemoved) return ["removed"];
+  if (truth.jobFails && cell.bundle === undefined) return ["failed"];
+  if (Object.keys(truth.troubles).length > 0) return ["failed", "degraded"];
+  return [truth.jobFails ? "behind" : "deployed"];
+}
+
+function* onBoard(app: Described): Iterable<Finding> {
+  const { truth, name, stage, cell } = app;
+  const { cause, versions } = cell.current;
+  const failing = Object.keys(truth.troubles);
+  const isPlaceRight =
+    stage === ""
+      ? truth.target === "" && (truth.isRemoved || truth.clusters.every((it) => hasWord(cell.name, it)))
+      : stage !== truth.namespace && (truth.target === "" || hasWord(cell.name, truth.target));
+  if (!isPlaceRight) yield ["stage", `has it in "${cell.name}"`];
+  if (cell.ownVersion && !isAmong(cell.ownVersion, name, [...(versions ?? []), ...(cell.running?.versions ?? [])]))
+    yield ["version", `gives ${name} the version "${versionText(cell.ownVersion)}" of ${JSON.stringify(versions)}`];
+  if (!statesOf(app).includes(cell.state)) yield ["health", `says ${cell.state}, not ${statesOf(app).join(" or ")}`];
+  yield* repeatsName(cause, app);
+  if (truth.jobFails && cell.bundle === undefined && !cause.includes("could not apply"))
+    yield ["cause", `says "${cause}", and nothing of the Job`];
+  if (failing.length === 0) {
+    if (truth.clusters.some((it) => hasWord(cause, it))) yield ["cause", `says "${cause}" of a healthy app`];
+    return;
+  }
+  yield* miscaused(cause, app);
+  if (truth.clusters.some((it) => hasWord(cause, it) !== failing.includes(it)))
+    yield ["health", `says "${cause}", but it fails on ${failing.join(", ")}`];
+}
+
+/** Without a stage, `status` may name the clusters or nothing. */
+function isItsPlace(text: string, { truth, stage, cell }: Described): boolean {
+  return stage === "" ? text === "" || truth.clusters.every((it) => hasWord(text, it)) : text === cell.name;
+}
+
+function* inTable(app: Described, { statusText }: Outputs): Iterable<Finding> {
+  const { name, stage, cell } = app;
+  const { titles, rows } = statusTable(statusText);
+  if (!titles.includes("APP")) yield ["name", "has no column APP"];
+  if (!titles.includes("STATE")) yield ["health", "has no column STATE"];
+  if (stage !== "" && !titles.includes("STAGE")) yield ["stage", "has no column STAGE"];
+  const named = rows.filter(({ cells }) => cells["APP"] === name);
+  const placed = named.filter(({ cells }) => isItsPlace(cells["STAGE"] ?? "", app));
+  if (named.length === 0) yield ["name", `has no row for ${name}`];
+  else if (placed.length !== 1) yield ["stage", `has ${placed.length} rows for ${name} in "${cell.name}"`];
+  const [row] = placed;
+  if (row === undefined) return;
+  const { VERSION = "", STATE = "" } = row.cells;
+  if (!isItsVersion(VERSION.replace(" (set in values)", ""), app))
+    yield ["version", `says "${VERSION}", and the board "${versionText(cell.ownVersion)}"`];
+  if (!STATE.startsWith(cell.state === "behind" ? "not up to date" : cell.state))
+    yield ["health", `says ${STATE}, and the board ${cell.state}`];
+  if (!row.notes.includes(cell.current.cause)) yield ["cause", `says "${row.notes}", and the board "${cell.current.cause}"`];
+}
+
+/** VERSION is what last ran well. After a change that failed, that is the board's `running`, and not its `current`. */
+function isItsVersion(text: string, { name, cell: { ownVersion, current, running } }: Described): boolean {
+  if (running === undefined || JSON.stringify(running.versions) === JSON.stringify(current.versions))
+    return text === versionText(ownVersion) || (running === undefined && current.cause !== "" && text === "");
+  const [version = "", of] = text.split(" ").reverse();
+  return text === "" ? (running.versions ?? []).length === 0 : isAmong({ version, of }, name, running.versions);
+}
+
+function* inJson(app: Described, { statusJson }: Outputs): Iterable<Finding> {
+  const { truth, name, cell } = app;
+  const wholes = statusJson.apps.flatMap((it) => it.stages.map((stage) => ({ ...stage, app: it.name })));
+  const whole = wholes.find((it) => isSamePlace(it, truth));
+  const own = cell.bundle === undefined ? whole : whole?.bundles?.find((it) => it.bundle === truth.bundle);
+  if (own?.app !== name) yield ["name", `says ${own?.app ?? "nothing"}, and the board ${name}`];
+  if (own === undefined) return;
+  const { state, cause, clusters } = own.current;
+  const failing = Object.keys(truth.troubles).length;
+  if (!isItsPlace(own.name, app)) yield ["stage", `says "${own.name}", and the board "${cell.name}"`];
+  // JSON has the stored state. That an app is behind stands beside it, as its trouble.
+  if (state !== (cell.state === "behind" ? "deployed" : cell.state))
+    yield ["health", `says ${state}, and the board ${cell.state}`];
+  // The counts of a GitRepo whose Job fails are about a commit that no cluster has.
+  if (clusters.failed !== failing && !(truth.jobFails && cell.bundle === undefined))
+    yield ["health", `counts ${clusters.failed} failed clusters, not ${failing}`];
+  if (cause !== cell.current.cause) yield ["cause", `says "${cause}", and the board "${cell.current.cause}"`];
+}

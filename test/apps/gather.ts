@@ -1,0 +1,119 @@
+import { type FleetTree, outcomesOf, releaseOn } from "../../simulator/world/fleet-content.ts";
+import { bundleName, inPaths } from "../../simulator/world/fleet-model.ts";
+import type { LiveContent } from "../../simulator/world/live-contents.ts";
+import { viewAt } from "../../src/commands/board/view-at.ts";
+import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
+import { nothingPresent } from "../../src/core/rollout-history/questions/present.ts";
+import type { Estate, EstateGitRepo } from "../bundles/estate.ts";
+import type { LoggedEvent, Outputs, Place, Reported, Trouble, TrueApp } from "./agreement-data.ts";
+
+/** At this width `status` shows the own version alone, and cuts no name. */
+const width = 200;
+
+/** Collects what the law of agreement reads. The default events are those of `logsApps`. */
+export async function gather(estate: Estate, events: readonly object[] = loggedIn(estate)): Promise<Outputs> {
+  const places = estate.gitRepos.flatMap((it) => placesOf(it, estate));
+  const board = viewAt({}, { apps: appsOf(estate.stage.histories.all), present: nothingPresent, now: estate.now() });
+  const outputs = {
+    truths: places.flatMap((it) => truthsIn(it, estate)),
+    reported: (await Promise.all(places.map((it) => reportedIn(it, estate)))).flat(),
+    events,
+    statusText: estate.status({ view: { width } }).text(),
+    statusJson: estate.status().json(),
+    board: board.kind === "board" ? board.apps : [],
+  };
+  // The page gets its view as JSON too.
+  return JSON.parse(JSON.stringify(outputs)) as Outputs;
+}
+
+function loggedIn({ stage }: Estate): readonly object[] {
+  return stage.webhooks.map((it) => JSON.parse(it) as Partial<LoggedEvent>).filter((it) => it.data !== undefined);
+}
+
+interface Deployed {
+  readonly place: Place;
+  readonly clusters: readonly string[];
+  /** The GitRepo's bundles at the first commit, and after each merge. */
+  readonly trees: readonly FleetTree[];
+}
+
+function placesOf({ name, namespace, cluster, paths }: EstateGitRepo, estate: Estate): readonly Deployed[] {
+  const all = namespace === "fleet-local" ? ["local"] : ["c1", "c2"];
+  const commits = [estate.first, ...estate.merges.map((it) => it.sha)];
+  const trees = commits.map((it) => inPaths(estate.trees.get(it)!, paths ? { paths } : {}));
+  return [...Map.groupBy(cluster === undefined ? all : [cluster], estate.targetOf)].map(([target, clusters]) => ({
+    place: { namespace: namespace ?? "fleet-default", gitRepo: name, target },
+    clusters,
+    trees,
+  }));
+}
+
+/** What the place is to run of a folder after each commit. */
+function releasesOf(path: string, { place, trees }: Deployed) {
+  return trees.map((tree) => tree.get(path)).map((it) => it && releaseOn(it, { stage: place.target }));
+}
+
+function pathsOf({ trees }: Deployed): readonly string[] {
+  return [...new Set(trees.flatMap((it) => [...it.keys()]))];
+}
+
+/** The indexes of the commits that changed a folder there. */
+function changesOf(path: string, deployed: Deployed): readonly number[] {
+  const releases = releasesOf(path, deployed);
+  return releases.flatMap((it, index) => (index > 0 && it?.manifest !== releases[index - 1]?.manifest ? index : []));
+}
+
+/** A story must let Fleet apply its last sound commit before it breaks the Job. */
+function truthsIn(deployed: Deployed, { stage, merges }: Estate): readonly TrueApp[] {
+  const { place, clusters, trees } = deployed;
+  const applied = trees.findLastIndex((tree) => outcomesOf(tree).every((it) => it.kind !== "jobFails"));
+  return pathsOf(deployed).map((path) => {
+    const release = releasesOf(path, deployed)[applied];
+    const outcome = release?.outcome.kind;
+    const lives = clusters.map((it) => [it, stage.fleet.runs(it, place.gitRepo).get(path)] as const);
+    const troubles = lives.flatMap(([cluster, live]) => {
+      const trouble = outcome === "applyFails" ? "refused" : troubleOf(live);
+      return trouble === undefined ? [] : [[cluster, trouble] as const];
+    });
+    const index = changesOf(path, deployed).at(-1) ?? 0;
+    const merge = merges[index - 1];
+    const isBroken = outcome === "applyFails" || outcome === "neverReady";
+    return {
+      ...place,
+      bundle: bundleName({ name: place.gitRepo }, path),
+      clusters,
+      isRemoved: release === undefined,
+      troubles: Object.fromEntries(troubles),
+      jobFails: applied < trees.length - 1,
+      changedMs: Math.max(merge?.ms ?? 0, ...lives.map(([, live]) => live?.touchedMs ?? 0)),
+      ...(merge && { lastChange: { number: merge.number, isBroken, isHeld: index > applied } }),
+    };
+  });
+}
+
+function troubleOf(live: LiveContent | undefined): Trouble | undefined {
+  if (live === undefined) return undefined;
+  if (!live.isHealthy) return "unready";
+  if (live.lacksWorkload === true) return "deleted";
+  return live.isWhole ? undefined : "edited";
+}
+
+async function reportedIn(deployed: Deployed, estate: Estate): Promise<readonly Reported[]> {
+  const { place } = deployed;
+  const context = `fleet/${place.namespace}/${place.gitRepo}${place.target && ` (${place.target})`}`;
+  const isLiving = new RegExp(`^.*/${place.namespace}:\\w+/comment -->`);
+  const reports = estate.merges.map(async ({ number, sha }, index) => ({
+    ...place,
+    number,
+    bundles: pathsOf(deployed)
+      .filter((it) => changesOf(it, deployed).includes(index + 1))
+      .map((it) => bundleName({ name: place.gitRepo }, it)),
+    comment:
+      estate
+        .comment(number)
+        .split(/(?=<!-- signalman:v1 )/)
+        .find((it) => isLiving.test(it)) ?? "",
+    status: estate.hasStatusesByApp ? (await estate.host.statuses(sha)).get(context) : undefined,
+  }));
+  return await Promise.all(reports);
+}
