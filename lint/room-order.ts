@@ -6,6 +6,7 @@ const coreFolders = [
   "git",
   "pull-requests",
   "template",
+  "app",
   "fields",
   "destination",
   "notification",

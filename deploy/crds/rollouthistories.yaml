@@ -75,6 +75,16 @@ spec:
                       type: string
                     order:
                       type: number
+                app:
+                  description: What the GitRepo is called as one app, and the stage that its label or name says.
+                  type: object
+                  required:
+                    - name
+                  properties:
+                    name:
+                      type: string
+                    stage:
+                      type: string
                 clusters:
                   description: The target's clusters. key is NAMESPACE/NAME if that differs. One that is behind did not run the current commit well.
                   type: array
@@ -432,6 +442,16 @@ spec:
                       type: boolean
                       enum:
                         - true
+                    app:
+                      description: What its app is called. It has a stage only if that is not the GitRepo's.
+                      type: object
+                      required:
+                        - name
+                      properties:
+                        name:
+                          type: string
+                        stage:
+                          type: string
                 bundleCount:
                   description: Set if the GitRepo has several bundles.
                   type: number

@@ -32,7 +32,7 @@ test("lists a GitRepo's rollouts, and says where the list ends", async () => {
     "STARTED                  COMMIT   OUTCOME      TOOK  BRINGS       AUTHOR       TITLE
     2026-11-02 15:00:00 UTC  6eaf654  deploying    -     -            The Octocat  Change 6 (#6)
     2026-11-02 14:00:00 UTC  3633d88  recovered    60 s  #5,#6,#7,+2  The Octocat  Change 5 (#5)
-      failed until 2026-11-02 14:11:00 UTC: 1/3 clusters failed: c1: shop-web: Deployment.apps "web":
+      failed until 2026-11-02 14:11:00 UTC: 1/3 clusters failed: c1: Deployment.apps "web":
         spec.selector: field is immutable
     2026-11-02 13:00:00 UTC  0f98b1f  deployed     60 s  -            The Octocat  Change 4 (#4)
       a rollback from 512572f

@@ -62,25 +62,23 @@ describe("the table of apps and stages", () => {
       sampleHistory({ gitRepo: "old", running: undefined, current: { ...current, state: "removed" } }),
     ]);
     expect(await shown(status)).toMatchInlineSnapshot(`
-      "APP   STAGE         RUNS       SINCE          STATE              TITLE
-      new   -             not known  -              failed 3ae9238
-        for 29 min: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is
-          immutable
+      "APP   STAGE    RUNS       SINCE          STATE              TITLE
+      new   -        not known  -              failed 3ae9238
+        for 29 min: 1/3 clusters failed: c1: Deployment.apps "web": spec.selector: field is immutable
         with Change 13 (#13)
-      cart  cart-staging  78b3ba1    11 h ago       deploying 3ae9238  Change 2 (#2)
+      cart  staging  78b3ba1    11 h ago       deploying 3ae9238  Change 2 (#2)
         for 30 min: Change 13 (#13)
-      cart  cart-prod     0f98b1f    over 12 h ago  deployed           Change 1 (#1)
-      old   -             nothing    -              removed
+      cart  prod     0f98b1f    over 12 h ago  deployed           Change 1 (#1)
+      old   -        nothing    -              removed
         for 11 h"
     `);
     expect(await shown(status, "cart-prod")).toMatchInlineSnapshot(`
-      "STAGE         RUNS     SINCE          STATE              TITLE
-      cart-staging  78b3ba1  11 h ago       deploying 3ae9238  Change 2 (#2)
+      "APP   STAGE    RUNS     SINCE          STATE              TITLE
+      cart  staging  78b3ba1  11 h ago       deploying 3ae9238  Change 2 (#2)
         for 30 min: Change 13 (#13)
-      cart-prod     0f98b1f  over 12 h ago  deployed           Change 1 (#1)
-      In every row: APP cart
+      cart  prod     0f98b1f  over 12 h ago  deployed           Change 1 (#1)
 
-      cart-staging has, and cart-prod lacks:
+      staging has, and prod lacks:
         #2 Change 2"
     `);
   });
@@ -130,10 +128,10 @@ describe("where a change is", () => {
     const { shown } = await historyTerminal(everything);
     expect(await shown(status, "-A", "--pull-request", "12")).toMatchInlineSnapshot(`
       "github.com/acme/shop #12 Add wish lists
-      STAGE    STATE    SINCE       DETAIL
-      staging  runs     89 min ago  came with 224f844
-      prod     not yet  -           the stage runs 6ee34ae
-      In every row: NAMESPACE fleet-default, APP shop
+      APP   STAGE    STATE    SINCE       DETAIL
+      shop  staging  runs     89 min ago  came with 224f844
+      shop  prod     not yet  -           the stage runs 6ee34ae
+      In every row: NAMESPACE fleet-default
       No rollout of this repository's other app names it.
 
       gitlab.example.com/team/web/blog !12 Blog
@@ -149,10 +147,10 @@ describe("where a change is", () => {
     answers.push(await shown(status, "--commit", "abcdef0"));
     expect(answers.join("\n\n")).toMatchInlineSnapshot(`
       "github.com/acme/shop #9 Cache prices
-      STAGE
-      staging
-      prod
-      In every row: APP shop, STATE reverted, SINCE 3 h ago, DETAIL with 6ee34ae
+      APP   STAGE    STATE
+      shop  staging  reverted
+      shop  prod     reverted
+      In every row: SINCE 3 h ago, DETAIL with 6ee34ae
       No rollout of this repository's other app names it.
 
       github.com/acme/shop #13 Rename web

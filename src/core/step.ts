@@ -11,7 +11,7 @@ import type { CommentRow } from "./message/comment-row.ts";
 import type { Message } from "./message/message.ts";
 import type { InquiryAnswer } from "./git/inquiry-answer.ts";
 import type { Inquiry } from "./git/inquiry.ts";
-import { repositoryKeyOf } from "./git/parse-repository.ts";
+import { forgetAppNames } from "./state/app-names.ts";
 import { isSelectedAlike } from "./notification/resolving/match.ts";
 import type { CommitNode, PullRequest, Repository } from "./git/relation.ts";
 import type { FleetChange, GitRepoRecord, RecordChange } from "./fleet/record.ts";
@@ -225,7 +225,7 @@ function recheckSiblings(state: CoreState, before: GitRepoRecord | null, after: 
   if (!state.isSynced || hasSameRules(before, after)) return;
   for (const gitRepo of [before, after].filter((it) => it !== null)) {
     recheckRules(state, gitRepo);
-    touchGitRepos(state, state.gitRepos.of(repositoryKeyOf(gitRepo.repo)));
+    touchGitRepos(state, forgetAppNames(state, gitRepo));
   }
 }
 

@@ -1,5 +1,6 @@
 import { gzipSync } from "node:zlib";
 import * as z from "zod";
+import type { Shape } from "../core/delivery/storage/shape.ts";
 import type { PlacedCluster } from "../core/message/placement.ts";
 import type { BundleHistory, PastRollout } from "../core/rollout-history/rollout-history.ts";
 import { gunzipped } from "./packed-cells.ts";
@@ -15,21 +16,31 @@ import { bundleNamesSchema, rolloutHistorySpecSchema } from "./rollout-history-s
 const packedLengthMax = 700_000;
 const unpackedBytesMax = 16_777_216;
 
-const { shape } = rolloutHistorySpecSchema;
+const {
+  clusters: placedClusters,
+  stamp,
+  hasOwnValues,
+  knownSinceMs,
+  current,
+  running,
+  deletedMs,
+  rollouts,
+} = rolloutHistorySpecSchema.shape;
 const packedSchema = z.tuple([
-  shape.clusters.unwrap(),
+  placedClusters.unwrap(),
   z.array(
-    rolloutHistorySpecSchema
-      .pick({
-        stamp: true,
-        hasOwnValues: true,
-        knownSinceMs: true,
-        current: true,
-        running: true,
-        deletedMs: true,
-        rollouts: true,
-      })
-      .extend({ bundle: bundleNamesSchema, clusters: z.array(z.number()).optional(), unreadyCause: z.string().optional() }),
+    z.object({
+      stamp,
+      hasOwnValues,
+      knownSinceMs,
+      current,
+      running,
+      deletedMs,
+      rollouts,
+      bundle: bundleNamesSchema,
+      clusters: z.array(z.number()).optional(),
+      unreadyCause: z.string().optional(),
+    } satisfies Shape<BundleHistory>),
   ),
 ]);
 

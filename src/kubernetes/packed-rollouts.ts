@@ -90,12 +90,13 @@ function landingsOf({ pullRequests, pushes = [] }: Pick<PastRollout, "pullReques
 }
 
 function changesRow({ addedCount, changedCount, removedCount, added, changed, removed }: Changes): Row {
-  const bundleRow = ({ name, chartVersion, images, sources, keepsResources }: BundleChange) => [
+  const bundleRow = ({ name, chartVersion, images, sources, keepsResources, app }: BundleChange) => [
     name,
     chartVersion && [chartVersion.before, chartVersion.after],
     sources?.map((it) => [it.name, it.before, it.after]),
     keepsResources,
     images?.map((it) => [it.name, it.before, it.after, ...flagCell(it)]),
+    app && [app.name, app.stage],
   ];
   return [addedCount, changedCount, removedCount, added.map(bundleRow), changed.map(bundleRow), removed.map(bundleRow)];
 }
@@ -213,5 +214,6 @@ function bundleOf(value: unknown): BundleChange {
     images: optional(cells[4], row)?.map((it) => ({ ...namedSides(it), ...flagIn(row(it)) })),
     sources: optional(cells[2], row)?.map(namedSides),
     keepsResources: cells[3] === true || undefined,
+    app: optional(cells[5], (it) => ({ name: text(row(it)[0]), stage: optional(row(it)[1], text) })),
   };
 }

@@ -1,6 +1,15 @@
 import { z } from "zod";
 import { storedGateTime, storedVersion } from "../core/delivery/storage/stored-message.ts";
-import { type TakenAway, currentStates } from "../core/rollout-history/rollout-history.ts";
+import type { Shape } from "../core/delivery/storage/shape.ts";
+import { storedAppName } from "../core/delivery/storage/stored-named-apps.ts";
+import type { BundleNames } from "../core/message/bundles-report.ts";
+import {
+  type CurrentCommit,
+  type RolloutHistory,
+  type RunningCommit,
+  type TakenAway,
+  currentStates,
+} from "../core/rollout-history/rollout-history.ts";
 
 const text = z.string();
 /** Bounded, because no date can be made of a greater number. */
@@ -29,7 +38,11 @@ export const bundleNamesSchema = z.object({
   releaseName: text.optional(),
   releaseNamespace: text.optional(),
   isConfiguration: flag.describe("Set if the bundle has only CRDs and configuration."),
-});
+  app: storedAppName.optional().describe("What its app is called. It has a stage only if that is not the GitRepo's."),
+} satisfies Shape<BundleNames>);
+
+/** The fields of a history that stand in the object's metadata, or that only readers add. */
+type NotInSpec = "namespace" | "isGranted" | "lease" | "whole" | "unreadyCause";
 
 /** The spec of a RolloutHistory. The fields are those of core/rollout-history/rollout-history.ts. */
 export const rolloutHistorySpecSchema = z
@@ -44,6 +57,7 @@ export const rolloutHistorySpecSchema = z
       .object({ app: text.optional(), stage: text.optional(), order: z.number().optional() })
       .optional()
       .describe("The GitRepo's labels signalman.dev/app, signalman.dev/stage and signalman.dev/stage-order."),
+    app: storedAppName.optional().describe("What the GitRepo is called as one app, and the stage that its label or name says."),
     clusters: z
       .array(z.object({ name: text, key: text.optional(), isBehind: flag }))
       .optional()
@@ -65,10 +79,10 @@ export const rolloutHistorySpecSchema = z
         cause: text,
         ...recognised,
         groups,
-      })
+      } satisfies Shape<CurrentCommit>)
       .describe("Fleet's current commit, even if it changed nothing."),
     running: z
-      .object({ commit: text, title: text, sinceMs: time, ...recognised, groups })
+      .object({ commit: text, title: text, sinceMs: time, ...recognised, groups } satisfies Shape<RunningCommit>)
       .optional()
       .describe("The last commit that ran on every cluster."),
     gate: storedGateTime.optional().describe("The time of the target's gate."),
@@ -85,7 +99,7 @@ export const rolloutHistorySpecSchema = z
     bundleCount: z.number().optional().describe("Set if the GitRepo has several bundles."),
     bundles: text.optional().describe("The history of each of them, compressed. Absent if they are too many."),
     rollouts: text.describe("The rollouts, compressed. signalman history prints them, also as JSON."),
-  })
+  } satisfies Shape<Omit<RolloutHistory, NotInSpec> & Record<"summary" | "last" | "unkeptMs", unknown>>)
   .describe("Times are milliseconds since 1970.");
 
 const pullRequest = z.object({ number: z.number(), title: text, url: text, mergeCommit: text, author: text.optional() });

@@ -34,7 +34,7 @@ test("an app that crashes beside a sick one has its own message and alert, with 
   await it.pass();
   expect([it.chat(), it.openAlerts()]).toEqual([["❌ pay 1 is no longer healthy in prod"], ["prod/pay", "prod/wiki"]]);
   expect(it.alerts.at(-1)?.summary).toMatch(
-    /^fleet-default\/house \(prod\): pay 1 is no longer healthy in prod: .*house-apps-pay: not ready/,
+    /^fleet-default\/house \(prod\): pay 1 is no longer healthy in prod: 1\/1 clusters failed: c2: not ready/,
   );
   it.setHealthy("pay", "c2", true);
   await it.pass(60_000);
@@ -79,7 +79,7 @@ test("a failure ends once the cluster that failed is healthy, while another stil
   expect([it.chat().at(0), it.openAlerts()]).toEqual(["✅ pay has stopped failing · Mend by author1", []]);
   it.stage.fleet.setClusterOnline("c2", true);
   await it.pass();
-  expect(it.chat()).toEqual(["✅ pay 1 → 2 is deployed to 2 clusters (house) · Mend by author1"]);
+  expect(it.chat()).toEqual(["✅ pay 1 → 2 is deployed to c1 and c2 · Mend by author1"]);
 });
 
 test("an alert stays open while its cluster is offline", async () => {
@@ -199,14 +199,14 @@ test("the living message of a change is edited until its outcome, and a failure 
   await it.merge("Cart", image("cart", "acme/cart:2"), 0);
   await it.merge("Pay", image("pay", "acme/pay:2.l"), failsMs);
   expect(it.slack.messages.map(({ threadTs, texts }) => [threadTs !== "", ...texts.map((text) => text.split("\n")[0])])).toEqual([
-    [false, "⏳ cart 1 → 2 is on the way to 2 clusters (house)", "✅ cart 1 → 2 is deployed to 2 clusters (house)"],
+    [false, "⏳ cart 1 → 2 is on the way to c1 and c2", "✅ cart 1 → 2 is deployed to c1 and c2"],
     [
       false,
-      "⏳ pay 1 → 2.l is on the way to 2 clusters (house)",
-      "⏳ pay 1 → 2.l is not yet deployed to 2 clusters (house)",
-      "❌ pay 1 → 2.l failed on 2 clusters (house)",
+      "⏳ pay 1 → 2.l is on the way to c1 and c2",
+      "⏳ pay 1 → 2.l is not yet deployed to c1 and c2",
+      "❌ pay 1 → 2.l failed on c1 and c2",
     ],
-    [true, "❌ pay 1 → 2.l failed on 2 clusters (house)"],
+    [true, "❌ pay 1 → 2.l failed on c1 and c2"],
   ]);
 });
 
@@ -223,7 +223,7 @@ test("a forced sync is no news, neither for a healthy app nor for a failing one,
   await it.stage.restart(failsMs);
   expect(it.posts.slice(before)).toEqual([]);
   await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }), failsMs);
-  expect(it.chat()).toEqual(["✅ cart 1 → 2 is deployed to 2 clusters (house) · Cart by author2"]);
+  expect(it.chat()).toEqual(["✅ cart 1 → 2 is deployed to c1 and c2 · Cart by author2"]);
 });
 
 test("a forced sync that undoes an edit by hand is that app's recovery", async () => {
@@ -233,5 +233,5 @@ test("a forced sync that undoes an edit by hand is that app's recovery", async (
   it.chat();
   it.stage.fleet.forceSync("house");
   await it.pass();
-  expect([it.chat(), it.openAlerts()]).toEqual([["✅ wiki 1 has stopped failing on 2 clusters (house)"], []]);
+  expect([it.chat(), it.openAlerts()]).toEqual([["✅ wiki 1 has stopped failing on c1 and c2"], []]);
 });

@@ -30,7 +30,7 @@ test("another failing app is news, once, with its own name and cause, and again 
     await it.stage.restart(failsMs);
     expect(it.newPosts("/slack").map(({ text }) => text)).toEqual([
       expect.stringMatching(
-        /^❌ pay 1 is no longer healthy on 1 of 2 clusters \(house\) · 1\/2 clusters failed: c2: house-apps-pay: [^·]* · Begin by /,
+        /^❌ pay 1 is no longer healthy on 1 of 2 clusters \(house\) · 1\/2 clusters failed: c2: not ready [^·]* · Begin by /,
       ),
     ]);
     it.setHealthy("pay", "c2", true);
@@ -42,13 +42,15 @@ test("no message mixes the name, the cause and the author of two apps, and a ver
   await using it = await besideSickWiki({ slack: chat });
   await it.merge("Pay 2", image("pay", "acme/pay:2"), 120_000);
   expect(it.chat()).toEqual([
-    expect.stringMatching(/^⚠️ wiki 1 is failing on 1 of 2 clusters \(house\) · Change deployed; [^·]*house-apps-wiki[^·]*$/),
+    expect.stringMatching(
+      /^⚠️ wiki 1 is failing on 1 of 2 clusters \(house\) · Change deployed; [^·]*c1: ConfigMap house\/cm-apps-wiki [^·]*$/,
+    ),
   ]);
   await it.merge("Pay 3", image("pay", "acme/pay:3.l"), 0);
   await it.merge("Cart", { "apps/cart/odd.yaml": "kind: Nothing\n" }, failsMs);
   expect(it.newPosts("/slack").map((post) => `${String(post["text"])} ${/<@\w+> /.exec(JSON.stringify(post))?.[0]}`)).toEqual([
-    expect.stringMatching(/^❌ cart 1 failed [^·]* · [^·]*house-apps-cart[^·]* · Cart by author3 <@U3> $/),
-    expect.stringMatching(/^❌ pay 2 → 3.l failed [^·]* · [^·]*house-apps-pay[^·]* · Pay 3 by author2 <@U2> $/),
+    expect.stringMatching(/^❌ cart 1 failed [^·]* · [^·]*no matches for kind[^·]* · Cart by author3 <@U3> $/),
+    expect.stringMatching(/^❌ pay 2 → 3.l failed [^·]* · [^·]*not ready since[^·]* · Pay 3 by author2 <@U2> $/),
   ]);
 });
 

@@ -23,7 +23,7 @@ async function prepareUpgrade(world: World, left: LeftBehind): Promise<void> {
   expect([host.git.head("main"), writes, world.posts], "the world in which the file was written").toEqual([left.head, [], []]);
   world.writes.length = 0;
   await stage.store(left.deliveries);
-  for (const [name, object] of Object.entries(left.histories)) stage.histories.objects.set(name, object);
+  for (const object of Object.values(left.histories)) stage.histories.restore(object);
 }
 
 /** Each page as "trigger /pagerduty KEY". */

@@ -23,8 +23,8 @@ test("a failure names only the app that fails, and its version is never called d
   await using it = await startEstate({ files });
   await it.merge("Setting", { "apps/shop/note.txt": "one\n" }, 0);
   await it.merge("Both", bundles({ "apps/shop": "nowhere/shop:2.4.l", "apps/pay": "acme/pay:2" }), failsMs);
-  expect(verdictOf(it.comment(2))).toBe("❌ shop 2.4.l failed on 2 clusters (in one rollout with #1)");
-  expect(chatOf(it).at(-1)).toMatch(/^❌ shop 2.4.l failed on 2 clusters \(house\) · 2\/2 clusters failed: .*Both by author2$/);
+  expect(verdictOf(it.comment(2))).toBe("❌ shop 2.4.l failed on c1 and c2 (in one rollout with #1)");
+  expect(chatOf(it).at(-1)).toMatch(/^❌ shop 2.4.l failed on c1 and c2 · 2\/2 clusters failed: .*Both by author2$/);
   await it.merge("Typo", bundles({ "apps/shop": "acme/shop:2.4.1" }));
   // The version 2.4.1 is that of #3, so #1 names none.
   expect(verdictOf(it.comment(1))).toBe("✅ shop is deployed to 2 clusters, after #3");

@@ -56,19 +56,19 @@ const stageFolders = bundles({
 });
 
 test.each([
-  ["museum-", ["dev", "prod"].map((it) => ({ name: `museum-${it}`, paths: [`envs/${it}`] }))],
-  ["", [{ name: "museum", paths: ["envs"] }]],
-])("a folder for each stage: bundles join as the stages %sdev and prod", async (prefix, gitRepos) => {
+  ["GitRepos", ["dev", "prod"].map((it) => ({ name: `museum-${it}`, paths: [`envs/${it}`] }))],
+  ["folders", [{ name: "museum", paths: ["envs"] }]],
+])("a folder for each stage: bundles join as the stages dev and prod, by their %s", async (_, gitRepos) => {
   await using it = await startEstate({ files: stageFolders, gitRepos });
   await it.merge("Theme", bundles({ "envs/dev/tickets": "acme/site:5", "envs/dev/archive": "acme/site:5" }));
   await it.merge("Promote", bundles({ "envs/prod/archive": "acme/site:5" }));
   expect(table(it.status())).toEqual([
-    `archive | ${prefix}dev | site:5 | deployed | #1 Theme`,
-    `archive | ${prefix}prod | site:5 | deployed | #2 Promote`,
-    `tickets | ${prefix}dev | site:5 | deployed | #1 Theme`,
-    `tickets | ${prefix}prod | site:4 | deployed | Begin`,
+    `archive | dev | site:5 | deployed | #1 Theme`,
+    `archive | prod | site:5 | deployed | #2 Promote`,
+    `tickets | dev | site:5 | deployed | #1 Theme`,
+    `tickets | prod | site:4 | deployed | Begin`,
   ]);
-  expect(it.status({ name: "museum" }).text()).toContain(`tickets: ${prefix}dev has, and ${prefix}prod lacks:\n  site:5`);
+  expect(it.status({ name: "museum" }).text()).toContain(`tickets: dev has, and prod lacks:\n  site:5`);
 });
 
 test("a folder for each cluster: bundles join, also with a GitRepo that has only that one", async () => {
@@ -84,8 +84,8 @@ test("a folder for each cluster: bundles join, also with a GitRepo that has only
   await using it = await startEstate({ files, gitRepos });
   await it.merge("Spring", bundles({ "north/heron/gateway": "acme/gate:31", "south/osprey/gateway": "acme/gate:31" }));
   expect(table(it.status({ name: "gateway" }))).toEqual([
-    "gateway | heron | gate:31 | deployed | #1 Spring",
-    "gateway | osprey | gate:30 | deployed | Begin",
+    "gateway | c1 | gate:31 | deployed | #1 Spring",
+    "gateway | c2 | gate:30 | deployed | Begin",
   ]);
   expect(columnsOf(it.status({ cluster: "c1" }), "APP")).toEqual(["gateway", "login"]);
 });
@@ -100,7 +100,7 @@ test("a GitRepo's only bundle keeps its past when others come, and a removed one
     "wiki | wiki:2 | deployed | #1 Two",
     "logs | - | removed",
   ]);
-  expect(it.comment(3)).toContain("removes `house-apps-logs`");
+  expect(it.comment(3)).toContain("removes `logs`");
   expect(columnsOf(it.status({ pullRequest: 3 }), "APP", "STATE")).toEqual(["logs | removed"]);
 });
 

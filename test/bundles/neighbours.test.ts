@@ -16,7 +16,7 @@ test("a sick neighbour is a remark, while the commit's status stays red", async 
   await it.stage.restart();
   const { sha } = await it.merge("Pay", bundles({ "apps/pay": "acme/pay:2" }));
   expect(it.rows(2)).toEqual(["✅ Deployed"]);
-  expect(it.comment(2)).toMatch(/Rollout: image pay `1` → `2`\n\nℹ️ house-apps-disks, which this pull request did not change/);
+  expect(it.comment(2)).toMatch(/Rollout: image pay `1` → `2`\n\nℹ️ disks, which this pull request did not change/);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "failure" }]);
   await it.merge("Break", bundles({ "apps/cart": "nowhere/cart:3" }), failsMs);
   expect([2, 3].flatMap((number) => [...it.rows(number), ...placesOf(it, number)])).toEqual([
@@ -59,9 +59,9 @@ test("a pull request does not wait for a neighbour that has no outcome yet, and 
   expect(it.rows(1)).toEqual(["⏳ Waiting"]);
   await it.merge("Pay", refused("pay"), failsMs);
   expect([it.rows(1), it.rows(3)]).toEqual([["❌ Failed"], ["❌ Failed"]]);
-  expect([1, 3].map((number) => [...new Set(it.comment(number).match(/house-apps-\w+|@author\d/g))])).toEqual([
-    ["house-apps-cart", "@author1"],
-    ["house-apps-pay", "@author3"],
+  expect([1, 3].map((number) => [...new Set(it.comment(number).match(/\b(?:cart|pay)\b|@author\d/g))])).toEqual([
+    ["cart", "@author1"],
+    ["pay", "@author3"],
   ]);
 });
 

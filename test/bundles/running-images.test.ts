@@ -25,7 +25,7 @@ test.each([
   await it.merge("Both", { ...tag("staging", "1.2.0"), ...tag("prod", "1.1.0") }, 200_000);
   expect(versions()).toEqual(["staging | shop:1.2.0", "prod | shop:1.1.0"]);
   expect(it.comment(1)).toContain("image shop `1.0.0` → `1.1.0`");
-  expect(it.stage.webhooks.join()).toContain("1.0.0 → 1.2.0 is deployed to staging");
+  expect(it.stage.webhooks.join()).toMatch(/shop 1\.0\.0 → 1\.2\.0\)? is deployed to staging/);
 });
 
 test("neither a restart nor a commit that changes nothing reads again, or loses the version", async () => {
@@ -63,5 +63,8 @@ test.each(["c1", "c2"])("with credentials for %s alone, no other cluster is trie
   await it.merge("Both", { ...tag("staging", "1.1.0"), ...tag("prod", "1.1.0") });
   it.stage.fleet.setClusterOnline(name, true);
   await it.stage.rest();
-  expect([it.stage.downstream.requested, it.comment(1)]).toEqual([[name, name], expect.stringContaining("1.1.0 is deployed")]);
+  expect([it.stage.downstream.requested, it.comment(1)]).toEqual([
+    [name, name],
+    expect.stringContaining("(shop 1.1.0) is deployed"),
+  ]);
 });

@@ -78,7 +78,7 @@ function statuses(): string {
       content: "whole",
       place: "inside",
       bundles: ["shop-web"],
-      apps: { commit, listed: [{ name: "web", version: "2.4.1" }] },
+      apps: { commit, listed: [{ name: "web", bundle: "shop-web", version: "2.4.1" }] },
       state: { commit, ms: 0, ready: 40, total: 40, ...state },
     };
     return ownStatusOf(entry, { verdict: sampleMessage(event).rollout, isCurrent: true });

@@ -197,7 +197,7 @@ test("the issue recipe opens an issue for a failure", async () => {
   await expect
     .poll(async () => JSON.stringify(await world.stage.client.request("GET", deliveries)), soon)
     .toContain("remembered");
-  expect(await issues()).toMatchObject([{ title: "❌ blog failed on 2 clusters", state: "open" }]);
+  expect(await issues()).toMatchObject([{ title: "❌ blog failed on berlin and lisbon", state: "open" }]);
 });
 
 test("a failover after kill -9 and an outage of Gitea lose nothing", async ({ onTestFinished }) => {

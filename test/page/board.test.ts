@@ -119,17 +119,14 @@ describe("the board, in a browser and below a prefix", () => {
       /^production shop: ?2\.12\.0 Failed .*field is immutable.* Lacks 4 changes of staging #414 /,
     );
     await open("?app=search");
-    await shows(
-      ".stages",
-      /Bump search to 5.5.0 by renovate\[bot\].* Lacks 1 version of search-staging search:5.5.0 \(runs 5.4.0\)/,
-    );
+    await shows(".stages", /Bump search to 5.5.0 by renovate\[bot\].* Lacks 1 version of staging search:5.5.0 \(runs 5.4.0\)/);
   });
 
   test("shows one cluster, and all again", async () => {
     await open(views.board);
     await page.getByRole("combobox", { name: "Cluster" }).selectOption("lab");
     await shows("#counts", "What runs on lab");
-    await shows(".stage-name", /^on dev on payments-dev$/);
+    await shows(".stage-name", /^on dev on dev$/);
     await page.getByRole("combobox", { name: "Cluster" }).selectOption("");
     await shows("#counts", "What runs where");
   });

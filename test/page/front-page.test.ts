@@ -100,7 +100,8 @@ test("40 apps in three stages begin with the failure and today's changes, and hi
   await open(threeStages(Date.now()));
   const first = ["pihole", "rancher-monitoring", "synthetic-endpoint-probe-exporter", "cert-manager", "cert-manager-2"];
   expect((await textsOf(".app h2")).slice(0, 5)).toEqual(first);
-  expect(await textsOf(".cell small")).toEqual(["lacks 1"]);
+  expect(await textsOf(".cell small:not(.owner)")).toEqual(["lacks 1"]);
+  expect(new Set(await textsOf(".cell .owner"))).toEqual(new Set(["chart "]));
   await expectToFit();
   await page.getByRole("link", { name: "cert-manager", exact: true }).click();
   await expect.poll(() => textsOf(".stage")).toContainEqual(expect.stringContaining("What it lacks of dev is not known"));
@@ -160,5 +161,5 @@ test("apps of one name are told apart, and that name offers both", async () => {
   expect(await textsOf("main a")).toEqual(["team-a/shop", "team-b/shop"]);
   await page.getByRole("link", { name: "team-b/shop" }).click();
   await page.getByRole("link", { name: "All apps" }).click();
-  await expect.poll(() => textsOf(".app-name")).toEqual(["shop team-a", "shop team-b"]);
+  await expect.poll(() => textsOf(".app-name")).toEqual(["shop team-a/shop", "shop team-b/shop"]);
 });

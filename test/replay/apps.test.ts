@@ -21,13 +21,13 @@ async function shownAt(name: string, second: number, ...args: readonly string[])
 test("shop: the folders of staging and production are one app, each with its own last change", async () => {
   expect(await shownAt("shop", Infinity, "shop")).toMatchInlineSnapshot(`
     [
-      "shop shop-staging deployed 1/1 #3 Staging: gift cards",
-      "shop shop-prod deployed 2/2 #5 Revert "Prod: more memory"",
+      "shop staging deployed 1/1 #3 Staging: gift cards",
+      "shop prod deployed 2/2 #5 Revert "Prod: more memory"",
     ]
   `);
   expect(await shownAt("shop", Infinity, "prod2")).toMatchInlineSnapshot(`
     [
-      "shop shop-prod deployed 1/1 #5 Revert "Prod: more memory"",
+      "shop prod deployed 1/1 #5 Revert "Prod: more memory"",
     ]
   `);
 });

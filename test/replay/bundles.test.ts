@@ -15,7 +15,7 @@ const secondOf = ({ requests }: BesideGitea, commit: string, event: string) =>
 test("soon: a wrong tag that is corrected before it turns red is not green", async () => {
   const it = await besideGitea("soon", "history");
   expect([wordsOf(it, 1), statesOf(it, 1), wordsOf(it, 2)]).toEqual([
-    "↪️ Replaced by #2; soon 1.1.0 is deployed",
+    "↪️ Replaced by #2; soon (app 1.1.0) is deployed",
     "overwritten",
     "✅ Deployed",
   ]);
@@ -42,7 +42,7 @@ test("over: a change of one overlay is no change of the other stages", async () 
   expect([1, 2, 3, 4].map((number) => wordsOf(it, number))).toEqual([
     "dev ✅ Deployed; changed since by #2",
     "dev ✅ Deployed; changed since by #4, test ✅ Deployed, prod ✅ Deployed",
-    "prod ↪️ Replaced by #5; over 1.1.0 is deployed",
+    "prod ↪️ Replaced by #5; over (app 1.1.0) is deployed",
     "dev ✅ Deployed",
   ]);
   expect([3, 4].map((number) => statesOf(it, number))).toEqual(["no change,no change,overwritten", "runs,no change,no change"]);

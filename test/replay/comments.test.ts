@@ -6,7 +6,7 @@ const bodiesOf = ({ requests }: BesideGitea) =>
 
 test('keep: a bundle and a GitRepo whose resources stay are "no longer managed"', async () => {
   const played = await besideGitea("keep");
-  expect(bodiesOf(played)[0]).toContain("\nRollout: ⚠️ **leaves `keep-old` no longer managed**");
+  expect(bodiesOf(played)[0]).toContain("\nRollout: ⚠️ **leaves `old` no longer managed**");
   expect(played.rows[2]).toEqual(["keep | ⚠️ No longer managed; its resources stay | a44e971 | 0/0"]);
 });
 
@@ -25,8 +25,8 @@ test("over: with stages, the first text of a comment is complete, and the chat d
   expect(played.versions[2]?.[0]?.join()).toMatch(/dev \| ✅.*test \| ✅.*prod \| ✅/);
   const texts = played.requests.flatMap((it) => (it.request.body as { text?: string }).text ?? []);
   expect(texts.filter((it) => it.endsWith("1.1.0 on dev")).sort()).toEqual([
-    "✅ over 1.0.0 → 1.1.0 is deployed to dev · 1.1.0 on dev",
-    "➖ over 1.0.0 has no changes in prod · 1.1.0 on dev",
-    "➖ over 1.0.0 has no changes in test · 1.1.0 on dev",
+    "✅ over (app 1.0.0 → 1.1.0) is deployed to dev · 1.1.0 on dev",
+    "➖ over (app 1.0.0) has no changes in prod · 1.1.0 on dev",
+    "➖ over (app 1.0.0) has no changes in test · 1.1.0 on dev",
   ]);
 });

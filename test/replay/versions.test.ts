@@ -135,7 +135,7 @@ test("shop: production lacks each version of staging until it is promoted", asyn
     const texts = lacking.flatMap(({ to, versions = [] }) => versions.map((it) => `${to.name}: ${versionText(it.version)}`));
     return texts.join();
   });
-  expect(lacked.filter((it, index) => it !== lacked[index - 1])).toEqual(["", "shop-prod: shop:2", "", "shop-prod: shop:3"]);
+  expect(lacked.filter((it, index) => it !== lacked[index - 1])).toEqual(["", "prod: shop:2", "", "prod: shop:3"]);
 });
 
 test("shop: each stage's folder has its own image, and its own last change", async () => {

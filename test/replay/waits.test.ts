@@ -34,7 +34,7 @@ test("shops: the long wait for edge names its last check-in, and costs no furthe
 
 test("web: two minutes into a bad image tag, the comment and the chat name the cause, and no other webhook hears of it", async () => {
   const { requests, versions, webhooks } = await besideGitea("web", "audit", "slack");
-  const cause = "0/3 clusters ready, 3 updating: prod1, prod2, stg: web-app: Deployment web-prod1/shop: new Pods are not ready";
+  const cause = "0/3 clusters ready, 3 updating: prod1, prod2, stg: Deployment web-prod1/shop: new Pods are not ready";
   const ofBadTag = requests.filter((it) => it.commit.startsWith("09ed33b"));
   const early = ofBadTag.filter((it) => it.event.endsWith("Waiting"));
   expect(early.map((it) => it.request.url.split("/").at(-1) ?? "").toSorted()).toEqual(["chat.update", "comments"]);

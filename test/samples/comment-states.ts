@@ -18,7 +18,13 @@ const of = (...listed: NamedApp[]) => ({ apps: { commit, listed }, changes: unde
 
 /** The app shop 2.4.1 of the GitRepo platform, in one stage. */
 export function stageRow(target: string, fields: Partial<CommentRow> = {}): CommentRow {
-  return sampleRow({ gitRepo: "fleet-default/platform", target, ...of({ name: "shop", version: "2.4.1" }), changes, ...fields });
+  return sampleRow({
+    gitRepo: "fleet-default/platform",
+    target,
+    ...of({ name: "shop", bundle: "platform-apps-shop", version: "2.4.1" }),
+    changes,
+    ...fields,
+  });
 }
 
 export function failedRow(target: string, minute = "03"): CommentRow {
@@ -27,6 +33,7 @@ export function failedRow(target: string, minute = "03"): CommentRow {
 }
 
 const ofGitRepo = (name: string, fields: Partial<CommentRow> = {}) => sampleRow({ gitRepo: `fleet-default/${name}`, ...fields });
+const cartDev = ofGitRepo("cart-dev", { whole: { name: "cart", stage: "dev" } });
 const prod = (fields: Partial<CommentRow>) => [stageRow("prod", { changes: undefined, ...fields })];
 const [dev, test] = [stageRow("dev"), stageRow("test")];
 const waiting = { state: "inProgress", ready: 0, headline: "Waiting: 0/3 clusters ready, 3 paused" } as const;
@@ -61,12 +68,22 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "✅ shop 2.4.1 is deployed to dev": [dev, ...prod({ changed: false }), ofGitRepo("infra", { changed: false })],
   "➖ infra has no changes on 3 clusters": [ofGitRepo("infra", { changed: false })],
   "✅ shop is deployed to dev and prod": [dev, ...prod(of({ name: "shop", version: "2.3.0" }))],
-  "✅ cart is deployed to dev and prod-eu": [ofGitRepo("cart-dev"), ofGitRepo("cart-prod-eu")],
-  "✅ cart is deployed to fleet-default/cart-dev and team-a/cart-prod": [
-    ofGitRepo("cart-dev"),
-    sampleRow({ gitRepo: "team-a/cart-prod" }),
+  "✅ cart is deployed to dev and prod-eu": [cartDev, ofGitRepo("cart-prod-eu")],
+  "✅ cart is deployed to fleet-default/cart-dev and team-a/cart-prod": [cartDev, sampleRow({ gitRepo: "team-a/cart-prod" })],
+  "✅ cart and dns are deployed": [
+    ofGitRepo("cart", { ready: 1, total: 1, apps: { commit, listed: [{ name: "cart" }], cluster: "quay" } }),
+    ofGitRepo("infra", { ready: 2, total: 2, apps: { commit, listed: [{ name: "dns" }], clusters: ["quay", "pier"] } }),
   ],
   "✅ load-test is deployed to 3 clusters": [ofGitRepo("load-test")],
+  "✅ dns is deployed to quay, pier and local": [
+    sampleRow({ gitRepo: "fleet-local/dns", ready: 1, total: 1, apps: { commit, listed: [{ name: "dns" }], cluster: "local" } }),
+    ofGitRepo("dns", { ready: 2, total: 2, apps: { commit, listed: [{ name: "dns" }], clusters: ["quay", "pier"] } }),
+  ],
+  "✅ canary-checker is deployed to prod": prod(of({ name: "canary-checker" })),
+  "✅ tickets 5 is deployed to dev": [stageRow("", of({ name: "tickets", stage: "dev", version: "5" }))],
+  "✅ tickets in dev and archive in prod are deployed to 3 clusters": [
+    stageRow("", of({ name: "tickets", stage: "dev" }, { name: "archive", stage: "prod" })),
+  ],
   "✅ dns is deployed to lisbon and oslo": ["lisbon", "oslo"].map((it) => ofGitRepo(it, of({ name: "dns" }))),
   "✅ cart 7 and pay (redis 7.4) are deployed to prod": prod(
     of({ name: "cart", version: "7" }, { name: "pay", version: "7.4", of: "redis" }),

@@ -26,7 +26,7 @@ export function samplePastRollout(number: number, changes: Partial<PastRollout> 
   const failure = {
     sinceMs: outcome === "degraded" ? endedMs + 60_000 : endedMs,
     ...(outcome === "recovered" && { untilMs: endedMs + 600_000 }),
-    cause: '1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable',
+    cause: '1/3 clusters failed: c1: Deployment.apps "web": spec.selector: field is immutable',
     error:
       'shop-web: cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: field is immutable',
   };

@@ -17,8 +17,7 @@ export class KeptHistories {
 
   readonly store: HistoryStore = {
     update: async (place, change) => {
-      // Two workspaces can each have a GitRepo of the same name.
-      const key = `${historyName(place)} ${place.namespace}`;
+      const key = keyOf(place);
       const kept = change(this.#read(key));
       if (kept === null) return;
       this.#writes += 1;
@@ -36,6 +35,12 @@ export class KeptHistories {
       },
     }),
   };
+
+  /** Puts back an object that an earlier process has left. */
+  restore(json: string): void {
+    const { history } = fromHistoryObject(JSON.parse(json))!;
+    this.objects.set(keyOf(history), json);
+  }
 
   get all(): readonly RolloutHistory[] {
     return [...this.objects.keys()].map((key) => this.#read(key)!.history);
@@ -118,4 +123,9 @@ function lineOf(rollout: PastRollout, time: Time): string {
 
 function joined(parts: readonly (string | false | undefined)[]): string {
   return parts.filter(Boolean).join(", ");
+}
+
+/** Two workspaces can each have a GitRepo of the same name. */
+function keyOf(place: Pick<RolloutHistory, "namespace" | "gitRepo" | "target">): string {
+  return `${historyName(place)} ${place.namespace}`;
 }

@@ -122,11 +122,12 @@ export async function playFailures(
 }
 
 /** Ends each failure of `playFailures`. */
-export async function heal({ stage, merge }: World): Promise<void> {
+export async function heal(world: World): Promise<void> {
+  const { stage } = world;
   for (const it of crashed) stage.fleet.setHealthy(it, true);
   stage.fleet.setWhole(edited, true);
   await stage.pass(failsMs);
-  await merge("Mend", { ...running("apps/canary-checker", "1.1"), "shop/prod/odd.yaml": "kind: ConfigMap\n" });
+  await world.merge("Mend", { ...running("apps/canary-checker", "1.1"), "shop/prod/odd.yaml": "kind: ConfigMap\n" });
   await stage.pass(failsMs);
 }
 

@@ -1,10 +1,10 @@
-import { ownVersionOf, standsForApp } from "../../core/fleet/own-version.ts";
+import { appVersionOf } from "../../core/app/version.ts";
 import { helmOpNameOf } from "../../core/fleet/helm-op.ts";
-import type { Version } from "../../core/fleet/version.ts";
 import { listNames } from "../../core/message/names.ts";
 import { type App, gitRepoOf, inTroubleOrder, type Stage, withStages } from "../../core/rollout-history/questions/apps.ts";
 import { hasUnwellBundle } from "../../core/rollout-history/questions/bundle-apps.ts";
 import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
+import { originsOf } from "../../core/rollout-history/questions/origins.ts";
 import type { Present } from "../../core/rollout-history/questions/present.ts";
 import { versionText } from "../../core/rollout-history/recognised.ts";
 import { type Address, searchWordsOf } from "./address.ts";
@@ -39,9 +39,11 @@ export function boardView(
   const sorted = [...[...Map.groupBy(listed, (it) => it.state).values()].flatMap((it) => it.sort(newestFirst)), ...folded];
   const pages = Math.max(1, Math.ceil(sorted.length / appsOnPage));
   const page = Math.min(pages, Math.max(1, Number.parseInt(address.page ?? "", 10) || 1));
+  const origins = originsOf(shown);
   const apps = sorted.slice((page - 1) * appsOnPage, page * appsOnPage).map((app) => ({
     namespace: app.namespace,
     name: app.name,
+    origin: origins.get(app),
     stages: asCells(cluster === undefined ? stagesNow(app, lackingListed) : app.stages.map(stageNow), app),
     ...(changedMs.get(app) && { hasChangedToday: true as const }),
     ...(folded.has(app) && { isFolded: true as const }),
@@ -65,15 +67,9 @@ function inNamespace(apps: readonly App[], namespace: string): readonly App[] {
 function asCells(shown: readonly StageNow[], { name, stages }: App): readonly StageNow[] {
   return shown.map((it, index) => ({
     ...it,
-    ownVersion: versionInCell(helmOpNameOf(name) ?? name, it.current.versions),
+    ownVersion: appVersionOf(helmOpNameOf(name) ?? name, it.current.versions),
     isAsFirstSeen: isAsFirstSeen((stages[index] as Stage).history) || undefined,
   }));
-}
-
-/** A cell has no room to say whose version it shows. So it shows none in the place of a sidecar's. */
-function versionInCell(app: string, versions: readonly Version[] = []): Version | undefined {
-  const own = ownVersionOf(app, versions);
-  return own && standsForApp(app, own, versions) ? own : undefined;
 }
 
 /** If a GitRepo is a stage of other apps, then an app that only this GitRepo has belongs in that column too. */

@@ -1,6 +1,7 @@
 import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
 import { lackingIn } from "../../core/rollout-history/questions/lacking.ts";
 import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
+import { fewClustersOf } from "../../core/rollout-history/questions/stage-names.ts";
 import { titleOf } from "../../core/rollout-history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import type { Address } from "./address.ts";
@@ -32,10 +33,10 @@ export function stageNow(stage: Stage): StageNow {
   // A cluster that was left out may have neither the commit's versions nor its change.
   const isLeftOut = onCluster !== undefined && running === undefined && current.state === "deployed";
   const recognised = isLeftOut ? { title: "", versions: undefined, lastChange: undefined } : { title: titleOf(current, history) };
-  const onlyCluster = onCluster ?? (history.clusters?.length === 1 ? history.clusters[0] : undefined);
+  const clusters = onCluster?.name ?? fewClustersOf(history);
   return {
-    name: name || (onlyCluster?.name ?? "all clusters"),
-    isCluster: (name === "" && onlyCluster !== undefined) || undefined,
+    name: name || clusters || "all clusters",
+    isCluster: (name === "" && clusters !== "") || stage.isCluster,
     troubledCommit: troubledCommitOf(history),
     ...appAddressOf(history),
     target,

@@ -1,3 +1,4 @@
+import { namedLikeApp } from "../../core/app/version.ts";
 import { shortName } from "../../core/rollout-history/recognised.ts";
 import type { Recognised, Version } from "../../core/rollout-history/rollout-history.ts";
 
@@ -12,7 +13,7 @@ export function tellingFirst({ versions = [] }: Recognised, others: readonly Rec
       (other.versions ?? []).filter((it) => it.kind === version.kind && shortName(it) === name),
     );
     const differs = alike.some((some) => some.length > 0 && some.every((it) => it.version !== version.version));
-    const isOwn = version.kind === "image" && (version.isSetInValues === true || `-${app}-`.includes(`-${name}-`));
+    const isOwn = version.kind === "image" && (version.isSetInValues === true || namedLikeApp(app, [version]).length > 0);
     return 4 * Number(differs) + 2 * Number(version.kind === "pin") + Number(isOwn);
   };
   return versions.toSorted((one, other) => weightOf(other) - weightOf(one));

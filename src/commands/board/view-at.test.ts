@@ -198,7 +198,7 @@ test("an app that only one stage's GitRepo has is in that stage", () => {
     gitRepo: `house-${it.target}`,
     bundles: it.bundles?.slice(Math.sign(index)),
   }));
-  expect(shown({ find: "accounts" }, ...histories)).toMatchObject({ apps: [{ stages: [{ name: "house-dev" }] }] });
+  expect(shown({ find: "accounts" }, ...histories)).toMatchObject({ apps: [{ stages: [{ name: "dev" }] }] });
 });
 
 test("a GitRepo that is stuck gets one warning, though all its bundles are deployed", () => {

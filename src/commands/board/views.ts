@@ -1,3 +1,4 @@
+import type { AppVersion } from "../../core/app/version.ts";
 import type { Stage, StageState } from "../../core/rollout-history/questions/apps.ts";
 import type { Figures } from "../../core/rollout-history/questions/figures.ts";
 import type { Lacking } from "../../core/rollout-history/questions/lacking.ts";
@@ -8,7 +9,6 @@ import type {
   RolloutHistory,
   RolloutOutcome,
   RunningCommit,
-  Version,
 } from "../../core/rollout-history/rollout-history.ts";
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
 import type { Writers } from "../history-writers.ts";
@@ -49,6 +49,8 @@ export interface BoardView {
 }
 
 export interface ListedApp {
+  /** Set if another app has its name: see `originsOf`. */
+  readonly origin?: string | undefined;
   readonly namespace: string;
   readonly name: string;
   readonly stages: readonly StageNow[];
@@ -64,8 +66,8 @@ export interface StageNow
   /** The titles are those of the stage's last change. The stored counts are left out, because they are not the present ones. */
   readonly current: Omit<CurrentCommit, "clusters">;
   readonly running?: RunningCommit | undefined;
-  /** Only on the front page: the version that the app's owner would name. Absent if that is not known. */
-  readonly ownVersion?: Version | undefined;
+  /** Only on the front page: the app's version, with its owner. Absent if none is known. */
+  readonly ownVersion?: AppVersion | undefined;
   /** Only on the front page: set if the stage has not changed since the history began. */
   readonly isAsFirstSeen?: true | undefined;
   /** For a bundle in trouble: the commit of its own last rollout. `current.commit` may be a neighbour's later one. */

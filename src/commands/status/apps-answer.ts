@@ -3,6 +3,7 @@ import { type App, type Stage, gitRepoOf, hasEnded } from "../../core/rollout-hi
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type Lacking, lackingIn } from "../../core/rollout-history/questions/lacking.ts";
 import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
+import { originsOf } from "../../core/rollout-history/questions/origins.ts";
 import { numberText, plainTitle, titleOf, versionText } from "../../core/rollout-history/recognised.ts";
 import type { RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
@@ -16,7 +17,13 @@ export function appsAnswer(apps: Apps, { showsLacking }: { readonly showsLacking
   return {
     text: () => {
       const told = new Set<string>();
-      const rows = shown.flatMap((app) => app.stages.map((stage) => rowOf(app, withNewTrouble(stage, told), view)));
+      const placeCells = stageCellsAmong(shown, view);
+      const rows = shown.flatMap((app) =>
+        app.stages.map((stage) => {
+          const { cells, notes } = rowOf(app, withNewTrouble(stage, told), view);
+          return { cells: { ...placeCells(app, stage), ...cells }, notes };
+        }),
+      );
       return (
         table(rows, view.width) +
         (showsLacking ? shown.map((app) => lackingOfApp(app, { isAlone: shown.length === 1 }, view)).join("") : "")
@@ -58,19 +65,24 @@ export function clusterAnswer(
   };
 }
 
-/** The columns that say which stage a row is about. */
-export function stageCells(app: App, { name, history }: Stage, { showsNamespaces }: View): Row["cells"] {
-  return { NAMESPACE: showsNamespaces ? history.namespace : "", APP: app.name, STAGE: name };
+/** Returns the columns that say which stage a row is about. Only apps that would read the same say where they are from. */
+export function stageCellsAmong(apps: readonly App[], { showsNamespaces }: View): (app: App, stage: Stage) => Row["cells"] {
+  const origins = originsOf(apps, (it) => (showsNamespaces ? `${it.namespace}/${it.name}` : it.name));
+  return (app, { name, history }) => ({
+    NAMESPACE: showsNamespaces ? history.namespace : "",
+    APP: app.name,
+    STAGE: name,
+    FROM: origins.get(app) ?? "",
+  });
 }
 
-function rowOf(app: App, stage: Stage, view: View): Row {
+function rowOf(app: App, stage: Stage, view: View): Required<Row> {
   const { history, present, onCluster } = stage;
   const { current, knownSinceMs } = history;
   const runs = onCluster === undefined ? history.running : onCluster.runs;
   const sinceMs = runs === current ? undefined : runs?.sinceMs;
   return {
     cells: {
-      ...stageCells(app, stage, view),
       VERSION: versionCell(app.name, runs && withOwnVersions(runs, stage), view),
       RUNS: runs === undefined ? (current.state === "removed" ? "nothing" : "not known") : shortSha(runs.commit),
       SINCE: `${sinceMs !== undefined && sinceMs <= knownSinceMs ? "over " : ""}${agoText(sinceMs, view)}`,

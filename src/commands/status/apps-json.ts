@@ -19,6 +19,7 @@ export function appsJson({ shown, wholes }: Apps, { showsLacking }: { readonly s
     return app.stages.map((stage) => ({ app, stage, lacking: lacking?.filter((it) => it.to === stage) }));
   });
   const byWhole = Map.groupBy(parts, (it) => it.stage.history.whole);
+  const appNames = new Map(parts.map((it) => [it.stage.history, it.app.name]));
   const withBundles = (whole: Stage) => {
     const bundles = byWhole.get(whole.history)?.map(({ app, stage, lacking }) => ({
       app: app.name,
@@ -26,7 +27,12 @@ export function appsJson({ shown, wholes }: Apps, { showsLacking }: { readonly s
       ...(lacking && { lacking: lacking.map(lackingJson) }),
     }));
     const { bundleCount } = whole.history;
-    return { ...stageJson(whole), ...(bundleCount !== undefined && { bundleCount, bundles: bundles ?? null }) };
+    const app = appNames.get(whole.history);
+    return {
+      ...(app !== undefined && { app }),
+      ...stageJson(whole),
+      ...(bundleCount !== undefined && { bundleCount, bundles: bundles ?? null }),
+    };
   };
   return {
     apps: wholes.map((app) => ({

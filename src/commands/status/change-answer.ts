@@ -8,7 +8,7 @@ import { type Whereabouts, whereaboutsIn } from "../../core/rollout-history/ques
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
-import { changeName, stageCells } from "./apps-answer.ts";
+import { changeName, stageCellsAmong } from "./apps-answer.ts";
 import { type Apps, changeJson, presentJson } from "./apps-json.ts";
 
 type Place = Whereabouts & { readonly app: App };
@@ -80,9 +80,10 @@ function notKnownText(asked: AskedChange, since: string, { width }: View): strin
 }
 
 function followedText({ change, places, otherApps }: Followed, view: View): string {
+  const stageCells = stageCellsAmong([...new Set(places.map((it) => it.app))], view);
   const rows = places.map((it) => ({
     cells: {
-      ...stageCells(it.app, it.stage, view),
+      ...stageCells(it.app, it.stage),
       STATE: stateWords[it.state] ?? it.state,
       SINCE: agoText(it.sinceMs, view),
       DETAIL: detailOf(it, view),

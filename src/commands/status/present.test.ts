@@ -135,8 +135,7 @@ describe("what runs on a cluster", () => {
       "On the cluster berlin:
       APP   RUNS       STATE            TITLE
       pay   512572f    failed           Change 3 (#3)
-        for 10 h: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is
-          immutable
+        for 10 h: 1/3 clusters failed: c1: Deployment.apps "web": spec.selector: field is immutable
         with Change 3 (#3)
         berlin ran it well when the stage failed
       shop  not known  waiting 78b3ba1

@@ -27,7 +27,7 @@ describe.each([160, 100, 80, 45])("in %i columns", (width) => {
     expect(widerThan(width, answer.text())).toEqual([]);
   });
 
-  test("140 apps on one cluster have distinct names and whole versions, and their state is said once", () => {
+  test("140 apps on one cluster have distinct names and whole versions, and each has its state", () => {
     const answer = askHistory("status", oneCluster, { view });
     const text = answer.text();
     expect(widerThan(width, text)).toEqual([]);
@@ -35,7 +35,7 @@ describe.each([160, 100, 80, 45])("in %i columns", (width) => {
     // Only a version that is longer than a line goes on in the next.
     for (const [version, apps] of Map.groupBy(crowdedApps, (it) => it.version))
       expect((version.length > width - 6 ? text.replaceAll("\n    ", "") : text).split(version)).toHaveLength(apps.length + 1);
-    expect(text.match(/STATE.*/g)).toEqual([expect.stringContaining("STATE deployed")]);
+    expect(columnsOf(answer, "STATE")).toEqual(Array.from({ length: 140 }, () => "deployed"));
   });
 
   test("40 apps in three stages keep their names, versions, failures and causes", () => {

@@ -1,6 +1,5 @@
-import { ellipsis } from "../../core/template/cut.ts";
 import { oneLine } from "../../core/template/one-line.ts";
-import { columnWidths, gap, isElastic, minorColumns, nameColumns, textColumns, totalOf, wrappedColumn } from "./column-widths.ts";
+import { columnWidths, gap, isElastic, minorColumns, nameColumns, textColumns, wrappedColumn } from "./column-widths.ts";
 import { cutEnd, cutNames, widthOf, wrap } from "./width.ts";
 
 export interface Row {
@@ -16,24 +15,25 @@ type Cells = Row["cells"];
 const noteMax = 320;
 const sharedTextMax = 60;
 
+const keyColumns: ReadonlySet<string> = new Set(["APP", "STAGE", "STATE"]);
+
 /** Stands in a cell whose text is below the row. */
 const moved = "see below";
 
 /**
  * A table as kubectl prints one, of at most `width`. A column without any text is left out. So is one that is the same in all of
- * several rows, and a line below the table says it once. Every text is made one printable line here, so that no title can move
+ * several rows, unless scripts look for it, and a line below the table says it once. Every text is made one printable line here, so that no title can move
  * the cursor or forge a row.
  */
 export function table(rows: readonly Row[], width: number): string {
   const all = rows.map(({ cells }) => Object.fromEntries(Object.entries(cells).map(([name, it]) => [name, oneLine(it)])));
   const [first = {}] = all;
   const filled = Object.keys(first).filter((name) => all.some((it) => it[name]));
-  const differing = filled.filter((name) => all.some((it) => it[name] !== first[name]));
-  const names = width === Infinity || differing.length === 0 ? filled : differing;
-  const cells = totalOf(wantedWidths(names, all)) > width && names.includes("APP") ? all.map(withShortStage) : all;
-  const widths = columnWidths(wantedWidths(names, cells), width);
-  const columns = [...widths].filter(([, it]) => it > 0).map(([name, it]) => columnOf(name, cells, it));
-  const body = cells.map((own, index) => {
+  const differing = filled.filter((name) => keyColumns.has(name) || all.some((it) => it[name] !== first[name]));
+  const names = width === Infinity || all.length === 1 || differing.length === 0 ? filled : differing;
+  const widths = columnWidths(wantedWidths(names, all), width);
+  const columns = [...widths].filter(([, it]) => it > 0).map(([name, it]) => columnOf(name, all, it));
+  const body = all.map((own, index) => {
     const isBelow = (name: string) =>
       widths.get(name) === 0 ? !minorColumns.has(name) : !isElastic(name) && widthOf(own[name] ?? "") > (widths.get(name) ?? 0);
     const below = names.filter((name) => own[name] && isBelow(name)).map((name) => `${name} ${own[name]}`);
@@ -61,13 +61,6 @@ export function table(rows: readonly Row[], width: number): string {
 
 function wantedWidths(names: readonly string[], rows: readonly Cells[]): ReadonlyMap<string, number> {
   return new Map(names.map((name) => [name, rows.reduce((max, it) => Math.max(max, widthOf(it[name] ?? "")), name.length)]));
-}
-
-/** A stage is often named like its app, as in "shop-prod". That part is the first to go, because the row has it already. */
-function withShortStage(cells: Cells): Cells {
-  const { APP = "", STAGE = "" } = cells;
-  const prefix = `${APP.split("/").at(-1)}-`;
-  return STAGE.startsWith(prefix) ? { ...cells, STAGE: ellipsis + STAGE.slice(prefix.length) } : cells;
 }
 
 function columnOf(name: string, rows: readonly Cells[], width: number) {

@@ -1,4 +1,5 @@
-import { ownVersionOf, standsForApp } from "../../core/fleet/own-version.ts";
+import { appVersionOf } from "../../core/app/version.ts";
+import { helmOpNameOf } from "../../core/fleet/helm-op.ts";
 import { valuesRemark } from "../../core/fleet/values-remark.ts";
 import { versionText } from "../../core/rollout-history/recognised.ts";
 import type { Recognised, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
@@ -55,11 +56,9 @@ export function versionsText({ versions = [] }: Recognised = {}): string {
   return [...new Set(versions.map(versionText))].join(", ");
 }
 
-/** The app's own version, without the name that its row has already. `-o wide` shows all. */
+/** The app's version: `2.4.1`, `chart 1.2.0`, `redis 7.4`. `-o wide` shows all. */
 export function versionCell(app: string, known: Recognised | undefined, { width }: View): string {
   if (width === Infinity) return versionsText(known);
-  const { versions = [] } = known ?? {};
-  const own = ownVersionOf(app, versions);
-  if (own === undefined) return "";
-  return standsForApp(app, own, versions) ? `${own.version}${valuesRemark(own)}` : versionText(own);
+  const shown = appVersionOf(helmOpNameOf(app) ?? app, known?.versions);
+  return shown === undefined ? "" : `${shown.of ?? ""} ${shown.version}${valuesRemark(shown)}`.trimStart();
 }

@@ -69,6 +69,7 @@ export function projectBundleDeployment(
     ...(isFed && { isFed }),
     ...(resourceCount > 0 && { resourceCount }),
     ...(modified.length > 0 && { modified }),
+    ...(differing.some(isMissingResource) && { lacksResource: true }),
     ...(nonReady.length > 1 && { otherUnreadyCount: nonReady.length - 1 }),
     ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),
     ...(flagOf(objectOf(spec["options"])["keepResources"]) && { keepsResources: true }),
@@ -97,7 +98,7 @@ function hasFailed(entry: RawObject): boolean {
 
 /** `ConfigMap shop/settings differs in data.color`, `… is missing`. Omits the patch's values, which may come from a Secret. */
 function modifiedMessage(entries: readonly RawObject[], source: ErrorSource): ErrorText {
-  const entry = entries.find((it) => !isMissingJob(it)) ?? entries[0];
+  const entry = entries.find(isMissingResource) ?? entries.find((it) => !isMissingJob(it)) ?? entries[0];
   if (entry === undefined) return noError;
   return readResourceError({ kind: entry["kind"], about: `${resourceOf(entry)} ${differenceOf(entry)}` }, source);
 }
@@ -109,6 +110,10 @@ function differenceOf(entry: RawObject): string {
   if (flagOf(entry["delete"])) return "is not in the commit";
   const fields = patchedFields(entry["patch"]);
   return fields === "" ? "differs" : `differs in ${fields}`;
+}
+
+function isMissingResource(entry: RawObject): boolean {
+  return flagOf(entry["missing"]) && !isMissingJob(entry);
 }
 
 function isMissingJob(entry: RawObject): boolean {

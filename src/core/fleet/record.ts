@@ -64,6 +64,26 @@ export interface GitRepoRecord {
   /** `lastUpdateTime` of `gitPolling`; 0 if absent. */
   readonly gitPollingMs: number;
   readonly ready: ConditionRecord | null;
+  /** Fleet's object has neither of these. They are added for a verdict (state/app-names.ts). Read them with `appsOn`. */
+  readonly app?: AppName | undefined;
+  readonly bundleApps?: BundleApps | undefined;
+}
+
+/** What people call an app, as core/app/name.ts decides it. Both texts are untrusted. */
+export interface AppName {
+  readonly name: string;
+  /** Set if a label, a name or a folder says in which stage it is. A target can say more (`stageOn`). */
+  readonly stage?: string | undefined;
+}
+
+/** The apps of a GitRepo's bundles. */
+export interface BundleApps {
+  /** By the Bundle's name. An app has a `stage` only if that is not its GitRepo's. */
+  readonly byName: ReadonlyMap<string, AppName>;
+  /** True if the GitRepo has several bundles, or has had. */
+  readonly isDivided: boolean;
+  /** The `Ledger.cutFolders` that the names were made with. */
+  readonly cutFolders: readonly string[];
 }
 
 /** The fields by which the streams and the siblings of a GitRepo are found, also after its deletion. */
@@ -179,6 +199,8 @@ export interface BundleDeploymentRecord {
   readonly resourceMessage: ErrorText;
   /** Absent if no field of a live resource is known to differ. */
   readonly modified?: readonly ModifiedResource[];
+  /** Set if a resource of its release is missing from the cluster. A Job that has gone does not count. */
+  readonly lacksResource?: true;
   /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;
   /** The entries of `status.nonReadyStatus` beside the one in `resourceMessage`; absent if there are none. */

@@ -23,6 +23,15 @@ const general = new Set([
   ..."app apps applications base bundles charts deploy deployments fleet helm k8s kubernetes kustomize manifests".split(" "),
 ]);
 
+/** True for a folder such as `envs`, whose subfolders are stages. */
+export function holdsStages(folder: string): boolean {
+  return holders.has(folder.toLowerCase());
+}
+
+export function isGeneralFolder(folder: string): boolean {
+  return general.has(folder);
+}
+
 /** The part of a name that says which stage it is. */
 export interface StageWord {
   readonly place: number;

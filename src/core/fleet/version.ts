@@ -88,8 +88,3 @@ export function listedVersions(versions: readonly Version[]): readonly Version[]
   const distinct = new Map(versions.map((it) => [`${it.kind} ${it.name} ${it.version}`, it]));
   return versionKinds.flatMap((kind) => [...distinct.values()].filter((it) => it.kind === kind)).slice(0, versionsMax);
 }
-
-/** `shop` for `ghcr.io/acme/shop`. */
-export function shortImageName(name: string): string {
-  return name.slice(name.lastIndexOf("/") + 1);
-}

@@ -1,3 +1,4 @@
+import type { AppName } from "../fleet/record.ts";
 import type { RelationOf } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import { phaseOf } from "../rollout/phase.ts";
@@ -29,6 +30,8 @@ export function combineRollouts(
       revision: "",
       labels: {},
       annotations: {},
+      app: { name: group.name, ...sharedStageOf(sorted) },
+      bundleApps: undefined,
       creationMs: Math.min(...sorted.map((it) => it.gitRepo.creationMs)),
     },
     target: first.target,
@@ -80,6 +83,11 @@ function newestCommit(members: readonly Rollout[], relation: RelationOf): string
     if (stands === "ahead" || (isUnrelated && began >= (startedMs.get(newest) ?? -Infinity))) newest = commit;
   }
   return isKnown ? newest : null;
+}
+
+function sharedStageOf(members: readonly Rollout[]): Pick<AppName, "stage"> {
+  const [stage, ...others] = new Set(members.map((it) => it.gitRepo.app?.stage));
+  return stage === undefined || others.length > 0 ? {} : { stage };
 }
 
 function countGitRepos(members: readonly Rollout[], commit: string): GitRepoCounts {

@@ -1,6 +1,7 @@
 import { reportApps } from "../news/apps/report-apps.ts";
 import { reportBehind } from "../news/behind-news.ts";
 import { asksForBundles, forgetBundles, reportBundles } from "../news/bundle-news.ts";
+import { withAppNames } from "../state/app-names.ts";
 import type { CoreEffect } from "../state/core-effect.ts";
 import { type CoreState, recheckRules } from "../state/core-state.ts";
 import { considerConcerned } from "../follow/concerned.ts";
@@ -40,12 +41,12 @@ const judgePauseMs = 5;
  * judgements grows with its BundleDeployments, so that a burst over 25,000 clusters is not judged at every change.
  */
 export function decideGitRepo(state: CoreState, uid: string, now: number): CoreEffect[] {
-  const view = state.inventory.view(uid);
-  if (view === null) {
+  const seen = state.inventory.view(uid);
+  if (seen === null) {
     forget(state, uid);
     return [];
   }
-  const { gitRepo } = view;
+  const { gitRepo } = seen;
   if (gitRepo.deleting) {
     // Fleet deletes the bundles first. That is not a rollout, and the GitRepo no longer counts in its group.
     state.wakes.delete(uid);
@@ -57,8 +58,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     state.wakes.delete(uid);
     return [];
   }
-  const decidedMs = state.decided.get(uid) ?? -Infinity;
-  const soonestMs = decidedMs + Math.floor(view.bundleDeployments.size / 100) * judgePauseMs;
+  const soonestMs = soonestVerdictMs(state, seen);
   if (soonestMs > now) {
     state.wakes.set(uid, soonestMs);
     return [];
@@ -68,7 +68,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   state.references.forget(uid);
   const rules = rulesInOrder(state, gitRepo);
   const memory = remember(state, gitRepo);
-  track(memory, view, now);
+  track(memory, seen, now);
+  const view = withAppNames(state, seen);
   // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
   const stored = storeMemory(memory);
   let kept = stored.text;
@@ -112,6 +113,10 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   // Everything due was just judged. Wake strictly later, or the loop would never rest.
   state.wakes.set(uid, Math.max(Math.min(wakeAtMs, news.wakeAtMs), now + 1));
   return [...effects, ...news.effects];
+}
+
+function soonestVerdictMs({ decided }: CoreState, { gitRepo, bundleDeployments }: GitRepoView): number {
+  return (decided.get(gitRepo.uid) ?? -Infinity) + Math.floor(bundleDeployments.size / 100) * judgePauseMs;
 }
 
 type Judged = Parameters<typeof decideGate>[1] & Parameters<typeof considerConcerned>[1];
@@ -207,6 +212,7 @@ function remember(state: CoreState, gitRepo: GitRepoRecord): RolloutMemory {
 
 function forget(state: CoreState, uid: string): void {
   state.memories.delete(uid);
+  state.appNames.delete(uid);
   state.workloads?.forget(uid);
   state.reportedBundles.delete(uid);
   state.decided.delete(uid);

@@ -1,18 +1,10 @@
+import type { AppIdentity } from "../app/apps-on.ts";
+import { stageOn } from "../app/stage.ts";
 import { shortHash } from "../fleet/short-hash.ts";
 import type { CommitText } from "../git/relation.ts";
 import type { AppData } from "../template/app-data.ts";
+import type { SeenData } from "../template/event-data.ts";
 import { openRecord } from "../template/open-record.ts";
-
-/** What filters and templates read of an app. All texts are untrusted. */
-export interface AppIdentity {
-  /** The Bundle's name; "" stands for the whole GitRepo. */
-  readonly bundle: string;
-  readonly name: string;
-  readonly namespace: string;
-  /** Set if its name or its GitRepo names a stage. */
-  readonly stage?: string | undefined;
-  readonly labels?: Readonly<Record<string, string>> | undefined;
-}
 
 /** The apps that a message lists. They take a third of the room that a queue has. */
 export const listedAppsMax = 200;
@@ -29,7 +21,7 @@ export const removals = ["uninstalled", "unmanaged", "unreported"] as const;
 /** What only a message about apps has. */
 export interface AppNews {
   readonly alertKey: string;
-  /** Never empty. Only the first has its labels. */
+  /** Never empty, and all in one stage. Only the first has its labels. */
   readonly listed: readonly AppIdentity[];
   readonly count: number;
   /** The commits without a pull request that changed the apps. */
@@ -51,6 +43,11 @@ export function appData({ alertKey = "", listed = [], count = 0 }: Partial<AppNe
     appCount: count,
     alertKey,
   };
+}
+
+/** What a filter can read of an app before its message is made. */
+export function filteredOf(app: AppIdentity, { target }: { readonly target: string }): Pick<SeenData, "app" | "stage"> {
+  return { app: appData({ listed: [app] }).app, stage: stageOn(target, app.stage) };
 }
 
 /** PagerDuty takes 255 characters, and a recipe puts the installation's name before the key. */

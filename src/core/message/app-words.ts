@@ -1,5 +1,5 @@
-import { helmOpNameOf } from "../fleet/helm-op.ts";
-import { stageWordIn, wordsOf } from "../fleet/stage-words.ts";
+import { certainlyParted, stageText } from "../app/stage.ts";
+import type { AppName } from "../fleet/record.ts";
 import { valuesRemark } from "../fleet/values-remark.ts";
 import { limits } from "../limits.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
@@ -9,66 +9,59 @@ import { oneLine } from "../template/one-line.ts";
 // The words for apps and stages that the first lines of a comment and of a chat message share. All are plain text.
 
 interface Deployed {
-  /** Without its namespace. */
+  /** The GitRepo's name, without its namespace. */
   readonly gitRepo: string;
+  /** What the GitRepo is called as an app. It stands for apps that are not known. */
+  readonly whole: AppName;
   readonly target: string;
   readonly apps?: NamedApps | undefined;
 }
 
 export interface AppsInStage {
+  /** Each has a `stage` only if they are not all in one. */
   readonly apps: readonly NamedApp[];
   readonly more: number;
   /** "" if nothing names one. */
   readonly stage: string;
 }
 
-/**
- * Returns a function that parts an app from its stage: `shop-prod` is `shop` in `prod`. A word such as `test` can be a part of an
- * app's name. It counts as a stage only if `all` has that app with another word.
- */
-export function stageNaming(all: readonly Deployed[]): (one: Deployed) => AppsInStage {
-  const names = new Set(all.flatMap((it) => appsIn(it).map((app) => app.name)));
-  const byStem = Map.groupBy(names, (it) => parted(it)?.stem ?? it);
-  return (one) => {
-    const { gitRepo, target, apps: { stage: label, more = 0 } = {} } = one;
-    const apps = appsIn(one);
-    const [first] = apps as [NamedApp];
-    const own = apps.length === 1 ? parted(first.name) : undefined;
-    const isParted = own !== undefined && own.stem !== "" && (own.isCertain || byStem.get(own.stem)?.length !== 1);
-    const outer = first.name === plainName(gitRepo) ? undefined : parted(gitRepo);
-    const ofGitRepo = outer && (outer.isCertain || gitRepo.endsWith(outer.stage)) ? outer.stage : "";
-    const stage = label ?? (isParted ? own.stage : ofGitRepo);
-    return {
-      apps: isParted ? [{ ...first, name: own.stem }] : apps,
-      more,
-      stage: stage === "" || target === "" || stage === target ? stage || target : `${stage} (${target})`,
-    };
-  };
+/** The apps of a first line, and the stage that it says once for all of them. */
+export function appsInStage(deployed: Deployed): AppsInStage {
+  const { whole, target, apps: { more = 0, stage: ofAll = whole.stage } = {} } = deployed;
+  const apps = listedIn(deployed);
+  const [stage, ...others] = new Set(apps.map((it) => it.stage ?? ofAll));
+  const isShared = others.length === 0 && (more === 0 || stage === ofAll);
+  if (!isShared) return { apps: apps.map((it) => ({ ...it, stage: it.stage ?? ofAll })), more, stage: target };
+  return { apps: apps.map((it) => ({ ...it, stage: undefined })), more, stage: stageText(target, stage) };
 }
 
-function appsIn({ gitRepo, apps }: Deployed): readonly NamedApp[] {
-  return (apps?.listed ?? [{ name: gitRepo }]).map((it) => ({ ...it, name: plainName(it.name) }));
+/** An earlier version stored names that still have their stage. */
+function listedIn({ gitRepo, whole, apps }: Deployed): readonly NamedApp[] {
+  return (apps?.listed ?? [{ name: gitRepo }]).map((app) => {
+    if (app.bundle !== undefined) return app;
+    if (app.name === gitRepo) return { ...app, name: whole.name };
+    const parts = certainlyParted(app.name);
+    return parts === undefined ? app : { ...app, name: parts.stem, stage: parts.stage };
+  });
 }
 
-function plainName(name: string): string {
-  return helmOpNameOf(name) ?? name;
+/** The clusters of these apps, if they are few and `count` is the number of all of them; else none. */
+export function namedClusters(apps: NamedApps | undefined, count: number, total: number): readonly string[] {
+  const names = apps?.cluster === undefined ? (apps?.clusters ?? []) : [apps.cluster];
+  return names.length === count && count === total ? names : [];
 }
 
-function parted(name: string): { stem: string; stage: string; isCertain: boolean } | undefined {
-  const words = wordsOf(name);
-  const word = stageWordIn(words);
-  if (word === undefined) return undefined;
-  const { before, after, isCertain } = word;
-  const stage = words.slice(before.length, words.length - after.length).join("-");
-  return { stem: [...before, ...after].join("-"), stage, isCertain };
-}
-
-/** `shop 2.4.1`, `shop 2.4.0 → 2.4.1`, `shop (redis 7.4)`, `the removal of shop`. */
+/** `shop 2.4.1`, `shop 2.4.0 → 2.4.1`, `shop (redis 7.4)`, `the removal of shop`, `shop 2.4.1 in dev`. */
 export function appText(app: NamedApp): string {
   const { name, version, of, isRemoved } = app;
-  if (isRemoved === true) return `the removal of ${shortText(name)}`;
-  if (version === undefined) return shortText(name);
-  return `${shortText(name)} ${of === undefined ? versionText(app) : `(${versionText(app)})`}${valuesRemark(app)}`;
+  const inStage = app.stage ? ` in ${shortText(app.stage)}` : "";
+  if (isRemoved === true) return `the removal of ${shortText(name)}${inStage}`;
+  if (version === undefined) return shortText(name) + inStage;
+  return `${shortText(name)} ${of === undefined ? versionText(app) : `(${versionText(app)})`}${valuesRemark(app)}${inStage}`;
+}
+
+export function withoutVersion({ name, stage, bundle, isRemoved }: NamedApp): NamedApp {
+  return { name, ...(stage && { stage }), ...(bundle !== undefined && { bundle }), ...(isRemoved && { isRemoved }) };
 }
 
 export function versionText({ version = "", before, of }: NamedApp): string {

@@ -11,7 +11,7 @@ import type { Message } from "./message.ts";
 import { shortSha, listNames } from "./names.ts";
 import { ownPullRequests } from "./pull-request-view.ts";
 import { asReason, summary } from "./summary.ts";
-import { appsInStage, statementOf, verdictIn } from "./verdict.ts";
+import { appsOf, statementOf, verdictIn } from "./verdict.ts";
 import { workloadLinkTitle } from "./workload-link.ts";
 
 /** Discord takes 2,000 characters, and its escaping makes some names longer. */
@@ -20,7 +20,7 @@ const namesLengthMax = 900;
 /** The message for a chat. */
 export function briefOf(message: Message): Brief {
   const { gitRepo, installation = "" } = message;
-  const named = appsInStage(message);
+  const named = appsOf(message);
   const verdict = verdictIn(message);
   const line =
     verdict === undefined

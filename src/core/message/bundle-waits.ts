@@ -1,3 +1,4 @@
+import { verdictsApart } from "../app/health.ts";
 import { splitHint } from "../fleet/errors/read-error.ts";
 import { limits } from "../limits.ts";
 import type { Reason, Rollout } from "../rollout/rollout.ts";
@@ -14,12 +15,16 @@ export interface BundleWait extends Pick<CommentRow, "headline" | "workloadUrl">
 }
 
 /** A rollout's text has room for one cause. An author must not read a neighbour's wrong tag in the place of their own. */
-export function bundleWaits({ waitingFor, targetBundles }: Rollout): readonly BundleWait[] | undefined {
-  if (!hasPodCause(waitingFor)) return undefined;
-  return [...(targetBundles?.byName ?? [])]
-    .flatMap(([bundle, { alone }]) => (alone?.phase === "deploying" ? { bundle, alone } : []))
-    .sort((one, other) => Number(hasPodCause(other.alone.waitingFor)) - Number(hasPodCause(one.alone.waitingFor)))
-    .map(({ bundle, alone }) => ({ bundle, headline: waitingHeadline(reportedRollout(alone)), workloadUrl: alone.workloadUrl }));
+export function bundleWaits(rollout: Rollout): readonly BundleWait[] | undefined {
+  if (!hasPodCause(rollout.waitingFor)) return undefined;
+  return verdictsApart(rollout)
+    .filter((it) => it.verdict.phase === "deploying")
+    .sort((one, other) => Number(hasPodCause(other.verdict.waitingFor)) - Number(hasPodCause(one.verdict.waitingFor)))
+    .map(({ bundle, verdict }) => ({
+      bundle: bundle.facts.name,
+      headline: waitingHeadline(reportedRollout(verdict)),
+      workloadUrl: verdict.workloadUrl,
+    }));
 }
 
 export function waitingHeadline(rollout: MessageRollout): string {

@@ -1,3 +1,4 @@
+import type { AppName } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
 import type { PullRequest } from "../git/relation.ts";
 import type { Entry } from "../pull-requests/ledger.ts";
@@ -49,7 +50,11 @@ export interface BundleNames {
   readonly releaseNamespace?: string | undefined;
   /** See `BundleRecord.isConfiguration`. */
   readonly isConfiguration?: true | undefined;
+  /** See `AppsOn.partOf`. Absent if an earlier version wrote the history. */
+  readonly app?: AppName | undefined;
 }
+
+export type FailureVerdict = Pick<Rollout, "failure" | "clusters">;
 
 export interface BundleReport extends Content {
   readonly names: BundleNames;
@@ -57,6 +62,12 @@ export interface BundleReport extends Content {
   /** The verdict on this bundle alone. */
   readonly rollout: Pick<Rollout, "phase" | "failure" | "clusters" | "waitingFor">;
   readonly error: string;
+  /** Set if it fails during another commit than its own (`Failed.during`). */
+  readonly failed?: { readonly verdict: FailureVerdict; readonly error: string } | undefined;
+  /** See `TargetBundle.runsWellMeanwhile`. */
+  readonly runsWellMeanwhile?: boolean;
+  /** See `BundleFacts.revision`. */
+  readonly revision?: string;
   /** True if it shows a problem that is no failure yet. */
   readonly isUnready: boolean;
   /** Absent if it is on all clusters of the target, and none of them is behind. */

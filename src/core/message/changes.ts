@@ -69,8 +69,10 @@ function changeOf({ name, before, after }: Sides): BundleChange {
     .sort((one, other) => Number(one.before === one.after) - Number(other.before === other.after))
     .slice(0, limits.namesInDescriptionMax);
   const images = imageChanges(...versionsThatDiffer(before, after));
+  const { app } = after ?? before ?? {};
   return {
     name,
+    ...(app && { app }),
     ...(chartVersion.before + chartVersion.after !== "" && { chartVersion }),
     ...(images.length > 0 && { images }),
     ...(sources.length > 0 && { sources }),

@@ -1,9 +1,10 @@
 import { remedyAdvice, remedyPlace } from "../rollout/remedies.ts";
 import { escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
 import { readCause, writeCause } from "../rollout/pod-cause-text.ts";
+import { causeAbout } from "./app-cause.ts";
 import { clustersText, enumerated } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { gitRepoName, type RowNaming, waitOf } from "./comment-words.ts";
+import { appsOfRow, gitRepoName, type RowNaming, waitOf } from "./comment-words.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { bundleErrorLine, errorBlock } from "./error-text.ts";
 import { listNames } from "./names.ts";
@@ -33,12 +34,16 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): 
   const [first] = rows;
   const title = titleOf(sumOf(rows), nameOf === undefined ? "" : ` in ${enumerated(rows.map(nameOf))}`);
   const forms = rows.map(causeForms);
-  const shared = forms[0]?.find((text, index) => forms.every((it) => it[index] === text)) ?? "";
+  const shared = aboutApps(forms[0]?.find((text, index) => forms.every((it) => it[index] === text)) ?? "", first);
   const seenOn = [...new Set(rows.flatMap((it) => readCause(causeOf(it) ?? "").seenOn ?? []))];
-  const cause = seenOn.length === 0 ? shared : podCauseText(shared, { seenOn, said: `${verdict} ${escapeMarkdown(title)}` });
+  const cause = seenOn.length === 0 ? shared : podCauseText(shared, { seenOn, rows, verdict, title });
   const whole = first.state === "failed" ? errorBlock(first.failureMessage) : "";
   const said = cutToCause(causeOf(first) ?? "", causeMax);
-  const isAllSaid = whole === "" || whole === said || (seenOn.length > 0 && whole.endsWith(said));
+  const isAllSaid =
+    whole === "" ||
+    whole === said ||
+    whole === `${errorOf(first).bundle}: ${said}` ||
+    (seenOn.length > 0 && whole.endsWith(said));
   return [
     ...(first.state === "failed" || nameOf !== undefined ? [`**${escapeMarkdown(title)}**`] : []),
     `${quoted(cause)}\n`,
@@ -48,12 +53,23 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): 
   ].join("\n");
 }
 
-/** A Pod's cause without the names and the verb that the lines above it have `said`, in Markdown. */
-function podCauseText(cause: string, { seenOn, said }: { seenOn: readonly string[]; said: string }): string {
-  const words = new Set(said.split(/[\s,;:]+/));
+interface Said {
+  readonly seenOn: readonly string[];
+  readonly rows: readonly CommentRow[];
+  /** In Markdown. */
+  readonly verdict: string;
+  readonly title?: string;
+}
+
+/** A Pod's cause without the names and the verb that the lines above it have said. */
+function podCauseText(cause: string, { seenOn, rows, verdict, title = "" }: Said): string {
+  // A first line with several clusters does not say on which of them the Pods were read.
+  const clusters = new Set(rows.flatMap((it) => it.apps?.clusters ?? []).map((it) => escapeMarkdown(it)));
+  const wordsOf = (text: string) => text.split(/[\s,;:]+/);
+  const words = new Set([...wordsOf(verdict).filter((it) => !clusters.has(it)), ...wordsOf(escapeMarkdown(title))]);
   const isSaid = (word: string) => words.has(escapeMarkdown(word));
   const [start = "", workload = "", verb] = /^(\S+)(?: (crashes))?: /.exec(cause) ?? [];
-  const isOwn = isSaid(workload) && !said.includes(" and ");
+  const isOwn = isSaid(workload) && rows.every((row) => appsOfRow(row).apps.every((it) => it.name === workload));
   const rest = isOwn ? (verb === undefined || isSaid(verb) ? "" : `${verb}: `) + cause.slice(start.length) : cause;
   return seenOn.every(isSaid) ? rest : writeCause({ cause: rest, seenOn: listNames(seenOn, seenOn.length) });
 }
@@ -63,7 +79,7 @@ export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): 
   const causes = rows.flatMap((it) => it.formerCause ?? []).map(readCause);
   return [...Map.groupBy(causes, (it) => it.cause)].map(([cause, same]) => {
     const seenOn = [...new Set(same.flatMap((it) => it.seenOn ?? []))];
-    return `**What was wrong**\n${quoted(seenOn.length === 0 ? cause : podCauseText(cause, { seenOn, said: verdict }))}\n`;
+    return `**What was wrong**\n${quoted(seenOn.length === 0 ? cause : podCauseText(cause, { seenOn, rows, verdict }))}\n`;
   });
 }
 
@@ -106,14 +122,26 @@ export function neighbourNotes(rows: readonly CommentRow[], nameOf: RowNaming): 
   const beside = rows.filter((it) => it.remarks?.failingBeside !== undefined);
   return [...Map.groupBy(beside, (it) => JSON.stringify(it.remarks?.failingBeside)).values()].map((same) => {
     const { count = 0, names = [] } = same[0]?.remarks?.failingBeside ?? {};
-    const subject = `${listNames(names, count)}${same.length === rows.length ? "" : ` in ${enumerated(same.map(nameOf))}`}`;
+    const apps = names.map((it) => same[0]?.appNameOf?.(it) ?? it);
+    const subject = `${listNames(apps, count)}${same.length === rows.length ? "" : ` in ${enumerated(same.map(nameOf))}`}`;
     return `ℹ️ ${escapeMarkdown(subject)}, which this pull request did not change, ${count === 1 ? "was" : "were"} not healthy at that time.\n`;
   });
 }
 
 /** As plain text; undefined if the row neither fails nor says what it waits for. */
 export function causeOf(row: CommentRow): string | undefined {
+  const cause = bundleCauseOf(row);
+  return cause && aboutApps(cause, row);
+}
+
+/** The same with the Bundle's name, which shows where the clusters end and the cause begins. */
+function bundleCauseOf(row: CommentRow): string | undefined {
   return row.state === "failed" ? bundleErrorLine(errorOf(row)) || "Fleet gave no reason." : waitOf(row);
+}
+
+function aboutApps(cause: string, row: CommentRow): string {
+  const { apps: listed, more } = appsOfRow(row);
+  return causeAbout(cause, { listed, more: more || undefined }, row.appNameOf);
 }
 
 /**
@@ -121,7 +149,7 @@ export function causeOf(row: CommentRow): string | undefined {
  * began, in a resource's namespace, and in the bundle's name.
  */
 function causeForms(row: CommentRow): readonly string[] {
-  const [{ cause }, gitRepo] = [readCause(causeOf(row) ?? ""), gitRepoName(row)];
+  const [{ cause }, gitRepo] = [readCause(bundleCauseOf(row) ?? ""), gitRepoName(row)];
   const bundleStart = row.state === "failed" ? -1 : cause.lastIndexOf(`: ${gitRepo}-`);
   const timeless = (bundleStart === -1 ? cause : cause.slice(bundleStart + 2)).replace(
     / since \d\d:\d\d UTC|, \d+ restarts?$/,

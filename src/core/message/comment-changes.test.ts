@@ -78,3 +78,14 @@ test("a template of the user's can name the bundles, with the targets in the Not
   const comment = { marker: "", rows, targets: ["staging", "production"], pullRequest: { number: 1, title: "" } };
   expect(renderComment({ type: "pullRequestComment", body }, comment)).toBe("\nstaging:db production: ");
 });
+
+test("if an app's folder has moved, the Bundles tell what goes from what comes", () => {
+  const bundle = (name: string, app: string) => ({ name, app: { name: app } });
+  const added = [bundle("shop-services-cart", "cart"), bundle("shop-services-pay", "pay")];
+  expect(lists({ changes: changesOf({ added, removed: [bundle("shop-apps-cart", "cart")] }) }).split("\n")).toEqual([
+    "Rollout:",
+    "- 🗑️ **removes `cart` (Bundle `shop-apps-cart`)**",
+    "- adds `cart` (Bundle `shop-services-cart`)",
+    "- adds `pay`",
+  ]);
+});

@@ -1,5 +1,5 @@
 import { valuesRemark } from "../fleet/values-remark.ts";
-import { shortImageName } from "../fleet/version.ts";
+import { shortImageName } from "../fleet/image-name.ts";
 import { limits } from "../limits.ts";
 import type { BeforeAndAfter, BundleChange, Changes } from "../rollout/bundle-changes.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
@@ -35,19 +35,27 @@ function itemsOf({ added, changed, removed, addedCount, changedCount, removedCou
     const left = count - listed.length;
     return left > 0 ? [item(left === 1 ? "1 more bundle" : `${left} more bundles`)] : [];
   };
+  const appOf = appNaming([...removed, ...added, ...changed]);
   return [
-    ...removed.map(removal),
+    ...removed.map((it) => removal(it, appOf(it))),
     ...more(removed, removedCount, (bundles) => `🗑️ **removes ${bundles}**`),
-    ...added.map((it) => `adds ${codeText(it.name)}${versions(it)}`),
+    ...added.map((it) => `adds ${appOf(it)}${versions(it)}`),
     ...more(added, addedCount, (bundles) => `adds ${bundles}`),
-    ...changed.map((it) => `changes ${codeText(it.name)}${versions(it)}`),
+    ...changed.map((it) => `changes ${appOf(it)}${versions(it)}`),
     ...more(changed, changedCount, (bundles) => `changes ${bundles}`),
   ];
 }
 
-function removal({ name, keepsResources }: BundleChange): string {
-  if (keepsResources !== true) return `🗑️ **removes ${codeText(name)}**`;
-  return `⚠️ **leaves ${codeText(name)} no longer managed**: its resources stay on the clusters`;
+/** Names each bundle by its app. If two would read the same, as when an app's folder has moved, their Bundles tell them apart. */
+function appNaming(all: readonly BundleChange[]): (change: BundleChange) => string {
+  const textOf = ({ name, app }: BundleChange) => codeText(app?.name ?? name) + (app?.stage ? ` in ${nameText(app.stage)}` : "");
+  const hasTwin = (change: BundleChange) => all.some((it) => it.name !== change.name && textOf(it) === textOf(change));
+  return (change) => textOf(change) + (hasTwin(change) ? ` (Bundle ${codeText(change.name)})` : "");
+}
+
+function removal({ keepsResources }: BundleChange, app: string): string {
+  if (keepsResources !== true) return `🗑️ **removes ${app}**`;
+  return `⚠️ **leaves ${app} no longer managed**: its resources stay on the clusters`;
 }
 
 /** `: chart 1.2.0 → 1.3.0, image web 2.0 → 2.1, cart 1d0c3e2 → 4f2a91c`, with only the values that differ. */

@@ -1,9 +1,11 @@
+import type { AppName } from "../fleet/record.ts";
 import type { PullRequest } from "../git/relation.ts";
 import type { EntryState, OwnFailure } from "../pull-requests/ledger.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
 import type { Failure, Remedy, PodFault } from "../rollout/rollout.ts";
 import type { CommentData } from "../template/event-data.ts";
+import { withoutVersion } from "./app-words.ts";
 import type { MessageRollout } from "./message.ts";
 import { listNames } from "./names.ts";
 
@@ -42,6 +44,9 @@ export interface CommentRow {
   readonly changes?: Changes | undefined;
   /** Those of the pull request, or of a preview. Absent if they are not known: the GitRepo then stands for them. */
   readonly apps?: NamedApps | undefined;
+  /** Set in the row of one pull request: what its GitRepo is called as an app, and the apps of its bundles. Never stored. */
+  readonly whole?: AppName | undefined;
+  readonly appNameOf?: ((bundle: string) => string | undefined) | undefined;
   /** Set in the row of one pull request if its own change failed or was rolled back, and the stream announces that. Never stored. */
   readonly isAlarming?: true;
   /** The pull request of a preview's row. The host no longer lists it when the preview ends. */
@@ -68,7 +73,7 @@ export function shownApps({ apps, commit, state, changed, previewOf }: CommentRo
   const runs = changed || previewOf !== undefined;
   const isBrought = state === "failed" || state === "inProgress" || (state === "deployed" && runs);
   const shown = ({ before: _before, ...app }: NamedApp): NamedApp =>
-    isBrought && apps?.commit === commit ? app : { name: app.name, isRemoved: isBrought ? app.isRemoved : undefined };
+    isBrought && apps?.commit === commit ? app : withoutVersion({ ...app, isRemoved: isBrought ? app.isRemoved : undefined });
   return apps && { ...apps, listed: apps.listed.map(shown) };
 }
 

@@ -18,7 +18,7 @@ test("what is equal in all rows stands once, and so does an error that differs o
     ### ❌ shop 2.4.1 failed in test and prod
 
     **4 clusters failed in test and prod: test-1, test-2, prod-1 and 1 more**
-    > platform-apps-shop: not ready: Deployment web: new Pods are not ready
+    > not ready: Deployment web: new Pods are not ready
 
     | Stage | State | Clusters |
     |:--|:--|:--|

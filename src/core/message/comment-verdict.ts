@@ -1,11 +1,19 @@
-import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
 import { limits } from "../limits.ts";
 import type { NamedApp } from "../rollout/named-apps.ts";
 import { cut } from "../template/cut.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
-import { type AppsInStage, type Statement, appText, clustersText, enumerated, stageNaming, statementText } from "./app-words.ts";
+import {
+  type AppsInStage,
+  type Statement,
+  appText,
+  clustersText,
+  enumerated,
+  namedClusters,
+  statementText,
+  withoutVersion,
+} from "./app-words.ts";
 import { type CommentRow, shownApps } from "./comment-row.ts";
-import { gitRepoName, namespaceOf, rowNaming, shortLabel, waitOf, podFaultWords } from "./comment-words.ts";
+import { appsOfRow, hasOneOwner, rowNaming, shortLabel, waitOf, podFaultWords } from "./comment-words.ts";
 
 /** The verb for the words with which a row's label begins. The rest of the label follows the places. */
 const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
@@ -67,13 +75,12 @@ export function urgencyOf({ state, changed, previewOf, headline, by, isDrift, po
 }
 
 function partsOf(rows: readonly CommentRow[]): readonly Part[] {
-  const deployed = rows.map((row) => ({ row, gitRepo: gitRepoName(row), target: row.target, apps: shownApps(row) }));
-  const [inStage, nameOf] = [stageNaming(deployed), rowNaming(rows)];
-  return deployed.map((it) => {
-    const [, icon = "", words = ""] = /^(\S+) (.*)$/s.exec(shortLabel(it.row)) ?? [];
+  const nameOf = rowNaming(rows);
+  return rows.map((row) => {
+    const [, icon = "", words = ""] = /^(\S+) (.*)$/s.exec(shortLabel(row)) ?? [];
     const [opening, verb = "in"] = verbs.find(([pattern]) => pattern.test(words)) ?? [];
     const rest = opening === undefined ? `: ${words}` : words.replace(opening, "");
-    return { ...inStage(it), row: it.row, name: nameOf(it.row), icon, verb, rest };
+    return { ...appsOfRow(row, shownApps(row)), row, name: nameOf(row), icon, verb, rest };
   });
 }
 
@@ -81,32 +88,47 @@ function isAlike(one: Part, other: Part): boolean {
   return one.icon === other.icon && one.verb === other.verb && (one.verb !== "in" || one.rest === other.rest);
 }
 
+interface Placing {
+  readonly placesOf: (part: Part) => readonly string[];
+  readonly isOnClusters: boolean;
+}
+
 /** "A and B in X and Y" speaks of all four pairs. If that is not true, the versions go first, and then the rows are named one by one. */
 function statementOf(leading: readonly Part[], all: readonly Part[]): Statement {
   const [{ verb, row, more }] = leading as [Part];
-  const isDistinct = hasDistinctStages(all);
-  const isOnClusters = isDistinct && all.every((it) => it.stage === "");
-  const clusters = leading.every((it) => clustersOf(it.row) === clustersOf(row)) ? clustersOf(row) : "";
-  const placeOf = (it: Part) => (isOnClusters ? clusters : (isDistinct && it.stage) || it.name);
-  const places = [...new Set(leading.map(placeOf))];
   const prefix = row.previewOf !== undefined ? "The preview of " : isOfChange(row) ? "This change of " : "";
-  for (const textOf of [appText, ({ name, isRemoved }: NamedApp) => appText({ name, isRemoved })]) {
-    const subjects = [...new Set(leading.flatMap((it) => it.apps.map(textOf)))];
-    const pairs = new Set(leading.flatMap((it) => it.apps.map((app) => `${textOf(app)}\n${placeOf(it)}`)));
-    if (pairs.size === subjects.length * places.length && leading.every((it) => it.more === more))
-      return { prefix, subjects, more, verb, places: places.filter(Boolean), isOnClusters };
-  }
+  for (const textOf of [appText, (app: NamedApp) => appText(withoutVersion(app))])
+    for (const { placesOf, isOnClusters } of placings(leading, all)) {
+      const subjects = [...new Set(leading.flatMap((it) => it.apps.map(textOf)))];
+      const places = [...new Set(leading.flatMap(placesOf))];
+      const pairs = leading.flatMap((it) => it.apps.flatMap((app) => placesOf(it).map((one) => `${textOf(app)}\n${one}`)));
+      if (new Set(pairs).size === subjects.length * places.length && leading.every((it) => it.more === more))
+        return { prefix, subjects, more, verb, places: places.filter(Boolean), isOnClusters };
+    }
   return { subjects: ["This pull request"], more: 0, verb, places: leading.map((it) => it.name), isOnClusters: false };
 }
 
-/**
- * False if an app stands in two rows of one stage, as with a GitRepo for each cluster, or if a tenant's "prod" could be taken for
- * another namespace's. The rows' own names then tell them apart.
- */
-function hasDistinctStages(parts: readonly Part[]): boolean {
-  const keys = parts.flatMap(({ apps, stage }) => [...new Set(apps.map((it) => `${it.name}\n${stage}`))]);
-  const owners = parts.map((it) => namespaceOf(it.row)).map((it) => (isPlatformNamespace(it) ? "" : it));
-  return new Set(keys).size === keys.length && new Set(owners).size === 1;
+/** The ways to say where rows are, the best first: by their stages, and without any, by their few clusters or by their number. */
+function placings(leading: readonly Part[], all: readonly Part[]): readonly Placing[] {
+  const hasNoStage = all.every((it) => it.stage === "");
+  const namesOf = ({ row }: Part) => namedClusters(row.apps, concernedCount(row), row.total);
+  const ownNamesOf = ({ row }: Part) => namedClusters(row.apps, row.total, row.total);
+  const hasNames = hasNoStage && leading.every((it) => namesOf(it).length > 0) && areDistinct(all, ownNamesOf);
+  const byNames = hasNames ? [{ placesOf: namesOf, isOnClusters: true }] : [];
+  const isDistinct = areDistinct(all, (it) => [it.stage]);
+  if (!isDistinct || !hasNoStage)
+    return [...byNames, { placesOf: (it) => [(isDistinct && it.stage) || it.name], isOnClusters: false }];
+  const [counted = "", ...others] = new Set(leading.map((it) => clustersOf(it.row)));
+  return [...byNames, { placesOf: () => [others.length === 0 ? counted : ""], isOnClusters: true }];
+}
+
+/** False if an app stands in two rows of one place, as with a GitRepo for each cluster of a stage. The rows' own names then tell them apart. */
+function areDistinct(parts: readonly Part[], placesOf: (part: Part) => readonly string[]): boolean {
+  const keys = parts.flatMap((part) => {
+    const apps = [...new Set(part.apps.map((it) => `${it.name}\n${it.stage}`))];
+    return apps.flatMap((app) => placesOf(part).map((place) => `${app}\n${place}`));
+  });
+  return new Set(keys).size === keys.length && hasOneOwner(parts.map((it) => it.row));
 }
 
 /** True if the row's state is that of the change alone. Its app may run well. */
@@ -114,12 +136,16 @@ function isOfChange({ state }: CommentRow): boolean {
   return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state);
 }
 
-/** "" if no cluster is concerned, as when Fleet cannot apply the commit. */
+/** The number of clusters that the row's state is true of. It is 0 if Fleet cannot apply the commit. */
+function concernedCount(row: CommentRow): number {
+  const { state, isDrift, failed, ready, total } = row;
+  if (state === "failed" && isDrift !== true) return failed;
+  if (state === "deployed") return ready;
+  return waitOf(row) === undefined ? total : total - ready;
+}
+
 function clustersOf(row: CommentRow): string {
-  const { state, isDrift, failed, ready, total, apps } = row;
-  const concerned = waitOf(row) === undefined ? total : total - ready;
-  const count = state === "failed" && isDrift !== true ? failed : state === "deployed" ? ready : concerned;
-  return count === 0 ? "" : (total === 1 && apps?.cluster) || clustersText(count, total);
+  return concernedCount(row) === 0 ? "" : clustersText(concernedCount(row), row.total);
 }
 
 /** `prod is in progress`. */

@@ -1,8 +1,10 @@
+import { appOfGitRepo } from "../app/name.ts";
+import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
 import type { NamedApp } from "../rollout/named-apps.ts";
 import type { PodFault } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
-import { clustersText, appText, enumerated, stageNaming } from "./app-words.ts";
+import { type AppsInStage, appText, appsInStage, clustersText, enumerated } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { sharedWithText } from "./pull-request-view.ts";
 
@@ -58,11 +60,10 @@ function deployedWords({ changed, previewOf, by }: CommentRow): string {
   return by === undefined ? "✅ Deployed" : `✅ Deployed, after ${by}`;
 }
 
-/** `cart 2.0.0 is deployed`. The commit stands for apps without a version of their own. */
+/** `cart 2.0.0 is deployed`. The commit stands for apps without a version. */
 function deployedInstead(row: CommentRow): string {
-  const deployed = { gitRepo: gitRepoName(row), target: row.target, apps: row.apps };
-  const { apps, more } = stageNaming([deployed])(deployed);
-  const isKnown = (it: NamedApp) => it.isRemoved === true || (it.version !== undefined && it.of === undefined);
+  const { apps, more } = appsOfRow(row);
+  const isKnown = (it: NamedApp) => it.isRemoved === true || it.version !== undefined;
   if (row.apps?.commit !== row.commit || !apps.every(isKnown)) return `${commitText(row.commit)} is deployed`;
   const subjects = apps.map((it) => appText({ ...it, before: undefined }));
   return escapeMarkdown(`${enumerated(subjects, more)} ${subjects.length + more > 1 ? "are" : "is"} deployed`);
@@ -96,6 +97,23 @@ export function rowNaming(rows: readonly CommentRow[]): RowNaming {
     return hasTargets && row.target !== "" ? `${gitRepo} (${row.target})` : gitRepo;
   };
   return (row) => cut(nameOf(row), nameMax);
+}
+
+/** Names each row by its stage, as the first line does. If that does not tell the rows apart, `rowNaming` does. */
+export function stageNaming(rows: readonly CommentRow[]): RowNaming {
+  const stageOf: RowNaming = (row) => cut(appsOfRow(row).stage, nameMax);
+  const isDistinct = new Set(rows.map(stageOf).filter(Boolean)).size === rows.length;
+  return isDistinct && hasOneOwner(rows) ? stageOf : rowNaming(rows);
+}
+
+/** False if a tenant's "prod" could be taken for another namespace's. */
+export function hasOneOwner(rows: readonly CommentRow[]): boolean {
+  return new Set(rows.map(namespaceOf).map((it) => (isPlatformNamespace(it) ? "" : it))).size === 1;
+}
+
+export function appsOfRow(row: CommentRow, apps = row.apps): AppsInStage {
+  const gitRepo = gitRepoName(row);
+  return appsInStage({ gitRepo, whole: row.whole ?? appOfGitRepo({ name: gitRepo }), target: row.target, apps });
 }
 
 export function gitRepoName({ gitRepo }: CommentRow): string {

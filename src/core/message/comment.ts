@@ -5,7 +5,7 @@ import { changeLists } from "./comment-changes.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { rowsText, wholeLine } from "./comment-table.ts";
 import { urgencyOf, verdictLine } from "./comment-verdict.ts";
-import { gitRepoName, nameText, rowNaming, shortLabel } from "./comment-words.ts";
+import { appsOfRow, gitRepoName, nameText, shortLabel, stageNaming } from "./comment-words.ts";
 import { moreNotShown } from "./names.ts";
 
 export interface Comment {
@@ -36,7 +36,7 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
   // Urgency decides which rows fit, and a success gives way first. The table itself keeps its order.
   const rank = (row: CommentRow) => (row.state === "deployed" ? Number.MAX_SAFE_INTEGER : urgencyOf(row));
   const shown = new Set(concerned.toSorted((a, b) => rank(a) - rank(b)).filter((row) => budget.take(wholeLine(row))));
-  const nameOf = rowNaming(concerned);
+  const nameOf = stageNaming(concerned);
   const showsState = new Set(concerned.map(shortLabel)).size > 1;
   const { table, facts, hasVersions } = rowsText(
     concerned.filter((it) => shown.has(it)),
@@ -114,7 +114,7 @@ export function inOrder(rows: readonly CommentRow[], targets: readonly string[] 
 
 /** Puts `shop-staging` before `shop-prod`. */
 function inStageOrder(rows: readonly CommentRow[]): CommentRow[] {
-  const placeOf = (row: CommentRow) => stagePlaceOf(row.apps?.stage ?? gitRepoName(row));
+  const placeOf = (row: CommentRow) => stagePlaceOf(appsOfRow({ ...row, target: "" }).stage || gitRepoName(row));
   return [...Map.groupBy(rows, placeOf)].sort(([one], [other]) => one - other).flatMap(([, same]) => same);
 }
 

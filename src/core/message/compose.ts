@@ -1,3 +1,4 @@
+import { appOfGitRepo } from "../app/name.ts";
 import type { CommitText, PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { EventType } from "../notification/rule.ts";
@@ -76,6 +77,7 @@ export function reportedGitRepo(gitRepo: MessageGitRepo): MessageGitRepo {
     revision: cut(gitRepo.revision, messageTextMax),
     ...(hasSome(labels) && { labels }),
     ...(hasSome(annotations) && { annotations }),
+    app: appOfGitRepo(gitRepo),
   };
 }
 

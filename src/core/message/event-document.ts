@@ -1,10 +1,12 @@
+import { appOfGitRepo } from "../app/name.ts";
+import { stageOn } from "../app/stage.ts";
 import { parseRepository, projectOf } from "../git/parse-repository.ts";
 import type { BundleChange, Changes } from "../rollout/bundle-changes.ts";
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../template/event-data.ts";
 import { appData } from "./app-news.ts";
 import { briefOf } from "./brief.ts";
-import type { Message, MessageGitRepo } from "./message.ts";
+import type { Message, MessageGitRepo, MessageRollout } from "./message.ts";
 import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
 import { mentionsIn } from "./mentions.ts";
 import { streamName } from "./stream-name.ts";
@@ -20,6 +22,7 @@ export function eventDocument(message: Message, installation = message.installat
   return {
     ...sent,
     ...appData(message.appNews),
+    stage: stageOf(message),
     installation,
     pullRequestsPending,
     gitRepo: { ...sent.gitRepo, project, annotations: openRecord(annotations) },
@@ -33,7 +36,8 @@ export function eventDocument(message: Message, installation = message.installat
  */
 export function sentDocument(message: Message): EventData {
   const { gitRepo, rollout, installation = "" } = message;
-  const { clusters, failure } = rollout;
+  // A message that an earlier version may have sent is repeated without the field.
+  const stage = gitRepo.app === undefined ? "" : stageOf(message);
   return {
     type: message.event,
     ...(installation !== "" && { installation }),
@@ -49,44 +53,9 @@ export function sentDocument(message: Message): EventData {
     rolledBackTo: message.rolledBackTo,
     rolledBackFrom: message.rolledBackFrom,
     endsFailure: message.endsFailure === true,
-    rollout: {
-      phase: rollout.phase,
-      applied: rollout.applied,
-      changed: rollout.changed,
-      changes: rollout.changes === undefined ? null : sentChanges(rollout.changes),
-      startedTime: isoTime(rollout.startedMs),
-      generation: rollout.key.generation,
-      forceSyncGeneration: rollout.key.forceSyncGeneration,
-      bundles: rollout.bundles,
-      clusters: {
-        total: clusters.total,
-        ready: clusters.ready,
-        updating: clusters.updating,
-        failed: clusters.failed,
-        offline: clusters.offline,
-        paused: clusters.paused,
-        updatingNames: [...clusters.updatingNames],
-        failedNames: [...clusters.failedNames],
-        offlineNames: [...clusters.offlineNames],
-        pausedNames: [...clusters.pausedNames],
-      },
-      waitingFor: rollout.waitingFor.map((it) => ({
-        code: it.code,
-        bundle: it.bundle,
-        cluster: it.cluster,
-        message: it.message,
-        sinceTime: isoTime(it.sinceMs),
-      })),
-      ...(rollout.workloadUrl !== undefined && { workloadUrl: rollout.workloadUrl }),
-      failure: failure && {
-        kind: failure.kind,
-        message: failure.message,
-        standingSinceTime: failure.standingSinceMs === undefined ? "" : isoTime(failure.standingSinceMs),
-        causeCommit: failure.causeCommit ?? "",
-        clusters: failure.clusters.map((it) => ({ cluster: it.cluster, bundle: it.bundle, message: it.message })),
-      },
-    },
+    rollout: sentRollout(rollout),
     target: { name: message.target },
+    ...(stage !== "" && { stage }),
     cluster: message.cluster === undefined ? null : { namespace: message.cluster.namespace, name: message.cluster.name },
     bundle: message.bundle === undefined ? null : { namespace: message.bundle.namespace, name: message.bundle.name },
     pullRequests: message.pullRequests.map((it) => ({
@@ -100,6 +69,51 @@ export function sentDocument(message: Message): EventData {
     ...(message.pullRequestsPending && { pullRequestsPending: true }),
     ...(message.appNews && appData(message.appNews)),
   };
+}
+
+function sentRollout(rollout: MessageRollout): EventData["rollout"] {
+  const { clusters, failure } = rollout;
+  return {
+    phase: rollout.phase,
+    applied: rollout.applied,
+    changed: rollout.changed,
+    changes: rollout.changes === undefined ? null : sentChanges(rollout.changes),
+    startedTime: isoTime(rollout.startedMs),
+    generation: rollout.key.generation,
+    forceSyncGeneration: rollout.key.forceSyncGeneration,
+    bundles: rollout.bundles,
+    clusters: {
+      total: clusters.total,
+      ready: clusters.ready,
+      updating: clusters.updating,
+      failed: clusters.failed,
+      offline: clusters.offline,
+      paused: clusters.paused,
+      updatingNames: [...clusters.updatingNames],
+      failedNames: [...clusters.failedNames],
+      offlineNames: [...clusters.offlineNames],
+      pausedNames: [...clusters.pausedNames],
+    },
+    waitingFor: rollout.waitingFor.map((it) => ({
+      code: it.code,
+      bundle: it.bundle,
+      cluster: it.cluster,
+      message: it.message,
+      sinceTime: isoTime(it.sinceMs),
+    })),
+    ...(rollout.workloadUrl !== undefined && { workloadUrl: rollout.workloadUrl }),
+    failure: failure && {
+      kind: failure.kind,
+      message: failure.message,
+      standingSinceTime: failure.standingSinceMs === undefined ? "" : isoTime(failure.standingSinceMs),
+      causeCommit: failure.causeCommit ?? "",
+      clusters: failure.clusters.map((it) => ({ cluster: it.cluster, bundle: it.bundle, message: it.message })),
+    },
+  };
+}
+
+function stageOf({ target, gitRepo, appNews }: Message): string {
+  return stageOn(target, (appNews?.listed[0] ?? appOfGitRepo(gitRepo)).stage);
 }
 
 export function sentChanges({

@@ -46,12 +46,14 @@ export interface ForHistory extends HistoryLandings {
   /** Set by the history itself, if the commit has other files than at its last outcome. */
   readonly isOtherContent?: true;
   readonly bundles?: BundlesReport | undefined;
+  /** Set while anything fails. It differs between two messages if a failure has other clusters or another cause. Never stored. */
+  readonly causes?: string | undefined;
   /** See `GitRepoRecord.paths`. */
   readonly paths?: readonly string[] | undefined;
 }
 
 /** Without the parts that are not stored with a waiting message. */
-export function storedPartOf({ clusters: _clusters, bundles: _bundles, ...stored }: ForHistory): ForHistory {
+export function storedPartOf({ clusters: _clusters, bundles: _bundles, causes: _causes, ...stored }: ForHistory): ForHistory {
   return stored;
 }
 

@@ -1,8 +1,8 @@
 import { limits } from "../limits.ts";
 import { isOpen, type Entry, type EntryState, isGreen } from "../pull-requests/ledger.ts";
 import { cut, lengthOf } from "../template/cut.ts";
-import { appText, enumerated } from "./app-words.ts";
-import { errorLine } from "./error-text.ts";
+import { sentenceAbout } from "./app-cause.ts";
+import { appText, enumerated, withoutVersion } from "./app-words.ts";
 import { failureSentence } from "./failure-sentence.ts";
 import type { MessageRollout, OwnStatus } from "./message.ts";
 import { shortSha } from "./names.ts";
@@ -60,10 +60,8 @@ function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Se
   // The text of an earlier commit has no counts, because each change of them would cost a write for each such commit.
   const later = { opening: "On the way with a later commit", reason: entry.cause?.text ?? "" };
   const sentence = isCurrent ? progress(verdict) : later;
-  const isNamed = sentence.reason?.startsWith(`${apps.split(" ")[0]}: `) === true && !isCurrent;
-  return apps === "" || isNamed || !verdict.applied
-    ? sentence
-    : { ...sentence, opening: `${apps}: ${lowered(sentence.opening)}` };
+  if (apps === "" || !verdict.applied) return sentence;
+  return { ...sentenceAbout(sentence, entry.apps), opening: `${apps}: ${lowered(sentence.opening)}` };
 }
 
 function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
@@ -74,9 +72,7 @@ function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   const shared = sharedWithText(namesText(sharedWith));
   if (failure !== null && !applied && word === "failed") return { ...found, opening: found.opening + shared };
   const apps = appsText(entry, { commit, max: appsBeforeCauseMax }) || "The GitRepo";
-  // The opening names the app, so the cause need not name its bundle.
-  const cause = entry.bundles?.length === 1 ? failure?.clusters.map((it) => errorLine(it.message)).find(Boolean) : undefined;
-  const sentence = { ...found, ...(cause !== undefined && { reason: cause }) };
+  const sentence = sentenceAbout(found, withBundle(entry));
   if (word === "heldUp")
     return { ...sentence, opening: `${apps} ${entry.apps?.listed[1] ? "were" : "was"} failing before this commit` };
   const where = clusters.failed === 0 ? "" : ` on ${clusters.failed}/${clusters.total} clusters`;
@@ -84,11 +80,16 @@ function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   return { ...sentence, opening: `${apps} ${isDrift ? "deployed, then changed" : "failed"}${where}${shared}` };
 }
 
+/** An earlier version did not store the Bundle of an app. An entry with only one shows it. */
+function withBundle({ apps, bundles = [] }: Entry): Entry["apps"] {
+  return apps && bundles.length === 1 ? { ...apps, listed: apps.listed.map((it) => ({ bundle: bundles[0], ...it })) } : apps;
+}
+
 /** `cart 1.2.0 and pay`; "" if the apps are not known. Versions are shown if they are those of `commit`, and go first to fit. */
 function appsText({ apps }: Entry, { commit, max }: { readonly commit: string; readonly max: number }): string {
   if (apps === undefined) return "";
   const { listed, more = 0 } = apps;
-  const names = listed.map(({ name, isRemoved }) => appText({ name, isRemoved }));
+  const names = listed.map((it) => appText(withoutVersion(it)));
   const versions = apps.commit === commit ? listed.map((it) => appText({ ...it, before: undefined })) : names;
   const forms = [enumerated(versions, more), enumerated(names, more), enumerated(names.slice(0, 1), more + names.length - 1)];
   return (forms.find((it) => lengthOf(it) <= max) ?? cut(forms.at(-1) ?? "", Math.max(max, 20))).replace(/^the /, "The ");

@@ -1,20 +1,10 @@
 import { hash } from "node:crypto";
+import { type Labelled, stageLabelsOf } from "../app/labels.ts";
+import type { AppName } from "../fleet/record.ts";
 import type { ClusterVerdict } from "../rollout/count-clusters.ts";
 
 /** At some 80 bytes each, they leave a history far below etcd's limit. */
 const clustersMax = 2_000;
-
-interface Labelled {
-  readonly labels?: Readonly<Record<string, string>> | undefined;
-}
-
-/** What the labels of a GitRepo say about its place among apps and stages. */
-export interface StageLabels {
-  readonly app?: string | undefined;
-  readonly stage?: string | undefined;
-  /** A stage with a lower number gets a change first. */
-  readonly order?: number | undefined;
-}
 
 export interface PlacedCluster {
   /** The name shown to people. */
@@ -23,13 +13,6 @@ export interface PlacedCluster {
   readonly key?: string | undefined;
   /** Set if it did not run the current commit well when this was written. */
   readonly isBehind?: true | undefined;
-}
-
-/** undefined if it has none of the labels. An order that is no whole number is ignored. */
-export function stageLabelsOf({ labels = {} }: Labelled): StageLabels | undefined {
-  const [app, stage, order = ""] = ["app", "stage", "stage-order"].map((it) => labels[`signalman.dev/${it}`]);
-  const found = { ...(app && { app }), ...(stage && { stage }), ...(/^\d{1,9}$/.test(order) && { order: Number(order) }) };
-  return Object.keys(found).length === 0 ? undefined : found;
 }
 
 /** The clusters of a target, sorted by name. */
@@ -47,8 +30,15 @@ export function placedClusters(
     }));
 }
 
-/** One short text each for the labels, for the names of the clusters, and for those that are behind. */
-export function placementTexts(gitRepo: Labelled, clusters: readonly PlacedCluster[] = []): string[] {
-  const parts = [stageLabelsOf(gitRepo) ?? {}, clusters.map((it) => [it.name, it.key]), clusters.filter((it) => it.isBehind)];
+/** One short text each for the labels and the app, for the names of the clusters, and for those that are behind. */
+export function placementTexts(
+  gitRepo: Labelled & { readonly app?: AppName | undefined },
+  clusters: readonly PlacedCluster[] = [],
+): string[] {
+  const parts = [
+    [stageLabelsOf(gitRepo), gitRepo.app],
+    clusters.map((it) => [it.name, it.key]),
+    clusters.filter((it) => it.isBehind),
+  ];
   return parts.map((it) => hash("sha1", JSON.stringify(it), "base64url").slice(0, 8));
 }

@@ -89,9 +89,12 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}): Me
       branch: "main",
       revision: "",
       labels: { team: "shop" },
+      app: { name: "shop" },
     },
     target: "",
-    ...(withChanges.has(event) && { apps: { commit, listed: [{ name: "web", before: "2.4.0", version: "2.4.1" }] } }),
+    ...(withChanges.has(event) && {
+      apps: { commit, listed: [{ name: "web", bundle: "shop-web", before: "2.4.0", version: "2.4.1" }] },
+    }),
     pullRequests: [
       {
         number: 12,
@@ -145,7 +148,7 @@ function sampleOfApp(event: AppEvent, changes: SampleChanges): Message {
   return {
     ...like,
     event,
-    apps: like.apps ?? { commit, listed: [{ name: app.name }] },
+    apps: like.apps ?? { commit, listed: [{ name: app.name, bundle: app.bundle }] },
     appNews: { alertKey, listed: [app], count: 1, pushes: [], ...(event === "AppRemoved" && { removal: "uninstalled" }) },
     ...((event === "AppRecovered" || event === "AppRemoved") && { endsFailure: true }),
     ...(event === "AppRolledBack" && { commit: olderCommit, previousCommit: commit, rolledBackFrom: commit, relation: "behind" }),

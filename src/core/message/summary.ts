@@ -11,7 +11,7 @@ import { shortSha } from "./names.ts";
 import { countReady, offlineText, progress } from "./progress.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
-import { appsInStage, statementOf, verdictIn } from "./verdict.ts";
+import { appsOf, statementOf, verdictIn } from "./verdict.ts";
 
 /**
  * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`. A named target is added in
@@ -95,7 +95,7 @@ function happened(message: Message): Sentence {
 function happenedToApps(message: Message): Sentence {
   const verdict = verdictIn(message);
   if (verdict === undefined) throw new Error(`${message.event} has no verdict`);
-  const opening = statementOf(message, { ...verdict, ...appsInStage(message) }) + (verdict.rest ?? "");
+  const opening = statementOf(message, { ...verdict, ...appsOf(message) }) + (verdict.rest ?? "");
   return { opening, ...(verdict.cause && asReason(message, verdict.cause)) };
 }
 

@@ -1,5 +1,15 @@
+import { appOfGitRepo } from "../app/name.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
-import { type AppsInStage, appText, clustersText, stageNaming, statementText } from "./app-words.ts";
+import { sentenceAbout } from "./app-cause.ts";
+import {
+  type AppsInStage,
+  appText,
+  appsInStage,
+  clustersText,
+  namedClusters,
+  statementText,
+  withoutVersion,
+} from "./app-words.ts";
 import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message, MessageRollout } from "./message.ts";
 import { shortSha } from "./names.ts";
@@ -26,6 +36,11 @@ const removalVerbs = {
 
 /** undefined for an event that is about neither apps nor a rollout. */
 export function verdictIn(message: Message): AppVerdict | undefined {
+  const verdict = verdictOfEvent(message);
+  return verdict?.cause === undefined ? verdict : { ...verdict, cause: sentenceAbout(verdict.cause, message.apps) };
+}
+
+function verdictOfEvent(message: Message): AppVerdict | undefined {
   const { event, rollout, endsFailure, appNews } = message;
   const { ready, total } = countsOf(message);
   const over = endsFailure === true ? "; the failure is over" : "";
@@ -99,20 +114,28 @@ function ofNamedApps({ rollout, apps }: Message): MessageRollout {
 
 /** `shop 2.4.0 → 2.4.1 is deployed to prod`. */
 export function statementOf(message: Message, { verb, count, apps, more, stage }: AppVerdict & AppsInStage): string {
-  // Several GitRepos may have this bundle, and without a stage only their names tell them apart.
-  const ofGitRepo = message.apps?.counts === undefined ? "" : ` (${message.gitRepo.name})`;
-  const clusters = count === 0 ? "" : (message.apps?.cluster ?? clustersText(count, countsOf(message).total) + ofGitRepo);
-  const places = [stage || clusters].filter(Boolean);
+  const places = stage === "" ? clustersIn(message, count) : [stage];
   // The version that runs again after a rollback must not read as the one that was rolled back.
   const isBack = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
   const subjects = apps.map((it) =>
-    appText(isBack(it) ? { name: it.name } : isLaterTrouble(message) ? { ...it, before: undefined } : it),
+    appText(
+      isBack(it) ? withoutVersion({ ...it, isRemoved: undefined }) : isLaterTrouble(message) ? { ...it, before: undefined } : it,
+    ),
   );
   return statementText({ subjects, more, verb, places, isOnClusters: stage === "" });
 }
 
-/** The message's apps, parted from their stage. */
-export function appsInStage({ gitRepo, target, apps }: Message): AppsInStage {
-  const deployed = { gitRepo: gitRepo.name, target, apps };
-  return stageNaming([deployed])(deployed);
+/** The clusters by their names if they are few, and else by their number. */
+function clustersIn(message: Message, count: number): readonly string[] {
+  const { apps, gitRepo } = message;
+  const { total } = countsOf(message);
+  const names = namedClusters(apps, count, total);
+  if (count === 0 || names.length > 0) return names;
+  // Several GitRepos may have this bundle, and without a stage only their names tell them apart.
+  return [clustersText(count, total) + (apps?.counts === undefined ? "" : ` (${gitRepo.name})`)];
+}
+
+/** The message's apps, and their stage. */
+export function appsOf({ gitRepo, target, apps }: Message): AppsInStage {
+  return appsInStage({ gitRepo: gitRepo.name, whole: appOfGitRepo(gitRepo), target, apps });
 }

@@ -71,7 +71,7 @@ export function reportBundleGone(
   { stream, rule }: { stream: StreamState; rule: Rule },
   now: number,
 ): ReturnType<typeof reportNews> | undefined {
-  const { identity, gitRepoUid: uid, repo, shownCluster } = stream;
+  const { identity, gitRepoUid: uid, repo, app, shownCluster } = stream;
   const told = lastTold(stream);
   const isOwed = told?.event === "BundleRemoved" || receivedBy(stream, rule).hasOpenFailure;
   if (!isOwed || !mayAskFor(rule, { type: "BundleRemoved", endsFailure: true })) return undefined;
@@ -81,7 +81,7 @@ export function reportBundleGone(
     {
       event: "BundleRemoved",
       target,
-      gitRepo: { uid, namespace, name, repo, branch: "", revision: "" },
+      gitRepo: { uid, namespace, name, repo, branch: "", revision: "", app },
       key: { gitRepoUid: uid, commit: told?.commit ?? "", generation: 0, forceSyncGeneration: 0 },
       startedMs: now,
       cluster: { namespace: clusterNamespace, name: shownCluster ?? clusterName },

@@ -65,7 +65,7 @@ export function reportRemoved(state: CoreState, stream: StreamState, now: number
   if (unnamed !== undefined && (showsRollout(unnamed, rule) || unnamed.queue.at(-1)?.endsRollout === "gitRepo")) return;
   const own = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
   const last = restoredMemory(state, own);
-  const gitRepo = { ...own, branch: "", revision: "", ...last?.followed };
+  const gitRepo = { ...own, branch: "", revision: "", app: stream.app, ...last?.followed };
   const existing = state.delivery.streams.get(streamKey(gitRepoIdentity(rule, gitRepo)));
   if (existing?.gitRepoUid === gitRepo.uid && (existing.queue.at(-1) ?? existing.acknowledged)?.event === "GitRepoRemoved")
     return;

@@ -1,3 +1,4 @@
+import { withoutCounts } from "../rollout/pod-cause-text.ts";
 import {
   type Entry,
   type Ledger,
@@ -40,13 +41,26 @@ export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], numbe
       const { state, ran } = entry;
       if (!culprits.includes(entry)) return entry;
       const failure = bundle?.failure && { ...bundle.failure, isDrift: ran && bundle.failure.isDrift };
-      // A failure that spreads is no news of its own. It goes out with the next update of the rollout's text.
+      // A failure that spreads or gets another cause is no news of its own. It goes out with the next update of the rollout's text.
       const hasSpread = failure !== undefined && failure.failed > (state.failure?.failed ?? Infinity);
-      if (state.word === "failed") return hasSpread ? { ...entry, state: { ...state, ready, total, failure } } : entry;
+      if (state.word === "failed")
+        return hasSpread || hasOtherCause(entry, before, trouble)
+          ? { ...entry, state: { ...state, ready, total, failure } }
+          : entry;
       const words = { word: "failed", hasFailed: true, sharedWith: namesBeside(entry, culprits, numberPrefix), failure } as const;
       return said(entry, { commit, ms, ready, total, offline, ...words }, ledger.version + 1);
     });
   }, ledger);
+}
+
+/** True if the bundle that a failed entry quotes has another cause now. After a later change of that bundle, the cause is that change's. */
+function hasOtherCause({ state, cameWith }: Entry, { entries }: Ledger, { bundle }: Trouble): boolean {
+  if (bundle?.failure === undefined || state.failure?.failureMessage.startsWith(`${bundle.name}: `) !== true) return false;
+  const lastChange = entries.findLast((it) => it.bundles?.includes(bundle.name) === true && !hasLeft(it));
+  return (
+    lastChange?.cameWith === cameWith &&
+    withoutCounts(state.failure.failureMessage) !== withoutCounts(bundle.failure.failureMessage)
+  );
 }
 
 /**

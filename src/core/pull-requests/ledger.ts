@@ -32,6 +32,8 @@ export interface Ledger {
   readonly isResumed?: true | undefined;
   /** Set once the GitRepo has had several bundles. The last that is left of them then keeps its name. */
   readonly isDivided?: true | undefined;
+  /** The folders of bundles whose names Fleet has cut, as far as the landings' files have shown them. */
+  readonly cutFolders?: readonly string[] | undefined;
   /** Oldest first. */
   readonly entries: readonly Entry[];
   /** Absent if no bundle of the target has Helm values from git. */

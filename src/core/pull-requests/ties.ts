@@ -1,4 +1,4 @@
-import { bundleNameOf } from "../fleet/bundle-name.ts";
+import { bundleNameOf, isCutName } from "../fleet/bundle-name.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import { differenceOf, isTouched } from "../rollout/bundle-difference.ts";
@@ -47,6 +47,20 @@ export function withTies(ledger: Ledger, { rollout, describe }: Tying): Ledger {
   if (isSameValue(bundles, ledger.bundles)) return tied;
   // Noting this only with other bundles saves a write of every stream after an upgrade.
   return { ...tied, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { isDivided: true }) };
+}
+
+/** Each stream stores these. */
+const cutFoldersMax = 200;
+
+/** Notes the folders of the new entries that give a bundle a name which Fleet has cut. Nothing else shows what was cut off. */
+export function withCutFolders(ledger: Ledger, { gitRepo, targetBundles }: Rollout): Ledger {
+  const { entries, cutFolders: known = [], bundles = [] } = ledger;
+  if (entries.every((it) => it.folders === undefined)) return ledger;
+  const cutNames = new Set([...(targetBundles?.byName.keys() ?? []), ...bundles.map((it) => it.name)].filter(isCutName));
+  if (cutNames.size === 0) return ledger;
+  const seen = new Set(entries.flatMap(({ folders = [] }) => folders.flatMap(foldersAround)));
+  const found = [...seen].filter((it) => !known.includes(it) && cutNames.has(bundleNameOf(gitRepo.name, it)));
+  return found.length === 0 ? ledger : { ...ledger, cutFolders: [...known, ...found].slice(-cutFoldersMax) };
 }
 
 function seenBundles({ byName }: TargetBundles, before: ReadonlyMap<string, SeenBundle>): readonly SeenBundle[] {

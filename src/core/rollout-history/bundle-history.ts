@@ -2,9 +2,9 @@ import type { BundleHistory, RolloutHistory } from "./rollout-history.ts";
 
 /** The history of one bundle in the form of a GitRepo's, so that every question can be asked of it. Nothing is unpacked here. */
 export function historyOfBundle(own: BundleHistory, whole: RolloutHistory): RolloutHistory {
-  const { namespace, gitRepo, target, targetIndex, repo, branch, isPinned, labels, lease, paths, isGranted, gate } = whole;
+  const { namespace, gitRepo, target, targetIndex, repo, branch, isPinned, labels, app, lease, paths, isGranted, gate } = whole;
   const { bundle, stamp, hasOwnValues, clusters = allWell(whole), knownSinceMs, current, running, deletedMs, unreadyCause } = own;
-  const place = { namespace, gitRepo, target, targetIndex, repo, branch, isPinned, labels, lease, paths, isGranted, gate };
+  const place = { namespace, gitRepo, target, targetIndex, repo, branch, isPinned, labels, app, lease, paths, isGranted, gate };
   const state = { bundle, stamp, hasOwnValues, clusters, knownSinceMs, current, running, deletedMs, unreadyCause };
   return {
     ...place,

@@ -7,6 +7,7 @@ import type { Changes } from "../rollout/bundle-changes.ts";
 import type { EventType } from "../template/event-types.ts";
 import { isRepeat } from "./content-after.ts";
 import { movesIn, names, takenBy } from "./moves.ts";
+import { subjectOf } from "./present-health.ts";
 import type { BundleHistory } from "./rollout-history.ts";
 import { detailsOf } from "./rollouts-after.ts";
 
@@ -36,6 +37,7 @@ export function messageAbout(report: BundleReport, surroundings: Surroundings): 
     lastDeployedCommit: own?.running?.commit,
     pullRequests: landings.filter((it) => it.number !== 0),
     alsoConcerned: undefined,
+    apps: subjectOf(names, message),
     rollout: { ...message.rollout, phase, failure, clusters, waitingFor, changed: change === "some", changes },
     forHistory: {
       change,

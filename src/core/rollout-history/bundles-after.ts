@@ -1,9 +1,7 @@
-import { limits } from "../limits.ts";
 import type { BundleNames, BundleReport, Content } from "../message/bundles-report.ts";
 import type { ForHistory } from "../message/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { progress } from "../message/progress.ts";
-import { writeSentence } from "../message/sentence.ts";
 import { differenceOfStamps } from "../rollout/bundle-difference.ts";
 import { readStamp } from "../rollout/stamp.ts";
 import { boundedBundles } from "./bounded.ts";
@@ -12,6 +10,7 @@ import { messageAbout } from "./bundle-message.ts";
 import { hasOwnFailure, isRepeat } from "./content-after.ts";
 import { withLateMoves } from "./late-moves.ts";
 import { movesIn } from "./moves.ts";
+import { causeText, withHealthMeanwhile } from "./present-health.ts";
 import type { BundleHistory, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf } from "./rollouts-after.ts";
 import { type Told, stateAfter } from "./state-after.ts";
@@ -37,7 +36,14 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
   if (report?.count === undefined) {
     // A GitRepo that is deleted takes its bundles along. So does a Job that fails after it has deleted some.
     const takesAlong = message.event === "GitRepoRemoved" || (report !== undefined && message.rollout.phase === "failed");
-    return { bundle, bundleCount, bundles: bundles?.flatMap((it) => (takesAlong && isGone(it) ? after(it, message) : it)) };
+    const reports = new Map(report?.each.map((it) => [it.names.name, it]));
+    const meanwhile = (own: BundleHistory, found = reports.get(own.bundle.name)) =>
+      found === undefined ? own : withHealthMeanwhile(own, found, message);
+    return {
+      bundle,
+      bundleCount,
+      bundles: bundles?.flatMap((it) => (takesAlong && isGone(it) ? after(it, message) : meanwhile(it))),
+    };
   }
   const { count, each, isSettled, isDivided } = report;
   if (count < 2 && (isDivided !== true || bundles === undefined))
@@ -69,8 +75,8 @@ function reportedAfter(
   const isOpen = own === undefined ? rollout.clusters.total > 0 : ["deploying", "waiting"].includes(own.current.state);
   // Every commit makes every bundle wait for Fleet. That is no rollout of one which it leaves alone.
   const isLeftAlone = rollout.phase === "deploying" && change !== "some" && !isOpen;
-  const unreadyCause = isUnready ? writeSentence(progress(message.rollout), limits.summaryMax) : undefined;
-  if (isLeftAlone) return own === undefined ? [] : [{ ...own, unreadyCause }];
+  const unreadyCause = isUnready ? causeText(progress(message.rollout), message.apps) : undefined;
+  if (isLeftAlone) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause }];
   const found = own === undefined && change !== "some" ? withFormerChange(message, names.name, whole.before) : message;
   return bundleAfter(own, { whole, told: { ...told, message: found }, names }, report).map((it) => ({
     ...it,

@@ -3,6 +3,7 @@ import { bundlesAfter } from "./bundles-after.ts";
 import { withoutIdleChange } from "./content-after.ts";
 import { withLastChanges } from "./former-changes.ts";
 import type { KeptHistory } from "./kept-history.ts";
+import { subjectOf, withFailureOfOnlyBundle } from "./present-health.ts";
 import type { RolloutHistory } from "./rollout-history.ts";
 import { withLateMoves } from "./late-moves.ts";
 import { type Told, stateAfter } from "./state-after.ts";
@@ -14,14 +15,12 @@ export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory 
   if (kept !== null && isOutdated(kept.last, told)) return null;
   const before = kept && withLastChanges(kept.history);
   const completed = before && withLateMoves(before, message);
-  const { whole, hasVariants = false } = message.forHistory?.bundles ?? {};
-  const own = stateAfter(
-    completed,
-    { ...told, message: hasVariants ? withoutIdleChange(message, before, whole) : message },
-    whole,
-  );
+  const { whole, each = [], hasVariants = false } = message.forHistory?.bundles ?? {};
+  const [only] = each.length === 1 && message.rollout.bundles === 1 ? each : [];
+  const about = only === undefined ? message : { ...message, apps: subjectOf(only.names, message) };
+  const own = stateAfter(completed, { ...told, message: hasVariants ? withoutIdleChange(about, before, whole) : about }, whole);
   if (own === null) return null;
-  const history = { ...own, ...bundlesAfter({ before: completed, after: own }, told) };
+  const history = withFailureOfOnlyBundle({ ...own, ...bundlesAfter({ before: completed, after: own }, told) }, message);
   const mayBeSame = completed === before && history.current.commit === before?.current.commit;
   if (kept !== null && kept.unkeptMs === undefined && mayBeSame && textOf(history) === textOf(kept.history)) return null;
   return { history: bounded(history), last: { writer, sequence, createdMs } };

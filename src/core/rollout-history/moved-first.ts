@@ -1,7 +1,7 @@
 import type { Version } from "../fleet/version.ts";
 import type { PastRollout } from "./rollout-history.ts";
 
-/** Puts the images that the last change of an image has moved before the others, and marks them for `ownVersionOf`. */
+/** Puts the images that the last change of an image has moved before the others, and marks them for scripts. */
 export function withMovedFirst<Known extends { readonly versions?: readonly Version[] | undefined }>(
   known: Known,
   rollouts: readonly Pick<PastRollout, "changes">[],

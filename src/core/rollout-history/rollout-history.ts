@@ -1,7 +1,9 @@
+import type { StageLabels } from "../app/labels.ts";
+import type { AppName } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
 import type { BundleNames, Content, Edit } from "../message/bundles-report.ts";
 import type { GateTime } from "../message/for-history.ts";
-import type { PlacedCluster, StageLabels } from "../message/placement.ts";
+import type { PlacedCluster } from "../message/placement.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 
 export type { GateTime, PlacedCluster, StageLabels, Version };
@@ -25,6 +27,8 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   /** Set if `branch` is a revision. */
   readonly isPinned?: true | undefined;
   readonly labels?: StageLabels | undefined;
+  /** What the GitRepo is called, taken as one app. Absent if an earlier version wrote the history: readers then guess. */
+  readonly app?: AppName | undefined;
   /** The first 2,000 of the target's clusters. Absent if an earlier version wrote the history. */
   readonly clusters?: readonly PlacedCluster[] | undefined;
   /** Only for readers: NAMESPACE/NAME of the Lease of the process that writes it. Absent if an earlier version wrote it. */

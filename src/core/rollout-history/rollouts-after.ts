@@ -1,11 +1,9 @@
-import { limits } from "../limits.ts";
 import { commitUrls } from "../message/commit-urls.ts";
-import { degradedSentence, failureSentence } from "../message/failure-sentence.ts";
 import { type ForHistory, wholeError } from "../message/for-history.ts";
 import type { Message } from "../message/message.ts";
-import { writeSentence } from "../message/sentence.ts";
 import { withEdits } from "./edits.ts";
 import { type Moves, namesEveryLanding, joinMoves, lastChangeOf, listsOf, movesIn, movesOf, names } from "./moves.ts";
+import { causeOf } from "./present-health.ts";
 import type { PastRollout, Recognised, RolloutHistory, RunningCommit } from "./rollout-history.ts";
 import { withCause } from "./with-cause.ts";
 
@@ -138,7 +136,7 @@ function withOutcome(rollout: PastRollout, message: Message): PastRollout {
     return { ...rollout, outcome: failure ? "recovered" : "deployed", endedMs, deployedMs: deployedMs ?? atMs };
   if (judged.phase !== "failed") return rollout;
   const sinceMs = failure !== undefined && failure.untilMs === undefined ? failure.sinceMs : createdMs;
-  const cause = writeSentence(deployedMs === undefined ? failureSentence(judged) : degradedSentence(judged), limits.summaryMax);
+  const cause = causeOf(rollout, judged, message.apps);
   const outcome = deployedMs === undefined ? "failed" : "degraded";
   return { ...rollout, outcome, endedMs, failure: { sinceMs, cause, error: detailsOf(message).error } };
 }

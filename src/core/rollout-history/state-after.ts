@@ -1,14 +1,13 @@
+import { stageLabelsOf } from "../app/labels.ts";
 import { followedBranch } from "../fleet/followed-branch.ts";
-import { limits } from "../limits.ts";
 import type { Content } from "../message/bundles-report.ts";
 import { isRemoval } from "../message/is-removal.ts";
 import type { Message } from "../message/message.ts";
-import { stageLabelsOf } from "../message/placement.ts";
 import { progress } from "../message/progress.ts";
-import { writeSentence } from "../message/sentence.ts";
 import type { Rule } from "../notification/rule.ts";
 import { withContent, withOtherContent } from "./content-after.ts";
 import { withMovedFirst } from "./moved-first.ts";
+import { causeText } from "./present-health.ts";
 import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf, rolloutsAfter, runningAs, versionsIn, withNewestEnded } from "./rollouts-after.ts";
 
@@ -39,9 +38,17 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
   const { event, gitRepo, rollout, createdMs, isRestated } = message;
   if (event === "GitRepoRemoved") return before && removed(before, message);
   const { gate, paths, clusters = before?.clusters } = detailsOf(message);
-  const placement = { labels: stageLabelsOf(gitRepo), isPinned: gitRepo.revision !== "" || undefined, clusters } as const;
+  const placement = {
+    labels: stageLabelsOf(gitRepo),
+    app: gitRepo.app,
+    isPinned: gitRepo.revision !== "" || undefined,
+    clusters,
+  } as const;
+  // A failure that goes on can get other clusters and another cause.
+  const { commit, state } = before?.current ?? {};
+  const goesOn = rollout.phase === "failed" && commit === rollout.key.commit && (state === "failed" || state === "degraded");
   // The event is old then, and may not be the rollout's phase. Only the gate, the versions and the placement are news.
-  if (isRestated === true && event !== "GitRepoDeploying" && event !== "GitRepoWaiting")
+  if (isRestated === true && event !== "GitRepoDeploying" && event !== "GitRepoWaiting" && !goesOn)
     return before?.current.commit === rollout.key.commit ? { ...withVersions(before, message), ...placement, gate } : null;
   const rollouts = rolloutsAfter(before ?? { rollouts: [] }, message);
   const current = currentOf(message, { before: before?.current, rollouts });
@@ -102,7 +109,7 @@ function currentOf(
   // After a crash, a stream may begin a rollout again that has its outcome.
   if (isSame && before.state !== "removed" && before.state !== "deploying" && !hasNewCause) return before;
   const sinceMs = outcome === "deploying" ? startedMs : Math.min(rollout.startedMs, createdMs);
-  const cause = isWaiting ? writeSentence(progress(rollout), limits.summaryMax) : "";
+  const cause = isWaiting ? causeText(progress(rollout), message.apps) : "";
   return { ...known, state: isWaiting ? "waiting" : "deploying", sinceMs, cause };
 }
 

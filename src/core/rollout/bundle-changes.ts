@@ -1,3 +1,4 @@
+import type { AppName } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
 
 /**
@@ -17,6 +18,8 @@ export interface Changes {
 /** All its texts are untrusted. */
 export interface BundleChange {
   readonly name: string;
+  /** See `BundleFacts.app`. */
+  readonly app?: AppName | undefined;
   /** Absent if Fleet's objects show no version on either side. */
   readonly chartVersion?: BeforeAndAfter | undefined;
   /** The first few images that have another tag, or are new. A name is "" if it is not known. Absent if none is certain. */

@@ -23,7 +23,7 @@ interface Sum {
 export function factsOf(
   bundle: BundleRecord,
   judged: readonly JudgedDeployment[],
-  { isKnown }: Pick<TargetBundle, "isKnown">,
+  { isKnown, app }: Pick<TargetBundle, "isKnown"> & Pick<BundleFacts, "app">,
 ): Pick<TargetBundle, "facts" | "values"> {
   const { name, uid, generation, sourceLabels, gitValues } = bundle;
   const sum = sumOf(judged);
@@ -32,6 +32,7 @@ export function factsOf(
   const isKept = bundle.keepsResources ?? (judged.length > 0 && judged.every((it) => it.deployment.keepsResources));
   const facts: BundleFacts = {
     name,
+    ...(app !== undefined && { app }),
     revision: `${uid.slice(-6)}/${generation}`,
     ...(isKnown && { digest: digestOf(bundle, sum, judged.some(isBlockedWithoutWork)) }),
     ...(chartVersion !== "" && { chartVersion }),

@@ -27,6 +27,11 @@ export function withoutRestarts(text: string): string {
   return text.replace(/, \d+ restarts?(?= \(seen on )/, "");
 }
 
+/** Equal for texts of one cause. The counts of Pods and of their restarts change all the time. */
+export function withoutCounts(text: string): string {
+  return withoutRestarts(text).replaceAll(/\b\d+\/\d+\b/g, "");
+}
+
 /** True if `longer` gives the same cause as `text`, and then a detail. Both may end in a hint. */
 export function addsDetail(longer: string, text: string): boolean {
   return longer.startsWith(text.replace(/ \(seen on [^]*/, ": "));

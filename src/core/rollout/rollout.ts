@@ -1,5 +1,5 @@
 import type { GitValues } from "../fleet/helm-values.ts";
-import type { BundleRecord, GitRepoRecord } from "../fleet/record.ts";
+import type { AppName, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
 import type { BundleVersions, Version } from "../fleet/version.ts";
 import type { Damage, Origin } from "./failure-states.ts";
 import type { ReasonCode } from "./reason-codes.ts";
@@ -186,12 +186,16 @@ export interface TargetBundle {
   readonly isKnown: boolean;
   /** Its phase, whatever the GitRepo's other bundles do. */
   readonly phase: RolloutPhase;
-  /** The verdict on it alone. Set if it is one of several, and some cluster does not run it well. */
+  /** The verdict on it alone; read it with `healthOf`. Set if it is one of several, and some cluster does not run it well. */
   readonly alone?: Rollout | undefined;
   /**
    * Its own failure, from the end of its grace period. Unlike `alone`, this also shows while Fleet applies another commit, or cannot.
    */
   readonly failed?: Rollout | undefined;
+  /** True if a cluster lacks one of its resources. */
+  readonly lacksResource: boolean;
+  /** True if Fleet cannot apply its commit, and every cluster has run what it has of this bundle well for the settle time. */
+  readonly runsWellMeanwhile: boolean;
   /** The commit whose change of it has not run yet, or has run only in this rollout; "" if there is none. */
   readonly changedBy: string;
   readonly trouble?: BundleTrouble | undefined;
@@ -209,6 +213,8 @@ export interface TargetBundle {
 /** What is remembered of a bundle, to compare it with a later commit's. */
 export interface BundleFacts {
   readonly name: string;
+  /** See `BundleApps.byName`. It is remembered so that the app keeps its name when its Bundle is gone. */
+  readonly app?: AppName | undefined;
   /** Differs after any change of the Bundle's spec, and if the Bundle is made again. */
   readonly revision: string;
   /** A hash of the files that the target's clusters read, a colon, and one of their options. Absent while that is not known. */

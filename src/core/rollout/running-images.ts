@@ -1,5 +1,6 @@
 import { shortHash } from "../fleet/short-hash.ts";
-import { type Version, listedVersions, ofVariant, shortImageName } from "../fleet/version.ts";
+import { shortImageName } from "../fleet/image-name.ts";
+import { type Version, listedVersions, ofVariant } from "../fleet/version.ts";
 import type { BundleChange } from "./bundle-changes.ts";
 import type { BundleFacts, BundleOnCluster, RunningImages } from "./rollout.ts";
 

@@ -49,7 +49,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     const isApart = made !== null && present.length > 1 && isWritten;
     const verdict = isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase };
     const alone = present.length === 1 ? rollout : verdict.alone;
-    const { facts, values } = factsOf(ownPartOf(record), own, { isKnown });
+    const { facts, values } = factsOf(ownPartOf(record), own, { isKnown, app: view.gitRepo.bundleApps?.byName.get(record.name) });
     // This runs for each bundle in each verdict. An object that begins with a spread takes V8 several times as long to build.
     return {
       facts,
@@ -57,6 +57,8 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       phase: verdict.phase,
       alone: verdict.alone,
       failed: made === null ? undefined : bundleFailure({ own, alone: isWritten ? alone : undefined }, whole),
+      lacksResource: made !== null && own.some((it) => it.deployment.lacksResource),
+      runsWellMeanwhile: !isWritten && phase === "failed" && hasRunWell(own, whole),
       changedBy: own.find((it) => it.changedBy !== "")?.changedBy ?? "",
       record,
       isKnown,
@@ -102,6 +104,12 @@ function verdictOn(
   if (alone !== undefined) return { phase: alone.phase, alone };
   const hasSettled = () => alarm.passed(okMs + timing.settleMs);
   return { phase: phaseOf({ hasFailed: false, isDeployed: runs && isSettled, hasSettled }) };
+}
+
+/** This does not ask which commit the labels name, because a Job that fails gives none its own. */
+function hasRunWell(own: readonly JudgedDeployment[], { alarm, scope }: Whole): boolean {
+  const okMs = own.reduce((ms, it) => Math.max(ms, it.verdict.okMs), -Infinity);
+  return own.length > 0 && alarm.passed(okMs + scope.timing.settleMs);
 }
 
 function isPassedOn({ uid }: BundleRecord, own: readonly JudgedDeployment[], { memory }: Scope): boolean {

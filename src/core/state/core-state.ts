@@ -17,9 +17,18 @@ import { References } from "./references.ts";
 import type { ReportedBundles } from "./reported-bundles.ts";
 import { Wakes } from "../delivery/stream/wakes.ts";
 import { type Watched, nothingWatched } from "./watched.ts";
+import type { GitRepoNames, ToName } from "../app/name.ts";
 import type { IsOwnHost } from "../destination/account.ts";
 import type { Site } from "../destination/host.ts";
 import { gitHubCom } from "../destination/hosts/github-site.ts";
+
+/** The names of a GitRepo's apps, with what they were made from (app-names.ts). */
+export interface KeptNames {
+  readonly names: GitRepoNames;
+  readonly toName: ToName;
+  /** The number of its BundleDeployments. Set only if a name depends on their clusters. */
+  readonly deploymentCount: number | undefined;
+}
 
 /** All that the core owns. Only `step` and its parts mutate it. */
 export interface CoreState {
@@ -29,6 +38,8 @@ export interface CoreState {
   readonly gitRepos: GitRepoIndex;
   /** The GitRepos of other shards, whose gates keep their contexts here too. One that moves here stays until it is taken over. */
   readonly gitReposElsewhere: GitRepoIndex;
+  /** By GitRepo uid. */
+  readonly appNames: Map<string, KeptNames>;
   readonly notifications: NotificationSet;
   readonly repositoryPolicy: RepositoryPolicy;
   readonly isOwnHost: IsOwnHost;
@@ -105,6 +116,7 @@ export function newCoreState({
     memories: new Map(),
     gitRepos: new GitRepoIndex(),
     gitReposElsewhere: new GitRepoIndex(),
+    appNames: new Map(),
     notifications: newNotificationSet(),
     repositoryPolicy,
     isOwnHost,

@@ -27,15 +27,17 @@ export const briefSchema = z
     apps: z
       .array(
         z.strictObject({
-          name: z.string().describe("The bundle's short name, or the GitRepo's if that is one app"),
+          name: z.string().describe("The app's name, as on the board"),
           before: z.string().describe('The version that the rollout replaces; "" if it is unknown or unchanged'),
-          after: z.string().describe('The version with this commit: `2.4.1`, `redis 7.4`, `1.4 (set in values)`; "" if unknown'),
+          after: z
+            .string()
+            .describe('The version with this commit: `2.4.1`, `redis 7.4`, `chart 1.2.0`, `1.4 (set in values)`; "" if unknown'),
         }),
       )
       .describe(
         "The first 3 apps that fail, or else that the rollout changes. Outside a webhook with format: template, only the GitRepo",
       ),
-    stage: z.string().describe('The target, or the stage in the GitRepo\'s label or name; "" if there is none'),
+    stage: z.string().describe('The stage for people: `prod`, or `prod (eu)` on a target that divides it; "" if there is none'),
   })
   .describe("The message as people read it, in plain and untrusted text");
 export type Brief = z.infer<typeof briefSchema>;

@@ -9,6 +9,12 @@ const sha = z.string().describe("A commit's full SHA");
 const names = (which: string) =>
   z.array(z.string()).describe(`Names of the first 3 clusters that ${which}, sorted; the matching count includes all`);
 
+const stage = z
+  .string()
+  .describe(
+    'The stage: from the target, the label signalman.dev/stage, or a name such as shop-prod. It is "" if none is known, and format: event then leaves it out',
+  );
+
 const clusters = z
   .strictObject({
     total: z
@@ -164,6 +170,7 @@ export const eventDataSchema = z.strictObject({
   target: z
     .strictObject({ name: z.string().describe('The target\'s name; "" for the clusters that match no target') })
     .describe("The target"),
+  stage: stage.optional(),
   cluster: z
     .strictObject({ namespace: z.string().describe("metadata.namespace"), name: z.string().describe("Display name") })
     .nullable()
@@ -183,6 +190,7 @@ export type EventData = z.infer<typeof eventDataSchema>;
 /** The data that templates and CEL read: the event plus the annotations, which are sent only if a template names them. */
 export const seenDataSchema = eventDataSchema.extend({
   ...appDataSchema.shape,
+  stage,
   installation,
   pullRequestsPending,
   gitRepo: eventDataSchema.shape.gitRepo

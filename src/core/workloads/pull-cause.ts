@@ -1,5 +1,5 @@
 import { safeText } from "../fleet/errors/read-error.ts";
-import { shortImageName } from "../fleet/version.ts";
+import { shortImageName } from "../fleet/image-name.ts";
 import { type Finding, type Phrasing, type Wording, quoteMax } from "./finding.ts";
 
 /** Each reason for which the kubelet lets a container wait for its image, and what the reason alone says. */

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { posix } from "node:path";
 import { bundleNameOf } from "../../core/fleet/bundle-name.ts";
 import { isExact } from "../../core/fleet/helm-op.ts";
-import { namedLikeApp } from "../../core/fleet/own-version.ts";
+import { namedLikeApp } from "../../core/app/version.ts";
 import { gitValuesOf, hasOtherValues } from "../../core/fleet/helm-values.ts";
 import type { BundleContent } from "../../core/fleet/project-bundle.ts";
 import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";

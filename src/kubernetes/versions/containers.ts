@@ -1,4 +1,5 @@
-import { type ImageParts, imageParts, shortImageName } from "../../core/fleet/version.ts";
+import { shortImageName } from "../../core/fleet/image-name.ts";
+import { type ImageParts, imageParts } from "../../core/fleet/version.ts";
 import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
 import type { BundleFiles } from "./bundle-files.ts";
 

@@ -1,6 +1,6 @@
 import { isExact } from "../../core/fleet/helm-op.ts";
 import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
-import { namedLikeApp } from "../../core/fleet/own-version.ts";
+import { namedLikeApp } from "../../core/app/version.ts";
 import { type BundleFiles, pathOf } from "./bundle-files.ts";
 import { templatesOf } from "./chart-images.ts";
 

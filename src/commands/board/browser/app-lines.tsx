@@ -23,7 +23,7 @@ export function AppLines({ view: { apps, caveats } }: { view: BoardView }) {
   const isNews = (app: ListedApp) =>
     tables.length > 1 && (app.hasChangedToday ?? app.stages.some((it) => it.state === "deploying"));
   const foldedCount = apps.filter((it) => it.isFolded).length;
-  const drawn = (some: readonly Table<ListedApp>[]) => some.map((it, index) => <Lines key={index} table={it} all={apps} />);
+  const drawn = (some: readonly Table<ListedApp>[]) => some.map((it, index) => <Lines key={index} table={it} />);
   return (
     <div class="apps">
       {drawn(troubled)}
@@ -45,7 +45,7 @@ export function AppLines({ view: { apps, caveats } }: { view: BoardView }) {
   );
 }
 
-function Lines({ table: { columns, apps }, all }: { table: Table<ListedApp>; all: readonly ListedApp[] }) {
+function Lines({ table: { columns, apps } }: { table: Table<ListedApp> }) {
   return (
     <div class={`lines columns-${columns.length}`}>
       <div class="titles" aria-hidden="true">
@@ -62,7 +62,7 @@ function Lines({ table: { columns, apps }, all }: { table: Table<ListedApp>; all
       </div>
       <ul>
         {apps.map((it) => (
-          <Line key={`${it.stages[0]?.app} ${it.stages[0]?.bundle}`} app={it} columns={columns} place={placeOf(it, all)} />
+          <Line key={`${it.stages[0]?.app} ${it.stages[0]?.bundle}`} app={it} columns={columns} place={placeOf(it)} />
         ))}
       </ul>
     </div>
@@ -70,11 +70,8 @@ function Lines({ table: { columns, apps }, all }: { table: Table<ListedApp>; all
 }
 
 /** What tells an app from others of its name; "" if there are none. */
-function placeOf(app: ListedApp, all: readonly ListedApp[]): string {
-  const twins = all.filter((it) => it !== app && it.name === app.name);
-  if (twins.length === 0) return helmOpNameOf(app.name) === null ? "" : "HelmOp";
-  const { bundle, app: gitRepo = "" } = app.stages[0] ?? {};
-  return twins.some((it) => it.namespace === app.namespace) ? (bundle ?? gitRepo) : app.namespace;
+function placeOf({ name, origin }: ListedApp): string {
+  return origin ?? (helmOpNameOf(name) === null ? "" : "HelmOp");
 }
 
 const causesShown = 3;

@@ -44,6 +44,7 @@ export function Cell({ stages }: { stages: readonly StageNow[] }) {
       <span class="runs">
         <Mark state={state} text="" />
         <span class={shown === undefined && state !== "deploying" ? "word" : "spoken"}>{wordOf(state)}</span>
+        {shown?.of && <small class="owner">{shown.of} </small>}
         {shown && (
           <strong class="version">
             {shown.version.split(/(?=[+@])/).flatMap((part, index) => (index === 0 ? part : [<wbr key={index} />, part]))}

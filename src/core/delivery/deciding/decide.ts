@@ -15,7 +15,7 @@ import { fatesToReport } from "./fates.ts";
 import type { Knowledge, KnowledgeWithDeadline } from "./knowledge.ts";
 import { nextEvent, restatedEvent } from "./next-event.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { restatedForHistory, withHistoryDetails } from "./for-history.ts";
+import { hasAllButCauses, restatedForHistory, withHistoryDetails } from "./for-history.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
 import { receivedBy, lacksCause } from "../stream/received.ts";
@@ -214,12 +214,14 @@ const restating = {
   never: { pauseMs: Infinity, share: 0, ofPullRequestMs: 0 },
 } as const;
 
-/** The earliest time to show a commit as pending, or to tell of a further failure. Any other message is due at once. */
+/** The earliest time to show a commit as pending, to tell of a further failure, or to give a history another cause. Any other message is due at once. */
 function earliestMs(draft: Draft, now: number): number {
   const { event, rule, rollout, rolledBackFrom, focus, stream, received } = draft;
   if (focus?.isFurther === true && received.acknowledged?.commit === rollout.key.commit)
     return furtherDueMs({ stream, rule }, focus);
   const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
+  // The clusters and the cause of a crash loop can change all the time.
+  if (keepsRollouts && draft.isRestated && hasAllButCauses(draft)) return stream.lastSentMs + limits.pendingUpdateMs;
   if (event !== "GitRepoDeploying" || !(marksCommits || keepsRollouts) || rolledBackFrom !== "") return now;
   return marksByApp(rule) && (hasNews(draft) || isOwnOutcomeDue(draft)) ? now : pendingFromMs(rollout);
 }

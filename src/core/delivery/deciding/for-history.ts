@@ -1,3 +1,4 @@
+import { appOfGitRepo } from "../../app/name.ts";
 import { helmOpNameOf } from "../../fleet/helm-op.ts";
 import { limits } from "../../limits.ts";
 import { reportedText } from "../../message/compose.ts";
@@ -10,7 +11,7 @@ import { emptyLedger } from "../../pull-requests/ledger.ts";
 import { cut } from "../../template/cut.ts";
 import { showsSuccess } from "../stream/journal.ts";
 import { hasGap, historyLandings } from "./change/history-landings.ts";
-import { bundlesText } from "./change/report-bundles.ts";
+import { bundlesText, causesText } from "./change/report-bundles.ts";
 import { versionsOf } from "./change/versions.ts";
 import { withPullRequests } from "./draft.ts";
 import type { Knowledge } from "./knowledge.ts";
@@ -44,6 +45,7 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
     versions: versionsOf(draft),
     gate,
     clusters: clustersOf(draft),
+    causes: causesText(rollout),
     paths: rollout.gitRepo.paths?.slice(0, pathsMax).map((it) => cut(it, pathMax)),
   };
   return { ...message, forHistory };
@@ -60,29 +62,28 @@ function clustersOf({ rollout, eachCluster }: Pick<Draft, "rollout" | "eachClust
   return eachCluster && placedClusters(eachCluster(), rollout.gitRepo.namespace);
 }
 
-/**
- * The event to send again if the gate's time, the versions, the labels, the clusters or the bundles have changed, the commit has turned out to be
- * a change, or its pull requests have become known.
- */
-export function restatedForHistory({
-  received: { acknowledged, shownText },
-  journal,
-  gate,
-  rollout,
-  ledger,
-  eachCluster,
-  pullRequestsPending,
-}: Pick<
-  Draft,
-  "pullRequestsPending" | "received" | "journal" | "ledger" | "gate" | "rollout" | "eachCluster"
->): EventType | null {
+type Restating = Pick<Draft, "pullRequestsPending" | "received" | "journal" | "ledger" | "gate" | "rollout" | "eachCluster">;
+
+/** The event to send again if the history lacks something, although the commit's phase is the same. */
+export function restatedForHistory(restating: Restating): EventType | null {
+  const { acknowledged, shownText } = restating.received;
   if (acknowledged === null || acknowledged.event === "any") return null;
+  if (hasAllButCauses(restating) && shownText.includes(causesText(restating.rollout) ?? "")) return null;
+  return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
+}
+
+/**
+ * False if the gate's time, the versions, the names, the clusters or the bundles have changed, the commit has turned out to be a change,
+ * or its pull requests have become known.
+ */
+export function hasAllButCauses(restating: Restating): boolean {
+  const { received, journal, gate, rollout, ledger, eachCluster, pullRequestsPending } = restating;
   // Clusters arrive one by one during a rollout, and flap during a crash loop. Neither may cost a write each time.
   const compared = { deploying: 1, failed: 2, ready: 3 }[rollout.phase];
-  const placement = placementTexts(rollout.gitRepo, compared > 1 ? clustersOf({ rollout, eachCluster }) : []).slice(0, compared);
+  const gitRepo = { ...rollout.gitRepo, app: appOfGitRepo(rollout.gitRepo) };
+  const placement = placementTexts(gitRepo, compared > 1 ? clustersOf({ rollout, eachCluster }) : []).slice(0, compared);
   const versions = versionsOf({ rollout, ledger, journal });
   const text = restatedText({ change: journal.turns.at(-1)?.change, gate, versions, pullRequestsPending });
   const ofBundles = bundlesText({ rollout, ledger, journal }) ?? "";
-  if (shownText.startsWith([text, ...placement].join(" ")) && shownText.endsWith(ofBundles)) return null;
-  return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
+  return received.shownText.startsWith([text, ...placement].join(" ")) && received.shownText.endsWith(ofBundles);
 }

@@ -255,7 +255,7 @@ function closingRule(
 export function closingMessage(stream: StreamState, moved: Pick<Message, "fates" | "pullRequests">, now: number): Message {
   const { commit = "", epoch = 0, rolledBackFrom = "" } = possiblePositions(stream).at(-1) ?? {};
   const { gitRepoNamespace: namespace, gitRepoName: name, target } = stream.identity;
-  const gitRepo = { uid: stream.gitRepoUid, namespace, name, repo: stream.repo, branch: "", revision: "" };
+  const gitRepo = { uid: stream.gitRepoUid, namespace, name, repo: stream.repo, branch: "", revision: "", app: stream.app };
   const key = { gitRepoUid: gitRepo.uid, commit, generation: 0, forceSyncGeneration: 0 };
   const message = composeNews({ event: "GitRepoRemoved", target, gitRepo, key, startedMs: 0, failure: "" }, now);
   const told = withPagesOf(stream.rule, isGone(stream.orphanedFor) ? withAllRemoved(message, stream.journal) : message);

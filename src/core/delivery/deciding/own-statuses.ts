@@ -1,3 +1,4 @@
+import { healthOf } from "../../app/health.ts";
 import { reportedRollout } from "../../message/compose.ts";
 import type { Fate, MessageRollout, OwnStatus, OwnStatuses } from "../../message/message.ts";
 import { ownStatusOf } from "../../message/own-status.ts";
@@ -56,7 +57,9 @@ function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources)
 function verdictOn({ bundles }: Entry, rollout: Rollout): MessageRollout {
   const { targetBundles } = rollout;
   if (bundles === undefined || targetBundles?.isWritten !== true) return reportedRollout(rollout);
-  const verdicts = bundles.flatMap((it) => targetBundles.byName.get(it)?.alone ?? []);
+  const verdicts = bundles
+    .flatMap((it) => targetBundles.byName.get(it) ?? [])
+    .flatMap((it) => healthOf(it, rollout).ofCommit ?? []);
   const troubled = verdicts.find((it) => it.failure !== null) ?? verdicts.find((it) => it.causeId !== undefined) ?? verdicts[0];
   const clusters = targetBundles.countsOf(bundles);
   return reportedRollout(troubled ?? { ...rollout, failure: null, waitingFor: [], ...(clusters.total > 0 && { clusters }) });

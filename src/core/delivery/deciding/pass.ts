@@ -1,10 +1,11 @@
+import type { FailedApp } from "../../app/health.ts";
 import type { Ledger } from "../../pull-requests/ledger.ts";
 import type { Admitted } from "../../git/admit.ts";
 import type { GateTime } from "../../message/for-history.ts";
 import type { Fate } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { ClusterVerdict } from "../../rollout/count-clusters.ts";
-import type { Rollout, TargetBundle } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
 import type { Journal } from "../stream/journal.ts";
 import type { Received } from "../stream/received.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -42,7 +43,7 @@ export interface Draft extends Pass {
 /** The bundles that a webhook's message about a failing GitRepo names. Its cause, links and mentions are theirs. */
 export interface FailureFocus {
   /** The first is the one whose cause is quoted. Empty if the failure is that of the whole GitRepo. */
-  readonly named: readonly TargetBundle[];
+  readonly named: readonly FailedApp[];
   /** True if the receiver knows that the GitRepo fails, but not that these do. */
   readonly isFurther: boolean;
   /** See `Received.failing`. */

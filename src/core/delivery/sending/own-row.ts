@@ -14,6 +14,7 @@ import {
   isOpen,
   sharesBundle,
 } from "../../pull-requests/ledger.ts";
+import type { BundleFacts } from "../../rollout/rollout.ts";
 import type { StreamState } from "../stream/stream.ts";
 
 // A stream's row is about its newest commit. These functions make it say the word of one pull request.
@@ -76,13 +77,28 @@ function closedRow(state: EntryState, latest: CommentRow): CommentRow {
 export function withOwnChange(whole: CommentRow, stream: StreamState, number: number): CommentRow {
   const { rule, ledger } = stream;
   const entry = ledger.entries.find((it) => it.number === number);
-  const { changes, ...row } = withOwnBundles(withOwnCause(withOwnWait(whole, stream, number), entry), ledger, number);
+  const { changes, ...row } = withOwnBundles(
+    withOwnCause(withOwnWait(withNames(whole, stream), stream, number), entry),
+    ledger,
+    number,
+  );
   const { state, isDrift, owners = [] } = row;
   if (!owners.includes(number)) return row;
   const isAnnounced = rule !== null && "announceFailures" in rule.config && rule.config.announceFailures === true;
   const isAlarming = isAnnounced && (state === "rolledBack" || (state === "failed" && isDrift !== true));
   const isBrought = state === "deployed" || state === "inProgress" || state === "failed";
   return { ...row, ...(changes && isBrought && { changes }), ...(isAlarming && { isAlarming }) };
+}
+
+/** A row's texts name Bundles. The stream knows what their apps are called, also for one that is gone. */
+function withNames(row: CommentRow, { app, ledger, journal }: StreamState): CommentRow {
+  const nameIn = (known: readonly BundleFacts[] | undefined, bundle: string) =>
+    known?.find((it) => it.name === bundle)?.app?.name;
+  return {
+    ...row,
+    whole: app,
+    appNameOf: (bundle) => nameIn(ledger.bundles, bundle) ?? nameIn(journal.lastRun?.bundles, bundle),
+  };
 }
 
 function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, number: number): CommentRow {

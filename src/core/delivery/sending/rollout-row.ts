@@ -47,7 +47,7 @@ export function headlineOf(message: Message): string | undefined {
 
 /** With `keepResources`, Fleet leaves a bundle's resources running when its GitRepo or target goes. */
 export function keptHeadline({ changes }: Pick<MessageRollout, "changes">): string | undefined {
-  const kept = changes?.removed.filter((it) => it.keepsResources).map((it) => it.name) ?? [];
+  const kept = changes?.removed.filter((it) => it.keepsResources).map((it) => it.app?.name ?? it.name) ?? [];
   if (kept.length === 0) return undefined;
   if (kept.length === changes?.removedCount) return "No longer managed; its resources stay";
   return `Removed; no longer managed: ${listNames(kept, kept.length)}`;

@@ -84,7 +84,7 @@ function lastFinishedSequence({ queue, sequence, stored }: StreamState): number 
 
 /** Follows a former holder that has sent more than we know, or has started on another repository. */
 function continueFrom(stream: StreamState, other: StreamState): void {
-  followGitRepo(stream, { uid: stream.gitRepoUid, repo: other.repo });
+  followGitRepo(stream, { uid: stream.gitRepoUid, repo: other.repo, app: stream.app ?? other.app });
   adoptObserved(stream, other);
   adoptReceived(stream, other);
   adoptRows(stream, other);

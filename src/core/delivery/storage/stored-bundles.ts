@@ -3,9 +3,11 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import type { SeenBundle } from "../../pull-requests/ledger.ts";
 import { deflated, inflated } from "./deflated.ts";
 import { storedVersion } from "./stored-message.ts";
+import { storedAppName } from "./stored-named-apps.ts";
 
 export const bundleFacts = z.object({
   name: z.string(),
+  app: storedAppName.optional(),
   revision: z.string(),
   digest: z.string().optional(),
   formerDigest: z.string().optional(),

@@ -62,6 +62,7 @@ export const storedLedger = z.object({
   gapVersion: number.optional(),
   isResumed: z.literal(true).optional(),
   isDivided: z.literal(true).optional(),
+  cutFolders: z.array(text).optional(),
   entries: text.transform((it) => (it === "" ? [] : inflated(it))).pipe(z.array(storedEntry)),
   tags: valueTags.optional(),
   packedTags: text.transform(inflated).pipe(valueTags).optional(),

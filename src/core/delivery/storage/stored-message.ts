@@ -8,7 +8,7 @@ import type { BundleChange, Changes } from "../../rollout/bundle-changes.ts";
 import { eventTypes } from "../../template/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, Remedy, RolloutKey } from "../../rollout/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
-import { storedAppNews, storedApps } from "./stored-named-apps.ts";
+import { storedAppName, storedAppNews, storedApps } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
 
 const text = z.string();
@@ -85,6 +85,7 @@ export const storedVersion = z.object({
 const bundleChanges = z.array(
   z.object({
     name: text,
+    app: storedAppName.optional(),
     chartVersion: z.object({ before: text, after: text }).optional(),
     images: z.array(z.object({ name: text, before: text, after: text, isSetInValues: z.literal(true).optional() })).optional(),
     sources: z.array(z.object({ name: text, before: text, after: text })).optional(),
@@ -197,6 +198,7 @@ export const storedMessage = z.looseObject({
     revision: text,
     labels: z.record(text, text).optional(),
     annotations: z.record(text, text).optional(),
+    app: storedAppName.optional(),
   } satisfies Shape<MessageGitRepo>),
   pages: z.object({ host: z.enum(hostNames), webUrl: z.url() }).optional(),
   target: text,
@@ -230,7 +232,7 @@ export const storedMessage = z.looseObject({
       lastChange: namedPullRequest.optional(),
       mergedMs: z.record(text, number).optional(),
       isCommitIdle: z.literal(true).optional(),
-    } satisfies Shape<Omit<ForHistory, "clusters" | "bundles" | "isOtherContent">>)
+    } satisfies Shape<Omit<ForHistory, "clusters" | "bundles" | "causes" | "isOtherContent">>)
     .optional(),
   endedIn: event.optional(),
   unheard: text.optional(),

@@ -1,12 +1,18 @@
 import { z } from "zod";
-import { type AppIdentity, type AppNews, removals } from "../../message/app-news.ts";
+import type { AppIdentity } from "../../app/apps-on.ts";
+import type { AppName } from "../../fleet/record.ts";
+import { type AppNews, removals } from "../../message/app-news.ts";
 import type { NamedApp, NamedApps } from "../../rollout/named-apps.ts";
 import type { Shape } from "./shape.ts";
 
 const [text, number] = [z.string(), z.number()];
 
+export const storedAppName = z.object({ name: text, stage: text.optional() } satisfies Shape<AppName>);
+
 const namedApp = z.object({
   name: text,
+  stage: text.optional(),
+  bundle: text.optional(),
   version: text.optional(),
   before: text.optional(),
   of: text.optional(),
@@ -20,6 +26,7 @@ export const storedApps = z.object({
   more: number.optional(),
   stage: text.optional(),
   cluster: text.optional(),
+  clusters: z.array(text).optional(),
   counts: z.object({ ready: number, total: number, failed: number.optional() }).optional(),
   landings: z.array(number).optional(),
   isUnchanged: z.literal(true).optional(),

@@ -33,6 +33,16 @@ export const storedRow = z.looseObject({
 } satisfies Shape<
   Omit<
     CommentRow,
-    "deployedAs" | "sharedWith" | "by" | "isUnderWay" | "podFault" | "formerCause" | "remarks" | "isAlarming" | "link"
+    | "deployedAs"
+    | "sharedWith"
+    | "by"
+    | "isUnderWay"
+    | "podFault"
+    | "formerCause"
+    | "remarks"
+    | "isAlarming"
+    | "link"
+    | "whole"
+    | "appNameOf"
   >
 >);

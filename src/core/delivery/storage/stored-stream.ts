@@ -18,6 +18,8 @@ import { ledgerOf, restoreLedger, storeLedger, storedLedger } from "./stored-led
 import { openCommits } from "../stream/journal.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 import { parseJson } from "../../fleet/raw-value.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { storedAppName } from "./stored-named-apps.ts";
 import { storedRow } from "./stored-row.ts";
 
 const storedPosition = z.object({
@@ -47,6 +49,8 @@ const storedStream = z.object({
   }),
   gitRepoUid: z.string(),
   repo: z.string(),
+  /** Absent if it is called like its GitRepo. */
+  app: storedAppName.optional(),
   destinationType: z.enum([...hostKindNames, "webhook", "history", ""]),
   shownBy: z.object({ commit: z.string(), uids: z.array(z.string()) }).default({ commit: "", uids: [] }),
   markName: z.string().default(""),
@@ -103,6 +107,7 @@ export function storeStream(stream: StreamState): string {
     identity: stream.identity,
     gitRepoUid: stream.gitRepoUid,
     repo: stream.repo,
+    app: isSameValue(stream.app, { name: stream.identity.gitRepoName }) ? undefined : stream.app,
     destinationType: stream.destinationType,
     shownBy: stream.shownBy,
     markName: stream.markName,

@@ -1,3 +1,4 @@
+import type { AppName, GitRepoRecord } from "../../fleet/record.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { DestinationConfig } from "../../destination/kinds.ts";
 import type { HostAccount } from "../../destination/account.ts";
@@ -8,6 +9,8 @@ export interface Attachment {
   /** The GitRepo's uid and repository: another uid with the same repository continues in a new epoch. */
   readonly gitRepoUid: string;
   readonly repo: string;
+  /** What the GitRepo was last called as an app. Its labels and its siblings may be gone before the last message. */
+  readonly app?: AppName | undefined;
   /** The GitRepos of the group, if the stream is about a group. Known once one of them was judged. */
   readonly memberUids: readonly string[];
   /**
@@ -28,8 +31,8 @@ export interface Attachment {
 
 const change: Change<Attachment> = changeStream;
 
-export function followGitRepo(stream: Attachment, { uid, repo }: { readonly uid: string; readonly repo: string }): void {
-  change(stream, { gitRepoUid: uid, repo });
+export function followGitRepo(stream: Attachment, { uid, repo, app }: Pick<GitRepoRecord, "uid" | "repo" | "app">): void {
+  change(stream, { gitRepoUid: uid, repo, app });
 }
 
 export function followMembers(stream: Attachment, { memberUids, shownBy }: Pick<Attachment, "memberUids" | "shownBy">): void {

@@ -18,6 +18,7 @@ export function shownText(type: DestinationConfig["type"] | "", message: Message
     return [
       restatedText({ ...message.forHistory, pullRequestsPending }),
       ...placementTexts(message.gitRepo, message.forHistory?.clusters),
+      ...(message.forHistory?.causes === undefined ? [] : [message.forHistory.causes]),
       message.forHistory?.bundles?.text ?? "",
     ].join(" ");
   const { state, description } = statusDescription(message);

@@ -75,6 +75,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     key: streamKey(identity),
     identity,
     gitRepoUid: "",
+    app: undefined,
     memberUids: [],
     shownBy: { commit: "", uids: [] },
     repo: "",

@@ -1,5 +1,5 @@
+import type { AppIdentity } from "../../app/apps-on.ts";
 import { hostEvents } from "../../destination/event-types.ts";
-import type { AppIdentity } from "../../message/app-news.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { BundleFacts } from "../../rollout/rollout.ts";
 import { appEvents } from "../../template/event-types.ts";

@@ -1,3 +1,4 @@
+import { type AppHealth, type Failed, healthOf } from "../../app/health.ts";
 import { slowFromMs } from "../../delivery/deciding/waiting.ts";
 import { type ToldApp, type ToldFailure, isUnsettled } from "../../delivery/stream/told-apps.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
@@ -6,7 +7,7 @@ import { limits } from "../../limits.ts";
 import { type Entry, hasLeft, idOf, isCertain } from "../../pull-requests/ledger.ts";
 import { differenceOf, differenceOfStamps } from "../../rollout/bundle-difference.ts";
 import { changesWithChild } from "../../rollout/parent-bundle.ts";
-import type { BundleFacts, BundleOnCluster, TargetBundle } from "../../rollout/rollout.ts";
+import type { BundleFacts, BundleOnCluster, Rollout, TargetBundle } from "../../rollout/rollout.ts";
 import { readDigest, readStamp, writeStamp } from "../../rollout/stamp.ts";
 import type { AppEvent } from "../../template/event-types.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
@@ -14,6 +15,7 @@ import type { Held } from "./held-apps.ts";
 
 interface Subject {
   readonly bundle: TargetBundle;
+  readonly health: AppHealth;
   readonly before: Held | undefined;
   /** The record in `before`, unless the app was removed. */
   readonly told: ToldApp | undefined;
@@ -24,16 +26,17 @@ interface Subject {
 function subjectOf(bundle: TargetBundle, pass: AppPass): Subject {
   const before = pass.held.byBundle.get(bundle.facts.name);
   const told = before?.record.isGone === true ? undefined : before?.record;
-  return { bundle, before, told, isNew: hasNewContent(bundle, told?.ran) && !isOnlyForced({ bundle, told }, pass) };
+  const health = healthOf(bundle, pass.rollout);
+  return { bundle, health, before, told, isNew: hasNewContent(bundle, told?.ran) && !isOnlyForced({ bundle, told }, pass) };
 }
 
 /** What has happened to an app that is on the target; undefined if nothing has. */
 export function changeOfApp(bundle: TargetBundle, pass: AppPass): AppChange | undefined {
   const subject = subjectOf(bundle, pass);
-  const { told } = subject;
+  const { told, health } = subject;
   if (subject.isNew && !pass.isAdmitted) return undefined;
-  if (bundle.failed !== undefined) return failureOfApp(subject, pass);
-  if (bundle.phase === "ready") return successOfApp(subject, pass);
+  if (health.kind === "failed") return failureOfApp(subject, health, pass);
+  if (health.kind === "ready") return successOfApp(subject, pass);
   return (
     (told?.failure && recoveryOfApp(subject, told.failure, pass)) || (subject.isNew ? progressOfApp(subject, pass) : undefined)
   );
@@ -61,24 +64,26 @@ export function isEchoOfChild({ event, before, after }: AppChange, { targetBundl
 
 /** The record of an app that has no news, if it needs an update; otherwise undefined. */
 export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | undefined {
-  const { facts, phase, record, failed } = bundle;
+  const { facts, phase, record } = bundle;
   const told = pass.held.byBundle.get(facts.name)?.record;
   if (told === undefined || told.isGone === true) return undefined;
   const { ran, failure } = told;
+  const stillFails = failure !== undefined && healthOf(bundle, pass.rollout).kind === "failed";
   // The digest of a bundle that was found in trouble, or in the middle of a commit, shows only later.
   const isCurrent =
     (phase === "ready" && !hasNewContent(bundle, ran)) ||
     (ran?.revision === facts.revision && ran.digest === undefined) ||
     (facts.digest !== undefined && isOnlyForced({ bundle, told }, pass));
-  if (!isCurrent && (failure === undefined || failed === undefined)) return undefined;
+  if (!isCurrent && !stillFails) return undefined;
   const fields = {
     ...(isCurrent && { identity: pass.identityOf(record), ran: facts }),
     ...(isCurrent &&
       phase === "ready" &&
       failure === undefined &&
       told.underWay === undefined && { landings: pass.entriesOf(facts.name).map(idOf) }),
-    ...(failure &&
-      failed && { failure: spread(isRetried(failure, bundle, pass) ? { ...failure, stamp: stampOf(bundle) } : failure, bundle) }),
+    ...(stillFails && {
+      failure: spread(isRetried(failure, bundle, pass) ? { ...failure, stamp: stampOf(bundle) } : failure, bundle),
+    }),
   };
   const isSame = Object.entries(fields).every(([name, value]) => isSameValue(value, told[name as keyof ToldApp]));
   return isSame ? undefined : { ...told, ...fields };
@@ -153,9 +158,9 @@ function recoveryOfApp(subject: Subject, failure: ToldFailure, pass: AppPass): A
 }
 
 /** A failure is news once, and again if a change of the app has failed too. */
-function failureOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
+function failureOfApp(subject: Subject, { verdict }: Failed, pass: AppPass): AppChange | undefined {
   const { bundle, told, isNew } = subject;
-  const { standingSinceMs, hasOpenChange, causeCommit } = bundle.failed?.failure ?? {};
+  const { standingSinceMs, hasOpenChange, causeCommit } = verdict.failure ?? {};
   const [stamp, former] = [stampOf(bundle), told?.failure];
   const isAgain =
     former !== undefined && former.stamp !== "" && stamp !== "" && differenceOfStamps(former.stamp, stamp) !== "none";
@@ -169,8 +174,8 @@ function failureOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   return {
     ...change,
     after: { ...change.after, failure, underWay: undefined },
-    entries: isNew || isAgain ? likeliestOf(suspects) : blamedEntries(subject, pass),
-    verdict: bundle.failed,
+    entries: isNew || isAgain ? likeliestOf(suspects) : blamedEntries(subject, verdict, pass),
+    verdict,
     details: isNew || isAgain ? {} : { isLater: true },
   };
 }
@@ -203,22 +208,22 @@ function likeliestOf(entries: readonly Entry[]): readonly Entry[] {
 }
 
 /** The app's last change, if the ledger blames it for trouble that came soon after its success. A person's edit is no change's fault. */
-function blamedEntries({ bundle }: Subject, { entriesOf, targetBundles }: AppPass): readonly Entry[] {
+function blamedEntries({ bundle }: Subject, { failure }: Rollout, { entriesOf, targetBundles }: AppPass): readonly Entry[] {
   const isOwn = (it: Entry) => targetBundles.byName.size === 1 || it.bundles?.length === 1;
-  if (bundle.failed?.failure?.isOnlyModified === true) return [];
+  if (failure?.isOnlyModified === true) return [];
   return likeliestOf(entriesOf(bundle.facts.name)).filter((it) => it.state.word === "failed" && isOwn(it));
 }
 
 /** Only a rule that asks for these events has them recorded. */
 function progressOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const { bundle, told } = subject;
-  const { rollout, targetBundles, alarm } = pass;
+  const { targetBundles, alarm } = pass;
   const { events } = pass.held.rule;
   const { revision: stamp, digest } = bundle.facts;
   const isCertainChange = targetBundles.isWritten && (digest !== undefined || bundle.record.digests === undefined);
   if (!isCertainChange || (told?.failure && (pass.isForced || readStamp(told.failure.stamp).revision === stamp)))
     return undefined;
-  const verdict = targetBundles.byName.size === 1 ? rollout : bundle.alone;
+  const verdict = subject.health.ofCommit;
   const said = told?.underWay?.stamp === stamp ? told.underWay.cause : undefined;
   const isSlow = events.has("AppWaiting") && verdict?.phase === "deploying" && alarm.passed(slowFromMs(verdict));
   const cause = (events.has("AppWaiting") && verdict?.causeId) || said || (isSlow ? "slow" : "");

@@ -4,6 +4,7 @@ import { withValueTags } from "../../delivery/deciding/change/versions.ts";
 import { withoutWait } from "../../delivery/deciding/decide-in-time.ts";
 import { limits } from "../../limits.ts";
 import { type AppNews, listedAppsMax } from "../../message/app-news.ts";
+import { withoutVersion } from "../../message/app-words.ts";
 import { changesSince } from "../../message/changes.ts";
 import { reportedRollout, reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
@@ -33,7 +34,7 @@ export function appMessage(changes: readonly AppChange[], { base, pass }: Source
     ...base,
     event: first.event,
     rollout: shown?.rollout ?? { ...base.rollout, phase: "removed" },
-    apps: shown?.apps ?? plainApps(changes, base),
+    apps: { ...(shown?.apps ?? plainApps(changes, base)), stage: first.after.identity.stage },
     appNews: { alertKey, listed: identities, count: changes.length, pushes, ...first.details },
     pullRequests,
     ...(own && { commitText: { author: own.author, firstLine: own.firstLine } }),
@@ -73,15 +74,8 @@ function landingsOf(
 function plainApps(changes: readonly AppChange[], { commit }: Message): NamedApps {
   const [first] = changes as [AppChange];
   const names = [...new Set(first.names ?? changes.map((it) => it.after.identity.name))];
-  const listed = names.slice(0, limits.namesInDescriptionMax).map((name) => ({ name }));
-  const { stage } = first.after.identity;
-  const isOneStage = changes.every((it) => it.after.identity.stage === stage);
-  return {
-    commit,
-    listed,
-    ...(names.length > listed.length && { more: names.length - listed.length }),
-    ...(isOneStage && { stage }),
-  };
+  const listed = names.slice(0, limits.namesInDescriptionMax).map((name) => ({ name, bundle: "" }));
+  return { commit, listed, ...(names.length > listed.length && { more: names.length - listed.length }) };
 }
 
 /** The rollout as it would be if the GitRepo had only these apps. */
@@ -121,7 +115,7 @@ function shownRollout(changes: readonly AppChange[], pass: AppPass): Pick<Messag
   if (isWhole) return { rollout: reported };
   const named = namedAppsOf({ bundles, changes: moved }, sources);
   // The version of a fix that some clusters still wait for must not be said of the whole stage.
-  const listed = event === "AppRecovered" && phase !== "ready" ? named.listed.map(({ name }) => ({ name })) : named.listed;
+  const listed = event === "AppRecovered" && phase !== "ready" ? named.listed.map(withoutVersion) : named.listed;
   const counts = rollout.bundles > 1 ? { ready: clusters.ready, total: clusters.total } : undefined;
   return { rollout: { ...reported, changes: moved }, apps: { ...named, listed, counts } };
 }

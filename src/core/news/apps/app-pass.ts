@@ -1,13 +1,10 @@
+import type { AppsOn } from "../../app/apps-on.ts";
 import type { Knowledge } from "../../delivery/deciding/knowledge.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import type { ToldApp } from "../../delivery/stream/told-apps.ts";
-import type { BundleRecord } from "../../fleet/record.ts";
-import type { AppIdentity, AppNews } from "../../message/app-news.ts";
-import { stageNaming } from "../../message/app-words.ts";
-import { stageLabelsOf } from "../../message/placement.ts";
-import { type Entry, type Ledger, mayHaveChanged } from "../../pull-requests/ledger.ts";
+import type { AppNews } from "../../message/app-news.ts";
+import type { Entry } from "../../pull-requests/ledger.ts";
 import type { Alarm } from "../../rollout/alarm.ts";
-import { appNaming } from "../../rollout/named-apps.ts";
 import type { Rollout, TargetBundles } from "../../rollout/rollout.ts";
 import type { AppEvent } from "../../template/event-types.ts";
 import type { Held, HeldApps } from "./held-apps.ts";
@@ -25,7 +22,7 @@ export interface AppPass {
   readonly isAdmitted: boolean;
   /** True after a forced sync of this commit. Fleet then gives every bundle other options, which is no change of an app. */
   readonly isForced: boolean;
-  readonly identityOf: (bundle: BundleRecord) => AppIdentity;
+  readonly identityOf: AppsOn["identityOf"];
   /** The ledger's entries that changed a bundle, oldest first. */
   readonly entriesOf: (bundle: string) => readonly Entry[];
 }
@@ -59,33 +56,4 @@ export interface AppChange {
 export function nextRecord(before: Held | undefined, fields: Partial<ToldApp> & Pick<ToldApp, "identity">): ToldApp {
   const { serial = 0, isGone, ...kept } = before?.record ?? {};
   return { landings: [], ...(isGone !== true && kept), ...fields, serial: serial + 1 };
-}
-
-/** Returns a function that says who a bundle's app is. */
-export function identifying(rollout: Rollout, { isDivided }: Ledger): AppPass["identityOf"] {
-  const labels = stageLabelsOf(rollout.gitRepo);
-  const nameOf = appNaming({ rollout, labels, isDivided, bundles: [] });
-  return ({ name: bundle, releaseNamespace: namespace = "", labels: written }) => {
-    const deployed = {
-      gitRepo: rollout.gitRepo.name,
-      target: "",
-      apps: { commit: "", listed: [{ name: nameOf(bundle) }], stage: labels?.stage },
-    };
-    const { apps, stage } = stageNaming([deployed])(deployed);
-    return {
-      bundle,
-      name: apps[0]?.name ?? bundle,
-      namespace,
-      ...(stage !== "" && { stage }),
-      ...(written && { labels: written }),
-    };
-  };
-}
-
-/** Returns a function that finds a bundle's entries. One without ties counts for all bundles, but not before Fleet has shown its commit. */
-export function findingEntries({ entries }: Ledger, { isWritten }: TargetBundles): AppPass["entriesOf"] {
-  const changing = entries.filter((it) => mayHaveChanged(it) && it.copiedAs === undefined);
-  const ofAll = changing.filter((it) => it.bundles === undefined && (isWritten || it.folders === undefined));
-  const tied = new Set(changing.flatMap((it) => it.bundles ?? []));
-  return (bundle) => (tied.has(bundle) ? changing.filter((it) => it.bundles?.includes(bundle) ?? ofAll.includes(it)) : ofAll);
 }

@@ -1,3 +1,4 @@
+import type { AppIdentity } from "../../app/apps-on.ts";
 import { closingMessage, orphan } from "../../delivery/deciding/orphan.ts";
 import { finishByRule } from "../../delivery/stream/attachment.ts";
 import type { DeliveryState } from "../../delivery/stream/state.ts";
@@ -7,7 +8,6 @@ import { bundleNameOf } from "../../fleet/bundle-name.ts";
 import { sourceKindOf } from "../../fleet/helm-op.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
-import type { AppIdentity } from "../../message/app-news.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { MovedFolder } from "../../pull-requests/folders.ts";

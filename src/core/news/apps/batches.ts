@@ -8,7 +8,7 @@ import type { AppChange } from "./app-pass.ts";
 /** An outcome is at most a minute late. The rest of that minute is for storing and sending. */
 const gatherMs = 45_000;
 
-/** The changes of one kind and cause. If a stream holds their apps for a further message, it is the same for all. */
+/** The changes of one kind, cause and stage. If a stream holds their apps for a further message, it is the same for all. */
 export interface Batch {
   readonly event: AppEvent;
   readonly holder: StreamState | undefined;
@@ -21,7 +21,7 @@ export interface Batch {
 export function batchesOf(changes: readonly AppChange[]): readonly Batch[] {
   const holderOf = ({ before }: AppChange) => (before && isUnsettled(before.record) ? before.stream : undefined);
   const sorted = changes.toSorted((one, other) => (one.after.identity.bundle < other.after.identity.bundle ? -1 : 1));
-  const alike = Map.groupBy(sorted, (it) => JSON.stringify([it.event, it.cause, holderOf(it)?.key]));
+  const alike = Map.groupBy(sorted, (it) => JSON.stringify([it.event, it.cause, it.after.identity.stage, holderOf(it)?.key]));
   return [...alike.values()].flatMap((same) => {
     const { expected = [], due = [] } = Object.groupBy(same, (it) => (it.timing === "expected" ? "expected" : "due"));
     return due.slice(0, 1).map((first) => ({ event: first.event, holder: holderOf(first), changes: due, expected }));

@@ -1,5 +1,7 @@
-import { helmOpNameOf } from "../../fleet/helm-op.ts";
-import { type AppIdentity, appData } from "../../message/app-news.ts";
+import type { AppIdentity } from "../../app/apps-on.ts";
+import { failedApps } from "../../app/health.ts";
+import { appOfGitRepo } from "../../app/name.ts";
+import { filteredOf } from "../../message/app-news.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { shortSha } from "../../message/names.ts";
 import { hasLeft, mayHaveChanged } from "../../pull-requests/ledger.ts";
@@ -40,10 +42,10 @@ export function changeOfGitRepo(pass: AppPass): AppChange | undefined {
   return { ...common, event: "AppFailed", after, timing: "due", entries, changedBy: stamp, verdict: rollout, names };
 }
 
-function failureOfGitRepo({ rollout: { failure }, targetBundles }: AppPass): Failure | null {
+function failureOfGitRepo({ rollout }: AppPass): Failure | null {
+  const { failure } = rollout;
   if (failure === null || isOfGitRepo(failure)) return failure;
-  const isOfApp =
-    failure.kind !== "deadline" || [...targetBundles.byName.values()].some((it) => it.failed?.failure?.kind === "deadline");
+  const isOfApp = failure.kind !== "deadline" || failedApps(rollout).some((it) => it.verdict.failure?.kind === "deadline");
   return isOfApp ? null : failure;
 }
 
@@ -52,10 +54,6 @@ function blamedApp(changed: readonly AppIdentity[], { held, rollout, targetBundl
   const [only, ...others] =
     targetBundles.byName.size === 1 ? [...targetBundles.byName.values()].map((it) => identityOf(it.record)) : changed;
   const isOwn =
-    only !== undefined &&
-    others.length === 0 &&
-    mayAskFor(held.rule, { type: "AppFailed", app: appData({ listed: [only] }).app });
-  return isOwn
-    ? { ...only, bundle: "" }
-    : { bundle: "", name: helmOpNameOf(rollout.gitRepo.name) ?? rollout.gitRepo.name, namespace: "" };
+    only !== undefined && others.length === 0 && mayAskFor(held.rule, { type: "AppFailed", ...filteredOf(only, held.rule) });
+  return isOwn ? { ...only, bundle: "" } : { bundle: "", ...appOfGitRepo(rollout.gitRepo), namespace: "" };
 }

@@ -1,3 +1,6 @@
+import { appsOn } from "../../app/apps-on.ts";
+import { findingChanges } from "../../app/changes.ts";
+import { healthOf } from "../../app/health.ts";
 import { isNewGitRepo } from "../../delivery/deciding/decide.ts";
 import { type Knowledge, withGitDeadline } from "../../delivery/deciding/knowledge.ts";
 import type { Pass } from "../../delivery/deciding/pass.ts";
@@ -19,7 +22,7 @@ import { mayBeOnTarget } from "../../rollout/target-bundles.ts";
 import { takeRule } from "../news.ts";
 import { changeOfApp, expectedOfApp, isEchoOfChild, refreshedRecord } from "./app-change.ts";
 import { lacksLandings } from "./app-message.ts";
-import { type AppChange, type AppPass, findingEntries, identifying, nextRecord } from "./app-pass.ts";
+import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import { removalOfApp } from "./app-removal.ts";
 import { Gathering, batchesOf } from "./batches.ts";
 import { changeOfGitRepo } from "./git-repo-failure.ts";
@@ -64,7 +67,10 @@ export function reportApps(
   const gathering = new Gathering(stream, alarm);
   const isFirstSight = stream.apps === undefined;
   const isAdmitted = admitCommit({ ...reported, stream }, { gathering, alarm });
-  const finding = { identityOf: identifying(rollout, stream.ledger), entriesOf: findingEntries(stream.ledger, targetBundles) };
+  const finding = {
+    identityOf: appsOn(rollout, stream.ledger).identityOf,
+    entriesOf: findingChanges(stream.ledger, targetBundles),
+  };
   const isForced = isAdmitted && stream.apps?.forceSyncGeneration !== rollout.key.forceSyncGeneration;
   const pass: AppPass = { held, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, isForced, ...finding };
   if (isFirstSight) beginRecords(pass);
@@ -108,9 +114,10 @@ function admitCommit(
 /** What runs at first sight is no news, unless the GitRepo is new. A failure is, and so is a change that is still on its way. */
 function beginRecords({ held, stream, rollout, targetBundles, alarm: { now }, identityOf, entriesOf }: AppPass): void {
   const found = isNewGitRepo(rollout, held.rule, now) ? [] : [...targetBundles.byName.values()];
-  const records = found.flatMap(({ facts, record, isOnTarget, isChanged, isApplied, failed }) => {
+  const records = found.flatMap((bundle) => {
+    const { facts, record, isOnTarget, isChanged, isApplied } = bundle;
     const before = held.byBundle.get(facts.name);
-    const isUnderWay = isChanged && !isApplied && failed === undefined;
+    const isUnderWay = isChanged && !isApplied && healthOf(bundle, rollout).kind !== "failed";
     if (!isOnTarget || isUnderWay || (before !== undefined && before.record.isGone !== true)) return [];
     return nextRecord(before, { identity: identityOf(record), ran: facts, landings: entriesOf(facts.name).map(idOf) });
   });

@@ -8,7 +8,7 @@ import { type ToldApp, appPrefix, holdsApps, isUnsettled } from "../../delivery/
 import { isWebhook } from "../../destination/kinds.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { limits } from "../../limits.ts";
-import { alertKeyOf, appData } from "../../message/app-news.ts";
+import { alertKeyOf, appData, filteredOf } from "../../message/app-news.ts";
 import { asksFor, mayAskFor } from "../../message/asks-for.ts";
 import { withPagesOf } from "../../message/commit-urls.ts";
 import { templateContext, eventDocument } from "../../message/event-document.ts";
@@ -56,8 +56,7 @@ export function isNewsTo(rule: Rule, change: AppChange): boolean {
   if (before !== undefined && isUnsettled(before.record)) return true;
   // An app that never ran here, or that is only reported elsewhere now, leaves without a word.
   if (event === "AppRemoved" && (before?.record.ran === undefined || details?.removal === "unreported")) return false;
-  const { app } = appData({ listed: [after.identity] });
-  return mayAskFor(rule, { type: event, app, endsFailure: endsOwnFailure(change) });
+  return mayAskFor(rule, { type: event, ...filteredOf(after.identity, rule), endsFailure: endsOwnFailure(change) });
 }
 
 /** `when` has let the beginning through. It is not asked about the app again, or a changed filter would leave an alert open. */

@@ -78,11 +78,18 @@ export function trustOf(namespace: string, policy: RepositoryPolicy): Trust {
 /** Marks the histories of a tenant's GitRepo if it has a full grant for its repository. Only those join other namespaces' apps. */
 export function withGrant(
   rules: readonly Rule[],
-  { gitRepo: { namespace, repo }, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },
+  { gitRepo, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },
 ): readonly Rule[] {
-  // The policy allows every address that names no repository, so the namespace is asked about too.
-  if (trustOf(namespace, policy) !== "granted" || !policy({ namespace, repo, needsFullGrant: true })) return rules;
+  if (!isGrantedTenant(gitRepo, policy)) return rules;
   return rules.map((it) => (traitsOf(it.config.type).keepsRollouts ? { ...it, isGranted: true } : it));
+}
+
+export function isGrantedTenant(
+  { namespace, repo }: Pick<SelectedGitRepo, "namespace" | "repo">,
+  policy: RepositoryPolicy,
+): boolean {
+  // The policy allows every address that names no repository, so the namespace is asked about too.
+  return trustOf(namespace, policy) === "granted" && policy({ namespace, repo, needsFullGrant: true });
 }
 
 /** The policy for commands other than `run`. If they get no grants, the grants of `run` are unknown, so all is allowed. */

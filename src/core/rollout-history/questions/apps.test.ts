@@ -36,7 +36,7 @@ test("GitRepos of one repository and folder on different branches are stages, ho
       { gitRepo: "shop-dev", branch: "next", paths: ["shop"] },
       { gitRepo: "pay", branch: "next", paths: ["pay"] },
     ),
-  ).toEqual(["pay: ", "shop: shop-dev > shop-staging > shop-prod"]);
+  ).toEqual(["pay: ", "shop: dev > staging > prod"]);
 });
 
 test("a workspace for each stage names the stages", () => {
@@ -48,8 +48,8 @@ test("a tenant's GitRepo is a stage of another namespace's app only with a grant
   const platform = [{ gitRepo: "shop-staging" }, { gitRepo: "shop-prod", branch: "prod" }];
   const tenant = { namespace: "team-a", gitRepo: "dev", branch: "dev" };
   const own = { ...tenant, gitRepo: "live", branch: "live" };
-  expect(shown(...platform, tenant, own)).toEqual(["shop: shop-staging > shop-prod", "shop: dev > live"]);
-  expect(shown(...platform, { ...tenant, isGranted: true })).toEqual(["shop: dev > shop-staging > shop-prod"]);
+  expect(shown(...platform, tenant, own)).toEqual(["shop: staging > prod", "shop: dev > live"]);
+  expect(shown(...platform, { ...tenant, isGranted: true })).toEqual(["shop: dev > staging > prod"]);
 });
 
 test("a tenant without a grant does not describe a change that the platform knows", () => {

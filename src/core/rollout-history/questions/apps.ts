@@ -1,8 +1,10 @@
-import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { type Named, gitRepoOf, groupedByApp } from "../../app/same-app.ts";
+import { helmOpNameOf, helmOpRecordName } from "../../fleet/helm-op.ts";
+import type { AppName } from "../../fleet/record.ts";
 import type { CurrentCommit, CurrentState, RolloutHistory, RunningCommit } from "../rollout-history.ts";
 import { type Present, nothingPresent } from "./present.ts";
 import { type StageInFleet, stageInFleet } from "./stage-in-fleet.ts";
-import { commonWords, groupedByApp, without, wordsOfBundle } from "./same-app.ts";
+import { type StageName, stageNamesOf } from "./stage-names.ts";
 import { inStageOrder } from "./stage-order.ts";
 
 /** What a team calls an app: a bundle with its targets, or the bundles of its stages (bundle-apps.ts). `appsOf` takes each GitRepo for one bundle. */
@@ -19,9 +21,9 @@ export interface App {
 export type StageState = CurrentState | NonNullable<StageInFleet["state"]>;
 
 /** `present` and `trouble` are absent if the reader may not see GitRepos. */
-export interface Stage extends Omit<StageInFleet, "state"> {
-  /** Unique in its app. It is "" if the app has only the unnamed target. */
-  readonly name: string;
+export interface Stage extends Omit<StageInFleet, "state">, StageName {
+  /** Its app's name, and the stage that a label, a name or a folder gives it. */
+  readonly named?: AppName | undefined;
   readonly history: RolloutHistory;
   readonly state: StageState;
   /** See `Placed.step`. */
@@ -78,7 +80,8 @@ export function appsOf(histories: readonly RolloutHistory[], present: Present = 
       compare(gitRepoOf(one), gitRepoOf(other)) || one.targetIndex - other.targetIndex || compare(one.target, other.target),
   );
   const members = [...Map.groupBy(sorted, gitRepoOf).values()].map(memberOf);
-  return inTroubleOrder(groupedByApp(members).map((it) => appOf(it, (history, live) => presentOf(history, live, present))));
+  const groups = asStored(groupedByApp(members), (it) => it.app);
+  return inTroubleOrder(groups.map((it) => appOf(it, (history, live) => presentOf(history, live, present))));
 }
 
 /** The apps with their stages of today. A history that nobody keeps, beside one that is kept, is that of a former target. */
@@ -89,10 +92,7 @@ export function presentAppsOf(histories: readonly RolloutHistory[], present?: Pr
   return appsOf(ofToday, present);
 }
 
-/** `fleet-default/shop`. */
-export function gitRepoOf({ namespace, gitRepo }: Pick<RolloutHistory, "namespace" | "gitRepo">): string {
-  return `${namespace}/${gitRepo}`;
-}
+export { gitRepoOf };
 
 /** True if nothing runs on the stage, or nobody knows what does. */
 export function hasEnded({ current }: RolloutHistory): boolean {
@@ -104,9 +104,10 @@ export type Member = ReturnType<typeof memberOf>;
 /** A GitRepo with the histories of its targets. One that has ended may show former labels or folders. */
 export function memberOf(targets: readonly RolloutHistory[]) {
   const shown = targets.reduce((one, other) => (hasEnded(one) && !hasEnded(other) ? other : one));
-  const { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels } = shown;
+  const { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels, app, bundle } = shown;
+  const isDivided = shown.whole !== undefined || shown.bundleCount !== undefined;
   const hasGate = targets.some((it) => it.gate !== undefined);
-  return { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels, hasGate, targets, bundle: shown.bundle };
+  return { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels, app, isDivided, hasGate, targets, bundle };
 }
 
 /** What a reader knows of a stage beside its history. */
@@ -121,44 +122,42 @@ function presentOf(history: RolloutHistory, live: readonly RolloutHistory[], { c
   };
 }
 
-export function appOf(
-  { name, members }: { name: string; members: readonly Member[] },
-  presentOf: (history: RolloutHistory, live: readonly RolloutHistory[]) => StagePresent,
-): App {
-  const nameOf = memberNaming(members);
-  const stages = inStageOrder(members).flatMap(({ member, step }) => {
-    const own = nameOf(member);
-    const live = member.targets.filter((it) => !hasEnded(it));
-    return member.targets.map((history): Stage => {
-      const { target, current } = history;
-      const unnamed = own || (member.targets.length === 1 ? "" : "(others)");
-      return {
-        name: target === "" ? unnamed : own === "" ? target : `${own} (${target})`,
-        history,
-        state: current.state,
-        step,
-        ...(!hasEnded(history) && presentOf(history, live)),
-      };
-    });
+/**
+ * Gives each member the name that was stored for it. The guess counts only for one that has none, and it joins no members whose
+ * messages call them differently.
+ */
+export function asStored<Source>(
+  guessed: readonly (readonly Named<Source>[])[],
+  storedOf: (source: Source) => AppName | undefined,
+): readonly (readonly Named<Source>[])[] {
+  return guessed.flatMap((group) => {
+    const named = group.map(({ source, app }) => ({ source, app: storedOf(source) ?? app }));
+    return [...Map.groupBy(named, (it) => it.app.name.toLowerCase()).values()];
   });
-  return { namespace: stages[0]?.history.namespace ?? "", name, stages, state: worstOf(stages.map((it) => it.state)) };
 }
 
-/** A GitRepo is named by its label. Among several, else by the shortest name that tells them apart. */
-function memberNaming(members: readonly Member[]): (member: Member) => string {
-  const common = commonWords(members.map(wordsOfBundle));
-  const namings = [
-    (it: Member) => (members.length === 1 ? "" : (helmOpNameOf(it.gitRepo) ?? it.gitRepo)),
-    (it: Member) => it.namespace,
-    gitRepoOf,
-    (it: Member) => without(wordsOfBundle(it), common).join("-") || it.gitRepo,
-  ];
-  const naming =
-    namings.find((it) => new Set(members.map(it)).size === members.length) ?? ((it) => `${it.namespace}/${it.bundle?.name}`);
-  const wanted = (it: Member) => it.labels?.stage ?? naming(it);
-  const byName = Map.groupBy(members, wanted);
-  return (it) =>
-    it.labels?.stage !== undefined && byName.get(wanted(it))?.length !== 1 ? `${wanted(it)} (${naming(it)})` : wanted(it);
+export function appOf(
+  named: readonly Named<Member>[],
+  presentOf: (history: RolloutHistory, live: readonly RolloutHistory[]) => StagePresent,
+): App {
+  const members = named.map(({ source, app }) => ({ ...source, app }));
+  const names = stageNamesOf(members.flatMap(({ targets, app }) => targets.map((history) => ({ history, stage: app.stage }))));
+  const stages = inStageOrder(members).flatMap(({ member, step }) => {
+    const live = member.targets.filter((it) => !hasEnded(it));
+    return member.targets.map((history): Stage => ({
+      name: "",
+      ...names.get(history),
+      named: member.app,
+      history,
+      state: history.current.state,
+      step,
+      ...(!hasEnded(history) && presentOf(history, live)),
+    }));
+  });
+  const { name = "" } = members[0]?.app ?? {};
+  const isOfHelmOps = members.every((it) => helmOpNameOf(it.gitRepo) !== null && it.labels?.app === undefined);
+  const state = worstOf(stages.map((it) => it.state));
+  return { namespace: stages[0]?.history.namespace ?? "", name: isOfHelmOps ? helmOpRecordName(name) : name, stages, state };
 }
 
 /** `localeCompare` would load collation data, and sort differently on each machine. */

@@ -1,18 +1,21 @@
+import { type BundleSource, groupedByBundle } from "../../app/same-bundle.ts";
+import type { BundleNames } from "../../message/bundles-report.ts";
 import { shortSha } from "../../message/names.ts";
 import { historyOfBundle } from "../bundle-history.ts";
 import type { BundleHistory, RolloutHistory } from "../rollout-history.ts";
 import {
   type App,
+  type Member,
   type Stage,
   type StagePresent,
   appOf,
+  asStored,
   gitRepoOf,
   hasEnded,
   inTroubleOrder,
   memberOf,
   withStages,
 } from "./apps.ts";
-import { groupedByBundle } from "./same-bundle.ts";
 
 const ofBundles = new WeakMap<RolloutHistory, readonly RolloutHistory[]>();
 
@@ -32,19 +35,14 @@ export function bundleAppsOf(gitRepoApps: readonly App[], { dividesLabelled } = 
   const stages = gitRepoApps
     .flatMap((gitRepoApp) => gitRepoApp.stages.map((stage) => ({ gitRepoApp, stage })))
     .filter(({ stage: { history } }) => dividesLabelled || history.labels?.app === undefined);
-  if (stages.every((it) => bundlesIn(it.stage.history).length === 0)) return gitRepoApps;
-  const parts = stages.flatMap(({ gitRepoApp, stage: { history: whole } }) =>
-    [whole, ...bundlesIn(whole)].flatMap((history) => (history.bundle ? { gitRepoApp, history, bundle: history.bundle } : [])),
-  );
-  const members = [...Map.groupBy(parts, (it) => `${gitRepoOf(it.history)} ${it.bundle.name}`)]
-    .sort(([one], [other]) => (one < other ? -1 : 1))
-    .flatMap(([, same]) =>
-      same.slice(0, 1).map(({ gitRepoApp, bundle }) => ({ ...memberOf(same.map((it) => it.history)), gitRepoApp, bundle })),
-    );
+  if (!stages.some((it) => isOfBundles(it.stage))) return gitRepoApps;
+  const guessed = groupedByBundle(withoutMoved(bundleMembersOf(stages)));
   const wholes = new Map(stages.map(({ stage }) => [stage.history, stage]));
-  const apps = groupedByBundle(members)
-    .filter((it) => it.members.some(({ targets }) => targets[0]?.whole !== undefined))
-    .map((it) => appOf(it, (history) => presentOfBundle(history, wholes.get(history.whole ?? history) as Stage)));
+  const wholeOf = (history: RolloutHistory) => wholes.get(history.whole ?? history) as Stage;
+  const apps = asStored(guessed, (it) => it.bundle.app)
+    .filter((same) => same.some(({ source }) => source.targets.some((it) => it.whole !== undefined || isOfBundles(wholeOf(it)))))
+    .map((same) => same.map(({ source, app }) => ({ source, app: { ...app, stage: app.stage ?? source.gitRepoApp.stage } })))
+    .map((same) => appOf(same, (history) => presentOfBundle(history, wholeOf(history))));
   const divided = new Set(apps.flatMap((app) => app.stages.map(({ history }) => history.whole ?? history)));
   const others = gitRepoApps.flatMap((app) =>
     withStages(
@@ -53,6 +51,40 @@ export function bundleAppsOf(gitRepoApps: readonly App[], { dividesLabelled } = 
     ),
   );
   return inTroubleOrder([...apps, ...others]);
+}
+
+/** True if the GitRepo has several bundles, or its only one is called otherwise. */
+function isOfBundles({ history, named }: Stage): boolean {
+  const own = hasEnded(history) ? undefined : history.bundle?.app;
+  return bundlesIn(history).length > 0 || (own !== undefined && (own.name !== named?.name || own.stage !== undefined));
+}
+
+/** One bundle of one GitRepo, with the histories of its targets. */
+type BundleMember = Member & BundleSource & { readonly bundle: BundleNames };
+
+function bundleMembersOf(stages: readonly { readonly gitRepoApp: App; readonly stage: Stage }[]): readonly BundleMember[] {
+  const parts = stages.flatMap(({ gitRepoApp, stage: { history: whole, named = { name: gitRepoApp.name } } }) => {
+    const hasSiblings = gitRepoApp.stages.some((it) => gitRepoOf(it.history) !== gitRepoOf(whole));
+    const histories = [whole, ...bundlesIn(whole)];
+    return histories.flatMap((history) => (history.bundle ? { history, bundle: history.bundle, named, hasSiblings } : []));
+  });
+  return [...Map.groupBy(parts, (it) => `${gitRepoOf(it.history)} ${it.bundle.name}`)]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([, same]) => {
+      const member = memberOf(same.map((it) => it.history));
+      const [{ bundle, named, hasSiblings }] = same as [(typeof parts)[number]];
+      const clusters = () => member.targets.flatMap((it) => (hasEnded(it) ? [] : (it.clusters ?? [])));
+      const clusterKeys = () => clusters().map((it) => it.key ?? `${member.namespace}/${it.name}`);
+      return { ...member, bundle: member.bundle ?? bundle, gitRepoApp: named, hasSiblings, clusterKeys };
+    });
+}
+
+/** After a move of its folder, an app runs as another bundle. The removed one would only take its name away. */
+function withoutMoved(members: readonly BundleMember[]): readonly BundleMember[] {
+  const keyOf = (it: BundleMember) => `${gitRepoOf(it)} ${it.bundle.shortName} ${it.bundle.releaseNamespace}`;
+  const isGone = (it: BundleMember) => it.targets.every((one) => hasEnded(one) || one.current.clusters.total === 0);
+  const running = new Set(members.filter((it) => !isGone(it)).map(keyOf));
+  return members.filter((it) => !isGone(it) || !running.has(keyOf(it)));
 }
 
 /** Fleet's status counts whole GitRepos. Trouble that it shows, and that no bundle's history has, may be any bundle's. */

@@ -2,7 +2,7 @@ import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import type { App } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
-import { ownerOf } from "./same-app.ts";
+import { ownerOf } from "../../app/same-app.ts";
 
 /** A change as a person names it. `repository` is the end of a repository's address in lower case, such as `acme/shop`, or "". */
 export type AskedChange =

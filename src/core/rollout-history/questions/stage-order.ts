@@ -1,5 +1,9 @@
-import { type AppSource, commonWords, without, wordsOfBundle, wordsOfName } from "./same-app.ts";
+import { type AppSource as GitRepoSource, commonWords, without, wordsOfName } from "../../app/same-app.ts";
 import { stageFolderOf, stagePlaceOf, stageWordIn, unknownPlace } from "../../fleet/stage-words.ts";
+import type { RolloutHistory } from "../rollout-history.ts";
+import { wordsOfBundle } from "./stage-names.ts";
+
+type AppSource = GitRepoSource & Pick<RolloutHistory, "bundle">;
 
 /** A GitRepo of an app. Those with the same `step` get a change side by side, as the regions of production do. */
 export interface Placed<Member> {

@@ -1,8 +1,10 @@
+import { failedChangesOf } from "../../../app/changes.ts";
+import { type FailedApp, failedApps } from "../../../app/health.ts";
 import { isWebhook } from "../../../destination/kinds.ts";
 import { limits } from "../../../limits.ts";
 import { idOf } from "../../../pull-requests/ledger.ts";
 import { isOfGitRepo } from "../../../rollout/bundle-failure.ts";
-import type { Failure, Rollout, TargetBundle } from "../../../rollout/rollout.ts";
+import type { Failure, Rollout } from "../../../rollout/rollout.ts";
 import { meansFailed } from "../../stream/event-meaning.ts";
 import type { Received } from "../../stream/received.ts";
 import { asksOnlyForApps } from "../../stream/told-apps.ts";
@@ -14,12 +16,12 @@ type Sources = Pick<Draft, "rule" | "rollout" | "ledger" | "received">;
 export function failureFocus({ rule: { config }, rollout, ledger, received }: Sources): FailureFocus | undefined {
   const { failure, key } = rollout;
   if (failure === null || !isWebhook(config) || config.perCommit === true) return undefined;
-  const failed = failedBundles(rollout);
+  const failed = failedApps(rollout);
   const told = new Set(toldFailing(received, rollout));
   const { acknowledged } = received;
   const isKnown = acknowledged?.commit === key.commit && meansFailed(acknowledged.event);
   const quoted = isOfGitRepo(failure) ? undefined : failed.find((it) => isQuoted(it, failure));
-  const untold = failed.find((it) => !told.has(it.facts.name));
+  const untold = failed.find((it) => !told.has(it.name));
   // A commit's own failure goes first. Any other follows in a message of its own.
   const isOwnFirst = !isKnown && (failure.standingSinceMs === undefined || isOfGitRepo(failure));
   const first = isOwnFirst ? quoted : (untold ?? quoted);
@@ -27,32 +29,23 @@ export function failureFocus({ rule: { config }, rollout, ledger, received }: So
     return {
       named: [],
       isFurther: false,
-      failing: [...told, ...(first && !told.has(first.facts.name) ? [first.facts.name] : [])],
+      failing: [...told, ...(first && !told.has(first.name) ? [first.name] : [])],
     };
-  const reasonOf = ({ facts: { name }, failed }: TargetBundle) =>
-    JSON.stringify([
-      told.has(name),
-      failed?.failure?.causeCommit,
-      ledger.entries.filter((it) => it.state.word === "failed" && it.bundles?.includes(name)).map(idOf),
-    ]);
+  const reasonOf = ({ name, verdict }: FailedApp) =>
+    JSON.stringify([told.has(name), verdict.failure?.causeCommit, failedChangesOf(ledger, name).map(idOf)]);
   const reason = reasonOf(first);
   const named = [first, ...failed.filter((it) => it !== first && reasonOf(it) === reason)];
-  const isFurther = received.hasOpenFailure && !told.has(first.facts.name);
-  return { named, isFurther, failing: [...new Set([...told, ...named.map((it) => it.facts.name)])] };
+  const isFurther = received.hasOpenFailure && !told.has(first.name);
+  return { named, isFurther, failing: [...new Set([...told, ...named.map((it) => it.name)])] };
 }
 
-function failedBundles({ targetBundles }: Rollout): readonly TargetBundle[] {
-  const failed = [...(targetBundles?.byName.values() ?? [])].filter((it) => it.failed !== undefined);
-  return failed.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
-}
-
-function isQuoted({ facts, failed }: TargetBundle, { clusters: [first], message }: Failure): boolean {
-  return first === undefined ? failed?.failure?.message === message : first.bundle === facts.name;
+function isQuoted({ name, verdict }: FailedApp, { clusters: [first], message }: Failure): boolean {
+  return first === undefined ? verdict.failure?.message === message : first.bundle === name;
 }
 
 /** An earlier version did not store which bundles it had told of. Those that fail now count as told. */
 function toldFailing({ failing, hasOpenFailure }: Received, rollout: Rollout): readonly string[] {
-  return failing ?? (hasOpenFailure ? failedBundles(rollout).map((it) => it.facts.name) : []);
+  return failing ?? (hasOpenFailure ? failedApps(rollout).map((it) => it.name) : []);
 }
 
 /** The next value of `Received.failing`: a bundle that has run well, or is gone, can be news again. undefined if it stays. */
@@ -76,9 +69,9 @@ export function furtherDueMs({ stream, rule }: Omit<Pass, "rollout">, { failing 
 export function withFocus(rollout: Rollout, focus: FailureFocus | undefined): Rollout {
   const { failure, workloadUrl: _workloadUrl, ...rest } = rollout;
   const [first] = focus?.named ?? [];
-  const own = first?.failed;
+  const own = first?.verdict;
   if (first === undefined || !own?.failure || failure === null || isQuoted(first, failure)) return rollout;
-  const others = own.failure.kind === "cluster" ? failure.clusters.filter((it) => it.bundle !== first.facts.name) : [];
+  const others = own.failure.kind === "cluster" ? failure.clusters.filter((it) => it.bundle !== first.name) : [];
   const clusters = [...own.failure.clusters, ...others].slice(0, limits.listedClustersMax);
   // The verdict on one bundle does not know that the commit's change fails or waits in another.
   const isChangeOpen = failure.standingSinceMs === undefined || failure.hasOpenChange === true;

@@ -1,3 +1,5 @@
+import { verdictsApart } from "../../../app/health.ts";
+import { isShown } from "../../../app/versions-on.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import { isOfSameRef, withReturns } from "../../../git/visits.ts";
 import { limits } from "../../../limits.ts";
@@ -6,7 +8,7 @@ import { failureCells } from "../../../message/comment-row.ts";
 import { reportedRollout } from "../../../message/compose.ts";
 import { type Trouble, withCulprits, withHeldUp } from "../../../pull-requests/failures.ts";
 import type { Departure, Ledger, Moment } from "../../../pull-requests/ledger.ts";
-import { type Tying, withTies } from "../../../pull-requests/ties.ts";
+import { type Tying, withCutFolders, withTies } from "../../../pull-requests/ties.ts";
 import { withTrouble } from "../../../pull-requests/trouble.ts";
 import { tagsAfterSuccess } from "../../../pull-requests/value-tags.ts";
 import { type Success, afterSuccess, momentOf, whileUnderWay, withLaterEdits } from "../../../pull-requests/words.ts";
@@ -16,7 +18,7 @@ import type { Knowledge } from "../knowledge.ts";
 import type { Pass } from "../pass.ts";
 import { unappliedCommits } from "../unapplied.ts";
 import { followsBundles, numberPrefixOf } from "./pull-request-news.ts";
-import { isShown, withValueTags } from "./versions.ts";
+import { withValueTags } from "./versions.ts";
 
 export interface Following extends Pass {
   /** Includes the rollout. */
@@ -35,7 +37,7 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
     const changes = changesSince({ bundles, touched: names }, new Map(now.map((it) => [it.facts.name, it])));
     return withValueTags(changes, { rollout, ledger: arrived });
   };
-  const tied = withTies(whileUnderWay(arrived, moment), {
+  const tied = withTies(withCutFolders(whileUnderWay(arrived, moment), rollout), {
     rollout,
     describe: traitsOf(rule.config.type).keepsRow ? describe : undefined,
   });
@@ -87,12 +89,15 @@ function runningPart({ byName, leaving }: TargetBundles): Pick<Success, "hasSett
 /** Empty for a GitRepo of one bundle, and for a failed Job, which concerns all bundles. */
 function bundleTroubles(following: Following): readonly Trouble[] {
   const { rule, rollout } = following;
-  return [...(rollout.targetBundles?.byName ?? [])].flatMap(([name, { alone, isChanged }]) => {
-    if (!alone?.failure) return [];
+  return verdictsApart(rollout).flatMap(({ bundle: { facts, isChanged }, verdict }) => {
+    if (verdict.failure === null) return [];
     const failure = traitsOf(rule.config.type).keepsRow
-      ? { ...failureCells({ ...reportedRollout(alone), remedies: alone.remedies }), isDrift: alone.failure.isOnlyModified }
+      ? { ...failureCells({ ...reportedRollout(verdict), remedies: verdict.remedies }), isDrift: verdict.failure.isOnlyModified }
       : undefined;
-    return { ...asTrouble({ ...alone, failure: alone.failure }, following), bundle: { name, isChanged, failure } };
+    return {
+      ...asTrouble({ ...verdict, failure: verdict.failure }, following),
+      bundle: { name: facts.name, isChanged, failure },
+    };
   });
 }
 

@@ -1,6 +1,12 @@
+import { appsOn } from "../../../app/apps-on.ts";
+import { changesOfAny } from "../../../app/changes.ts";
+import { type FailedApp, verdictsApart } from "../../../app/health.ts";
+import { namedApps } from "../../../app/named-apps.ts";
+import { versionsByBundle } from "../../../app/versions-on.ts";
+import type { AppName } from "../../../fleet/record.ts";
 import { isSameValue } from "../../../fleet/same-record.ts";
 import type { Message } from "../../../message/message.ts";
-import { stageLabelsOf } from "../../../message/placement.ts";
+import { withoutVersion } from "../../../message/app-words.ts";
 import {
   type Ledger,
   changesNoBundle,
@@ -12,13 +18,13 @@ import {
 } from "../../../pull-requests/ledger.ts";
 import { bundlesWithFiles } from "../../../pull-requests/ties.ts";
 import type { Changes, BundleChange } from "../../../rollout/bundle-changes.ts";
-import { type NamedApp, type NamedApps, namedApps } from "../../../rollout/named-apps.ts";
-import type { BundleFacts, Rollout, TargetBundle } from "../../../rollout/rollout.ts";
+import type { NamedApp, NamedApps } from "../../../rollout/named-apps.ts";
+import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
 import { withConfirmedImages } from "../../../rollout/running-images.ts";
 import type { Draft } from "../pass.ts";
 import { troubledBundleOf } from "./own-cause.ts";
 import { rolloutChanges } from "./since-last-run.ts";
-import { versionsByBundle, versionsOf } from "./versions.ts";
+import { versionsOf } from "./versions.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
@@ -50,15 +56,15 @@ function unappliedApps(sources: Sources): NamedApps {
 }
 
 function failingApps(
-  named: readonly TargetBundle[],
+  named: readonly FailedApp[],
   { changes, sources }: { changes: Changes | undefined; sources: Sources },
 ): NamedApps {
   const { rollout, ledger } = sources;
-  const bundles = named.map((it) => it.facts.name);
-  const own = named.length === 1 ? named[0]?.failed?.clusters : undefined;
+  const bundles = named.map((it) => it.name);
+  const own = named.length === 1 ? named[0]?.verdict.clusters : undefined;
   const { ready, total } = own ?? rollout.targetBundles?.countsOf(bundles) ?? rollout.clusters;
-  const tied = ledger.entries.filter((it) => it.number !== 0 && it.bundles?.some((name) => bundles.includes(name)) !== false);
-  const isOfCommit = named.some((it) => it.changedBy === rollout.key.commit);
+  const tied = changesOfAny(ledger, bundles).filter((it) => it.number !== 0);
+  const isOfCommit = named.some((it) => it.bundle.changedBy === rollout.key.commit);
   return {
     ...namedAppsOf({ bundles, changes }, sources),
     counts: { ready, total, ...(own && { failed: own.failed }) },
@@ -85,19 +91,32 @@ export function withApps(before: Ledger, sources: Sources, namesPushes = false):
     if (!isNow || (number === 0 && !namesPushes) || entry.impact === "none" || hasLeft(entry)) return entry;
     // What undoes a change can bring back an app that it removed, or remove one that it added.
     if (entry.content === "undone" && state.word !== "changed" && entry.apps !== undefined) return entry;
+    // An upgrade must not write the status of a failure again, only because an app has another name now.
+    if (state.word !== "open" && version <= before.version && isFromEarlierVersion(entry.apps)) return entry;
     const own = ownBundles(entry, rollout);
     const faulty = state.word === "open" && entry.cause?.podFault !== undefined ? troubledBundleOf(entry, rollout) : undefined;
     const troubled = state.word === "failed" ? failingBundles(rollout) : faulty ? [faulty.facts.name] : [];
     const failing = troubled.filter((it) => own.includes(it));
     const ownChanges = withRunningImages(entry, sources);
     const changes = ownChanges ?? rolloutChanges(sources);
-    const current = namedAppsOf({ bundles: failing.length > 0 ? failing : own, changes }, sources);
+    const formerNameOf = (bundle: string) => formerName(bundle, { entry, before });
+    const current = namedAppsOf({ bundles: failing.length > 0 ? failing : own, changes, formerNameOf }, sources);
     // A change that was replaced names the version that is deployed instead.
     const apps = state.word !== "changed" && isOvertaken(entry, sources) ? withOwnVersions(current, entry) : current;
     return isSameValue([apps, ownChanges], [entry.apps, entry.changes])
       ? entry
       : { ...entry, apps, ...(ownChanges && { changes: ownChanges }) };
   });
+}
+
+function isFromEarlierVersion(apps: NamedApps | undefined): boolean {
+  return apps?.listed.every((it) => it.bundle === undefined) === true;
+}
+
+/** The ledger forgets a removed bundle before the removal has its outcome. The entry has the name by then. */
+function formerName(bundle: string, { entry, before }: { entry: Entry; before: Ledger }): AppName | undefined {
+  const app = before.bundles?.find((it) => it.name === bundle)?.app ?? entry.apps?.listed.find((it) => it.bundle === bundle);
+  return app && { name: app.name, ...(app.stage && { stage: app.stage }) };
 }
 
 /** True if a later commit has changed one of the entry's bundles again. */
@@ -112,11 +131,14 @@ function isOvertaken(entry: Entry, { ledger: { entries }, rollout }: Sources): b
  * the commit that had them, to compare them.
  */
 function withOwnVersions(current: NamedApps, { apps, state, cameWith }: Entry): NamedApps {
-  const ownOf = ({ name }: NamedApp): NamedApp => apps?.listed.find((it) => it.name === name) ?? { name };
+  const isSame = (one: NamedApp, other: NamedApp) =>
+    one.bundle === undefined ? one.name === other.name : one.bundle === other.bundle;
+  const ownOf = (app: NamedApp): NamedApp =>
+    apps?.listed.find((it) => isSame(it, app)) ?? withoutVersion({ ...app, isRemoved: undefined });
   const isOwn = (app: NamedApp) => app.version === ownOf(app).version;
   if (current.listed.every(isOwn)) return current;
   if (isOpen(state)) return { ...current, commit: cameWith, listed: current.listed.map((it) => (isOwn(it) ? it : ownOf(it))) };
-  return { ...current, listed: current.listed.map((it) => (isOwn(it) || it.isRemoved ? it : { name: it.name })) };
+  return { ...current, listed: current.listed.map((it) => (isOwn(it) || it.isRemoved ? it : withoutVersion(it))) };
 }
 
 /** Until its ties are final, they may have the bundles of a later commit that its Job has cloned. Its files tell them apart. */
@@ -140,19 +162,23 @@ function withRunningImages({ changes, cameWith }: Entry, sources: Sources): Chan
 }
 
 /** A failure of this commit goes before an older one. */
-function failingBundles({ targetBundles }: Rollout): readonly string[] {
-  const failing = [...(targetBundles?.byName.values() ?? [])].filter((it) => it.alone?.phase === "failed");
-  const fresh = failing.filter((it) => it.alone?.failure?.standingSinceMs === undefined);
-  return (fresh.length > 0 ? fresh : failing).map((it) => it.facts.name);
+function failingBundles(rollout: Rollout): readonly string[] {
+  const failing = verdictsApart(rollout).filter((it) => it.verdict.phase === "failed");
+  const fresh = failing.filter((it) => it.verdict.failure?.standingSinceMs === undefined);
+  return (fresh.length > 0 ? fresh : failing).map((it) => it.bundle.facts.name);
 }
 
-export function namedAppsOf(
-  { bundles, count = bundles.length, changes }: { bundles: readonly string[]; count?: number; changes: Changes | undefined },
-  sources: Sources,
-): NamedApps {
-  const { rollout } = sources;
+interface Named {
+  readonly bundles: readonly string[];
+  /** The number of all bundles, if the list is cut. */
+  readonly count?: number;
+  readonly changes: Changes | undefined;
+  readonly formerNameOf?: (bundle: string) => AppName | undefined;
+}
+
+export function namedAppsOf({ bundles, count = bundles.length, changes, formerNameOf }: Named, sources: Sources): NamedApps {
+  const { rollout, ledger } = sources;
   const ofBundle = versionsByBundle(sources);
   const versions = (facts?: BundleFacts) => (facts ? ofBundle(facts) : (versionsOf(sources) ?? []));
-  const labels = stageLabelsOf(rollout.gitRepo);
-  return namedApps({ rollout, bundles, count, changes, labels, isDivided: sources.ledger.isDivided, versionsOf: versions });
+  return namedApps({ rollout, apps: appsOn(rollout, ledger), bundles, count, changes, formerNameOf, versionsOf: versions });
 }

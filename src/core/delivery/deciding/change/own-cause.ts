@@ -1,3 +1,4 @@
+import { healthOf } from "../../../app/health.ts";
 import { splitHint } from "../../../fleet/errors/read-error.ts";
 import { isSameValue } from "../../../fleet/same-record.ts";
 import { reportedRollout } from "../../../message/compose.ts";
@@ -31,7 +32,7 @@ function causeNow(entry: Entry, rollout: Rollout, isShown: boolean): OwnCause | 
   const bundle = isShown ? troubledBundleOf(entry, rollout) : undefined;
   const { pods } = bundle?.trouble ?? {};
   if (pods !== undefined) return { text: lineOf(pods.text), podFault: pods.fault };
-  const verdict = reportedRollout(bundle?.alone ?? rollout);
+  const verdict = reportedRollout((bundle && healthOf(bundle, rollout).ofCommit) ?? rollout);
   const hasFailedNow =
     word === "failed" && commit === rollout.key.commit && failure === undefined && rollout.awaitsCause !== true;
   if (bundle === undefined && !(hasFailedNow && verdict.failure !== null)) return undefined;

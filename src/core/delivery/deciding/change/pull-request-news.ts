@@ -1,3 +1,4 @@
+import { healthOf } from "../../../app/health.ts";
 import { hosts } from "../../../destination/hosts.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import { mayAskFor } from "../../../message/asks-for.ts";
@@ -16,7 +17,7 @@ import {
   isOpen,
   mayHaveChanged,
 } from "../../../pull-requests/ledger.ts";
-import type { Rollout } from "../../../rollout/rollout.ts";
+import type { Rollout, TargetBundle } from "../../../rollout/rollout.ts";
 import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
 import { isWithoutSuccess } from "../../stream/journal.ts";
 import { asksForApps, asksOnlyForApps } from "../../stream/told-apps.ts";
@@ -170,9 +171,10 @@ function listedIn(
 }
 
 /** The fault of a neighbour's Pods is told at once. That is no news to a pull request whose own Pods are just starting. */
-function isBesideCause({ bundles }: Entry, { causeId, targetBundles }: Rollout): boolean {
-  const own = bundles?.map((it) => targetBundles?.byName.get(it));
-  return causeId !== undefined && own?.every((it) => (it?.alone?.causeId ?? it?.trouble) === undefined) === true;
+function isBesideCause({ bundles }: Entry, rollout: Rollout): boolean {
+  const own = bundles?.flatMap((it) => rollout.targetBundles?.byName.get(it) ?? []);
+  const isCalm = (bundle: TargetBundle) => (healthOf(bundle, rollout).ofCommit?.causeId ?? bundle.trouble) === undefined;
+  return rollout.causeId !== undefined && own?.every(isCalm) === true;
 }
 
 /** Under `unchanged: skip`, a pull request that changed nothing here hears nothing. */

@@ -1,4 +1,7 @@
-import { shortNaming } from "../../../fleet/bundle-name.ts";
+import { appsOn } from "../../../app/apps-on.ts";
+import { shortNaming } from "../../../app/folder.ts";
+import { failedApps, healthOf } from "../../../app/health.ts";
+import { versionsByBundle } from "../../../app/versions-on.ts";
 import { helmOpNameOf } from "../../../fleet/helm-op.ts";
 import { isSameValue } from "../../../fleet/same-record.ts";
 import { shortHash } from "../../../fleet/short-hash.ts";
@@ -7,13 +10,13 @@ import { reportedRollout } from "../../../message/compose.ts";
 import { wholeError } from "../../../message/for-history.ts";
 import { placedClusters } from "../../../message/placement.ts";
 import { type Entry, idOf, isEdited, isGreen, isOpen } from "../../../pull-requests/ledger.ts";
+import { withoutCounts } from "../../../rollout/pod-cause-text.ts";
 import type { Rollout, TargetBundle } from "../../../rollout/rollout.ts";
 import { runningImages, versionsOnCluster } from "../../../rollout/running-images.ts";
 import { type Stamp, readDigest, writeStamp } from "../../../rollout/stamp.ts";
 import { mayBeOnTarget } from "../../../rollout/target-bundles.ts";
 import type { Draft } from "../pass.ts";
 import { numberPrefixOf } from "./pull-request-news.ts";
-import { versionsByBundle } from "./versions.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
@@ -23,24 +26,33 @@ export function reportBundles(draft: Draft, landings: BundlesReport["landings"])
   if (targetBundles === undefined || helmOpNameOf(gitRepo.name) !== null) return undefined;
   const { byName, isWritten, isSettled, leaving } = targetBundles;
   const bundles = sortedBundles(rollout);
-  const [shortNameOf, versionsOf] = [shortNaming(gitRepo), versionsByBundle(draft)];
+  const [apps, shortNameOf, versionsOf] = [
+    appsOn(rollout, ledger),
+    shortNaming(gitRepo, ledger.cutFolders),
+    versionsByBundle(draft),
+  ];
   const each = bundles.map((bundle): BundleReport => {
     const { facts, record, phase, isKnown, clusterCount } = bundle;
-    const alone = byName.size === 1 && phase !== "ready" ? rollout : bundle.alone;
+    const health = healthOf(bundle, rollout);
+    const own = health.kind === "ready" ? undefined : health.ofCommit;
+    const failed = health.kind === "failed" && health.during === "anotherCommit" ? health.verdict : undefined;
     const { name, releaseName, releaseNamespace, isConfiguration } = record;
     const isLikeTarget =
       clusterCount === rollout.clusters.total &&
-      (phase === "deploying" || (alone ?? rollout).clusters.offline === 0) &&
+      (phase === "deploying" || (own ?? rollout).clusters.offline === 0) &&
       phase !== "failed";
     return {
       ...contentOf([bundle], draft),
-      names: { name, shortName: shortNameOf(name), releaseName, releaseNamespace, isConfiguration },
+      names: { name, shortName: shortNameOf(name), releaseName, releaseNamespace, isConfiguration, app: apps.partOf(name) },
+      revision: facts.revision,
       versions: isKnown ? versionsOf(facts) : undefined,
-      rollout: alone
-        ? { ...reportedRollout(alone), phase }
+      rollout: own
+        ? { ...reportedRollout(own), phase }
         : { phase, failure: null, clusters: targetBundles.countsOf([name]), waitingFor: [] },
-      error: wholeError(alone?.failure ?? null),
-      isUnready: isUnready(bundle),
+      error: wholeError(own?.failure ?? null),
+      failed: failed && { verdict: reportedRollout(failed), error: wholeError(failed.failure) },
+      runsWellMeanwhile: bundle.runsWellMeanwhile,
+      isUnready: isUnready(bundle, rollout),
       clusters: isLikeTarget ? undefined : placedClusters(bundle.clusters(), gitRepo.namespace),
     };
   });
@@ -75,13 +87,30 @@ export function bundlesText({ rollout, journal }: Sources): string | undefined {
   if (phase === "deploying" && !isSeveral && !bundles.some(hasVariants)) return undefined;
   // After a success, a bundle that is not ready for a moment is no news.
   const hasRun = journal.turns.at(-1)?.outcome === "ran";
-  const stateOf = (it: TargetBundle) => [hasRun && it.phase === "deploying" ? "ready" : it.phase, isUnready(it), it.clusterCount];
+  const stateOf = (it: TargetBundle) => [
+    hasRun && it.phase === "deploying" ? "ready" : it.phase,
+    isUnready(it, rollout),
+    it.clusterCount,
+  ];
   return shortHash(
     JSON.stringify([
       targetBundles.leaving.size,
-      bundles.map((it) => [stampOf([it]), isSeveral && stateOf(it), ...runningImages(it.facts)]),
+      bundles.map((it) => [stampOf([it]), it.facts.app, isSeveral && stateOf(it), ...runningImages(it.facts)]),
     ]),
   );
+}
+
+/** See `ForHistory.causes`. */
+export function causesText(rollout: Rollout): string | undefined {
+  const failed = failedApps(rollout);
+  if (rollout.phase !== "failed" && failed.length === 0) return undefined;
+  const causeOf = ({ failure, clusters }: Rollout) => [
+    clusters.failed,
+    clusters.failedNames,
+    withoutCounts(failure?.message ?? ""),
+  ];
+  const wellCount = sortedBundles(rollout).filter((it) => it.runsWellMeanwhile).length;
+  return shortHash(JSON.stringify([causeOf(rollout), wellCount, failed.map((it) => [it.name, ...causeOf(it.verdict)])]));
 }
 
 function sortedBundles({ targetBundles }: Rollout): readonly TargetBundle[] {
@@ -93,8 +122,10 @@ function hasVariants({ record }: TargetBundle): boolean {
   return record.digests !== undefined;
 }
 
-function isUnready({ phase, trouble, alone }: TargetBundle): boolean {
-  return phase === "deploying" && ((trouble ?? alone?.causeId) !== undefined || alone?.waitingFor[0]?.code === "Modified");
+function isUnready(bundle: TargetBundle, rollout: Rollout): boolean {
+  if (bundle.phase !== "deploying") return false;
+  const { causeId, waitingFor = [] } = healthOf(bundle, rollout).ofCommit ?? {};
+  return (bundle.trouble ?? causeId) !== undefined || waitingFor[0]?.code === "Modified";
 }
 
 function contentOf(bundles: readonly TargetBundle[], draft: Sources): Content {

@@ -1,3 +1,4 @@
+import { isShown } from "../../../app/versions-on.ts";
 import { isSameValue } from "../../../fleet/same-record.ts";
 import { limits } from "../../../limits.ts";
 import { changesSince } from "../../../message/changes.ts";
@@ -7,7 +8,7 @@ import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
 import { type Journal, ranBefore } from "../../stream/journal.ts";
 import { type LastRun, withDifference } from "../../stream/last-run.ts";
 import type { Draft } from "../pass.ts";
-import { bundlesOnTarget, isShown, withValueTags } from "./versions.ts";
+import { bundlesOnTarget, withValueTags } from "./versions.ts";
 
 /** Carries `lastRun` from a stream's journal, `before`, into its next one. That is returned itself if it needs no change. */
 export function withLastRun(journal: Journal, { before, rollout }: { before: Journal; rollout: Rollout }): Journal {

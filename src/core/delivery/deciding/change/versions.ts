@@ -1,19 +1,13 @@
+import { asSetInValues, isShown, pinOf, unconfirmedTags, valueTags } from "../../../app/versions-on.ts";
 import { helmOpNameOf, isExact } from "../../../fleet/helm-op.ts";
-import type { BundleRecord } from "../../../fleet/record.ts";
-import { type Version, isSameVersion, isTag, listedVersions, shortImageName } from "../../../fleet/version.ts";
+import { type Version, isSameVersion, isTag, listedVersions } from "../../../fleet/version.ts";
 import { imageChanges, imagesMax } from "../../../message/changes.ts";
-import { type BundleTags, tagsOn } from "../../../pull-requests/value-tags.ts";
+import type { BundleTags } from "../../../pull-requests/value-tags.ts";
 import type { BundleChange, Changes } from "../../../rollout/bundle-changes.ts";
 import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
 import { bestVersions, runningImages, withConfirmedImages } from "../../../rollout/running-images.ts";
-import { cut } from "../../../template/cut.ts";
-import { oneLine } from "../../../template/one-line.ts";
 import { attemptOf } from "../../stream/receiver-position.ts";
 import type { Draft } from "../pass.ts";
-
-// Versions come from the workloads if those were read. Else they come from the Bundles, and for Helm values from the ledger's diffs.
-
-const pinMax = 128;
 
 type Sources = Pick<Draft, "rollout" | "ledger">;
 
@@ -26,29 +20,6 @@ export function versionsOf({ rollout, ledger, journal }: Sources & Pick<Draft, "
   if (!isShown(rollout) || (isRepeat && rollout.phase === "deploying")) return undefined;
   const ofValues = unconfirmedTags({ rollout, ledger }).flatMap((it) => asSetInValues(it.tags, it.name, rollout));
   return listedVersions([...pinOf(rollout), ...ofValues, ...bundlesOnTarget(rollout).flatMap(bestVersions)]);
-}
-
-/** Returns a function that gives the versions of one bundle on the target. */
-export function versionsByBundle(sources: Sources): (facts: BundleFacts) => readonly Version[] {
-  const tags = new Map(unconfirmedTags(sources).map((it) => [it.name, asSetInValues(it.tags, it.name, sources.rollout)]));
-  const pin = pinOf(sources.rollout);
-  // All bundles have the GitRepo's pin, so it stands only for one that has no version of its own.
-  return (facts) =>
-    [listedVersions([...(tags.get(facts.name) ?? []), ...bestVersions(facts)])].find((it) => it.length > 0) ?? pin;
-}
-
-/** A diff often shows a tag without its image. The chart can name that, but it does not say which of several tags it reads. */
-function asSetInValues<Image extends Pick<Version, "name">>(images: readonly Image[], bundle: string, rollout: Rollout) {
-  const record = images.length === 1 ? rollout.targetBundles?.byName.get(bundle)?.record : undefined;
-  return images.map((it) => ({ ...it, name: it.name || (record ? taggedNameOf(record) : ""), isSetInValues: true as const }));
-}
-
-/** The default of a shared chart is a placeholder, such as nginx. One that is named like the app or the chart may only get another registry. */
-function taggedNameOf({ name, releaseName, taggedImage, versions = {} }: BundleRecord): string {
-  if (taggedImage?.isDefault !== true) return taggedImage?.name ?? "";
-  const short = shortImageName(taggedImage.name);
-  const charts = Object.values(versions).flatMap((all) => all.filter((it) => it.kind === "chart").map((it) => it.name));
-  return [releaseName, ...charts].includes(short) || `-${name}`.endsWith(`-${short}`) ? short : "";
 }
 
 /** Sorted by name, because the order of Fleet's objects differs after a restart, and must not cost a write. */
@@ -77,20 +48,6 @@ export function withValueTags(changes: Changes, sources: Sources): Changes {
   return { ...changes, added: changes.added.map(corrected), changed: changes.changed.map(corrected) };
 }
 
-function unconfirmedTags(sources: Sources): readonly BundleTags[] {
-  return valueTags(sources).filter((it) => runningImages(sources.rollout.targetBundles?.byName.get(it.name)?.facts).length === 0);
-}
-
-function valueTags({ rollout, ledger }: Sources): readonly BundleTags[] {
-  const isKnown = ledger.tags !== undefined && ledger.commit === rollout.key.commit && isShown(rollout);
-  return isKnown ? tagsOn(ledger.tags, rollout) : [];
-}
-
-/** A target can be ready while another one still lacks a BundleDeployment. */
-export function isShown({ targetBundles, phase }: Rollout): boolean {
-  return targetBundles?.isComplete === true || phase === "ready";
-}
-
 /** A HelmOp has its versions in place of a commit. A range is none. */
 function chartsOf({ gitRepo, key }: Rollout): readonly Version[] {
   const name = gitRepo.repo.split(/[/ ]/).at(-1) ?? "";
@@ -98,11 +55,4 @@ function chartsOf({ gitRepo, key }: Rollout): readonly Version[] {
     .split(", ")
     .filter(isExact)
     .map((version) => ({ kind: "chart", name: isTag(name) ? name : "", version }));
-}
-
-/** With a branch beside the revision, Fleet deploys the branch's head. */
-function pinOf({ gitRepo: { branch, revision }, key }: Rollout): readonly Version[] {
-  const isCommit = revision === key.commit || (revision.length >= 4 && key.commit.startsWith(revision.toLowerCase()));
-  if (revision === "" || branch !== "" || isCommit) return [];
-  return [{ kind: "pin", name: "", version: cut(oneLine(revision.replace(/^refs\/tags\//, "")), pinMax) }];
 }

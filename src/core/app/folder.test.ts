@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { bundleNameOf, shortNaming } from "./bundle-name.ts";
+import { bundleNameOf } from "../fleet/bundle-name.ts";
+import { shortNaming } from "./folder.ts";
 
 test.each([
   ["", "house", "house"],

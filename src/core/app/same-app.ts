@@ -1,30 +1,51 @@
-import { helmOpNameOf, helmOpRecordName } from "../../fleet/helm-op.ts";
-import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
-import { repositoryKeyOf } from "../../git/parse-repository.ts";
-import type { RolloutHistory } from "../rollout-history.ts";
-import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "../../fleet/stage-words.ts";
+import { helmOpNameOf } from "../fleet/helm-op.ts";
+import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
+import type { AppName } from "../fleet/record.ts";
+import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
+import { repositoryKeyOf } from "../git/parse-repository.ts";
+import type { StageLabels } from "./labels.ts";
+import { certainlyParted, parted, stageInPaths } from "./stage.ts";
 
-/** A GitRepo or HelmOp, as one of its histories shows it. */
-export type AppSource = Pick<
-  RolloutHistory,
-  "namespace" | "gitRepo" | "repo" | "branch" | "paths" | "isPinned" | "isGranted" | "labels" | "bundle"
->;
+/** A GitRepo or HelmOp, as Fleet's object or one of its histories shows it. */
+export interface AppSource {
+  readonly namespace: string;
+  readonly gitRepo: string;
+  readonly repo: string;
+  readonly branch: string;
+  readonly paths?: readonly string[] | undefined;
+  readonly isPinned?: true | undefined;
+  /** Set for a tenant that has a grant for the repository. */
+  readonly isGranted?: true | undefined;
+  readonly labels?: StageLabels | undefined;
+  /** True if each of its bundles is an app. Its own name is then no app's. */
+  readonly isDivided?: boolean | undefined;
+}
+
+export interface Named<Source> {
+  readonly source: Source;
+  readonly app: AppName;
+}
+
+/** `fleet-default/shop`. */
+export function gitRepoOf({ namespace, gitRepo }: Pick<AppSource, "namespace" | "gitRepo">): string {
+  return `${namespace}/${gitRepo}`;
+}
 
 /** Anybody can name a repository in a GitRepo. So without a grant for it, a tenant's history is the tenant's alone. Else "". */
 export function ownerOf({ namespace, isGranted }: Pick<AppSource, "namespace" | "isGranted">): string {
   return isGranted === true || isPlatformNamespace(namespace) ? "" : namespace;
 }
 
-export function wordsOfName({ gitRepo }: AppSource): readonly string[] {
-  return wordsOf(helmOpNameOf(gitRepo) ?? gitRepo);
+export function wordsOfName(source: Pick<AppSource, "gitRepo">): readonly string[] {
+  return wordsOf(ownNameOf(source));
 }
 
-export function wordsOfBundle({ bundle }: AppSource): readonly string[] {
-  return wordsOf(bundle?.shortName ?? "");
+function ownNameOf({ gitRepo }: Pick<AppSource, "gitRepo">): string {
+  return helmOpNameOf(gitRepo) ?? gitRepo;
 }
 
-/** Divides GitRepos into apps. One with the label of an app belongs to that app, and so does a guessed app of that name. */
-export function groupedByApp<Member extends AppSource>(sources: readonly Member[]): { name: string; members: Member[] }[] {
+/** Divides GitRepos into apps, and names them. One with the label of an app belongs to that app, and so does a guessed app of that name. */
+export function groupedByApp<Member extends AppSource>(sources: readonly Member[]): Named<Member>[][] {
   const staged = new Set([...Map.groupBy(sources, foldersOf)].filter(([, same]) => hasRevisions(same)).map(([key]) => key));
   const guessed = joined(sources, (it) => guessedKeys(it, staged)).flatMap((members, index) => {
     const name = guessedName(members);
@@ -38,8 +59,29 @@ export function groupedByApp<Member extends AppSource>(sources: readonly Member[
   );
   return apps.map((app) => {
     const members = app.map((it) => it.source);
-    return { name: members.find((it) => it.labels?.app !== undefined)?.labels?.app ?? app[0]?.name ?? "", members };
+    const name = members.find((it) => it.labels?.app !== undefined)?.labels?.app ?? app[0]?.name ?? "";
+    const hasSiblings = members.length > 1;
+    return members.map((source) => {
+      const stage = source.labels?.stage ?? guessedStage(source, { name, hasSiblings });
+      return { source, app: { name, ...(stage && { stage }) } };
+    });
   });
+}
+
+/** The words that the app's name has lost are the GitRepo's stage. A usual word in its folders is better than an unusual one there. */
+function guessedStage(source: AppSource, { name, hasSiblings }: { name: string; hasSiblings: boolean }): string | undefined {
+  const words = wordsOfName(source);
+  const lost = without(words, wordsOf(name));
+  const parts = parted((source.isDivided === true && lost.length === 0 ? words : lost).join("-"));
+  const isStage = parts !== undefined && (parts.isLast || parts.isOnlyStage || (hasSiblings && lost.length > 0));
+  if (isStage) return parts.stage;
+  const isShortened = hasSiblings && source.labels?.app === undefined && lost.length < words.length;
+  return stageInPaths(source.paths ?? [], { hasSiblings }) ?? (isShortened ? lost.join("-") : undefined);
+}
+
+/** GitRepos of different repositories can be stages of one app only if they have this in common. */
+export function stemKeyOf(source: Pick<AppSource, "namespace" | "gitRepo">): string {
+  return `${source.namespace}/${parted(ownNameOf(source))?.stem ?? wordsOfName(source).join("-")}`;
 }
 
 /** A label reaches into another namespace only among the platform's, or within a repository for which both have a grant. */
@@ -87,22 +129,24 @@ function ownStageBlanked(path: string, stage = ""): string {
   return names.map((it) => (it === stage.toLowerCase() ? "*" : it)).join("/");
 }
 
-/** The words that all names have: `shop` for `shop-stg` and `prd-shop`. Else what they have beside a stage, else their folder's. */
+/**
+ * The words that all names have: `shop` for `shop-stg` and `prd-shop`. Else the folder that their stages are of, else the first name that
+ * has more than a stage.
+ */
 function guessedName(sources: readonly AppSource[]): string {
   const [first] = sources as [AppSource];
-  if (sources.every((it) => it.gitRepo === first.gitRepo)) return first.gitRepo;
-  const stems = sources.map((it) => {
-    const word = stageWordIn(wordsOfName(it));
-    return word ? [...word.before, ...word.after] : wordsOfName(it);
-  });
+  const withoutStage = (name: string) => certainlyParted(name)?.stem ?? name;
+  if (sources.every((it) => it.gitRepo === first.gitRepo)) return withoutStage(ownNameOf(first));
+  const common = commonWords(sources.map(wordsOfName)).join("-");
+  const folders = (first.paths ?? []).map(appFolderOf);
   const candidates = [
-    commonWords(sources.map(wordsOfName)).join("-"),
-    ...stems.map((it) => it.join("-")).sort(),
-    ...(first.paths ?? []).map(appFolderOf),
+    parted(common)?.stem === "" ? "" : withoutStage(common),
+    ...(sources.every((it) => foldersOf(it) === foldersOf(first)) ? [] : folders),
+    ...sources.map((it) => parted(ownNameOf(it))?.stem ?? ownNameOf(it)),
+    ...folders,
     repositoryKeyOf(first.repo).split(/[/ ]/).at(-1),
   ];
-  const name = candidates.find(Boolean) ?? first.gitRepo;
-  return helmOpNameOf(first.gitRepo) === null ? name : helmOpRecordName(name);
+  return candidates.find(Boolean) ?? ownNameOf(first);
 }
 
 /** The words of the first list that every list has, as often as every list has them. */

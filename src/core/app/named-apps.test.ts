@@ -5,9 +5,10 @@ import type { BundleRecord } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
 import { appText } from "../message/app-words.ts";
 import { changesSince } from "../message/changes.ts";
+import { appsOn } from "./apps-on.ts";
 import { namedApps } from "./named-apps.ts";
-import { withOwnVersions } from "./parent-bundle.ts";
-import type { TargetBundles } from "./rollout.ts";
+import { withOwnVersions } from "../rollout/parent-bundle.ts";
+import type { TargetBundles } from "../rollout/rollout.ts";
 
 /** `chart:1.0 shop:2` is a chart and an image. */
 function factsOf(text: string) {
@@ -22,11 +23,11 @@ test.each([
   ["redis:7 shop:1", "redis:8 shop:2", "shop 1 → 2"],
   ["redis:7 shop:1", "redis:8 shop:1", "shop (redis 7 → 8)"],
   ["redis:7 shop:1", "redis:7 shop:1", "shop 1"],
-  ["frontend:1", "frontend:2", "shop 1 → 2"],
-  ["chart:1.0 redis:7", "chart:1.1 redis:7", "shop 1.0 → 1.1"],
+  ["frontend:1", "frontend:2", "shop (frontend 1 → 2)"],
+  ["chart:1.0 redis:7", "chart:1.1 redis:7", "shop (chart 1.0 → 1.1)"],
   ["chart:0.1.0", "chart:0.1.0", "shop (chart 0.1.0)"],
   ["api:1 redis:7", "api:1 redis:7", "shop"],
-  ["chart:2.29.0 exporter:1", "chart:2.30.0 exporter:1", "shop 2.29.0 → 2.30.0"],
+  ["chart:2.29.0 exporter:1", "chart:2.30.0 exporter:1", "shop (chart 2.29.0 → 2.30.0)"],
   ["api:1", "api:1 redis:7", "shop"],
   ["shop:1", "shop:1 shop:2", "shop"],
   ["shop:1@sha256:aa", "shop:2@sha256:bb", "shop 1 → 2"],
@@ -37,8 +38,9 @@ test.each([
     { bundles: [factsOf(before)], touched: [facts.name] },
     new Map([[facts.name, { facts, isOnTarget: true }]]),
   );
-  const naming = { bundles: [facts.name], count: 1, changes, labels: undefined, versionsOf: () => facts.versions };
-  expect(namedApps({ rollout: sampleRollout("a", "ready"), ...naming }).listed.map(appText)).toEqual([text]);
+  const naming = { bundles: [facts.name], count: 1, changes, versionsOf: () => facts.versions };
+  const rollout = sampleRollout("a", "ready");
+  expect(namedApps({ rollout, apps: appsOn(rollout, {}), ...naming }).listed.map(appText)).toEqual([text]);
 });
 
 /** The first line's apps if all these bundles of the GitRepo shop have changed. */
@@ -48,12 +50,9 @@ function namesOf(...records: readonly (Pick<BundleRecord, "name" | "below" | "re
     return [record.name, bundle] as const;
   });
   const targetBundles = { byName: new Map(bundles) } as unknown as TargetBundles;
-  const naming = { bundles: records.map((it) => it.name), count: records.length, changes: undefined, labels: undefined };
-  const { listed, more } = namedApps({
-    rollout: { ...sampleRollout("a", "ready"), targetBundles },
-    ...naming,
-    versionsOf: () => [],
-  });
+  const naming = { bundles: records.map((it) => it.name), count: records.length, changes: undefined };
+  const rollout = { ...sampleRollout("a", "ready"), targetBundles };
+  const { listed, more } = namedApps({ rollout, apps: appsOn(rollout, {}), ...naming, versionsOf: () => [] });
   return [...listed.map((it) => it.name), ...(more ? [more] : [])].join();
 }
 

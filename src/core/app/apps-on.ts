@@ -1,0 +1,83 @@
+import { bundleNameOf } from "../fleet/bundle-name.ts";
+import type { AppName, BundleApps, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
+import type { Ledger } from "../pull-requests/ledger.ts";
+import type { Rollout } from "../rollout/rollout.ts";
+import { appFolderIn, shortNaming } from "./folder.ts";
+import { stageLabelsOf } from "./labels.ts";
+import { appOfGitRepo, namesOf } from "./name.ts";
+
+/*
+ * What an app is, is computed once, in this folder. Every output only words it. Nothing is stored here: what a receiver was told, is
+ * stored for each receiver.
+ *
+ * | question                          | file                                                               |
+ * |-----------------------------------|--------------------------------------------------------------------|
+ * | what is it called, and its stage? | name.ts, with same-app.ts, same-bundle.ts, folder.ts and stage.ts  |
+ * | which number is its version?      | version.ts chooses among those that versions-on.ts finds           |
+ * | how is it now?                    | health.ts                                                          |
+ * | which changes were its own?       | changes.ts                                                         |
+ */
+
+/** What filters and templates read of an app. All texts are untrusted. */
+export interface AppIdentity extends AppName {
+  /** The Bundle's name, which is unique in its GitRepo; "" stands for the whole GitRepo. */
+  readonly bundle: string;
+  readonly namespace: string;
+  readonly labels?: Readonly<Record<string, string>> | undefined;
+}
+
+/** The apps of one GitRepo, as one stream reads them. */
+export interface AppsOn {
+  /** The GitRepo taken as one app. */
+  readonly whole: AppName;
+  /** True if the GitRepo has only ever had one bundle, or has the label of an app. Its bundles then have the versions of all. */
+  readonly isOneApp: boolean;
+  /** A bundle's app, with a `stage` only if that is not the GitRepo's. `former` is what a removed bundle was last called. */
+  readonly nameOf: (bundle: string, former?: AppName) => AppName;
+  /** The same, but the bundles of a GitRepo with the label of an app have names of their own. */
+  readonly partOf: (bundle: string, former?: AppName) => AppName;
+  readonly identityOf: (bundle: BundleRecord) => AppIdentity;
+}
+
+/** Costs nothing for each bundle until that is asked for. */
+export function appsOn(rollout: Rollout, ledger: Pick<Ledger, "isDivided" | "cutFolders">): AppsOn {
+  const { gitRepo } = rollout;
+  const { app: whole, bundleApps } = isNamed(gitRepo) ? gitRepo : namedAlone(rollout, ledger);
+  const isLabelled = stageLabelsOf(gitRepo)?.app !== undefined;
+  const isDivided = bundleApps.isDivided || ledger.isDivided === true;
+  // The names were made before this ledger read the commit's files. They have its new folders from the next pass on.
+  const learnt = (ledger.cutFolders ?? []).filter((it) => !bundleApps.cutFolders.includes(it));
+  const partOf = (bundle: string, former?: AppName) => {
+    const isOutdated = isDivided && learnt.some((it) => bundleNameOf(gitRepo.name, it) === bundle);
+    const known = isOutdated ? undefined : (bundleApps.byName.get(bundle) ?? former);
+    return known ?? (isDivided ? byFolder(bundle, gitRepo, ledger) : { name: whole.name });
+  };
+  const nameOf = (bundle: string, former?: AppName) => (isLabelled ? { name: whole.name } : partOf(bundle, former));
+  const identityOf = ({ name: bundle, releaseNamespace: namespace = "", labels }: BundleRecord) => {
+    const { name, stage = whole.stage } = nameOf(bundle);
+    return { bundle, name, namespace, ...(stage && { stage }), ...(labels && { labels }) };
+  };
+  return { whole, isOneApp: isLabelled || !isDivided, nameOf, partOf, identityOf };
+}
+
+function isNamed(gitRepo: GitRepoRecord): gitRepo is GitRepoRecord & { app: AppName; bundleApps: BundleApps } {
+  return gitRepo.app !== undefined && gitRepo.bundleApps !== undefined;
+}
+
+/** A group of GitRepos has no names from the state, and neither has a rollout that a command has judged by itself. */
+function namedAlone({ gitRepo, targetBundles }: Rollout, past: Pick<Ledger, "isDivided" | "cutFolders">) {
+  const toName = {
+    gitRepo,
+    isDivided: past.isDivided,
+    cutFolders: past.cutFolders,
+    bundles: [...(targetBundles?.byName.values() ?? [])].map((it) => it.record),
+    clusterKeysOf: (bundle: string) => (targetBundles?.byName.get(bundle)?.clusters() ?? []).map((it) => it.key),
+  };
+  const bundleApps = { byName: new Map<string, AppName>(), isDivided: false, cutFolders: [] };
+  return namesOf([toName]).get(toName) ?? { app: appOfGitRepo(gitRepo), bundleApps };
+}
+
+function byFolder(bundle: string, gitRepo: GitRepoRecord, { cutFolders }: Pick<Ledger, "cutFolders">): AppName {
+  const shortName = shortNaming(gitRepo, cutFolders)(bundle);
+  return { name: appFolderIn({ name: bundle, shortName }, gitRepo.paths).name || shortName };
+}

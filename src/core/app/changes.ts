@@ -1,0 +1,26 @@
+import { type Entry, type Ledger, mayHaveChanged } from "../pull-requests/ledger.ts";
+import type { TargetBundles } from "../rollout/rollout.ts";
+
+/**
+ * Returns a function that finds the entries which changed a bundle, oldest first. One without ties counts for all bundles, but not
+ * before Fleet has shown its commit.
+ */
+export function findingChanges(
+  { entries }: Ledger,
+  { isWritten }: Pick<TargetBundles, "isWritten">,
+): (bundle: string) => readonly Entry[] {
+  const changing = entries.filter((it) => mayHaveChanged(it) && it.copiedAs === undefined);
+  const ofAll = changing.filter((it) => it.bundles === undefined && (isWritten || it.folders === undefined));
+  const tied = new Set(changing.flatMap((it) => it.bundles ?? []));
+  return (bundle) => (tied.has(bundle) ? changing.filter((it) => it.bundles?.includes(bundle) ?? ofAll.includes(it)) : ofAll);
+}
+
+/** The entries that may have changed one of these bundles. One without ties may have changed any. */
+export function changesOfAny({ entries }: Ledger, bundles: readonly string[]): readonly Entry[] {
+  return entries.filter((it) => it.bundles?.some((name) => bundles.includes(name)) !== false);
+}
+
+/** The entries that are blamed for the failure of this very bundle. */
+export function failedChangesOf({ entries }: Ledger, bundle: string): readonly Entry[] {
+  return entries.filter((it) => it.state.word === "failed" && it.bundles?.includes(bundle));
+}

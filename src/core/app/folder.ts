@@ -1,0 +1,71 @@
+import { bundleNameOf, isCutName, plainName } from "../fleet/bundle-name.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import { appFolderOf, holdsStages, isGeneralFolder } from "../fleet/stage-words.ts";
+import { parted } from "./stage.ts";
+
+// A Bundle does not name its folder. Fleet joins the GitRepo's name and the folder's path with hyphens, and that is read back here.
+
+/** Folders that hold apps, and folders that are a part of one. */
+const holders = /^(?:(?:apps|applications|bundles|charts|clusters|envs|environments)-)+/;
+const parts = /^(?:app|base|charts?|configs?|crds?|deploy|deployment|helm|manifests|namespaces?|resources|secrets)$/;
+
+/**
+ * Returns a function that shortens a Bundle's name by its GitRepo's name, and by the folder that has all of `paths`. A name that Fleet
+ * has cut is completed if its folder is among `paths` or `folders`.
+ */
+export function shortNaming(
+  { name: gitRepo, paths = [] }: { readonly name: string; readonly paths?: GitRepoRecord["paths"] | undefined },
+  folders: readonly string[] = [],
+): (bundle: string) => string {
+  const [first = [], ...others] = paths.map((it) => it.split("/"));
+  const end = first.findIndex((name, index) => name.includes("*") || others.some((it) => it[index] !== name));
+  const common = [gitRepo, ...(end === -1 ? first : first.slice(0, end))].map(plainName);
+  const prefixes = common.map((_, index) => `${common.slice(0, index + 1).join("-")}-`);
+  const uncut = new Map([...paths, ...folders].map((it) => [bundleNameOf(gitRepo, it), plainName(`${gitRepo}-${it}`)]));
+  return (bundle) => {
+    const whole = uncut.get(bundle) ?? bundle.replace(isCutName(bundle) ? /-[0-9a-f]{5}$/ : /-[0-9a-f]{8}$/, "");
+    const rests = prefixes.filter((it) => whole.startsWith(it)).map((it) => whole.slice(it.length).replace(holders, ""));
+    return rests.findLast((it) => !parts.test(it)) ?? whole;
+  };
+}
+
+/** What a bundle's folder says of its app. */
+export interface AppFolder {
+  /** The short name without its overlay and its stage's folder; "" if nothing else is left. */
+  readonly name: string;
+  /** Set if it lies in a stage's folder, such as `envs/prod` or `overlays/prod`. */
+  readonly stage?: string | undefined;
+  /** Set if it is an overlay of the app: `harbour` for `scanner/overlays/harbour`. */
+  readonly overlay?: string | undefined;
+}
+
+interface Placed {
+  /** The Bundle's name. */
+  readonly name: string;
+  readonly shortName: string;
+}
+
+export function appFolderIn(bundle: Placed, paths: readonly string[] = []): AppFolder {
+  const { app, overlay } = overlayOf(bundle, paths) ?? {};
+  if (app !== undefined && overlay !== undefined) return { name: app, overlay, stage: parted(overlay)?.stage };
+  const shortName = bundle.shortName.replace(/^(?:(?:deploy|k8s|kustomize|manifests)-)*overlays-/, "");
+  const [word = "", ...rest] = shortName.split("-");
+  const holder = bundle.name.split(`-${shortName}`, 1)[0]?.split("-").at(-1) ?? "";
+  // Below `clusters`, a folder such as `prod-harbour` is more often a cluster than a stage with an app in it.
+  const isInStage = holder !== "clusters" && holdsStages(holder) && parted(word) !== undefined;
+  if (!isInStage) return { name: shortName };
+  const { stem = rest.join("-"), stage = word } = [parted(shortName)].find((it) => it?.stage.startsWith(word)) ?? {};
+  return { name: stem, stage };
+}
+
+/** undefined unless a folder above `overlays` names an app. In `k8s/overlays/shop`, the overlay is the app. */
+function overlayOf({ name, shortName }: Placed, paths: readonly string[]): { app: string; overlay: string } | undefined {
+  const [above = "", overlay] = shortName.split("-overlays-", 2);
+  const words = above.split("-");
+  // If all `paths` are overlays of one app, the short name has lost that app's folder.
+  const found =
+    overlay === undefined && name.endsWith(`-overlays-${shortName}`)
+      ? { app: appFolderOf(paths[0]?.split(/(?:^|\/)overlays(?:\/|$)/i, 1)[0] ?? ""), overlay: shortName }
+      : { app: words.slice(0, words.findLastIndex((it) => !isGeneralFolder(it)) + 1).join("-"), overlay };
+  return found.app === "" || found.overlay === undefined ? undefined : { app: found.app, overlay: found.overlay };
+}

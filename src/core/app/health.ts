@@ -1,0 +1,73 @@
+import { isOfGitRepo } from "../rollout/bundle-failure.ts";
+import type { Rollout, TargetBundle } from "../rollout/rollout.ts";
+
+/** How an app is on one target, now. */
+export type AppHealth = Unfailed | Failed;
+
+interface Judged {
+  /**
+   * The verdict on Fleet's commit as if the GitRepo had only this app. Among several apps it is absent while this one has nothing to
+   * explain, and while Fleet has not written the commit's Bundles.
+   */
+  readonly ofCommit: Rollout | undefined;
+}
+
+interface Unfailed extends Judged {
+  /** heldUp: the app does not fail, but Fleet cannot bring it the commit. */
+  readonly kind: "ready" | "deploying" | "heldUp";
+}
+
+/** A failed app is failed, whatever Fleet's Job or another app does. */
+export interface Failed extends Judged {
+  readonly kind: "failed";
+  /** The present failure, with the app's own clusters and cause. */
+  readonly verdict: Rollout;
+  /** anotherCommit: the failure is no verdict on Fleet's commit, so no change of that commit is to blame. */
+  readonly during: "thisCommit" | "anotherCommit";
+  /** edited: on each cluster that fails, all its resources are there and ready, and only differ from git. down: anything worse. */
+  readonly harm: "edited" | "down";
+}
+
+/** `rollout` is the verdict on the whole target that has `bundle`. */
+export function healthOf(bundle: TargetBundle, rollout: Rollout): AppHealth {
+  const { failed: verdict, phase } = bundle;
+  const ofCommit = rollout.targetBundles?.byName.size === 1 ? rollout : bundle.alone;
+  if (verdict === undefined) return { kind: phase === "failed" ? "heldUp" : phase, ofCommit };
+  const failure = ofCommit?.failure ?? null;
+  const isEdited = verdict.failure?.isOnlyModified === true && !bundle.lacksResource;
+  return {
+    kind: "failed",
+    verdict,
+    ofCommit,
+    during: failure === null || isOfGitRepo(failure) ? "anotherCommit" : "thisCommit",
+    harm: isEdited ? "edited" : "down",
+  };
+}
+
+/** The app's present failure; undefined unless it fails. */
+export function failureOf(bundle: TargetBundle, rollout: Rollout): Rollout | undefined {
+  const health = healthOf(bundle, rollout);
+  return health.kind === "failed" ? health.verdict : undefined;
+}
+
+export interface FailedApp extends Failed {
+  /** The Bundle's name. */
+  readonly name: string;
+  readonly bundle: TargetBundle;
+}
+
+/** The apps that fail on the target, sorted by bundle. */
+export function failedApps(rollout: Rollout): readonly FailedApp[] {
+  const failed = [...(rollout.targetBundles?.byName ?? [])].flatMap(([name, bundle]) => {
+    const health = healthOf(bundle, rollout);
+    return health.kind === "failed" ? { name, bundle, ...health } : [];
+  });
+  return failed.sort((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+/** The verdicts on Fleet's commit that say more of an app than the GitRepo's own does. The only app of a GitRepo has none. */
+export function verdictsApart(rollout: Rollout): readonly { readonly bundle: TargetBundle; readonly verdict: Rollout }[] {
+  return [...(rollout.targetBundles?.byName.values() ?? [])].flatMap((bundle) =>
+    bundle.alone === undefined ? [] : { bundle, verdict: bundle.alone },
+  );
+}

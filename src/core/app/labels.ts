@@ -1,0 +1,18 @@
+export interface Labelled {
+  readonly labels?: Readonly<Record<string, string>> | undefined;
+}
+
+/** What the labels of a GitRepo say about its place among apps and stages. */
+export interface StageLabels {
+  readonly app?: string | undefined;
+  readonly stage?: string | undefined;
+  /** A stage with a lower number gets a change first. */
+  readonly order?: number | undefined;
+}
+
+/** undefined if it has none of the labels. An order that is no whole number is ignored. */
+export function stageLabelsOf({ labels = {} }: Labelled): StageLabels | undefined {
+  const [app, stage, order = ""] = ["app", "stage", "stage-order"].map((it) => labels[`signalman.dev/${it}`]);
+  const found = { ...(app && { app }), ...(stage && { stage }), ...(/^\d{1,9}$/.test(order) && { order: Number(order) }) };
+  return Object.keys(found).length === 0 ? undefined : found;
+}

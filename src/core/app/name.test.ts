@@ -1,0 +1,87 @@
+import { expect, test } from "vitest";
+import { sampleGitRepo } from "../../../test/samples/rollout.ts";
+import { bundleNameOf } from "../fleet/bundle-name.ts";
+import type { BundleRecord } from "../fleet/record.ts";
+import { type ToName, namesOf } from "./name.ts";
+import { stageOn, stageText } from "./stage.ts";
+
+/** `[NAMESPACE:]NAME[@BRANCH] PATHS FOLDER[=RELEASE]…`, with commas between the paths. Each GitRepo has a cluster of its own. */
+function toName(text: string, index: number): ToName {
+  const [place = "", paths = "", ...folders] = text.split(" ");
+  const [source = "", namespace = "fleet-default"] = place.split(":").reverse();
+  const [name = "", branch = "main"] = source.split("@");
+  const bundles = (folders.length > 0 ? folders : paths.split(",")).map((it) => {
+    const [folder = "", releaseName] = it.split("=");
+    return { name: bundleNameOf(name, folder), releaseName } as BundleRecord;
+  });
+  const gitRepo = sampleGitRepo({ namespace, name, branch, paths: paths.split(","), creationMs: index });
+  return { gitRepo, bundles, clusterKeysOf: () => [name] };
+}
+
+function named(all: readonly ToName[]): string {
+  const names = namesOf(all.toReversed());
+  const apps = all.flatMap((it) => {
+    const { app, bundleApps } = names.get(it)!;
+    return [...bundleApps.byName.values()].map(({ name, stage = app.stage }) => (stage ? `${name} in ${stage}` : name));
+  });
+  return apps.join(", ");
+}
+
+const expectNames = (gitRepos: string, expected: string) => expect(named(gitRepos.split("; ").map(toName))).toBe(expected);
+
+test.each([
+  ["house apps apps/canary-checker apps/dns-canary apps/load-test", "canary-checker, dns-canary, load-test"],
+  ["house apps apps/prod-tools apps/dev-portal apps/portal", "prod-tools, dev-portal, portal"],
+  ["house-prod apps apps/mirror-staging apps/shop-production", "mirror-staging in prod, shop in prod"],
+  ["load-test load", "load-test"],
+  ["staging-cleaner cleaner", "staging-cleaner"],
+  ["shop-dev shop", "shop-dev"],
+])("a stage's word can be a part of a name: %s", expectNames);
+
+test.each([
+  ["shop-prod shop", "shop in prod"],
+  ["shop-dev one; shop-prod other", "shop in dev, shop in prod"],
+  ["house apps apps/api-prod apps/wiki", "api in prod, wiki"],
+  ["house apps apps/dev-shop apps/prod-shop", "shop in dev, shop in prod"],
+  ["museum envs envs/dev/tickets envs/prod/archive", "tickets in dev, archive in prod"],
+  ["museum . environments/prod-eu/tickets environments/test/tickets", "tickets in prod-eu, tickets in test"],
+  ["town-dev envs/dev envs/dev/wiki envs/dev/mail", "wiki in dev, mail in dev"],
+  ["town clusters/production clusters/production/wiki clusters/production/mail", "wiki in production, mail in production"],
+  ["shop deploy/dev,deploy/prod", "shop in dev, shop in prod"],
+  ["shop-blue shop/overlays/blue; shop-green shop/overlays/green", "shop in blue, shop in green"],
+])("a name or a folder gives the stage: %s", expectNames);
+
+test.each([
+  ["tools scanner/overlays/harbour,mirror/overlays/harbour", "scanner, mirror"],
+  ["tools scanner/overlays/harbour,scanner/overlays/quay", "scanner in harbour, scanner in quay"],
+  ["house apps apps/cart/kustomize/overlays/prod apps/pay/overlays/dev", "cart in prod, pay in dev"],
+  ["house k8s/overlays k8s/overlays/cart k8s/overlays/pay", "cart, pay"],
+  ["house . overlays/prod/cart overlays/dev/cart", "cart in prod, cart in dev"],
+  ["house apps apps/cart/overlays/prod=basket apps/pay", "basket in prod, pay"],
+])("an overlay is its app: %s", expectNames);
+
+test.each([
+  ["heron north north/gateway north/login; osprey south south/gateway", "gateway, login, gateway"],
+  ["storefront web; preview@topic web", "storefront, storefront"],
+  ["shop-dev one; team-a:shop-prod one", "shop-dev, shop in prod"],
+  ["storefront web; team-a:apps@topic web web/a web/b", "storefront, a, b"],
+])("siblings share a name, but a newer GitRepo or a tenant takes none away: %s", expectNames);
+
+test("a name that Fleet cut is the folder's once that is known, and no other bundle takes it", () => {
+  const [vacuum, reindex] = ["vacuum", "reindex"].map((it) => `maintenance/nightly-housekeeping-plans-of-the-town/${it}`);
+  const town = toName(`town-operations maintenance ${vacuum} ${reindex}`, 0);
+  const [first, second] = town.bundles.map((it) => it.name);
+  expect(named([town])).toBe(`${first}, ${second}`);
+  expect(named([{ ...town, cutFolders: [vacuum!] }])).toBe(`nightly-housekeeping-plans-of-the-town-vacuum, ${second}`);
+});
+
+test.each([
+  ["", undefined, "", ""],
+  ["eu", undefined, "eu", "eu"],
+  ["", "prod", "prod", "prod"],
+  ["prod", "prod", "prod", "prod"],
+  ["eu", "prod", "prod", "prod (eu)"],
+  ["prod", "blue", "prod", "prod (blue)"],
+])("the target %j and the named stage %j are the stage %j, in words %j", (...[target, stage, value, text]) => {
+  expect([stageOn(target, stage), stageText(target, stage)]).toEqual([value, text]);
+});

@@ -1,0 +1,118 @@
+import type { AppName } from "../fleet/record.ts";
+import { isSameValue } from "../fleet/same-record.ts";
+import type { Version } from "../fleet/version.ts";
+import { limits } from "../limits.ts";
+import type { BeforeAndAfter, BundleChange, Changes } from "../rollout/bundle-changes.ts";
+import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
+import type { BundleFacts, Rollout } from "../rollout/rollout.ts";
+import type { AppsOn } from "./apps-on.ts";
+import { failureOf } from "./health.ts";
+import { leadingVersionOf, ownerOf, withOwner } from "./version.ts";
+
+interface Naming {
+  readonly rollout: Rollout;
+  readonly apps: AppsOn;
+  /** The bundles to name, and their number if the list is cut. An empty list stands for the whole GitRepo. */
+  readonly bundles: readonly string[];
+  readonly count: number;
+  readonly changes: Changes | undefined;
+  /** The versions of one bundle, or else of the whole GitRepo. */
+  readonly versionsOf: (facts?: BundleFacts) => readonly Version[];
+  /** What a bundle was called before it was removed. */
+  readonly formerNameOf?: ((bundle: string) => AppName | undefined) | undefined;
+}
+
+/** The apps of these bundles as a first line names them. */
+export function namedApps(naming: Naming): NamedApps {
+  const { rollout, apps, changes, versionsOf } = naming;
+  const { targetBundles, key } = rollout;
+  const present = [...(targetBundles?.byName.keys() ?? [])];
+  const moved = [...(changes?.changed ?? []), ...(changes?.added ?? [])];
+  // A landing is tied to no bundle if there is only one.
+  const isOfSole = naming.bundles.length === 0 && present.length === 1;
+  const bundles = isOfSole ? present : withoutParents(naming, moved);
+  const count = naming.count - naming.bundles.length + bundles.length;
+  const { isOneApp } = apps;
+  const named = isOneApp
+    ? []
+    : bundles
+        .toSorted()
+        .slice(0, limits.namesInDescriptionMax)
+        .map((it) => ofBundle(it, naming, moved));
+  const [sole] = isOneApp && present.length === 1 ? present : [];
+  const whole = sole === undefined ? { name: apps.whole.name, bundle: "" } : { ...apps.nameOf(sole), bundle: sole };
+  const clusters = clusterNames(rollout, named.length === 0 ? present : bundles);
+  return {
+    commit: key.commit,
+    listed: named.length === 0 ? [withVersion(whole, isOneApp ? versionsOf() : [], moved)] : distinct(named),
+    ...(named.length > 0 && count > named.length && { more: count - named.length }),
+    ...(apps.whole.stage && { stage: apps.whole.stage }),
+    ...(clusters.length === 1 ? { cluster: clusters.join() } : clusters.length > 0 && { clusters }),
+  };
+}
+
+function ofBundle(bundle: string, naming: Naming, moved: readonly BundleChange[]): NamedApp {
+  const { rollout, apps, changes, versionsOf, formerNameOf } = naming;
+  const found = rollout.targetBundles?.byName.get(bundle);
+  const former = found ? undefined : (formerNameOf?.(bundle) ?? changes?.removed.find((it) => it.name === bundle)?.app);
+  const app = { ...apps.nameOf(bundle, former), bundle };
+  if (found === undefined || (found.isKnown && !found.isOnTarget)) return { ...app, isRemoved: true };
+  const own = moved.filter((it) => it.name === bundle);
+  return withVersion(app, found.isKnown ? versionsOf(found.facts) : [], own);
+}
+
+/** An app can have a bundle for each cluster. One whose folder was moved has lost one bundle and got another. */
+function distinct(named: readonly NamedApp[]): readonly NamedApp[] {
+  const isAlike = (one: NamedApp, other: NamedApp) => isSameValue({ ...one, bundle: "" }, { ...other, bundle: "" });
+  const all = named.filter((app, index) => named.findIndex((it) => isAlike(it, app)) === index);
+  const kept = all.filter((it) => it.isRemoved !== true);
+  return [...kept, ...all.filter((app) => kept.every((it) => it.name !== app.name || it.stage !== app.stage))];
+}
+
+/** The clusters that have these bundles, sorted; none if they are too many to name. A removed bundle had those of the target. */
+function clusterNames({ targetBundles, clusters }: Rollout, bundles: readonly string[]): readonly string[] {
+  const own = bundles.flatMap((it) => targetBundles?.byName.get(it) ?? []).filter((it) => it.isOnTarget);
+  const counted = own.length > 0 ? own : [...(targetBundles?.byName.values() ?? [])];
+  const names = new Map<string, string>();
+  for (const bundle of counted) {
+    if (bundle.clusterCount > limits.namesInDescriptionMax) return [];
+    for (const { key, name } of bundle.clusters()) names.set(key, name);
+    if (names.size === clusters.total) break;
+  }
+  return names.size > limits.namesInDescriptionMax ? [] : [...names.values()].sort();
+}
+
+/** A parent folder's bundle changes with the apps below it. Beside them, it is named only for its own failure or version. */
+function withoutParents({ bundles, rollout }: Naming, moved: readonly BundleChange[]): readonly string[] {
+  const named = new Set(bundles);
+  return bundles.filter((name) => {
+    const bundle = rollout.targetBundles?.byName.get(name);
+    if (bundle?.record.below?.some((it) => it !== name && named.has(it)) !== true) return true;
+    const hasMoved = moved.some((it) => it.name === name && (it.images !== undefined || chartMove(it).length > 0));
+    return hasMoved || failureOf(bundle, rollout) !== undefined;
+  });
+}
+
+/** Names the app's version. If the change has left that alone and replaced another, it names that one with its owner. */
+function withVersion(app: NamedApp, versions: readonly Version[], changes: readonly BundleChange[]): NamedApp {
+  const moveTo = ({ kind, name: image, version }: Version) =>
+    changes
+      .flatMap((it) => (kind === "chart" ? chartMove(it) : (it.images?.filter((one) => one.name === image) ?? [])))
+      .find((it) => it.after === version && it.before !== version);
+  const leading = leadingVersionOf(app.name, versions);
+  // All versions of a new app are new, so none of its parts stands out.
+  const part = versions.find((it) => moveTo(it)?.before && ownerOf(app.name, it) !== "");
+  const isOwnNews = leading !== undefined && (leading.kind === "pin" || moveTo(leading) !== undefined);
+  const chosen = isOwnNews ? leading : (part ?? leading);
+  const shown = chosen && withOwner(app.name, chosen, versions);
+  const before = chosen && moveTo(chosen)?.before;
+  return shown === undefined ? app : { ...app, ...shown, ...(before && { before }) };
+}
+
+/** A bundle of several charts lists all their versions on each side. */
+function chartMove({ chartVersion }: BundleChange): readonly BeforeAndAfter[] {
+  const [before = [], after = []] = [chartVersion?.before, chartVersion?.after].map((it) => it?.split(", "));
+  const left = before.filter((it) => !after.includes(it));
+  const came = after.filter((it) => !before.includes(it));
+  return came.map((it) => ({ before: came.length === 1 ? left.join(", ") : "", after: it }));
+}

@@ -1,0 +1,144 @@
+import { isCutName } from "../fleet/bundle-name.ts";
+import type { AppName, BundleRecord } from "../fleet/record.ts";
+import { patternOf, stagePlaceOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
+import { repositoryKeyOf } from "../git/parse-repository.ts";
+import { type AppFolder, appFolderIn } from "./folder.ts";
+import { type AppSource, type Named, commonWords, gitRepoOf, joined, ownerOf, without } from "./same-app.ts";
+import { certainlyParted, parted } from "./stage.ts";
+
+/** One bundle of one GitRepo, as Fleet's objects or its histories show it. */
+export interface BundleSource extends AppSource {
+  readonly bundle: Pick<BundleRecord, "name"> & {
+    /** See `shortNaming`. */
+    readonly shortName: string;
+    readonly releaseName?: string | undefined;
+    readonly releaseNamespace?: string | undefined;
+  };
+  /** What its GitRepo is called, taken as a whole. */
+  readonly gitRepoApp: AppName;
+  /** True if that app has other GitRepos too. */
+  readonly hasSiblings: boolean;
+  /** The keys of its clusters. They are asked for only if another bundle wants the same name. */
+  readonly clusterKeys: () => readonly string[];
+}
+
+/** A bundle with the name that it would have without the other GitRepos. */
+interface Alone<Source> {
+  readonly source: Source;
+  readonly folder: AppFolder;
+  readonly own: AppName;
+}
+
+/**
+ * Divides bundles into apps, and names them. Those of one repository and owner are one app if a name agrees, and their places differ.
+ * An app has a `stage` only if that is not its GitRepo's.
+ */
+export function groupedByBundle<Source extends BundleSource>(sources: readonly Source[]): Named<Source>[][] {
+  const shortNameOf = withUncutNames(sources);
+  const all = [...Map.groupBy(sources, gitRepoOf).values()].flatMap((it) => namedAlone(it, shortNameOf));
+  return joined(all, keysOf)
+    .flatMap(apart)
+    .map((same) => {
+      const name = commonName(same);
+      return same.map((it) => {
+        const stage = ownStage(it, { name, hasSiblings: same.length > 1 });
+        return { source: it.source, app: { name, ...(stage && { stage }) } };
+      });
+    });
+}
+
+/** A bundle is named by its release, or else by its folder. Two apps can each have a release "postgres". Only on other clusters is that one app. */
+function namedAlone<Source extends BundleSource>(
+  ofGitRepo: readonly Source[],
+  shortNameOf: (source: Source) => string,
+): Alone<Source>[] {
+  const placed = ofGitRepo.map((source) => ({
+    source,
+    folder: appFolderIn({ name: source.bundle.name, shortName: shortNameOf(source) }, source.paths),
+  }));
+  const rivals = Map.groupBy(placed, (it) => it.source.bundle.releaseName ?? it.folder.name);
+  return [...rivals].flatMap(([wanted, same]) => {
+    const clusters = same.length === 1 ? [] : same.flatMap((it) => [...new Set(it.source.clusterKeys())]);
+    const isAmbiguous = new Set(clusters).size < clusters.length;
+    return same.map((it) => ({ ...it, own: withoutOwnStage(isAmbiguous ? it.folder.name : wanted, it.source) }));
+  });
+}
+
+/** In a GitRepo for production, `mirror-staging` is the name of an app. */
+function withoutOwnStage(name: string, { gitRepoApp }: BundleSource): AppName {
+  const parts = certainlyParted(name);
+  if (parts === undefined || stagePlaceOf(gitRepoApp.stage ?? parts.stage) !== stagePlaceOf(parts.stage)) return { name };
+  return { name: parts.stem, stage: parts.stage };
+}
+
+/** Two bundles that have one of these keys in common may be stages of one app. */
+function keysOf({ source, folder, own }: Alone<BundleSource>): readonly string[] {
+  const word = stageWordIn(wordsOf(folder.name));
+  const pattern = word && patternOf(word);
+  const isOnlyStage = folder.name === "" || pattern === "*";
+  const names = [own.name, folder.name, isOnlyStage ? `* ${gitRepoOf(source)}` : pattern];
+  const repository = `${ownerOf(source)} ${repositoryKeyOf(source.repo) || gitRepoOf(source)}`;
+  return names.flatMap((name) => (name ? `${repository} ${name}` : []));
+}
+
+function commonName(same: readonly Alone<BundleSource>[]): string {
+  const [first] = same as [Alone<BundleSource>];
+  const lists = [same.map((it) => it.own.name), same.map((it) => it.folder.name)];
+  const agreed = lists.map((names) => (new Set(names).size === 1 ? names[0] : commonWords(names.map(wordsOf)).join("-")));
+  // Folders that are called only `dev` and `prod` are the stages of their GitRepo.
+  const isOnlyStage = first.own.name === "" || parted(first.own.name) !== undefined;
+  return agreed.find(Boolean) ?? (isOnlyStage ? first.source.gitRepoApp.name : first.own.name);
+}
+
+/** The words that the app's name has lost are the bundle's stage. undefined if it is in the stage of its GitRepo. */
+function ownStage(
+  { source, folder, own }: Alone<BundleSource>,
+  { name, hasSiblings }: { readonly name: string; readonly hasSiblings: boolean },
+): string | undefined {
+  const { labels, gitRepoApp } = source;
+  if (labels?.stage !== undefined) return undefined;
+  const lostFrom = (whole: string) => (hasSiblings ? parted(without(wordsOf(whole), wordsOf(name)).join("-"))?.stage : undefined);
+  const usual = folder.stage ?? own.stage ?? lostFrom(own.name) ?? lostFrom(folder.name);
+  if (gitRepoApp.stage === undefined) return usual ?? (hasSiblings ? folder.overlay : undefined);
+  return usual === undefined || stagePlaceOf(usual) === stagePlaceOf(gitRepoApp.stage) ? undefined : usual;
+}
+
+/** Fleet cuts a long name, and at another letter in each GitRepo. Two that it cut alike keep their Bundles' names. */
+function withUncutNames(sources: readonly BundleSource[]): (source: BundleSource) => string {
+  const names = new Map<BundleSource, string>();
+  for (const same of Map.groupBy(sources, (it) => `${ownerOf(it)} ${repositoryKeyOf(it.repo)}`).values()) {
+    const all = [...new Set(same.map((it) => it.bundle.shortName))].sort((one, other) => other.length - one.length);
+    const twins = Map.groupBy(same, (it) => `${gitRepoOf(it)} ${it.bundle.shortName}`);
+    for (const source of same) {
+      const { name, shortName } = source.bundle;
+      const isCut = isCutName(name) && name.slice(0, -"-hash5".length).endsWith(shortName);
+      const [longest = shortName, ...others] = isCut ? all.filter((it) => it.startsWith(shortName)) : [];
+      const isUnique = twins.get(`${gitRepoOf(source)} ${shortName}`)?.length === 1;
+      const isTaken = longest !== shortName && twins.has(`${gitRepoOf(source)} ${longest}`);
+      const uncut = others.every((it) => longest.startsWith(it)) ? longest : shortName;
+      names.set(source, isCut && (!isUnique || isTaken) ? name : uncut);
+    }
+  }
+  return (it) => names.get(it) ?? it.bundle.shortName;
+}
+
+/** Manifests can name their own namespace, which no Bundle shows. So stages that are named as such count as different places. */
+function placeOnCluster({ source, folder }: Alone<BundleSource>): string {
+  const { bundle, hasSiblings } = source;
+  const isStaged = folder.overlay !== undefined || parted(bundle.shortName) !== undefined;
+  return JSON.stringify([bundle.releaseNamespace, hasSiblings && gitRepoOf(source), isStaged && bundle.shortName]);
+}
+
+/** Divides bundles so that no group has two in one place of one cluster. */
+function apart<Member extends Alone<BundleSource>>(members: readonly Member[]): readonly (readonly Member[])[] {
+  const placed = members.map((member) => ({ member, place: members.length === 1 ? "" : placeOnCluster(member) }));
+  if (new Set(placed.map((it) => it.place)).size === members.length) return [members];
+  const groups: { readonly members: Member[]; readonly places: Set<string> }[] = [];
+  for (const { member, place } of placed) {
+    const places = member.source.clusterKeys().map((it) => `${it} ${place}`);
+    const group = groups.find((it) => places.every((one) => !it.places.has(one))) ?? { members: [], places: new Set<string>() };
+    if (group.members.push(member) === 1) groups.push(group);
+    for (const it of places) group.places.add(it);
+  }
+  return groups.map((it) => it.members);
+}

@@ -1,0 +1,59 @@
+import { shortImageName } from "../fleet/image-name.ts";
+import type { Version } from "../fleet/version.ts";
+
+/** A number with its owner. Every output shows `of` beside it, so a number stands bare only if it is the app's. */
+export interface AppVersion extends Pick<Version, "version" | "isSetInValues"> {
+  /** Set unless the number is certain to be the app's own: the short name of its image, or "chart". */
+  readonly of?: string | undefined;
+}
+
+/** The one version to show for an app. It depends on the content alone, and not on the last change. undefined if none stands out. */
+export function appVersionOf(appName: string, versions: readonly Version[] = []): AppVersion | undefined {
+  const chosen = leadingVersionOf(appName, versions);
+  return chosen && withOwner(appName, chosen, versions);
+}
+
+/** The pin, else the app's image, else its chart, else its only image. */
+export function leadingVersionOf(appName: string, versions: readonly Version[]): Version | undefined {
+  const { pin = [], chart = [], image = [] } = Object.groupBy(versions, (it) => it.kind);
+  const only = versions.every((it) => it.kind === "image" && isAlike(it, image[0] ?? it)) ? image : [];
+  const unnamed = image.find((it) => it.name === "");
+  return pin[0] ?? unnamed ?? namedLikeApp(appName, image)[0] ?? leadingCharts(appName, chart)[0] ?? only[0];
+}
+
+/** undefined if some clusters have another number, because this one must not be said of all. */
+export function withOwner(appName: string, chosen: Version, versions: readonly Version[]): AppVersion | undefined {
+  if (versions.some((it) => isAlike(it, chosen) && it.version !== chosen.version)) return undefined;
+  const { version, isSetInValues } = chosen;
+  const of = ownerOf(appName, chosen);
+  return { version, ...(of && { of }), ...(isSetInValues && { isSetInValues }) };
+}
+
+/**
+ * "" if the number is the app's own. A chart's number never is: nobody may raise it, or Helm values may set another image. A tag of an
+ * unknown image has its own remark (`valuesRemark`).
+ */
+export function ownerOf(appName: string, { kind, name }: Pick<Version, "kind" | "name">): string {
+  if (kind === "chart") return "chart";
+  return kind === "pin" || isCalled(appName, name) ? "" : shortImageName(name);
+}
+
+function leadingCharts(appName: string, charts: readonly Version[]): readonly Version[] {
+  const agree = charts.every((it) => it.name === charts[0]?.name) || charts.every((it) => it.version === charts[0]?.version);
+  return agree ? charts : namedLikeApp(appName, charts);
+}
+
+/** Those with the app's name, or else those whose name is a part of it: `radio` for `media-radio`, but not `shop-exporter` for `shop`. */
+export function namedLikeApp<Named extends { readonly name: string }>(appName: string, all: readonly Named[]): readonly Named[] {
+  const same = all.filter((it) => isCalled(appName, it.name));
+  return same.length > 0 ? same : all.filter((it) => it.name !== "" && `-${appName}-`.includes(`-${shortImageName(it.name)}-`));
+}
+
+function isCalled(appName: string, imageOrChart: string): boolean {
+  const letters = (name: string) => name.toLowerCase().replaceAll(/[-_.]/g, "");
+  return imageOrChart !== "" && letters(shortImageName(imageOrChart)) === letters(appName);
+}
+
+function isAlike(one: Version, other: Version): boolean {
+  return one.kind === other.kind && shortImageName(one.name) === shortImageName(other.name);
+}

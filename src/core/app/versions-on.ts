@@ -1,0 +1,62 @@
+import type { BundleRecord } from "../fleet/record.ts";
+import { shortImageName } from "../fleet/image-name.ts";
+import { type Version, listedVersions } from "../fleet/version.ts";
+import type { Ledger } from "../pull-requests/ledger.ts";
+import { type BundleTags, tagsOn } from "../pull-requests/value-tags.ts";
+import type { BundleFacts, Rollout } from "../rollout/rollout.ts";
+import { bestVersions, runningImages } from "../rollout/running-images.ts";
+import { cut } from "../template/cut.ts";
+import { oneLine } from "../template/one-line.ts";
+
+// Versions come from the workloads if those were read. Else they come from the Bundles, and for Helm values from the ledger's diffs.
+
+const pinMax = 128;
+
+interface Sources {
+  readonly rollout: Rollout;
+  readonly ledger: Ledger;
+}
+
+/** Returns a function that gives the versions of one bundle on the target. */
+export function versionsByBundle(sources: Sources): (facts: BundleFacts) => readonly Version[] {
+  const tags = new Map(unconfirmedTags(sources).map((it) => [it.name, asSetInValues(it.tags, it.name, sources.rollout)]));
+  const pin = pinOf(sources.rollout);
+  // All bundles have the GitRepo's pin, so it stands only for one that has no version of its own.
+  return (facts) =>
+    [listedVersions([...(tags.get(facts.name) ?? []), ...bestVersions(facts)])].find((it) => it.length > 0) ?? pin;
+}
+
+/** A diff often shows a tag without its image. The chart can name that, but it does not say which of several tags it reads. */
+export function asSetInValues<Image extends Pick<Version, "name">>(images: readonly Image[], bundle: string, rollout: Rollout) {
+  const record = images.length === 1 ? rollout.targetBundles?.byName.get(bundle)?.record : undefined;
+  return images.map((it) => ({ ...it, name: it.name || (record ? taggedNameOf(record) : ""), isSetInValues: true as const }));
+}
+
+/** The default of a shared chart is a placeholder, such as nginx. One that is named like the app or the chart may only get another registry. */
+function taggedNameOf({ name, releaseName, taggedImage, versions = {} }: BundleRecord): string {
+  if (taggedImage?.isDefault !== true) return taggedImage?.name ?? "";
+  const short = shortImageName(taggedImage.name);
+  const charts = Object.values(versions).flatMap((all) => all.filter((it) => it.kind === "chart").map((it) => it.name));
+  return [releaseName, ...charts].includes(short) || `-${name}`.endsWith(`-${short}`) ? short : "";
+}
+
+export function unconfirmedTags(sources: Sources): readonly BundleTags[] {
+  return valueTags(sources).filter((it) => runningImages(sources.rollout.targetBundles?.byName.get(it.name)?.facts).length === 0);
+}
+
+export function valueTags({ rollout, ledger }: Sources): readonly BundleTags[] {
+  const isKnown = ledger.tags !== undefined && ledger.commit === rollout.key.commit && isShown(rollout);
+  return isKnown ? tagsOn(ledger.tags, rollout) : [];
+}
+
+/** A target can be ready while another one still lacks a BundleDeployment. */
+export function isShown({ targetBundles, phase }: Rollout): boolean {
+  return targetBundles?.isComplete === true || phase === "ready";
+}
+
+/** With a branch beside the revision, Fleet deploys the branch's head. */
+export function pinOf({ gitRepo: { branch, revision }, key }: Rollout): readonly Version[] {
+  const isCommit = revision === key.commit || (revision.length >= 4 && key.commit.startsWith(revision.toLowerCase()));
+  if (revision === "" || branch !== "" || isCommit) return [];
+  return [{ kind: "pin", name: "", version: cut(oneLine(revision.replace(/^refs\/tags\//, "")), pinMax) }];
+}

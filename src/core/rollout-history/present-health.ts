@@ -1,0 +1,87 @@
+import { limits } from "../limits.ts";
+import { sentenceAbout } from "../message/app-cause.ts";
+import type { BundleNames, BundleReport, FailureVerdict } from "../message/bundles-report.ts";
+import { degradedSentence, failureSentence } from "../message/failure-sentence.ts";
+import type { Message, MessageRollout } from "../message/message.ts";
+import { type Sentence, writeSentence } from "../message/sentence.ts";
+import type { NamedApps } from "../rollout/named-apps.ts";
+import { readStamp } from "../rollout/stamp.ts";
+import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";
+
+// An app's health can change without a rollout: its failure gets another cause, or it falls ill while Fleet cannot apply a commit.
+
+type Kept = Pick<RolloutHistory, "current" | "running" | "rollouts">;
+
+/** The app that a history's causes are about, and so need not name. */
+export function subjectOf({ name: bundle, shortName, app }: BundleNames, { commit }: Message): NamedApps {
+  return { commit, listed: [{ name: app?.name ?? shortName, bundle }] };
+}
+
+export function causeText(sentence: Sentence, apps: NamedApps | undefined): string {
+  return writeSentence(sentenceAbout(sentence, apps), limits.summaryMax);
+}
+
+/** One line on a failure of `rollout`. */
+export function causeOf(rollout: Pick<PastRollout, "deployedMs">, verdict: MessageRollout, apps: NamedApps | undefined): string {
+  return causeText(rollout.deployedMs === undefined ? failureSentence(verdict) : degradedSentence(verdict), apps);
+}
+
+/** A bundle's history while Fleet has not written its commit's Bundles. It stays at its own commit, and only its health moves. */
+export function withHealthMeanwhile(own: BundleHistory, report: BundleReport, message: Message): BundleHistory {
+  const { failed, runsWellMeanwhile, revision, clusters } = report;
+  // A Job can write some Bundles before it fails. The health of such content says nothing of what the history has.
+  if (own.deletedMs !== undefined || own.stamp === undefined || readStamp(own.stamp).revision !== revision) return own;
+  if (failed !== undefined) return { ...own, ...failing(own, failed, message), clusters, unreadyCause: undefined };
+  const hasFailed = own.current.state === "failed" || own.current.state === "degraded";
+  if (!runsWellMeanwhile) return own;
+  return { ...own, ...(hasFailed && { ...recovered(own, message.createdMs), clusters: undefined }), unreadyCause: undefined };
+}
+
+function failing(own: BundleHistory, { verdict, error }: NonNullable<BundleReport["failed"]>, message: Message): Kept {
+  const [newest, ...older] = own.rollouts;
+  if (newest === undefined) return own;
+  const { createdMs } = message;
+  const sinceMs = newest.failure !== undefined && newest.failure.untilMs === undefined ? newest.failure.sinceMs : createdMs;
+  const cause = ownCause(verdict, own.bundle, message);
+  const state = newest.deployedMs === undefined ? "failed" : "degraded";
+  const { total, ready, failed, offline } = verdict.clusters;
+  return {
+    running: own.running,
+    current: { ...own.current, state, sinceMs, cause, clusters: { total, ready, failed, offline } },
+    rollouts: [{ ...newest, outcome: state, endedMs: newest.endedMs ?? createdMs, failure: { sinceMs, cause, error } }, ...older],
+  };
+}
+
+/** The content that fails was applied, although Fleet's present commit is not. */
+function ownCause({ failure, clusters }: FailureVerdict, names: BundleNames, message: Message): string {
+  return causeText(degradedSentence({ ...message.rollout, failure, clusters, applied: true }), subjectOf(names, message));
+}
+
+function recovered({ current, rollouts }: Kept, nowMs: number): Kept {
+  const { commit, title, versions, lastChange, groups, clusters } = current;
+  const healed = rollouts.map((it, index): PastRollout => {
+    const failure = it.failure && { ...it.failure, untilMs: it.failure.untilMs ?? nowMs };
+    return index === 0 ? { ...it, outcome: "recovered", deployedMs: it.deployedMs ?? nowMs, failure } : { ...it, failure };
+  });
+  return {
+    current: {
+      ...current,
+      state: "deployed",
+      sinceMs: nowMs,
+      cause: "",
+      clusters: { ...clusters, ready: clusters.total, failed: 0 },
+    },
+    running: { commit, title, versions, lastChange, groups, sinceMs: healed[0]?.deployedMs ?? nowMs },
+    rollouts: healed,
+  };
+}
+
+/** A GitRepo's only bundle has no row of its own. While Fleet cannot apply a commit, the GitRepo's cause must not hide the app's. */
+export function withFailureOfOnlyBundle(history: RolloutHistory, message: Message): RolloutHistory {
+  const { current, bundles, bundleCount } = history;
+  const { count, each = [] } = message.forHistory?.bundles ?? {};
+  const [only] = count === undefined && (bundles ?? bundleCount) === undefined && each.length === 1 ? each : [];
+  if (only?.failed === undefined || message.rollout.phase !== "failed" || current.state !== "failed") return history;
+  const own = ownCause(only.failed.verdict, only.names, message);
+  return { ...history, current: { ...current, cause: `${own}. ${history.rollouts[0]?.failure?.cause ?? ""}` } };
+}

@@ -1,0 +1,66 @@
+import { commonWords, gitRepoOf, without } from "../../app/same-app.ts";
+import { stageText } from "../../app/stage.ts";
+import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
+import { wordsOf } from "../../fleet/stage-words.ts";
+import { limits } from "../../limits.ts";
+import { clustersText } from "../../message/app-words.ts";
+import type { RolloutHistory } from "../rollout-history.ts";
+
+/** One of an app's histories, with the stage that a label, a name or a folder gives it. */
+export interface Staged {
+  readonly history: RolloutHistory;
+  readonly stage: string | undefined;
+}
+
+export interface StageName {
+  /** Unique in its app. It is "" if the app has only one place, and no stage is known. */
+  readonly name: string;
+  /** Set if clusters stand in for a stage that is not known. */
+  readonly isCluster?: true | undefined;
+}
+
+/** Words each stage of one app as its messages do. Only those that would read the same, or have no name, get their place beside it. */
+export function stageNamesOf(all: readonly Staged[]): ReadonlyMap<RolloutHistory, StageName> {
+  const isOnePlace =
+    new Set(all.map(({ history }) => `${gitRepoOf(history)} ${history.whole && history.bundle?.name}`)).size === 1;
+  const alike = Map.groupBy(all, (it) => stageText(it.history.target, it.stage));
+  const named = [...alike].flatMap(([stage, same]) => {
+    const histories = same.map((it) => it.history);
+    if (same.length === 1 && (stage !== "" || isOnePlace))
+      return histories.map((it) => [it, { name: stage || (all.length === 1 ? "" : "(others)") }] as const);
+    const placeOf = placeNaming(histories);
+    const isCluster = (stage === "" && (placeOf === fewClustersOf || placeOf === clustersOf)) || undefined;
+    return histories.map((it) => [it, { name: stage === "" ? placeOf(it) : `${stage} (${placeOf(it)})`, isCluster }] as const);
+  });
+  return new Map<RolloutHistory, StageName>(named);
+}
+
+/** `berlin, oslo`; "" if they are too many to name, or not known. */
+export function fewClustersOf({ clusters = [] }: RolloutHistory): string {
+  return clusters.length > limits.namesInDescriptionMax ? "" : clusters.map((it) => it.name).join(", ");
+}
+
+function clustersOf(history: RolloutHistory): string {
+  return fewClustersOf(history) || clustersText(history.current.clusters.total);
+}
+
+/** The first naming that tells these histories apart. Fleet's own workspaces mean nothing to an app's owner, so they come last. */
+function placeNaming(histories: readonly RolloutHistory[]): (history: RolloutHistory) => string {
+  const common = commonWords(histories.map(wordsOfBundle));
+  const namings: ((history: RolloutHistory) => string)[] = [
+    fewClustersOf,
+    (it) => helmOpNameOf(it.gitRepo) ?? it.gitRepo,
+    (it) => (isPlatformNamespace(it.namespace) ? "" : it.namespace),
+    (it) => without(wordsOfBundle(it), common).join("-") || it.gitRepo,
+    clustersOf,
+    gitRepoOf,
+  ];
+  const tellsApart = (naming: (history: RolloutHistory) => string) =>
+    new Set(histories.map(naming).filter(Boolean)).size === histories.length;
+  return namings.find(tellsApart) ?? ((it) => `${it.namespace}/${it.bundle?.name} ${it.target}`.trim());
+}
+
+export function wordsOfBundle({ bundle }: Pick<RolloutHistory, "bundle">): readonly string[] {
+  return wordsOf(bundle?.shortName ?? "");
+}

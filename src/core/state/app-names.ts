@@ -1,0 +1,98 @@
+import { type GitRepoNames, type Past, type ToName, namesOf } from "../app/name.ts";
+import { streamsNamed } from "../delivery/stream/state.ts";
+import type { GitRepoView } from "../fleet/inventory.ts";
+import { clusterKeyOf } from "../fleet/record-key.ts";
+import type { BundleDeploymentRecord, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
+import { isSameValue } from "../fleet/same-record.ts";
+import { repositoryKeyOf } from "../git/parse-repository.ts";
+import { isSelectedAlike } from "../notification/resolving/match.ts";
+import { isGrantedTenant } from "../notification/resolving/repository-policy.ts";
+import type { CoreState, KeptNames } from "./core-state.ts";
+
+// The names of apps are made once for all GitRepos of a repository, and kept until something that they depend on changes.
+
+/** The view with the names of its apps. Costs O(its bundles and streams), and O(the repository's bundles) if a name may have changed. */
+export function withAppNames(state: CoreState, view: GitRepoView): GitRepoView {
+  const { gitRepo } = view;
+  const kept = state.appNames.get(gitRepo.uid);
+  if (kept === undefined || !isCurrent(kept, view, pastOf(state, gitRepo))) nameRepository(state, gitRepo);
+  return { ...view, gitRepo: { ...gitRepo, ...state.appNames.get(gitRepo.uid)?.names } };
+}
+
+/** Forgets the names that a GitRepo which came, went or changed may have a part in. Returns its siblings, and the GitRepos that are named like it. */
+export function forgetAppNames({ gitRepos, appNames }: CoreState, gitRepo: GitRepoRecord): readonly GitRepoRecord[] {
+  const siblings = [...new Set([...gitRepos.of(repositoryKeyOf(gitRepo.repo)), ...gitRepos.namedLike(gitRepo)])];
+  for (const { uid } of [gitRepo, ...siblings]) appNames.delete(uid);
+  return siblings;
+}
+
+function isCurrent({ toName, deploymentCount }: KeptNames, view: GitRepoView, past: Past): boolean {
+  const { gitRepo, bundles } = toName;
+  const isAlike = ({ uid, releaseName, releaseNamespace }: BundleRecord) => {
+    const now = view.bundles.get(uid);
+    return now !== undefined && !now.deleting && now.releaseName === releaseName && now.releaseNamespace === releaseNamespace;
+  };
+  return (
+    isSelectedAlike(gitRepo, view.gitRepo) &&
+    isSameValue([gitRepo.paths, toName.isDivided, toName.cutFolders], [view.gitRepo.paths, past.isDivided, past.cutFolders]) &&
+    (deploymentCount ?? view.bundleDeployments.size) === view.bundleDeployments.size &&
+    bundles.length === presentBundles(view).length &&
+    bundles.every(isAlike)
+  );
+}
+
+function presentBundles({ bundles }: GitRepoView): readonly BundleRecord[] {
+  return [...bundles.values()].filter((it) => !it.deleting);
+}
+
+/** Any of a GitRepo's streams may be the only one that is old enough to know. */
+function pastOf({ delivery }: CoreState, { namespace, name }: GitRepoRecord): Past {
+  const streams = streamsNamed(delivery, `${namespace}/${name}`);
+  const ledgers = streams.filter((it) => it.identity.subject === "" && it.orphanedFor !== "removed").map((it) => it.ledger);
+  return {
+    isDivided: ledgers.some((it) => it.isDivided),
+    cutFolders: [...new Set(ledgers.flatMap((it) => it.cutFolders ?? []))].sort(),
+  };
+}
+
+/** Names the apps of a GitRepo's repository. Its siblings are judged again if theirs have changed. */
+function nameRepository(state: CoreState, gitRepo: GitRepoRecord): void {
+  const indexes = [state.gitRepos, state.gitReposElsewhere];
+  const repository = repositoryKeyOf(gitRepo.repo);
+  // The addresses that name no repository have nothing in common.
+  const own = [gitRepo, ...(repository === "" ? [] : indexes.flatMap((it) => it.of(repository)))];
+  const ownUids = new Set(own.map((it) => it.uid));
+  const related = new Map(
+    [...own.flatMap((one) => indexes.flatMap((it) => it.namedLike(one))), ...own].map((it) => [it.uid, it]),
+  );
+  const deploymentCounts = new Map<string, number>();
+  const all = [...related.values()].map((it) => toNameOf(state, it, deploymentCounts));
+  for (const [toName, names] of namesOf(all)) {
+    const { uid } = toName.gitRepo;
+    if (!ownUids.has(uid) || state.inventory.view(uid) === null) continue;
+    const before = state.appNames.get(uid)?.names;
+    if (before !== undefined && uid !== gitRepo.uid && !areSameNames(before, names)) state.toJudge.add(uid);
+    state.appNames.set(uid, { toName, names, deploymentCount: deploymentCounts.get(uid) });
+  }
+}
+
+/** The bundles of another shard's GitRepo are not known here. `deploymentCounts` notes the GitRepos whose clusters were asked for. */
+function toNameOf(state: CoreState, gitRepo: GitRepoRecord, deploymentCounts: Map<string, number>): ToName {
+  const view = state.inventory.view(gitRepo.uid);
+  let byBundle: ReadonlyMap<string, readonly BundleDeploymentRecord[]> | undefined;
+  return {
+    gitRepo,
+    ...pastOf(state, gitRepo),
+    isGranted: isGrantedTenant(gitRepo, state.repositoryPolicy) || undefined,
+    bundles: view === null ? [] : presentBundles(view),
+    clusterKeysOf: (bundle) => {
+      deploymentCounts.set(gitRepo.uid, view?.bundleDeployments.size ?? 0);
+      byBundle ??= Map.groupBy(view?.bundleDeployments.values() ?? [], (it) => it.bundleName);
+      return (byBundle.get(bundle) ?? []).map(clusterKeyOf);
+    },
+  };
+}
+
+function areSameNames(one: GitRepoNames, other: GitRepoNames): boolean {
+  return isSameValue([one.app, [...one.bundleApps.byName]], [other.app, [...other.bundleApps.byName]]);
+}
