@@ -78,6 +78,18 @@ test("on is accepted, and its new name suggested", async () => {
   expect((await run(["--output=github", "-"], former)).stdout).toMatch(/^::notice file=-,line=9,col=7,title=RenamedField::/);
 });
 
+test("a target's name that no target has is pointed at, and is no error", async () => {
+  const filtered = good.replace("      webhook:", '      when: target.name == "prod"\n      webhook:');
+  expect(await run(["-"], filtered)).toEqual({
+    code: 0,
+    stdout: expect.stringMatching(
+      /^-:10:28: spec\.destinations\[0\]\.when: .* never "prod".* unless a ClusterNotification .* stage == "prod".* \[UnknownTarget\]\n$/,
+    ) as string,
+    stderr: "Notifications checked: 1; errors: 0; suggestions: 1\n",
+  });
+  expect((await run(["-"], filtered.replace("spec:", "spec:\n  targetsFrom: in-no-file"))).stdout).toBe("");
+});
+
 describe("exact positions", () => {
   const at = async (text: string) => (await run(["-"], text)).stdout.split(": ", 1)[0];
   test.each([

@@ -66,6 +66,14 @@ describe("a Notification's status", () => {
     expect(condition("Delivering")).toMatchObject({ status: "False", reason: "Invalid", message });
   });
 
+  test("has a warning, and stays ready and delivering", async () => {
+    const warnings = [{ code: "UnknownTarget", path: ["spec", "destinations", 0, "when"], message: "no such target" }];
+    await newWriter().write({ ...good, warnings }, signal);
+    const message = "spec.destinations[0].when: no such target";
+    expect(condition("Ready")).toMatchObject({ status: "True", reason: "UnknownTarget", message });
+    expect(condition("Delivering")).toMatchObject({ status: "True" });
+  });
+
   test("has no lastSentTime if nothing was sent, even if an earlier version wrote an empty one", async () => {
     const writer = newWriter();
     const patch = { status: { lastSentTime: "" } };

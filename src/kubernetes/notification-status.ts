@@ -181,11 +181,10 @@ function condition(
   };
 }
 
-function ready({ problems }: NotificationReport): ConditionState {
-  const [first] = problems;
-  if (first === undefined) return { type: "Ready", status: "True", reason: "Valid", message: "" };
-  const message = problems.map((it) => oneLine(formatProblem(it))).join("\n");
-  return { type: "Ready", status: "False", reason: first.code, message };
+function ready({ problems, warnings = [] }: NotificationReport): ConditionState {
+  const found = [...problems, ...warnings];
+  const message = found.map((it) => oneLine(formatProblem(it))).join("\n");
+  return { type: "Ready", status: problems.length === 0 ? "True" : "False", reason: found[0]?.code ?? "Valid", message };
 }
 
 function delivering(

@@ -1,6 +1,7 @@
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import type { Problem } from "../../core/notification/rule.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
+import { unknownTargetsOf } from "../../core/notification/resolving/unknown-targets.ts";
 import { type CheckedNotification, type Finding, validOf } from "./check-source.ts";
 import { tryTemplates } from "./try-templates.ts";
 import { anyGitRepo, unknownNamespace, withNamespace, withoutSelection } from "./placed-anywhere.ts";
@@ -33,6 +34,16 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
     // Such an override has nothing to check above it, and the chart's ClusterNotification is in no file.
     const found = overridesOnlySettings(notification) ? own.filter((it) => it.path.join(".") !== "spec.destinations") : own;
     return [...found, ...ownConflicts(notification), ...tryTemplates(notification, above)].map((it) => one.place(it));
+  });
+}
+
+/** Finds the names of targets that a `when` waits for in vain. They are no errors. */
+export function checkTargetNames(checked: readonly CheckedNotification[]): readonly Finding[] {
+  const valid = checked.flatMap((it) => validOf(it) ?? []);
+  const invalid = checked.flatMap(({ parsed }) => (parsed.kind === "invalid" ? parsed.identity : []));
+  return checked.flatMap((one) => {
+    const notification = validOf(one);
+    return notification === null ? [] : unknownTargetsOf(notification, { valid, invalid, isComplete: false }).map(one.place);
   });
 }
 

@@ -93,7 +93,8 @@ export class Reporter {
     await pause({ clock, ms, signal: AbortSignal.any([signal, superseded.signal]) });
   }
 
-  async #warn({ notification, uid, problems: [problem], failing }: NotificationReport): Promise<void> {
+  async #warn({ notification, uid, problems, warnings = [], failing }: NotificationReport): Promise<void> {
+    const problem = problems[0] ?? warnings[0];
     const warning = { notification, uid, type: "Warning" } as const;
     if (problem !== undefined)
       await this.#writeEvent({ ...warning, reason: problem.code, action: "Validate", note: formatProblem(problem) });

@@ -10,7 +10,7 @@ import { openStream } from "../delivery/stream/state.ts";
 import { becomeParked } from "../delivery/stream/front.ts";
 import { sampleMessage } from "../message/sample-message.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
-import { type NotificationChange, warnOfAbandoned } from "./notifications.ts";
+import { type NotificationChange, reportNotifications, warnOfAbandoned } from "./notifications.ts";
 import { type CoreInput, step } from "../step.ts";
 
 const rule = sampleRule("webhook", { order: "every" });
@@ -59,6 +59,27 @@ test.each([
   expect(story.told).toEqual([]);
   const message = expect.stringContaining(`The when expression of destination "hook" failed for ${about}: `);
   expect(story.failing).toEqual({ code: "ConditionFailed", message });
+});
+
+test("the report warns of an unknown target until another Notification adds it", () => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const reportAfter = (kind: string, spec: object, now: number) => {
+    const metadata = { name: "pager", uid: kind, ...(kind === "Notification" && { namespace: "fleet-default" }) };
+    const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec };
+    step(state, [{ kind: "notification", change: { kind: "put", object } }], now);
+    state.isReportDue = true;
+    const reports = reportNotifications(state, now + 30_000).flatMap((it) => (it.kind === "report" ? it.report : []));
+    return reports.find((it) => it.notification.kind === "Notification");
+  };
+  const destinations = [{ name: "hook", when: 'target.name == "prod"', webhook: { url: "https://hooks.example.com" } }];
+  expect(reportAfter("Notification", { destinations }, 1_000)).toMatchObject({
+    problems: [],
+    isRefused: false,
+    warnings: [{ code: "UnknownTarget" }],
+  });
+  const targets = [{ name: "prod", match: { clusterGroup: "prod" } }];
+  const report = reportAfter("ClusterNotification", { destinations: [{ name: "history", history: {} }], targets }, 100_000);
+  expect([report?.problems, report?.warnings]).toEqual([[], undefined]);
 });
 
 test("a refused destination is a problem, and the other destination is still sent", () => {

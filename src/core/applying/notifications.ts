@@ -189,6 +189,7 @@ function reportOf(
   const others = [...state.notifications.resolution.problems, ...[...state.notifications.conflicts.values()].flat()];
   // Several GitRepos or targets may have the very same problem.
   const found = new Map(others.filter(isOurs).map(({ problem }) => [JSON.stringify(problem), problem])).values();
+  const warnings = state.notifications.resolution.warnings.filter(isOurs).map((it) => it.problem);
   const isFailing = (it: StreamState) => reportedFailureOf(state.delivery, it) !== "";
   const failing = streams.filter(isFailing);
   const counted = [...streams, ...overridden];
@@ -199,6 +200,7 @@ function reportOf(
     uid: known.uid,
     generation: known.generation,
     problems: [...known.problems, ...found].slice(0, limits.problemsMax),
+    ...(warnings.length > 0 && { warnings: warnings.slice(0, limits.problemsMax) }),
     isRefused: known.notification === null,
     failing: failingOf(state, { failing, news }) ?? badReferences(state.references.problemsOf(isOurs)),
     streams: { total: counted.length, pending: counted.filter(owesReport).length, failing: counted.filter(isFailing).length },

@@ -11,6 +11,8 @@ export interface NotificationReport {
   readonly generation: number;
   /** Empty if the Notification is valid, and all of its destinations are sent. */
   readonly problems: readonly Problem[];
+  /** Likely mistakes that block nothing. Absent if there are none. */
+  readonly warnings?: readonly Problem[];
   /** True if the whole Notification is invalid and sends nothing. Otherwise each problem blocks only the part that it names. */
   readonly isRefused: boolean;
   /** The worst reason why messages are not sent, parked ones first, or null. Becomes a condition and a Warning event. */

@@ -15,6 +15,7 @@ import type { IsOwnHost } from "../../destination/account.ts";
 import type { Site } from "../../destination/host.ts";
 import { gitHubCom } from "../../destination/hosts/github-site.ts";
 import { type Completed, withTargetsFrom } from "./targets-from.ts";
+import { unknownTargetsOf } from "./unknown-targets.ts";
 import { withBoard } from "./with-board.ts";
 import { withheldSecrets } from "./withheld-secrets.ts";
 import { withPages } from "./with-pages.ts";
@@ -24,6 +25,8 @@ export interface Resolution {
   clusterRulesOf(namespace: string): readonly Rule[];
   /** Problems that do not depend on a GitRepo, such as destinations that no level completes. These make no rules. */
   readonly problems: readonly NotificationProblem[];
+  /** Likely mistakes that change no rule. */
+  readonly warnings: readonly NotificationProblem[];
   /**
    * The rules of one GitRepo, suspended ones included, and their conflicts. They depend only on its namespace, name, labels and
    * repository, and for a status context on its branch or revision. The result is cached until one of these changes. Costs
@@ -102,6 +105,9 @@ export function resolveRules(
     get problems() {
       return resolution().problems;
     },
+    get warnings() {
+      return resolution().warnings;
+    },
     clusterRulesOf: (namespace) => resolution().clusterRulesOf(namespace),
     rulesOf: (gitRepo) => resolution().rulesOf(gitRepo),
   };
@@ -145,6 +151,7 @@ function resolve(
         return [...problemsOf(notification, above), ...withheldSecrets(notification, { upper: above, trust })];
       }),
     ],
+    warnings: warningsOf(notifications, invalid),
     // These rules are needed each time the clusters are checked.
     clusterRulesOf: cachedBy(
       (namespace) => namespace,
@@ -166,6 +173,12 @@ function resolve(
       return { rules: withBoard(withGrant(settled.rules, { gitRepo, policy }), access.boardUrl), problems };
     }),
   };
+}
+
+function warningsOf(valid: readonly Notification[], invalid: readonly NotificationIdentity[]): readonly NotificationProblem[] {
+  return valid.flatMap((it) =>
+    unknownTargetsOf(it, { valid, invalid, isComplete: true }).map((problem) => ({ notification: it.identity, problem })),
+  );
 }
 
 function finalRulesAmong(

@@ -1,0 +1,85 @@
+import { oneOf, printable } from "../../fields/found.ts";
+import { nearest } from "../../template/suggest.ts";
+import { comparedTexts } from "../conditions/compared-texts.ts";
+import type { NotificationIdentity, Problem } from "../rule.ts";
+import type { Notification } from "../schema/notification.ts";
+import { finalNamesOf } from "./final-destinations.ts";
+import { withTargetsFrom } from "./targets-from.ts";
+
+/** The Notifications that can give targets to another. */
+export interface Surroundings {
+  readonly valid: readonly Notification[];
+  readonly invalid: readonly NotificationIdentity[];
+  /** False for files: the cluster may have a Notification of the same name on the other level. */
+  readonly isComplete: boolean;
+}
+
+/**
+ * Finds each name that a `when` compares with `target.name`, and that no target has. These are warnings: the Notification stays in
+ * force. There are none while some of its targets cannot be read.
+ */
+export function unknownTargetsOf(own: Notification, around: Surroundings): readonly Problem[] {
+  const compared = conditionsOf(own).flatMap(({ when, ...place }) =>
+    // The clusters outside of all targets have the name "".
+    comparedTexts(when, ["target", "name"]).flatMap((it) => (it.text === "" ? [] : { ...it, ...place })),
+  );
+  if (compared.length === 0) return [];
+  const isUpper = own.identity.kind === "ClusterNotification";
+  const isOtherLevel = ({ kind, name }: NotificationIdentity) => kind !== own.identity.kind && name === own.identity.name;
+  const others = around.valid.filter((it) => isOtherLevel(it.identity));
+  const ownNames = targetNamesOf([own], around);
+  const joinedNames = around.invalid.some(isOtherLevel) ? null : targetNamesOf([own, ...others], around);
+  const finalNames = finalNamesOf(own.spec);
+  return compared.flatMap(({ text, line, column, path, destination }) => {
+    const isFinal = finalNames.has(destination);
+    const names = isFinal ? ownNames : joinedNames;
+    if (names === null || names.includes(text)) return [];
+    const isSure = around.isComplete || isFinal || (!isUpper && others.length > 0);
+    const doubt = isSure
+      ? ""
+      : `, unless a ${isUpper ? "" : "Cluster"}Notification "${own.identity.name}" in the cluster adds it`;
+    // The status of a ClusterNotification may have readers in many tenants, so it lists no target of theirs.
+    const remedy = remedyFor(text, isUpper ? (ownNames ?? []) : names);
+    const message = `Line ${line}, column ${column}: target.name is never ${printable(text)}: no target has that name${doubt}. ${remedy}`;
+    return [{ code: "UnknownTarget", path, message, at: { line, column } }];
+  });
+}
+
+function remedyFor(text: string, names: readonly string[]): string {
+  const near = nearest(text, names);
+  const byStage = `stage == ${printable(near ?? text)}, which also knows the stages that labels and names give.`;
+  if (names.length === 0) return `There are no targets, so it is always "". Add the target, or write ${byStage}`;
+  return `${near === null ? "" : `Did you mean "${near}"? `}Use a target's name (${oneOf(names)}), or write ${byStage}`;
+}
+
+/** The names of the targets of these Notifications, with those of `targetsFrom`; null if those cannot be read. */
+function targetNamesOf(levels: readonly Notification[], { valid, invalid }: Surroundings): readonly string[] | null {
+  const takesFromInvalid = ({ identity, spec }: Notification) =>
+    invalid.some(
+      (it) => it.name === spec.targetsFrom && (it.kind === "ClusterNotification" || it.namespace === identity.namespace),
+    );
+  const completed = levels.map((it) => withTargetsFrom(it, valid));
+  if (levels.some(takesFromInvalid) || completed.some((it) => it.problems.length > 0)) return null;
+  return [...new Set(completed.flatMap((it) => it.notification.spec.targets ?? []).map((it) => it.name))];
+}
+
+/** Every `when` that is asked about an event, with its place. */
+function conditionsOf({ spec }: Notification): readonly { when: string; path: Problem["path"]; destination: string }[] {
+  const owners = [
+    { destinations: spec.destinations, path: ["spec"] },
+    ...(spec.targets ?? []).map(({ destinations }, index) => ({ destinations, path: ["spec", "targets", index] })),
+  ];
+  return owners.flatMap(({ destinations = [], path }) =>
+    destinations.flatMap(({ name, when, webhook }, index) => {
+      const requests = (webhook?.followUp?.requests ?? []).map((it, place) => ({
+        when: it.when,
+        below: ["webhook", "followUp", "requests", place],
+      }));
+      return [{ when, below: [] }, ...requests].flatMap((it) =>
+        it.when === undefined
+          ? []
+          : { when: it.when, path: [...path, "destinations", index, ...it.below, "when"], destination: name },
+      );
+    }),
+  );
+}
