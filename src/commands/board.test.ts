@@ -7,7 +7,7 @@ import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { ApiClient } from "../../test/contract/api-client.ts";
 import { runCommand } from "../../test/docs/run-command.ts";
 import { startSampleBoard, writeHistories } from "../../test/samples/board.ts";
-import { sampleHistory } from "../../test/samples/rollout-history.ts";
+import { sampleCommit, sampleHistory } from "../../test/samples/rollout-history.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
 import { board as command } from "./board.ts";
 import type { Answer, ClustersAnswer } from "./board/views.ts";
@@ -71,6 +71,20 @@ test("it says since when run has not been seen, and shows what Fleet counts mean
     writers: { silent: [{ lastSeenMs: Date.UTC(2020, 0, 1) }] },
     view: { apps: [{ stages: [{ state: "unready", present: { ready: 0, total: 3 }, unseenSinceMs: Date.UTC(2020, 0, 1) }] }] },
   });
+});
+
+test("a commit that Fleet has just got is no warning, and one of unknown age is", async () => {
+  const options = { nowMs: 0, namespace: "fleet-default" };
+  const commit = sampleCommit(3);
+  const announced = { webhookCommit: commit, lastWebhookTime: new Date().toISOString() };
+  for (const [name, more] of Object.entries({ settling: announced, stuck: {} })) {
+    writeHistories(objects, [sampleHistory({ gitRepo: name, repo: `https://example.com/acme/${name}` })]);
+    const status = { commit, readyClusters: 3, desiredReadyClusters: 3, ...more };
+    const gitRepo = objects.create(kinds.gitRepo, { metadata: { name } }, options);
+    objects.replace(kinds.gitRepo, { ...gitRepo, status }, { ...options, subresource: "status" });
+  }
+  await start();
+  await eventually().toMatchObject({ view: { caveats: [{ text: having(/behind Fleet/), apps: "stuck" }] } });
 });
 
 test("a missing right gives the remedy, and the board goes on once it is granted", async () => {

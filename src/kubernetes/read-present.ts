@@ -31,7 +31,9 @@ export async function listFleetCounts(
       const record = (kind === "GitRepo" ? projectGitRepo : projectHelmOp)(objectOf(object));
       if (record === null) return;
       const commit = kind === "GitRepo" ? record.commit : undefined;
-      counts.set(`${record.namespace}/${record.name}`, { ...countsOf(objectOf(object)["status"]), ...errorsOf(record), commit });
+      const announcedMs = (record.webhookCommit === commit && record.lastWebhookMs) || undefined;
+      const status = objectOf(object)["status"];
+      counts.set(`${record.namespace}/${record.name}`, { ...countsOf(status), ...errorsOf(record), commit, announcedMs });
     };
     return listEach(client, { resource, namespace, onItem }, AbortSignal.any([signal, AbortSignal.timeout(patienceMs)]));
   });

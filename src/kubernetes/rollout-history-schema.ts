@@ -85,6 +85,7 @@ export const rolloutHistorySpecSchema = z
       .object({ commit: text, title: text, sinceMs: time, ...recognised, groups } satisfies Shape<RunningCommit>)
       .optional()
       .describe("The last commit that ran on every cluster."),
+    settleMs: z.number().optional().describe("The target's settle time in milliseconds, if it is longer than the default."),
     gate: storedGateTime.optional().describe("The time of the target's gate."),
     deletedMs: time.optional().describe("When the GitRepo was deleted, or the target lost its last cluster."),
     unkeptMs: time

@@ -1,5 +1,6 @@
 import { pause } from "../../clock/pause.ts";
 import type { Present } from "../../core/rollout-history/questions/present.ts";
+import { type Sightings, withSettling } from "../../core/rollout-history/questions/settling.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { listFleetCounts } from "../../kubernetes/read-present.ts";
 import { type Writers, writersOf } from "../history-writers.ts";
@@ -17,6 +18,7 @@ export class LivePresent {
   #counts: { readonly value: Present["counts"]; readonly readMs: number } | null = null;
   #counting = { done: Promise.resolve(), untilMs: 0 };
   #writers: { readonly answer: Promise<Writers>; readonly untilMs: number } | null = null;
+  #sightings: Sightings = new Map();
 
   constructor(options: Reader) {
     this.#options = options;
@@ -38,6 +40,13 @@ export class LivePresent {
     if (this.#writers === null || this.#writers.untilMs <= now)
       this.#writers = { answer: writersOf(histories, { client, now, signal }), untilMs: now + keptMs.min };
     return this.#writers.answer;
+  }
+
+  /** The board has seen when a commit came, which Fleet does not say after a poll. */
+  withSettling(read: Present, histories: readonly RolloutHistory[]): Present {
+    const { present, sightings } = withSettling(read, { histories, now: this.#options.clock.now(), before: this.#sightings });
+    this.#sightings = sightings;
+    return present;
   }
 
   async #count(): Promise<void> {

@@ -38,7 +38,7 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
     "view.json": async (query: URLSearchParams): Promise<Answer> => {
       const [{ histories: all, problem, lastHeardMs }, counts] = await Promise.all([histories.read(), live.counts()]);
       const writers = all === null || problem !== "" ? undefined : await live.writers(all);
-      const present = { counts, silent: writers?.silent ?? [] };
+      const present = live.withSettling({ counts, silent: writers?.silent ?? [] }, all ?? []);
       const known = { apps: presentAppsOf(all ?? [], present), present, now: systemClock.now() };
       const view = all && (all.length === 0 ? empty : viewAt(readAddress(query), known));
       return { scope, view, problem: asSentence(problem), ...(writers && { writers }), ...(problem !== "" && { lastHeardMs }) };

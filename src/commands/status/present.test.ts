@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { historyTerminal } from "../../../test/samples/history-terminal.ts";
-import { sampleHistory, samplePastRollout } from "../../../test/samples/rollout-history.ts";
+import { sampleCommit, sampleHistory, samplePastRollout } from "../../../test/samples/rollout-history.ts";
 import { stagedNowMs } from "../../../test/samples/staged-histories.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { history } from "../history.ts";
@@ -60,6 +60,19 @@ describe("whether run is running", () => {
       stderr: expect.stringMatching(/whether Signalman is running is not known.*\n.*signalman-lease-reader/) as string,
     });
   });
+});
+
+test.each([
+  ["25 s after its webhook", 25, sampleCommit(3), false],
+  ["three minutes after its webhook", 180, sampleCommit(3), true],
+  ["just after the webhook of another", 25, sampleCommit(4), true],
+])("a commit that the history lacks is mentioned only if it is not new: %s", async (_, seconds, webhookCommit, isMentioned) => {
+  const { objects, shown } = await historyTerminal([sampleHistory()]);
+  const lastWebhookTime = new Date(stagedNowMs - seconds * 1_000).toISOString();
+  const inFleet = { commit: sampleCommit(3), webhookCommit, lastWebhookTime, readyClusters: 3, desiredReadyClusters: 3 };
+  const created = objects.create(kinds.gitRepo, { metadata: { name: "shop" } }, options);
+  objects.replace(kinds.gitRepo, { ...created, status: inFleet }, { ...options, subresource: "status" });
+  expect((await shown(status)).includes("behind Fleet")).toBe(isMentioned);
 });
 
 const staged = [

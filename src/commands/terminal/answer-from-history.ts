@@ -6,6 +6,7 @@ import { type App, appsOf, gitRepoOf } from "../../core/rollout-history/question
 import { bundleAppsOf, bundlesNamed } from "../../core/rollout-history/questions/bundle-apps.ts";
 import { contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
 import { type Present, nothingPresent } from "../../core/rollout-history/questions/present.ts";
+import { withSettling } from "../../core/rollout-history/questions/settling.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import { listFleetCounts } from "../../kubernetes/read-present.ts";
@@ -64,7 +65,7 @@ async function ask(subcommand: "status" | "history", call: Call, question: Quest
     if (all.length === 0) say(noHistory(namespace));
     else if (found.named?.length === 0) say(noSuchHistory({ namespace, name: asked.name }, all));
     if (found.named?.length === 0) return 1;
-    const answer = answerOf({ ...found, present: { counts, silent } });
+    const answer = answerOf({ ...found, present: withSettling({ counts, silent }, { histories: all, now: view.now }).present });
     if (typeof answer === "string") say(answer);
     else if (settings.historyOutput === "json") stdout.write(printableJson({ ...silentJson(silent), ...answer.json() }));
     else if (all.length > 0) stdout.write(silent.map((it) => silentLine(it, view)).join("") + answer.text());

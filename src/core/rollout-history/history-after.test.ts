@@ -47,6 +47,17 @@ test("a history follows its rule's grant", () => {
   expect([granted, revoked].map((it) => it?.history.isGranted)).toEqual([true, undefined]);
 });
 
+test("a history has its target's settle time only if that is longer than the default", () => {
+  const written = [15_000, 300_000].map((settleMs) => {
+    const targets = {
+      ...rule.targets,
+      targets: rule.targets.targets.map((it) => ({ ...it, timing: { ...it.timing, settleMs } })),
+    };
+    return historyAfter(null, { message: said("GitRepoReady", [1, 1]), rule: { ...rule, targets }, writer: "one" });
+  });
+  expect(written.map((it) => it?.history.settleMs)).toEqual([undefined, 300_000]);
+});
+
 test("an earlier version's history gets its last changes with the first message, even a restated one", () => {
   const rollouts = [samplePastRollout(2, { outcome: "failed", pushes: undefined }), samplePastRollout(1, { pushes: undefined })];
   const kept = { history: sampleHistory({ rollouts }), last: { writer: "one", sequence: 0, createdMs: 0 } };

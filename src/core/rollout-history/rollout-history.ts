@@ -43,6 +43,8 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   readonly current: CurrentCommit;
   /** The last commit that ran on every cluster, even if it changed nothing. Absent if none is known, or the GitRepo is gone. */
   readonly running?: RunningCommit | undefined;
+  /** The target's settle time, if it is longer than the default. */
+  readonly settleMs?: number | undefined;
   /** Absent if the target has no gate. */
   readonly gate?: GateTime | undefined;
   /** When the GitRepo was deleted, or the target lost its last cluster. `current.state` is then "removed". */

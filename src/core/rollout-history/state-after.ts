@@ -4,6 +4,7 @@ import type { Content } from "../message/bundles-report.ts";
 import { isRemoval } from "../message/is-removal.ts";
 import type { Message } from "../message/message.ts";
 import { progress } from "../message/progress.ts";
+import { timingDefaults } from "../notification/resolving/defaults.ts";
 import type { Rule } from "../notification/rule.ts";
 import { withContent, withOtherContent } from "./content-after.ts";
 import { withMovedFirst } from "./moved-first.ts";
@@ -62,6 +63,8 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
     paths,
     ...placement,
     isGranted: rule.isGranted,
+    settleMs: rule.targets.targets.find((it) => it.name === rule.target && it.timing.settleMs > timingDefaults.settleMs)?.timing
+      .settleMs,
     // A history whose rollouts cannot be read begins again.
     knownSinceMs: before !== null && before.rollouts.length > 0 ? before.knownSinceMs : (rollouts[0]?.startedMs ?? createdMs),
     current,

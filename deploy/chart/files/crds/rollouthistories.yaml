@@ -366,6 +366,9 @@ spec:
                             type: array
                             items:
                               type: string
+                settleMs:
+                  description: The target's settle time in milliseconds, if it is longer than the default.
+                  type: number
                 gate:
                   description: The time of the target's gate.
                   type: object

@@ -12,6 +12,10 @@ export interface FleetCounts extends PresentCounts {
   readonly isReadyOn: ReadonlyMap<string, boolean>;
   /** Fleet's commit; absent for a HelmOp. */
   readonly commit?: string | undefined;
+  /** When a webhook told Fleet of that commit. Absent if a poll found it. */
+  readonly announcedMs?: number | undefined;
+  /** The targets whose histories need not have that commit yet (`withSettling`). */
+  readonly settlingTargets?: readonly string[] | undefined;
   /** Why Fleet cannot read the repository, and why it cannot apply its commit. Each is absent if it can. */
   readonly pollError?: string | undefined;
   readonly applyError?: string | undefined;

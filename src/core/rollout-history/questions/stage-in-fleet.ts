@@ -19,17 +19,19 @@ export interface StageInFleet {
 export function stageInFleet(history: RolloutHistory, live: readonly RolloutHistory[], fleet: FleetCounts): StageInFleet {
   const { current, target } = history;
   const present = presentCounts(history, { fleet, isWhole: live.length === 1 && target === "" });
-  const { commit = "", pollError } = fleet;
-  const lines = [
-    pollError === undefined ? "" : `Fleet cannot read the repository, and sees no new commits${pollError && `: ${pollError}`}`,
-    commit === "" || commit === current.commit ? "" : `The history is behind Fleet, which is at ${shortSha(commit)}`,
-  ];
+  const { commit = "", pollError, settlingTargets = [] } = fleet;
   const unexplained = current.state === "deployed" ? unexplainedTrouble(fleet, { live, isCounted: present !== undefined }) : "";
-  const found = { present, trouble: [...lines, unexplained].filter(Boolean).join(". ") || undefined };
-  if (unexplained !== "") return { ...found, state: "behind" };
   const isUnready =
     current.state === "deployed" && present !== undefined && present.ready + excusedCount(history) < present.total;
-  return isUnready ? { ...found, state: "unready" } : found;
+  const state = unexplained === "" ? (isUnready ? "unready" : undefined) : "behind";
+  // Where Fleet contradicts the history, the new commit may be the cause.
+  const isExcused = state === undefined && settlingTargets.includes(target);
+  const lines = [
+    pollError === undefined ? "" : `Fleet cannot read the repository, and sees no new commits${pollError && `: ${pollError}`}`,
+    commit === "" || commit === current.commit || isExcused ? "" : `The history is behind Fleet, which is at ${shortSha(commit)}`,
+    unexplained,
+  ];
+  return { present, trouble: lines.filter(Boolean).join(". ") || undefined, ...(state && { state }) };
 }
 
 function unexplainedTrouble(
