@@ -59,6 +59,10 @@ describe("between folders", () => {
   test.each([
     ["web:2 db:1", "web:1 db:1", "web:2 for 1"],
     ["web:2", "web:2", ""],
+    ["web:1.0.0", "web:1.1.0", ""],
+    ["web:1.10.0", "web:v1.9.0", "web:1.10.0 for v1.9.0"],
+    ["web:main-10 db:1", "web:main-9 db:2", "web:main-10 for main-9"],
+    ["web:2", "web:1 web:3", "web:2 for 1,3"],
     ["test.example.com/web:2", "example.com/acme/web:1", "web:2 for 1"],
     ["web:2", "web:1 web:2", ""],
     ["web:2 mock:1", "web:1", "web:2 for 1, ?"],
@@ -75,4 +79,64 @@ describe("between folders", () => {
       "staging > prod-us: web:2 for 1",
     ]);
   });
+});
+
+const web = (version: string): readonly Version[] => [{ kind: "image", name: "web", version }];
+
+/** A stage whose rollouts are given as the version that each change brings, and which has got as far as the commit `at`. */
+function staged(place: Partial<RolloutHistory>, brought: Readonly<Record<number, string>>, at: number): RolloutHistory {
+  const rollouts = Object.entries(brought).map(([number, version]) => rollout(Number(number), { versions: web(version) }));
+  const history = sampleHistory({ ...place, rollouts: rollouts.toReversed() });
+  const reached = { commit: sampleCommit(at), versions: rollouts.at(-1)?.versions };
+  return { ...history, current: { ...history.current, ...reached }, running: { title: "", sinceMs: 0, ...reached } };
+}
+
+describe.each([
+  ["targets of one GitRepo", { target: "staging" }, { target: "prod", targetIndex: 1 }],
+  ["GitRepos of one branch", { gitRepo: "staging" }, { gitRepo: "prod" }],
+])("between %s, with values for each", (_, staging, prod) => {
+  test.each([
+    ["nothing after its promotion, while staging settles", { 1: "1.0", 3: "1.1" }, ""],
+    ["nothing if it is ahead", { 1: "1.0", 3: "1.2" }, ""],
+    ["the version, if its own change was another", { 1: "1.0", 3: "1.0" }, "web:1.1 for 1.0"],
+  ])("production lacks %s", (_, brought, expected) => {
+    const stages = [staged(staging, { 1: "1.0", 2: "1.1" }, 2), staged(prod, brought, 3)];
+    expect(lacking(...stages)).toEqual([`staging > prod: ${expected}`]);
+  });
+
+  test("production lacks nothing if a revert has reached it first", () => {
+    const before = staged(staging, { 1: "1.0", 2: "1.1" }, 2);
+    const current = { ...before.current, state: "deploying", commit: sampleCommit(3), versions: web("1.0") } as const;
+    expect(lacking({ ...before, current }, staged(prod, { 1: "1.0", 2: "1.1", 3: "1.0" }, 3))).toEqual(["staging > prod: "]);
+  });
+
+  test("production lacks a change that it waits for, and none that was only for staging", () => {
+    const before = staged(prod, { 1: "1.0" }, 1);
+    const rollouts = [rollout(3, { outcome: "failed" }), ...before.rollouts];
+    const failing = { ...sampleHistory({ ...prod, rollouts }), running: before.running };
+    expect(lacking(staged(staging, { 1: "1.0", 2: "1.0", 3: "1.0" }, 3), failing)).toEqual(["staging > prod: Change 3"]);
+  });
+});
+
+test("a target lacks no change that was for another, while each is at a commit that changed nothing", () => {
+  const stages = [
+    staged({ target: "staging" }, { 1: "1.0", 2: "1.0" }, 4),
+    staged({ target: "prod", targetIndex: 1 }, { 1: "1.0" }, 3),
+  ];
+  expect(lacking(...stages)).toEqual(["staging > prod: "]);
+});
+
+test("a GitRepo that no longer gets the commits of its branch lacks their changes", () => {
+  const stages = [staged({ gitRepo: "staging" }, { 1: "1.0", 2: "1.0" }, 2), staged({ gitRepo: "prod" }, { 1: "1.0" }, 1)];
+  expect(lacking(...stages)).toEqual(["staging > prod: Change 2"]);
+});
+
+test.each([
+  ["came after production's", { 1: "9f2c", 2: "41ab" }, { 1: "9f2c" }, "web:41ab for 9f2c"],
+  ["was rolled back on production", { 1: "9f2c", 2: "41ab" }, { 1: "9f2c", 3: "41ab", 4: "9f2c" }, "web:41ab for 9f2c"],
+  ["came before production's", { 1: "9f2c" }, { 1: "9f2c", 2: "41ab" }, "?"],
+  ["came with production's", { 1: "9f2c" }, { 1: "41ab" }, "?"],
+])("a tag without an order is lacking only if it is seen to be newer: staging's %s", (_, staging, prod, expected) => {
+  const stages = [staged({ target: "staging" }, staging, 5), staged({ target: "prod", targetIndex: 1 }, prod, 5)];
+  expect(lacking(...stages)).toEqual([`staging > prod: ${expected}`]);
 });

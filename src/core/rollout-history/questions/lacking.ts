@@ -1,11 +1,12 @@
 import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { isSameVersion } from "../../fleet/version.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { readStamp, writeDigest } from "../../rollout/stamp.ts";
 import type { PastRollout, RolloutHistory, Version } from "../rollout-history.ts";
 import { type App, type Stage, gitRepoOf } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
-import { type PresenceState, isDeployed } from "./presence.ts";
-import { shortName } from "../recognised.ts";
+import { type PresenceState, isDeployed, presenceIn, rolloutsUnderWay } from "./presence.ts";
+import { areAlike, isNewer } from "./version-order.ts";
 import { whereaboutsIn } from "./whereabouts.ts";
 
 /** What one stage runs, and the next one does not. */
@@ -34,6 +35,7 @@ const present: ReadonlySet<PresenceState | undefined> = new Set([
   "unchanged",
   "leaving",
 ] as const);
+const awaited: ReadonlySet<PresenceState | undefined> = new Set(["deploying", "failed", "heldUp", "replaced"] as const);
 const inDoubt: ReadonlySet<PresenceState | undefined> = new Set(["unknown", "unconfirmed"] as const);
 
 /**
@@ -61,11 +63,20 @@ function isSameMember(one: RolloutHistory, other: RolloutHistory): boolean {
 /** One commit can give each stage another version, by an overlay or by values of its own. */
 function withVersions(byCommits: Lacking): Lacking {
   const { from, to, changes, isComplete } = byCommits;
-  if (changes.length > 0 || from.history.running?.commit !== to.history.running?.commit) return byCommits;
-  const { versions = [], isComplete: areAllKnown } = lackingVersions(from, to);
-  const differing = versions.filter((it) => it.version.kind !== "pin");
+  const isLevel = from.history.running?.commit === to.history.running?.commit || shareBranch(from.history, to.history);
+  if (changes.length > 0 || !isLevel) return byCommits;
+  const { versions, areAllKnown, areAllOrdered } = compareVersions(from, to, (it) => it.kind !== "pin");
   const mayHide = [from, to].some((it) => it.history.hasOwnValues) && !areAllKnown;
-  return { ...byCommits, ...((differing.length > 0 || mayHide) && { versions: differing }), isComplete: isComplete && !mayHide };
+  return {
+    ...byCommits,
+    ...((versions.length > 0 || mayHide) && { versions }),
+    isComplete: isComplete && !mayHide && areAllOrdered,
+  };
+}
+
+/** True if both stages get the same commits without a promotion, each in its own time. */
+function shareBranch(one: RolloutHistory, other: RolloutHistory): boolean {
+  return one.branch === other.branch;
 }
 
 /** A commit means the same on two stages only if they read the same folders of one repository. */
@@ -75,22 +86,42 @@ function sharesCommits(one: RolloutHistory, other: RolloutHistory): boolean {
   return [one, other].every((it) => helmOpNameOf(it.gitRepo) === null) && sourceOf(one) === sourceOf(other);
 }
 
-/** A name that only one stage shows is not compared, because a list of versions has only what is certain. */
 function lackingVersions(from: Stage, to: Stage): Lacking {
+  const { versions, differs, areAllKnown, areAllOrdered } = compareVersions(from, to);
+  // An empty list says that the later stage runs the same versions, which one that is ahead does not.
+  const listed = versions.length === 0 && differs && areAllKnown ? {} : { versions };
+  return { from, to, changes: [], ...listed, isComplete: areAllKnown && areAllOrdered };
+}
+
+/** A name that only one stage shows is not compared, because a list of versions has only what is certain. */
+function compareVersions(from: Stage, to: Stage, counts: (version: Version) => boolean = () => true) {
   const [ahead = [], behind = []] = [from, to].map((it) => it.history.running?.versions);
-  const compared = ahead.map((version) => {
-    const alike = behind.filter((it) => it.kind === version.kind && shortName(it) === shortName(version));
-    return { version, instead: [...new Set(alike.map((it) => it.version))] };
-  });
-  const versions = compared.filter(({ version, instead }) => instead.length > 0 && !instead.includes(version.version));
+  const compared = ahead.filter(counts).map((version) => ({
+    version,
+    instead: [...new Set(behind.filter((it) => areAlike(it, version)).map((it) => it.version))],
+  }));
+  // A revert may reach the later stage first. That then runs what the earlier one is about to run.
+  const { current } = from.history;
+  const coming = current.commit === to.history.running?.commit ? (current.versions ?? []) : [];
+  const isLeft = (version: Version, instead: readonly string[]) =>
+    !coming.some((it) => isSameVersion(it, version)) &&
+    coming.some((it) => areAlike(it, version) && instead.includes(it.version));
+  const differing = compared.filter(
+    ({ version, instead }) => instead.length > 0 && !instead.includes(version.version) && !isLeft(version, instead),
+  );
+  const orders = differing.map(({ version, instead }) => instead.map((it) => isNewer(version, it, [from.history, to.history])));
   // Stages that share a chart mostly differ in the tags of their values, which may not be known.
   const wanted = helmOpNameOf(from.history.gitRepo) === null ? "image" : "chart";
   const [one, other] = [from, to].map(({ history }) =>
     history.current.state === "deployed" && history.stamp !== undefined ? writeDigest(readStamp(history.stamp)) : undefined,
   );
   const isEqual = one !== undefined && one === other;
-  const isComplete = isEqual || (ahead.some((it) => it.kind === wanted) && compared.every((it) => it.instead.length > 0));
-  return { from, to, changes: [], versions, isComplete };
+  return {
+    versions: differing.filter((_, index) => orders[index]?.includes(true)),
+    differs: differing.length > 0,
+    areAllKnown: isEqual || (ahead.some((it) => it.kind === wanted) && compared.every((it) => it.instead.length > 0)),
+    areAllOrdered: orders.every((it) => it.includes(true) || !it.includes(undefined)),
+  };
 }
 
 function lackingBetween(from: Stage, to: Stage): Lacking {
@@ -99,15 +130,34 @@ function lackingBetween(from: Stage, to: Stage): Lacking {
   const deployed = from.history.rollouts.filter(isDeployed);
   const shared = deployed.findIndex((it) => it.commit === behind);
   const newer = shared === -1 ? deployed : deployed.slice(0, shared);
-  const candidates = new Map(newer.flatMap((it) => changesOf(it, from.history)).map((it) => [it.number ?? it.commit, it]));
+  const unseen = unseenOf(from, to).filter((it) => newer.includes(it));
+  // A commit that the later stage has seen, and whose change it does not wait for, was for other stages.
+  const isAwaited = (change: Change) => awaited.has(presenceIn(to.history, change)?.state);
+  const offered = newer.flatMap((it) => changesOf(it, from.history).filter((change) => unseen.includes(it) || isAwaited(change)));
+  const candidates = new Map(offered.map((it) => [it.number ?? it.commit, it]));
   const judged = [...candidates.values()].flatMap((change) => {
     const [there, here] = whereaboutsIn({ stages: [from, to] }, change).map((it) => it.state);
     if (present.has(here) || !(present.has(there) || inDoubt.has(there))) return [];
     return [{ change, isSure: !inDoubt.has(there) && !inDoubt.has(here) }];
   });
   const isListed = (it: PastRollout) => it.mayLackPullRequests !== true && (it.pushes !== undefined || it.wasFound === true);
-  const isComplete = judged.every((it) => it.isSure) && newer.every(isListed);
+  const telling = [...unseen, ...(unseen.length < newer.length ? rolloutsUnderWay(to.history) : [])];
+  const isComplete = judged.every((it) => it.isSure) && telling.every(isListed);
   return { from, to, changes: judged.filter((it) => it.isSure).map((it) => it.change), isComplete };
+}
+
+/** The rollouts of the earlier stage whose commits the later one may not have got from Fleet. */
+function unseenOf({ history: earlier }: Stage, { history: later }: Stage): readonly PastRollout[] {
+  const { rollouts } = earlier;
+  if (!shareBranch(earlier, later)) return rollouts;
+  if (earlier.current.commit === later.current.commit) return [];
+  const place = rollouts.findIndex((it) => it.commit === later.current.commit);
+  if (place !== -1) return rollouts.slice(0, place);
+  // A commit that changed nothing has no place among the rollouts. But the targets of a GitRepo get each commit together, and a
+  // rollout on one branch has all that came before it.
+  if (gitRepoOf(earlier) === gitRepoOf(later)) return [];
+  const seenMs = later.rollouts.find(isDeployed)?.startedMs ?? -Infinity;
+  return rollouts.filter((it) => it.startedMs > seenMs);
 }
 
 /** A rollout that names nothing stands for itself, unless it is a rollback, which brings nothing new. */

@@ -150,10 +150,12 @@ describe("what one stage has and the next lacks", () => {
   });
 
   test("knows a pull request that came to another branch with another commit", () => {
-    expect(lacking(stage([first, second, third]), stage([first, rollout(9, again)]))).toEqual(["Change 3"]);
+    expect(lacking(stage([first, second, third]), stage([first, rollout(9, again)], { branch: "release" }))).toEqual([
+      "Change 3",
+    ]);
   });
 
   test("says if the history cannot tell", () => {
-    expect(lacking(stage([first, second]), stage([rollout(9)]))).toEqual(["?"]);
+    expect(lacking(stage([first, second]), stage([rollout(9)], { branch: "release" }))).toEqual(["?"]);
   });
 });

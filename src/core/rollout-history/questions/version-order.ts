@@ -1,0 +1,40 @@
+import type { RolloutHistory, Version } from "../rollout-history.ts";
+import { shortName } from "../recognised.ts";
+
+/** True if both are versions of one thing. An image is matched without its registry. */
+export function areAlike(one: Version, other: Version): boolean {
+  return one.kind === other.kind && shortName(one) === shortName(other);
+}
+
+/**
+ * Whether `version` is newer than `other`, a version of the same thing; undefined if nothing shows that. Numbers decide. Other tags,
+ * such as hashes, are newer if the histories saw them arrive after the other.
+ */
+export function isNewer(version: Version, other: string, histories: readonly RolloutHistory[]): boolean | undefined {
+  const byNumbers = compareNumbers(version.version, other);
+  if (byNumbers !== 0) return byNumbers > 0;
+  const [ownMs, otherMs] = [firstSeenMs(version, histories), firstSeenMs({ ...version, version: other }, histories)];
+  // What came later to the other stage may still be older than all that the histories have.
+  return ownMs !== Infinity && ownMs > otherMs ? true : undefined;
+}
+
+/** `1.2.0`, `v1.2.0-alpine` or `main-41`, and not the hash `41ab0c3`. */
+const numbered = /^(?:v|([a-z]+[-_]))?(\d+(?:\.\d+)*)(?:$|[-+_@])/i;
+
+/** 0 if the numbers are equal, or the two are not numbered alike. */
+function compareNumbers(one: string, other: string): number {
+  const [first, second] = [numbered.exec(one), numbered.exec(other)];
+  if (first === null || second === null || first[1] !== second[1]) return 0;
+  const [own = [], others = []] = [first, second].map((it) => it[2]?.split(".").map(Number));
+  // A lone number beside a dotted one is a build, a date or a hash.
+  if ((own.length === 1) !== (others.length === 1)) return 0;
+  return own.map((it, index) => it - (others[index] ?? it)).find((it) => it !== 0) ?? 0;
+}
+
+/** -Infinity if it ran before a history began, and Infinity if no rollout has it. */
+function firstSeenMs(version: Version, histories: readonly RolloutHistory[]): number {
+  const having = histories
+    .flatMap((it) => it.rollouts)
+    .filter(({ versions = [] }) => versions.some((it) => areAlike(it, version) && it.version === version.version));
+  return Math.min(...having.map((it) => (it.wasFound === true ? -Infinity : it.startedMs)));
+}
