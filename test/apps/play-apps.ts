@@ -1,11 +1,17 @@
 import { Dice } from "../../simulator/simulation/dice.ts";
+import { workload } from "../../simulator/world/fleet-tree-of-files.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import { HttpError } from "../../src/http/http-error.ts";
-import { bundles } from "../bundles/estate.ts";
+import { disagreements } from "./agreement.ts";
+import { gather } from "./gather.ts";
 import { type AppEvent, type AppTruth, judgeApps, type Merge } from "./judge-apps.ts";
 import { apps, type OnCall, shipped, startOnCall } from "./on-call.ts";
 
-const names = ["cart", "disks", "mail", "pay", "radio", "wiki"];
+/** "canary" and "dev" are also names of stages. */
+const names = ["cart", "canary-checker", "mail", "pay", "dev-portal", "wiki"];
+const withSidecar = new Set(["cart", "mail"]);
+/** Only its fleet.yaml ever changes. The failure of the Job is told in its name, and so is not taken for that of another app. */
+const typoApp = "rules";
 const stages = { staging: "c1", prod: "c2" } as const;
 
 /** After an act: within a poll, the settle time, a grace period, and until all is at rest. */
@@ -22,8 +28,11 @@ interface Repository {
 
 function filesOf({ images, refused, stagingValues, shared }: Repository): Files {
   const files = names.flatMap((app) => {
+    // A sidecar moves with the shared file, so that some changes move only a part.
+    const sidecars = withSidecar.has(app) ? [`acme/redis:7.${shared}`] : [];
     const own = {
-      ...bundles({ [`apps/${app}`]: images[app] ?? "" }),
+      [`apps/${app}/fleet.yaml`]: "{}\n",
+      [`apps/${app}/main.yaml`]: workload("main", images[app] ?? "", ...sidecars),
       [`apps/${app}/shared.yaml`]: `shared: ${shared}\n`,
       [`apps/${app}/odd.yaml`]: refused.has(app) ? "kind: Nothing\n" : "kind: ConfigMap\n",
       [`apps/${app}/staging.yaml`]: `value: ${stagingValues[app] ?? 0}\n`,
@@ -83,7 +92,24 @@ async function beginFault(
   return fault;
 }
 
-/** Plays a random story of six apps in two stages, and judges it at each rest. `sabotage` breaks a rule on purpose. */
+/** Returns the times until which the receiver, its answers and the git host are out. */
+function withOutages(it: OnCall) {
+  const outages = { receiverMs: 0, answersMs: 0, hostMs: 0 };
+  const { receiver } = it.stage;
+  it.stage.receiver = (request, take) => {
+    const response = it.now() < outages.receiverMs ? { status: 503, headers: {}, body: "" } : receiver(request, take);
+    if (it.now() < outages.answersMs) throw new HttpError("ConnectionLost", { message: "reset", mayHaveArrived: true });
+    return response;
+  };
+  it.stage.front = async (_request, pass) => (it.now() < outages.hostMs ? new Response("", { status: 503 }) : await pass());
+  return outages;
+}
+
+function eventsOf({ posts }: OnCall): readonly AppEvent[] {
+  return posts.flatMap(({ path, body }) => (path === "/log" ? (body as unknown as AppEvent) : []));
+}
+
+/** Plays a random story of six apps in two stages, and judges it at each rest. Every third ends with a failing Job. `sabotage` breaks a rule on purpose. */
 export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
   const dice = new Dice(seed).fork("apps");
   const repository: Repository = {
@@ -94,20 +120,19 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
   };
   const order = dice.pick(["latest", "every"]);
   const log = shipped("slack", { order, webhook: { url: "https://receiver.example.com/log" } });
-  await using it = await startOnCall({ files: { ...apps(...names), ...filesOf(repository) }, seed }, { slack: log });
-  const outages = { receiverMs: 0, answersMs: 0, hostMs: 0 };
-  const { receiver } = it.stage;
-  it.stage.receiver = (request, take) => {
-    const response = it.now() < outages.receiverMs ? { status: 503, headers: {}, body: "" } : receiver(request, take);
-    if (it.now() < outages.answersMs) throw new HttpError("ConnectionLost", { message: "reset", mayHaveArrived: true });
-    return response;
-  };
-  it.stage.front = async (_request, pass) => (it.now() < outages.hostMs ? new Response("", { status: 503 }) : await pass());
+  const files = { ...apps(typoApp), ...filesOf(repository) };
+  await using it = await startOnCall({ files, seed, status: { scope: "apps" } }, { slack: log });
+  const outages = withOutages(it);
   sabotage(it);
   const [story, merges] = [[`order: ${order}`], [] as Merge[]];
   const truths = Object.keys(stages).flatMap((stage) => names.map((app): AppTruth => ({ app, stage, states: [] })));
   const contents = new Map([[it.first, structuredClone(repository)]]);
   await watch(it, { truths, contents, pauseMs: 1_000 });
+  const agreement = async () => disagreements(await gather(it, eventsOf(it)));
+  const judge = async () => {
+    const openAlerts = it.alerts.flatMap((one) => (one.isOpen ? one.key : []));
+    return [...judgeApps({ truths, merges, events: eventsOf(it), openAlerts }), ...(await agreement())];
+  };
   for (let act = 1; act <= 12; act += 1) {
     const before = structuredClone(repository);
     const text = dice.chance(0.6) ? changeRepository(repository, dice, act + 1) : changeCluster(it, dice, repository);
@@ -124,17 +149,27 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
       `${changed.length > 0 ? `#${merges.length} ` : ""}${text}; ${faultMs} ms; ${await beginFault(it, dice, outages)}; ${pauseMs} ms${isRest ? "; rest" : ""}`,
     );
     await watch(it, { truths, contents, pauseMs: pauseMs - faultMs + (isRest ? restMs : 0) });
-    const events = it.posts.flatMap(({ path, body }) => (path === "/log" ? (body as unknown as AppEvent) : []));
-    const findings = isRest
-      ? judgeApps({ truths, merges, events, openAlerts: it.alerts.flatMap((one) => (one.isOpen ? one.key : [])) })
-      : [];
-    if (findings.length > 0) return { story, findings, events };
+    const findings = isRest ? await judge() : [];
+    if (findings.length > 0) return { story, findings, events: eventsOf(it) };
   }
-  return {
-    story,
-    findings: [],
-    events: it.posts.flatMap(({ path, body }) => (path === "/log" ? (body as unknown as AppEvent) : [])),
-  };
+  // `judgeApps` knows no alert of the Job, so only the law of agreement judges the rest at which that is open.
+  for (const [title, text, findingsOf] of seed % 3 === 0
+    ? ([
+        ["typo", "a: [\n", agreement],
+        ["mend", "{}\n", judge],
+      ] as const)
+    : []) {
+    const { number, sha } = await it.merge(title, { [`apps/${typoApp}/fleet.yaml`]: text }, 0);
+    contents.set(sha, structuredClone(repository));
+    merges.push({ number, ms: it.now(), changed: Object.keys(stages).map((stage) => `${typoApp} ${stage}`) });
+    await watch(it, { truths, contents, pauseMs: dice.pick(pausesMs) });
+    const acts = [changeCluster(it, dice, repository), changeCluster(it, dice, repository), await beginFault(it, dice, outages)];
+    story.push(`#${number} ${title}; ${acts.join("; ")}; rest`);
+    await watch(it, { truths, contents, pauseMs: restMs });
+    const findings = await findingsOf();
+    if (findings.length > 0) return { story, findings, events: eventsOf(it) };
+  }
+  return { story, findings: [], events: eventsOf(it) };
 }
 
 /** Lets time pass, and notes every few seconds what the clusters really run. */

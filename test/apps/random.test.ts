@@ -5,16 +5,24 @@ import { playApps } from "./play-apps.ts";
 const first = Number(process.env["PROPERTY_SEED"] ?? 1);
 const seeds = Array.from({ length: 12 }, (_, index) => first + index);
 
-test.each(seeds)("story %i: no failure is unheard, none is told twice, and no alert is left open", async (seed) => {
-  const { story, findings, events } = await playApps(seed);
-  const told = events.map(({ timestamp, data }) => `${timestamp} ${data.summary.slice(20, 140)}`);
-  expect(findings, [...story, ...told].join("\n")).toEqual([]);
-});
+test.each(seeds)(
+  "story %i: no failure is unheard, none is told twice, no alert is left open, and all outputs agree",
+  async (seed) => {
+    const { story, findings, events } = await playApps(seed);
+    const told = events.map(({ timestamp, data }) => `${timestamp} ${data.summary.slice(20, 140)}`);
+    expect(findings, [...story, ...told].join("\n")).toEqual([]);
+  },
+);
 
 const dropping = (pattern: RegExp) => (it: OnCall) => {
   const { receiver } = it.stage;
   it.stage.receiver = (request, take) =>
     pattern.test(request.body) ? { status: 204, headers: {}, body: "" } : receiver(request, take);
+};
+
+const altering = (pattern: RegExp, replacement: string) => (it: OnCall) => {
+  const { receiver } = it.stage;
+  it.stage.receiver = (request, take) => receiver({ ...request, body: request.body.replace(pattern, replacement) }, take);
 };
 
 function forgettingFailures(it: OnCall): void {
@@ -28,6 +36,7 @@ test.each([
   ["a success is not sent", dropping(/^\{"type":"AppDeployed"/), /change is unheard/],
   ["an alert is not resolved", dropping(/"event_action": "resolve"/), /alert is left open/],
   ["a restart forgets the open failures", forgettingFailures, /told twice/],
+  ["an event has another stage than the board", altering(/"stage":"prod"/, '"stage":"live"'), /^stage: .* has the stage "live"/],
 ])("sabotage: it is found if %s", async (_, sabotage, finding) => {
   const findings: string[] = [];
   for (let seed = 1; seed <= 12 && !findings.some((it) => finding.test(it)); seed += 1)

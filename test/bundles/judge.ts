@@ -121,7 +121,9 @@ function* miscalled({ verdictOf, number, apps, runs, ms }: Case): Iterable<strin
   const [, own, instead] =
     /^✅ (.*?) (?:is|are|was|were) deployed to|^↪️ .*; (\w+ .*?) (?:is|are) deployed$/.exec(verdictOf(number)) ?? [];
   const subjects = own ?? instead;
-  for (const [app = "", version] of subjects?.split(/, | and /).map((it) => it.split(" ")) ?? []) {
+  for (const [app = "", ...words] of subjects?.split(/, | and /).map((it) => it.split(" ")) ?? []) {
+    // The version of a sidecar is the last word too: "cart (redis 7.2 → 7.4)".
+    const version = words.at(-1)?.replace(/\)$/, "");
     const isItsImage = ([key, value]: [string, unknown]) => appOf(key) === app && String(value).endsWith(`:${version}`);
     const hasRun = runs.some((it) => it.app === app && it.isHealthy && it.untilMs >= ms && [...it.values].some(isItsImage));
     if (!apps.includes(app)) yield `its first line names ${app}`;
@@ -154,13 +156,15 @@ function* denied(it: Case): Iterable<string> {
 
 function* misshown({ apps, merges, modified }: Rested): Iterable<string> {
   const head = merges.at(-1)!.after;
-  for (const [key, image] of [...head].filter(([it]) => it.endsWith("/image") && !modified.has(appOf(it)))) {
-    const line = apps.find((it) => it.startsWith(`${appOf(key)} | `)) ?? `no ${appOf(key)}`;
+  const images = [...head].filter(([it]) => it.endsWith("/image") && !modified.has(appOf(it)));
+  for (const [app, own] of Map.groupBy(images, ([key]) => appOf(key))) {
+    const versions = own.map(([, image]) => String(image).split("/").at(-1)!);
+    const line = apps.find((it) => it.startsWith(`${app} | `)) ?? `no ${app}`;
     const [, version, state, title = ""] = line.split(" | ");
     const named = merges.find((it) => title.startsWith(`#${it.number} `));
-    const isRight = isBroken(appOf(key), head)
+    const isRight = isBroken(app, head)
       ? state?.startsWith("failed")
-      : state === "deployed" && String(image).endsWith(`/${version}`);
-    if (!isRight || (named && !keysOf(named).some((it) => appOf(it) === appOf(key)))) yield `status shows ${line}`;
+      : state === "deployed" && version?.split(", ").sort().join() === versions.sort().join();
+    if (!isRight || (named && !keysOf(named).some((it) => appOf(it) === app))) yield `status shows ${line}`;
   }
 }

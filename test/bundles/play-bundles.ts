@@ -1,6 +1,8 @@
 import { type WrittenStatus, judgeStatuses } from "./judge-statuses.ts";
 import { app as filesOfApp } from "./pod-estate.ts";
 import { everyCluster } from "../workloads/downstream.ts";
+import { disagreements } from "../apps/agreement.ts";
+import { gather } from "../apps/gather.ts";
 import { stringify } from "yaml";
 import { Dice } from "../../simulator/simulation/dice.ts";
 import { columnsOf } from "../samples/ask-history.ts";
@@ -8,7 +10,8 @@ import { type Estate, startEstate } from "./estate.ts";
 import { judgeBundles, type Merge, type Run, type Values, valuesOf } from "./judge.ts";
 import { verdictOf } from "../../simulator/world/comment-table.ts";
 
-const apps = ["cart", "pay", "wiki"];
+/** "canary" is also the name of a stage. */
+const apps = ["cart", "canary-checker", "wiki"];
 const features = ["ingress", "metrics", "cache"];
 
 /** After a merge: within a poll, the settle time, a slow start, the first warning, and until all is at rest. */
@@ -24,7 +27,9 @@ function filesOf(settings: Settings): Readonly<Record<string, string>> {
     const data = Object.fromEntries(
       features.map((it) => [it, { enabled: of(`${it}.enabled`) ?? false, limit: of(`${it}.limit`), name: it }]),
     );
-    const own = filesOfApp(app, String(of("image") ?? `acme/${app}:0`));
+    // The sidecar of cart moves with the limit of its cache, so that some changes move only a part.
+    const sidecars = app === "cart" ? [`acme/redis:7.${of("cache.limit") ?? 0}`] : [];
+    const own = filesOfApp(app, String(of("image") ?? `acme/${app}:0`), ...sidecars);
     return Object.entries({ ...own, [`apps/${app}/settings.yaml`]: stringify({ kind: of("kind") ?? "ConfigMap", data }) });
   });
   return Object.fromEntries(files);
@@ -79,6 +84,7 @@ export async function playBundles(
   await using estate = await startEstate({
     files: filesOf(settings),
     seed,
+    logsApps: true,
     workloadAccess: readsPods ? everyCluster : undefined,
     status: byApp ? { scope: "apps" } : {},
   });
@@ -109,6 +115,7 @@ export async function playBundles(
     const rested = pauseMs === restMs && { merges, runs, modified, readsPods, ...(await saidIn(estate, commits)) };
     const marked = written && { written, commitsOf: (it: number) => commits.get(it)! };
     const findings = rested ? [...judgeBundles(rested), ...(marked ? judgeStatuses(rested, marked) : [])] : [];
+    if (rested) findings.push(...disagreements(await gather(estate)));
     if (findings.length > 0) return { story, findings };
     if (then === "; restart") await estate.stage.restart(0);
     if (then !== "; wiki is modified") continue;
