@@ -1,11 +1,12 @@
 import { startGitHubApi } from "./faces/github-api.ts";
 import { type KubernetesApi, startKubernetesApi } from "./faces/kubernetes-api.ts";
 import { startWebhookReceiver } from "./faces/webhook-receiver.ts";
+import { LearntGit } from "./learnt-git.ts";
 import { Fleet } from "./world/fleet.ts";
-import type { FleetGit, FleetTree } from "./world/fleet-content.ts";
+import type { FleetTree } from "./world/fleet-content.ts";
 import { fleetObjectsIn } from "./world/fleet-objects.ts";
 import { fastTimings, type FleetTimings } from "./world/fleet-timings.ts";
-import { treeOfFiles, workload } from "./world/fleet-tree-of-files.ts";
+import { workload } from "./world/fleet-tree-of-files.ts";
 import type { Files } from "./world/git-repository.ts";
 import { createGitHubWorld, type GitHubWorld } from "./world/github.ts";
 import type { GitHubRepository } from "./world/github-repository.ts";
@@ -126,20 +127,24 @@ export class DemoWorld {
     await this.repository.git.forcePush(this.repository.defaultBranch, sha);
   }
 
-  /** How many clusters really run exactly the commit's content, unmodified and healthy. */
-  clustersWith(sha: string): number {
-    const tree = this.#git.tree(demoNames.repo, sha);
-    return tree === null ? 0 : demoNames.clusters.filter((name) => this.fleet.holds(name, demoNames.gitRepo, tree)).length;
+  /**
+   * How many clusters really run exactly the commit's content, unmodified and healthy. With `change`, which is a commit or the
+   * head of a merged pull request, only the apps that it changed count.
+   */
+  clustersWith(sha: string, change = ""): number {
+    return demoNames.clusters.filter((name) => this.#runs(name, sha, { change, needsLines: false })).length;
   }
 
-  /** True if a success with this text is right: every cluster runs the commit, or is offline and the text says so. */
-  bearsOut(sha: string, description: string): boolean {
-    const tree = this.#git.tree(demoNames.repo, sha);
+  /**
+   * True if a success with this text is right: every cluster runs the commit, or is offline and the text says so. With `change`,
+   * the success has the scope `apps`, and is about the apps that it changed.
+   */
+  bearsOut(sha: string, description: string, change = ""): boolean {
     const [, named = ""] = description.split("offline: ");
     const isLeftOut = (name: string) => named.includes(name) && !this.fleet.isOnline(name);
-    return (
-      tree !== null && demoNames.clusters.every((name) => isLeftOut(name) || this.fleet.holds(name, demoNames.gitRepo, tree))
-    );
+    // A success that says that its change was replaced claims only that the apps run.
+    const needsLines = !description.startsWith("Replaced by ");
+    return demoNames.clusters.every((name) => isLeftOut(name) || this.#runs(name, sha, { change, needsLines }));
   }
 
   /** The commits pushed to the default branch, oldest first, including those no longer on it. */
@@ -164,6 +169,28 @@ export class DemoWorld {
     this.#timer = null;
     await Promise.all(this.#faces.map((face) => face.close()));
     await this.gitHub.close();
+  }
+
+  /** A change that touches no app is judged by the whole GitRepo. */
+  #runs(cluster: string, sha: string, { change, needsLines }: { change: string; needsLines: boolean }): boolean {
+    const treeOf = (commit = "") => this.#git.tree(demoNames.repo, commit);
+    const merged = this.repository.pullRequests().find((it) => it.headSha === change)?.mergeCommitSha ?? change;
+    const [shown, after] = [treeOf(sha), treeOf(merged)];
+    if (shown === null || !this.fleet.gitRepoNames.includes(demoNames.gitRepo)) return false;
+    const before = after && treeOf(this.repository.git.lookup(merged)?.parents[0]);
+    const folders = [...(after?.keys() ?? []), ...(before?.keys() ?? [])];
+    const apps = folders.filter((it) => after?.get(it)?.manifest !== before?.get(it)?.manifest);
+    if (apps.length === 0) return this.fleet.holds(cluster, demoNames.gitRepo, shown);
+    const live = this.fleet.runs(cluster, demoNames.gitRepo);
+    return apps.every((app) => {
+      const { manifest, isHealthy = true, isWhole = true } = live.get(app) ?? {};
+      if (!isHealthy || !isWhole) return false;
+      // The change's own content bears it out, even if Fleet has just seen a later commit.
+      if (manifest === after?.get(app)?.manifest) return true;
+      const linesIn = (tree: FleetTree | null) => tree?.get(app)?.manifest.split("\n") ?? [];
+      const added = linesIn(after).filter((it) => !linesIn(before).includes(it));
+      return manifest === shown.get(app)?.manifest && (!needsLines || added.every((it) => linesIn(shown).includes(it)));
+    });
   }
 
   /** Passes a GitRepo to Fleet after each write. The writer is an API client, or Fleet itself, which then sees nothing new. */
@@ -238,41 +265,4 @@ export async function startDemoWorld(options: DemoWorldOptions = {}): Promise<De
     urls: { gitHub: gitHubFace.url, receiver: receiverFace.url, kubernetes: kubernetes.url },
     faces: [kubernetes, gitHubFace, receiverFace],
   });
-}
-
-/** The repository as Fleet's git server. A commit's files are read once, at the push, and Fleet sees them from then on. */
-class LearntGit implements FleetGit {
-  readonly #repository: GitHubRepository;
-  readonly #isUp: () => boolean;
-  readonly #trees = new Map<string, FleetTree>();
-  #head: string | null = null;
-
-  constructor(repository: GitHubRepository, isUp: () => boolean) {
-    this.#repository = repository;
-    this.#isUp = isUp;
-  }
-
-  async learn(sha: string): Promise<void> {
-    this.#trees.set(sha, treeOfFiles(await this.#repository.git.files(sha), { showsManifests: true }));
-    this.look();
-  }
-
-  /** Shows Fleet the current head of the default branch. */
-  look(): void {
-    this.#head = this.#repository.git.head(this.#repository.defaultBranch);
-  }
-
-  shas(): readonly string[] {
-    return [...this.#trees.keys()];
-  }
-
-  head(repo: string, branch: string): string | null {
-    if (!this.#isUp()) throw new Error(`Get "${repo}/info/refs?service=git-upload-pack": dial tcp: connect: connection refused`);
-    if (!repo.replace(/\.git$/, "").endsWith(`/${demoNames.repository}`)) throw new Error(`repository not found: ${repo}`);
-    return branch === this.#repository.defaultBranch ? this.#head : null;
-  }
-
-  tree(_repo: string, sha: string): FleetTree | null {
-    return this.#trees.get(sha) ?? null;
-  }
 }

@@ -42,12 +42,15 @@ const keptMax = 200;
  * - the reports of a naive reader, who assumes "`Ready` is True, so `status.commit` is deployed";
  * - Signalman's reports;
  * - how many clusters ran the commit at the time of each report;
+ * - the commits that had no outcome yet when Fleet went on to another;
  * - the messages that were pending at a crash.
  */
 export class Chronicle {
   readonly naive: Said[] = [];
   readonly signalman: SaidBySignalman[] = [];
   readonly crashes: OwedAtCrash[] = [];
+  readonly overtaken = new Set<string>();
+  #shown = "";
   readonly #world: DemoWorld;
   readonly #product: Pick<ProductProcess, "crashes">;
   readonly #endings: readonly (() => void)[];
@@ -57,6 +60,7 @@ export class Chronicle {
     this.#product = product;
     this.#endings = [
       world.onChange(() => this.#readNaively()),
+      world.onChange(() => this.#noteOvertaken()),
       world.gitHub.onRequest((request) => this.#hear(request)),
       world.receiver.onRequest((request) => this.#receive(request)),
       product.onChange(() => this.#noteCrash()),
@@ -74,6 +78,14 @@ export class Chronicle {
     keep(this.naive, { ...said, isBorneOut: this.#world.bearsOut(shown.commit, "") });
   }
 
+  #noteOvertaken(): void {
+    const before = this.#shown;
+    this.#shown = shownByFleet(this.#world)?.commit ?? "";
+    if (before === this.#shown) return;
+    const status = this.#world.gitHub.latestStatuses(demoNames.repository, before).get(statusContext);
+    if (status?.state === "pending") this.overtaken.add(before);
+  }
+
   #hear({ method, path, body, status }: GitHubRequest): void {
     const commit = /\/statuses\/([0-9a-f]{40})$/.exec(path)?.[1];
     const { state, description = "", context } = (body ?? {}) as Partial<StatusView>;
@@ -81,8 +93,8 @@ export class Chronicle {
     if (state === "pending" || context !== statusContext) return;
     const atMs = this.#world.gitHub.now();
     const shown = shownByFleet(this.#world)?.commit ?? "";
-    const isBorneOut = this.#world.bearsOut(shown, description);
-    keep(this.signalman, { commit, atMs, held: this.#world.clustersWith(shown), isBorneOut, state, description });
+    const isBorneOut = this.#world.bearsOut(shown, description, commit);
+    keep(this.signalman, { commit, atMs, held: this.#world.clustersWith(shown, commit), isBorneOut, state, description });
     const crash = this.crashes.findLast(({ pending }) => pending.has(commit));
     const text = `status of ${commit.slice(0, 7)}: ${description}`;
     if (crash?.survivors.every((it) => it.text !== text)) crash.survivors.push({ text, atMs });

@@ -69,11 +69,10 @@ export function observePromises(observed: Observed): PromisesView {
 }
 
 function overtakenCommits({ world, chronicle, startMs }: Observed): readonly OvertakenView[] {
-  return world.commits().flatMap((commit) => {
+  return [...chronicle.overtaken].map((commit) => {
     const description = statusesOf(world, commit).find((it) => it.context !== gateContext)?.description ?? "";
-    if (!/^(?:Deployed with|Replaced by)/.test(description)) return [];
     const claim = chronicle.naive.find((it) => it.commit === commit);
-    return [{ commit, subject: subjectOf(world, commit), description, naive: claim === undefined ? null : said(claim, startMs) }];
+    return { commit, subject: subjectOf(world, commit), description, naive: claim === undefined ? null : said(claim, startMs) };
   });
 }
 

@@ -1,10 +1,14 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { demoNames, startDemoWorld, type DemoWorld } from "../demo-world.ts";
+import { kinds } from "../world/kubernetes-kind.ts";
+import { demoNotification } from "./demo-notification.ts";
+import { gateContext } from "./gate-step.ts";
 import { expectClusters, expectStatus, shownByFleet, statusContext } from "./expectation.ts";
 import { Narrator } from "./narrator.ts";
 import { playStory } from "./play-story.ts";
 import { Promises } from "./promises.ts";
 import { patienceMs } from "../../test/patience.ts";
+import { readmeInstall } from "../../test/samples/readme-install.ts";
 
 let world: DemoWorld;
 beforeEach(async () => {
@@ -23,11 +27,13 @@ function head(): string {
 }
 
 /** Posts a status as Signalman would, and notifies GitHub's request listeners. */
-function postStatus(sha: string, state: "success" | "pending"): void {
+function postStatus(sha: string, state: "success" | "pending", context = statusContext): void {
   const writer = { account: world.gitHub.account("signalman[bot]"), appId: 1 };
-  world.repository.postStatus(sha, { state, context: statusContext, description: "said" }, writer);
+  world.repository.postStatus(sha, { state, context, description: "said" }, writer);
   const path = `/repos/acme/shop/statuses/${sha}`;
-  world.gitHub.arrived({ atMs: 0, method: "POST", path, query: "", body: { state, description: "said" }, from: "app" })(201);
+  world.gitHub.arrived({ atMs: 0, method: "POST", path, query: "", body: { state, context, description: "said" }, from: "app" })(
+    201,
+  );
 }
 
 /** Records a webhook that the receiver accepted. */
@@ -69,6 +75,13 @@ describe("the world of the demo", () => {
   });
 });
 
+test("the demo has the destinations of the README's install, and no other status, comment or history", () => {
+  demoNotification(world);
+  const { destinations } = world.objects.list(kinds.notification).items[0]!.spec as { destinations: object[] };
+  const same = destinations.filter((it) => /"(?:commitStatus|pullRequestComment|history)":/.test(JSON.stringify(it)));
+  expect(same).toEqual(readmeInstall().spec.destinations);
+});
+
 describe("a story", () => {
   test("that times out fails, and names the step and the unmet expectation", async () => {
     const step = { title: "Something", act: async () => [expectStatus(head(), "success", /Deployed/)] };
@@ -99,6 +112,39 @@ describe("the demo's promises are broken by", () => {
     await expect.poll(() => world.clustersWith(head())).toBe(2);
     const texts = ["Deployed", "Deployed; offline: berlin", "Deployed; offline: tokyo"];
     expect(texts.map((it) => world.bearsOut(head(), it))).toEqual([false, false, true]);
+  });
+
+  test("a success for a change of a sick app, or of a gate beside it, but not for a change of another app", async () => {
+    addGitRepo();
+    const ofCart = await world.mergeChange("Cart", { "cart/x.yaml": "x" });
+    const ofWeb = await world.mergeChange("Web", { "web/x.yaml": "x" });
+    await expect.poll(() => shownByFleet(world)?.commit === head() && world.clustersWith(head())).toBe(3);
+    world.act((fleet) => fleet.setHealthy({ gitRepo: demoNames.gitRepo, path: "cart", cluster: "tokyo" }, false));
+    const brokenBy = (sha: string, context?: string) => {
+      const promises = new Promises(world);
+      postStatus(sha, "success", context);
+      return promises.broken().length;
+    };
+    expect([ofWeb.sha, ofWeb.headSha].map((it) => brokenBy(it))).toEqual([0, 0]);
+    expect([brokenBy(ofCart.sha), brokenBy(ofCart.headSha), brokenBy(ofWeb.sha, gateContext)]).toEqual([1, 1, 1]);
+  });
+
+  test("a success for a change whose lines were replaced, unless it says so", async () => {
+    addGitRepo();
+    const older = await world.push({ "web/x.yaml": "tea: 1" }, { message: "One" });
+    const newer = await world.push({ "web/x.yaml": "tea: 2" }, { message: "Two" });
+    await expect.poll(() => world.clustersWith(newer)).toBe(3);
+    expect([older, newer].map((it) => world.bearsOut(newer, "Deployed", it))).toEqual([false, true]);
+    expect(world.bearsOut(newer, "Replaced by 1234567; web deployed", older)).toBe(true);
+  });
+
+  test("a success for a commit that no cluster has yet, but not for the one that still runs", async () => {
+    addGitRepo();
+    const older = head();
+    await expect.poll(() => world.clustersWith(older)).toBe(3);
+    for (const name of demoNames.clusters) world.act((fleet) => fleet.setClusterOnline(name, false));
+    const newer = await world.push({ "web/x.yaml": "x" }, { message: "x" });
+    expect([older, newer].map((it) => world.bearsOut(newer, "Deployed", it))).toEqual([true, false]);
   });
 
   test("a message that is accepted twice, or after a later one", () => {

@@ -2,6 +2,8 @@ import { setTimeout } from "node:timers/promises";
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { workload } from "../world/fleet-tree-of-files.ts";
 import {
+  deployed,
+  expectAnnouncement,
   expectClusters,
   expectComment,
   expectEvent,
@@ -32,11 +34,10 @@ interface Known {
 }
 
 const prices = (text: string) => ({ "web/prices.yaml": `kind: ConfigMap\ndata: { prices: ${text} }\n` });
-const everywhere = /^Deployed to 3\/3 clusters$/;
 
 /**
  * The story that `demo` plays: a first deployment, a pull request, two quick commits while a cluster is offline, a rollback and
- * the way back, a force-push while the webhook's receiver is down, a broken pull request and its revert, a wrong tag, a second
+ * the way back, a force-push while the webhook's receiver is down, a broken pull request and its revert, a wrong tag, a good change and a second
  * failure beside a sick app, and a cluster that is away for long.
  *
  * During the outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
@@ -73,7 +74,10 @@ function deployments(known: Known): readonly StoryStep[] {
         known.first = world.repository.git.head(world.repository.defaultBranch) ?? "";
         const { gitRepo: name, repo } = demoNames;
         world.act((fleet) => fleet.addGitRepo({ name, repo, pollingIntervalMs: 1_000 }));
-        return [expectStatus(known.first, "success", everywhere), expectEvent("GitRepoReady", known.first)];
+        return [
+          expectStatus(known.first, "success", deployed("cart", "search", "web")),
+          expectEvent("GitRepoReady", known.first),
+        ];
       },
     },
     {
@@ -85,8 +89,8 @@ function deployments(known: Known): readonly StoryStep[] {
         });
         const { number, sha, headSha } = known.pullRequest;
         return [
-          expectStatus(sha, "success", everywhere),
-          expectStatus(headSha, "success", /./),
+          expectStatus(sha, "success", deployed("web 2.4.1")),
+          expectStatus(headSha, "success", deployed("web 2.4.1")),
           expectComment(number, /✅ web 2.4.1 is deployed.* image web `2.4.0` → `2.4.1`/s),
           expectEvent("GitRepoReady", sha),
         ];
@@ -144,7 +148,7 @@ function wrongTag(readingMs: number): readonly StoryStep[] {
       act: async (world) => {
         const { number, sha } = await world.mergeChange('Revert "Update cart"', cart("1.7.2"));
         return [
-          expectStatus(sha, "success", everywhere),
+          expectStatus(sha, "success", deployed("cart 1.7.2")),
           expectComment(number, /✅ cart 1.7.2 is deployed/),
           expectEvent("GitRepoReady", sha),
         ];
@@ -161,7 +165,7 @@ function clusterAway(): readonly StoryStep[] {
         world.act((fleet) => fleet.setClusterAway("lisbon", 3_600_000));
         const { number, sha, headSha } = await world.mergeChange("Sell coffee", prices("{ tea: 2, coffee: 3 }"));
         return [
-          expectStatus(sha, "success", /^Deployed to 2\/3 clusters; offline: lisbon$/),
+          expectStatus(sha, "success", /^web\b.* deployed to 2\/3 clusters; offline: lisbon$/),
           expectStatus(headSha, "success", /offline: lisbon/),
           expectComment(number, /offline: lisbon/),
           expectEvent("GitRepoReady", sha),
@@ -184,11 +188,14 @@ function quickCommits(known: Known): readonly StoryStep[] {
     {
       title: "The second commit; tokyo comes back",
       act: async (world) => {
-        known.newest = await world.push(prices("{ tea: 5 }"), { message: "Raise prices again" });
+        known.newest = await world.push(
+          { "web/stock.yaml": "kind: ConfigMap\ndata: { tea: 40 }\n" },
+          { message: "Show the stock" },
+        );
         world.act((fleet) => fleet.setClusterOnline("tokyo", true));
         return [
-          expectStatus(known.newest, "success", everywhere),
-          expectStatus(known.slow, "success", /^Deployed/),
+          expectStatus(known.newest, "success", deployed("web")),
+          expectStatus(known.slow, "success", deployed("web")),
           expectEvent("GitRepoReady", known.newest),
         ];
       },
@@ -208,6 +215,7 @@ function rollback(known: Known): readonly StoryStep[] {
           expectStatus(known.newest, "failure", rolledBack),
           expectStatus(headSha, "failure", rolledBack),
           expectComment(number, /was rolled back/),
+          expectAnnouncement(number, /^@ada .*was rolled back/),
           expectEvent("GitRepoRolledBack", known.newest),
         ];
       },
@@ -215,13 +223,14 @@ function rollback(known: Known): readonly StoryStep[] {
     {
       title: "The pin is taken away: the newest commit again",
       act: async (world) => {
-        const { number, headSha } = known.pullRequest;
+        const { number, sha, headSha } = known.pullRequest;
         world.act((fleet) => fleet.setRevision(demoNames.gitRepo, ""));
         return [
           // Fleet may first run a Job for the pinned commit, which clones the branch. The newest commit then changes nothing.
           expectStatus(known.newest, "success", /3\/3 clusters/),
-          expectStatus(headSha, "success", /3\/3 clusters/),
-          // The quick commits have changed its prices.
+          expectStatus(known.slow, "success", /3\/3 clusters/),
+          // The first quick commit has changed its prices.
+          ...[sha, headSha].map((it) => expectStatus(it, "success", /^Replaced by .* 3\/3 clusters/)),
           expectComment(number, /was replaced .*; web 2\.4\.1 is deployed/),
           expectFleetShows(known.newest),
         ];
@@ -238,7 +247,7 @@ function forcePush(known: Known, crash: (() => Promise<void>) | null): readonly 
         world.receiver.behave({ kind: "status", status: 503 });
         await world.rewriteTo(known.pullRequest.sha);
         known.newest = await world.push(prices("{ tea: 2 }"), { message: "Lower prices instead" });
-        return [expectStatus(known.newest, "success", everywhere), expectTurnedAway()];
+        return [expectStatus(known.newest, "success", deployed("web")), expectTurnedAway()];
       },
     },
     ...(crash === null ? [] : [crashing(crash)]),

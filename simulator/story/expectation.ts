@@ -10,6 +10,11 @@ export interface Expectation {
 
 export const statusContext = `fleet/${demoNames.namespace}/${demoNames.gitRepo}`;
 
+/** The text of a success that names exactly these apps, with or without their versions, on all clusters. */
+export function deployed(...apps: readonly string[]): RegExp {
+  return new RegExp(`^${apps.map((it) => `${it}(?: [\\d.]+)?`).join("(?:, | and )")} deployed to 3/3 clusters`);
+}
+
 /** GitHub shows this status on the commit, for the demo's GitRepo. */
 export function expectStatus(sha: string, state: string, description: RegExp): Expectation {
   return {
@@ -21,15 +26,31 @@ export function expectStatus(sha: string, state: string, description: RegExp): E
   };
 }
 
-/** The pull request has exactly one comment, and it matches `words`. */
+/** The pull request has exactly one comment beside those that announce a failure, and it matches `words`. */
 export function expectComment(number: number, words: RegExp): Expectation {
   return {
     text: `one comment on #${number} says ${words.source}`,
     holds: ({ gitHub }) => {
-      const comments = gitHub.comments(demoNames.repository, number);
+      const comments = gitHub.comments(demoNames.repository, number).filter(({ body }) => announcementOf(body) === "");
       return comments.length === 1 && words.test(comments[0]?.body ?? "");
     },
   };
+}
+
+/** Exactly one comment on the pull request announces a failure, and it matches `words`. */
+export function expectAnnouncement(number: number, words: RegExp): Expectation {
+  return {
+    text: `one announcement on #${number} says ${words.source}`,
+    holds: ({ gitHub }) => {
+      const texts = gitHub.comments(demoNames.repository, number).flatMap(({ body }) => announcementOf(body) || []);
+      return texts.length === 1 && words.test(texts[0] ?? "");
+    },
+  };
+}
+
+/** The line of a comment that announces a failure; "" for any other comment. */
+export function announcementOf(comment: string): string {
+  return /^<!-- signalman:v1 \S+%2Ffailure -->\n(?:<!--.*\n)*(.*)/.exec(comment)?.[1] ?? "";
 }
 
 /** The receiver has accepted this event about this commit. */

@@ -2,7 +2,7 @@ import { verdictOf } from "../world/comment-table.ts";
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import type { GitHubRequest } from "../world/github.ts";
 import type { ReceivedRequest } from "../world/receiver.ts";
-import { eventOf, shownByFleet } from "./expectation.ts";
+import { announcementOf, eventOf, shownByFleet } from "./expectation.ts";
 import { gateContext } from "./gate-step.ts";
 
 export interface NarratorOptions {
@@ -91,7 +91,7 @@ export class Narrator {
         `${short(subject)}${gate} ${this.#paint(state, stateColours[state] ?? "dim")}: ${said.description ?? ""}`,
       );
     } else {
-      const verdict = verdictOf(said.body ?? "");
+      const verdict = verdictOf(said.body ?? "") || announcementOf(said.body ?? "");
       this.#line("Signalman", "magenta", `pull-request comment ${method === "POST" ? "written" : "edited"}: ${verdict}`);
     }
   }

@@ -2,7 +2,7 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { eventOf, shownByFleet, statusContext } from "./expectation.ts";
 
 /**
- * Watches the demo's world for a success that is reported before its clusters run the commit. At the end, `broken` also checks
+ * Watches the demo's world for a success that is reported before its clusters run the commit, or with the scope `apps` the apps that the commit changed. At the end, `broken` also checks
  * for duplicate messages, messages out of order, and statuses that are still pending.
  */
 export class Promises {
@@ -13,11 +13,13 @@ export class Promises {
   constructor(world: DemoWorld) {
     this.#world = world;
     this.#stop = world.gitHub.onRequest(({ method, path, body, status }) => {
-      const { state, description = "" } = (body ?? {}) as { readonly state?: string; readonly description?: string };
+      const { state, description = "", context } = (body ?? {}) as Partial<Record<"state" | "description" | "context", string>>;
       if (method !== "POST" || !path.includes("/statuses/") || status >= 300 || state !== "success") return;
-      const shown = shownByFleet(world)?.commit ?? "";
-      const held = world.clustersWith(shown);
-      if (!world.bearsOut(shown, description))
+      const commit = path.split("/").at(-1) ?? "";
+      // A gate is about all of its own commit, which can still run when Fleet has just seen the next one.
+      const [shown, change] = context === statusContext ? [shownByFleet(world)?.commit ?? "", commit] : [commit, ""];
+      const held = world.clustersWith(shown, change);
+      if (!world.bearsOut(shown, description, change))
         this.#lies.push(`success was said while ${held} clusters held ${shown.slice(0, 7)}`);
     });
   }

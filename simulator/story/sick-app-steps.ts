@@ -1,5 +1,5 @@
 import { demoNames, type DemoWorld } from "../demo-world.ts";
-import { expectAppEvent, expectStatus } from "./expectation.ts";
+import { deployed, expectAppEvent, expectComment, expectStatus } from "./expectation.ts";
 
 const cart = { gitRepo: demoNames.gitRepo, path: "cart", cluster: "tokyo" };
 
@@ -8,8 +8,18 @@ export const sickAppSteps = [
   {
     title: "A pull request breaks search with a kind that no cluster knows, and nobody fixes it",
     act: async (world: DemoWorld) => {
-      await world.mergeChange("Index the shop", { "search/index.yaml": "kind: Nothing\n" });
-      return [expectAppEvent("AppFailed", "search")];
+      const { sha } = await world.mergeChange("Index the shop", { "search/index.yaml": "kind: Nothing\n" });
+      return [expectAppEvent("AppFailed", "search"), expectStatus(sha, "failure", /^search\b.* failed on /)];
+    },
+  },
+  {
+    title: "A pull request changes web. It is green, because its status is about the apps that it changed",
+    act: async (world: DemoWorld) => {
+      const { number, sha, headSha } = await world.mergeChange("Greet visitors", { "web/greeting.yaml": "kind: ConfigMap\n" });
+      return [
+        ...[sha, headSha].map((it) => expectStatus(it, "success", deployed("web"))),
+        expectComment(number, /✅ web 2.4.1 is deployed/),
+      ];
     },
   },
   {
@@ -32,7 +42,7 @@ export const sickAppSteps = [
       const { sha, headSha } = await world.mergeChange("Mend the index", { "search/index.yaml": "kind: ConfigMap\n" });
       return [
         expectAppEvent("AppRecovered", "search"),
-        ...[sha, headSha].map((it) => expectStatus(it, "success", /3\/3 clusters/)),
+        ...[sha, headSha].map((it) => expectStatus(it, "success", deployed("search"))),
       ];
     },
   },

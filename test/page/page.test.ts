@@ -24,7 +24,7 @@ beforeAll(async () => {
   page.on("console", (message) => complaints.push(`${message.type()}: ${message.text()}`));
   page.on("pageerror", (error) => complaints.push(error.message));
   await page.goto(stage.page?.url ?? "");
-  await shows("#git", "Deployed to 3/3 clusters");
+  await shows("#git", "deployed to 3/3 clusters");
 });
 afterAll(async () => {
   await browser.close();
@@ -68,7 +68,7 @@ function status(sha = head()): string {
 
 /** Waits until GitHub and the page show the branch's head as deployed to every cluster. */
 async function headIsDeployed(): Promise<void> {
-  await shows("#git li.head", new RegExp(`${head().slice(0, 7)} (Deployed to|No changes;) 3/3 clusters`));
+  await shows("#git li.head", new RegExp(`${head().slice(0, 7)} (.* deployed to|No changes;) 3/3 clusters`));
   expect(stage.world.clustersWith(head())).toBe(3);
   expect(status()).toMatch(/^success: /);
 }
@@ -89,7 +89,7 @@ describe("the page of demo, in a browser", () => {
     await shows("#deployments li:first-child", "Deployed to 3/3 clusters");
     await shows("#clusters", "Set the price of tea to 11 (#1)");
     expect(stage.world.clustersWith(head())).toBe(3);
-    expect(status()).toBe("success: Deployed to 3/3 clusters");
+    expect(status()).toBe("success: web 2.4.0 deployed to 3/3 clusters");
     expect(stage.takenOver.aborted).toBe(true);
   });
 
@@ -102,7 +102,7 @@ describe("the page of demo, in a browser", () => {
   test("`Break a bundle` shows a failure on all clusters; the same button fixes it", async () => {
     await press("Break a bundle");
     await shows("#git li.head", /failed/);
-    expect(status()).toMatch(/^failure: [1-3]\/3 clusters failed: .*no matches for kind/);
+    expect(status()).toMatch(/^failure: web 2.4.0 failed on [1-3]\/3 clusters: .*no matches for kind/);
     await press("Fix the bundle");
     await headIsDeployed();
   });
@@ -170,7 +170,7 @@ describe("the page of demo, in a browser", () => {
     await press("Merge a pull request");
     await shows("#order", /1 older commit held back/);
     await flip("tokyo");
-    await expect.poll(() => status(older)).toMatch(/^success: Deployed with/);
+    await expect.poll(() => status(older)).toMatch(/^success: Replaced by #\d+; web .*deployed to 3\/3 clusters$/);
   });
 
   test("while GitHub is offline, pushes fail and the page says so; afterwards everything continues", async () => {
