@@ -22,7 +22,7 @@ export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory 
   if (own === null) return null;
   const history = withFailureOfOnlyBundle({ ...own, ...bundlesAfter({ before: completed, after: own }, told) }, message);
   const mayBeSame = completed === before && history.current.commit === before?.current.commit;
-  if (kept !== null && kept.unkeptMs === undefined && mayBeSame && textOf(history) === textOf(kept.history)) return null;
+  if (kept !== null && kept.unkeptMs === undefined && mayBeSame && isSameHistory(history, kept.history)) return null;
   return { history: bounded(history), last: { writer, sequence, createdMs } };
 }
 
@@ -35,14 +35,23 @@ function isOutdated(last: KeptHistory["last"], { message, writer }: Told): boole
   return message.createdMs <= last.createdMs && message.sequence <= last.sequence;
 }
 
-/** Equal for equal histories, whatever the order of their fields. Only the newest rollouts can have changed without the rest. */
-function textOf({ bundles = [], ...history }: RolloutHistory): string {
-  const sorted = (_key: string, value: unknown) =>
-    typeof value === "object" && value !== null && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
-      : value;
-  return JSON.stringify(
-    [history, ...bundles].map(({ rollouts, ...fields }) => [fields, rollouts.length, rollouts[0]]),
-    sorted,
+/** Only the newest rollouts can have changed without the rest. */
+function isSameHistory({ bundles = [], ...one }: RolloutHistory, { bundles: others = [], ...other }: RolloutHistory): boolean {
+  const compared = ({ rollouts, ...fields }: Pick<RolloutHistory, "rollouts">) => [fields, rollouts.length, rollouts[0]];
+  return (
+    bundles.length === others.length &&
+    isStoredAlike(compared(one), compared(other)) &&
+    bundles.every((it, index) => it === others[index] || isStoredAlike(compared(it), compared(others[index] ?? it)))
+  );
+}
+
+/** Compares as JSON would store the two: a field that is undefined counts as absent, and the order of fields does not count. */
+function isStoredAlike(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;
+  const [left, right] = [one as Record<string, unknown>, other as Record<string, unknown>];
+  return (
+    Object.keys(left).every((name) => isStoredAlike(left[name], right[name])) &&
+    Object.keys(right).every((name) => name in left || right[name] === undefined)
   );
 }
