@@ -156,3 +156,13 @@ describe.each([
     expect((await it.agreed()).causeOf("pay")).toContain("1/2 clusters failed: c2: ");
   });
 });
+
+test("a fix that fails too is told, although another app's commit comes before its deadline", async () => {
+  await using it = await startStory({ files: apps("cart", "mail") });
+  await it.merge("Typo", bundles({ "apps/mail": "acme/mail:2.l" }), failsMs);
+  await it.merge("Fix", bundles({ "apps/mail": "acme/mail:3.l" }));
+  await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }), failsMs);
+  await it.agreed();
+  expect(it.chat()).toContainEqual(expect.stringMatching(/^❌ mail 1 → 3\.l failed on c1 and c2 · Fix by author2/));
+  expect(it.alerts).toHaveLength(1);
+});

@@ -164,8 +164,9 @@ function failureOfApp(subject: Subject, { verdict }: Failed, pass: AppPass): App
   const [stamp, former] = [stampOf(bundle), told?.failure];
   const isAgain =
     former !== undefined && former.stamp !== "" && stamp !== "" && differenceOfStamps(former.stamp, stamp) !== "none";
-  if (former !== undefined && former.isUnheard !== true && !(isAgain && (standingSinceMs === undefined || hasOpenChange)))
-    return undefined;
+  // The verdict knows only the change of Fleet's commit. The app's own change may have come with an earlier one.
+  const isOfChange = standingSinceMs === undefined || hasOpenChange === true || bundle.changedBy !== "";
+  if (former !== undefined && former.isUnheard !== true && !(isAgain && isOfChange)) return undefined;
   const change = changeTo("AppFailed", subject, pass);
   const failure = spread({ stamp, cause: change.cause, clusters: former === undefined ? [] : former.clusters }, bundle);
   // Trouble that began before the newest change is that of an earlier one.
