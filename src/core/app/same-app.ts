@@ -32,7 +32,7 @@ export function gitRepoOf({ namespace, gitRepo }: Pick<AppSource, "namespace" | 
 }
 
 /** Anybody can name a repository in a GitRepo. So without a grant for it, a tenant's history is the tenant's alone. Else "". */
-export function ownerOf({ namespace, isGranted }: Pick<AppSource, "namespace" | "isGranted">): string {
+export function tenantOf({ namespace, isGranted }: Pick<AppSource, "namespace" | "isGranted">): string {
   return isGranted === true || isPlatformNamespace(namespace) ? "" : namespace;
 }
 
@@ -87,7 +87,7 @@ export function stemKeyOf(source: Pick<AppSource, "namespace" | "gitRepo">): str
 /** A label reaches into another namespace only among the platform's, or within a repository for which both have a grant. */
 function labelKeys(source: AppSource, app: string): readonly string[] {
   const { namespace, repo } = source;
-  const scopes = [[isPlatformNamespace(namespace) ? "" : namespace], [ownerOf(source), repositoryKeyOf(repo) || namespace]];
+  const scopes = [[isPlatformNamespace(namespace) ? "" : namespace], [tenantOf(source), repositoryKeyOf(repo) || namespace]];
   return scopes.map((it) => JSON.stringify([app.toLowerCase(), ...it]));
 }
 
@@ -95,7 +95,7 @@ function labelKeys(source: AppSource, app: string): readonly string[] {
 function foldersOf(source: AppSource): string {
   const { repo, paths = [], namespace, gitRepo } = source;
   if (repo === "" || helmOpNameOf(gitRepo) !== null) return `${namespace}/${gitRepo}`;
-  return JSON.stringify([ownerOf(source), repositoryKeyOf(repo), paths.toSorted()]);
+  return JSON.stringify([tenantOf(source), repositoryKeyOf(repo), paths.toSorted()]);
 }
 
 /** A pin counts even while it is equal to the others, so that a promotion does not divide the app. */
@@ -107,7 +107,7 @@ function hasRevisions(sources: readonly AppSource[]): boolean {
 function guessedKeys(source: AppSource, staged: ReadonlySet<string>): readonly string[] {
   const { namespace, gitRepo, repo, paths = [], labels } = source;
   const kind = helmOpNameOf(gitRepo) === null ? "GitRepo" : "HelmOp";
-  const repository = [ownerOf(source), repositoryKeyOf(repo) || namespace];
+  const repository = [tenantOf(source), repositoryKeyOf(repo) || namespace];
   const words = wordsOfName(source);
   const word = stageWordIn(words);
   const stem = (word ? [...word.before, ...word.after] : words).join("-");

@@ -3,7 +3,7 @@ import type { AppName, BundleRecord } from "../fleet/record.ts";
 import { patternOf, stagePlaceOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
 import { repositoryKeyOf } from "../git/parse-repository.ts";
 import { type AppFolder, appFolderIn } from "./folder.ts";
-import { type AppSource, type Named, commonWords, gitRepoOf, joined, ownerOf, without } from "./same-app.ts";
+import { type AppSource, type Named, commonWords, gitRepoOf, joined, tenantOf, without } from "./same-app.ts";
 import { certainlyParted, parted } from "./stage.ts";
 
 /** One bundle of one GitRepo, as Fleet's objects or its histories show it. */
@@ -77,7 +77,7 @@ function keysOf({ source, folder, own }: Alone<BundleSource>): readonly string[]
   const pattern = word && patternOf(word);
   const isOnlyStage = folder.name === "" || pattern === "*";
   const names = [own.name, folder.name, isOnlyStage ? `* ${gitRepoOf(source)}` : pattern];
-  const repository = `${ownerOf(source)} ${repositoryKeyOf(source.repo) || gitRepoOf(source)}`;
+  const repository = `${tenantOf(source)} ${repositoryKeyOf(source.repo) || gitRepoOf(source)}`;
   return names.flatMap((name) => (name ? `${repository} ${name}` : []));
 }
 
@@ -106,7 +106,7 @@ function ownStage(
 /** Fleet cuts a long name, and at another letter in each GitRepo. Two that it cut alike keep their Bundles' names. */
 function withUncutNames(sources: readonly BundleSource[]): (source: BundleSource) => string {
   const names = new Map<BundleSource, string>();
-  for (const same of Map.groupBy(sources, (it) => `${ownerOf(it)} ${repositoryKeyOf(it.repo)}`).values()) {
+  for (const same of Map.groupBy(sources, (it) => `${tenantOf(it)} ${repositoryKeyOf(it.repo)}`).values()) {
     const all = [...new Set(same.map((it) => it.bundle.shortName))].sort((one, other) => other.length - one.length);
     const twins = Map.groupBy(same, (it) => `${gitRepoOf(it)} ${it.bundle.shortName}`);
     for (const source of same) {

@@ -2,7 +2,7 @@ import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import type { App } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
-import { ownerOf } from "../../app/same-app.ts";
+import { tenantOf } from "../../app/same-app.ts";
 
 /** A change as a person names it. `repository` is the end of a repository's address in lower case, such as `acme/shop`, or "". */
 export type AskedChange =
@@ -15,9 +15,9 @@ export function findChanges(histories: readonly RolloutHistory[], asked: AskedCh
   const named = (history: RolloutHistory) =>
     "number" in asked ? pullRequestsIn(history, asked) : commitsIn(history, asked.commit);
   // A tenant's own server may say anything, so it describes no change of a repository in which others know one.
-  const shared = histories.filter((it) => ownerOf(it) === "").flatMap(named);
+  const shared = histories.filter((it) => tenantOf(it) === "").flatMap(named);
   const repositories = new Set(shared.map((it) => it.repository));
-  const ofTenants = histories.filter((it) => ownerOf(it) !== "").flatMap(named);
+  const ofTenants = histories.filter((it) => tenantOf(it) !== "").flatMap(named);
   const all = [...distinct(shared), ...distinct(ofTenants.filter((it) => !repositories.has(it.repository)))];
   return all.sort(([one], [other]) => (one < other ? -1 : 1)).map(([, change]) => change);
 }
