@@ -112,7 +112,7 @@ test("restored into a cluster with new uids, it edits its comments and repeats n
   await shell(`kubectl wait notification/slack --namespace=${workspace} --for=condition=Ready --timeout=90s`);
 
   stage.fleet.now.changeGitRepo("shop", { revision: firstCommit });
-  await until("the rollback is reported", () => comments(2).join().includes("was rolled back") && chat().length > 1);
+  await until("the rollback is reported", () => String(comments(2)[0]).includes("was rolled back") && chat().length > 1);
   // The install announces failures. The rollback gets one new comment, beside the one that was edited.
   await until("the rollback is announced", () => comments(2).length > 1);
   expect(comments(1)).toHaveLength(1);
