@@ -150,6 +150,7 @@ describe("render --gitrepo", () => {
 
 /** The headers, without those that are specific to one message or attempt. */
 function placed(headers: Readonly<Record<string, string>> = {}): Readonly<Record<string, string>> {
-  const own = new Set(["webhook-id", "webhook-timestamp", "signalman-sequence", "host", "connection", "content-length"]);
+  const ofTransport = ["host", "connection", "content-length", "accept-encoding"];
+  const own = new Set(["webhook-id", "webhook-timestamp", "signalman-sequence", ...ofTransport]);
   return Object.fromEntries(Object.entries(headers).filter(([name]) => !own.has(name)));
 }

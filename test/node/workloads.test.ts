@@ -131,7 +131,7 @@ test("through a proxy with Rancher's paths, a success shows the image that runs,
   await applyIn("shop", manifestOf(healthyPod));
   await shell("kubectl rollout status deployment/web --namespace=shop");
   await deploy("shop", manifestOf(healthyPod).replace(version, "{{ .Values.image.tag }}"), { kind: "ok" });
-  await expect.poll(() => comment("shop")).toContain(`shop ${version} is deployed`);
+  await expect.poll(() => comment("shop")).toContain(`shop (signalman ${version}) is deployed`);
   expect(await page.runs("explain")).toContain(`shop-app runs signalman ${version} (seen on berlin)`);
   page.isDone();
 

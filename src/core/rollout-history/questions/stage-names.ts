@@ -58,7 +58,7 @@ function placeNaming(histories: readonly RolloutHistory[]): (history: RolloutHis
   ];
   const tellsApart = (naming: (history: RolloutHistory) => string) =>
     new Set(histories.map(naming).filter(Boolean)).size === histories.length;
-  return namings.find(tellsApart) ?? ((it) => `${it.namespace}/${it.bundle?.name} ${it.target}`.trim());
+  return namings.find(tellsApart) ?? ((it) => `${it.namespace}/${it.bundle?.name ?? it.gitRepo} ${it.target}`.trim());
 }
 
 export function wordsOfBundle({ bundle }: Pick<RolloutHistory, "bundle">): readonly string[] {
