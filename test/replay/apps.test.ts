@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { status } from "../../src/commands/status.ts";
+import { askHistory } from "../samples/ask-history.ts";
 import { historyTerminal } from "../samples/history-terminal.ts";
 import { recordedMoment } from "./recorded-moment.ts";
 
@@ -47,4 +48,12 @@ test("crash: a crash loop shows long before the commit is degraded", async () =>
       "crash not ready now 0/1 #1 New cache",
     ]
   `);
+});
+
+test("worse: an app that was edited, and whose Deployment is then deleted, has the present cause", async () => {
+  const textAt = async (second: number) => askHistory("status", (await recordedMoment("worse", second)).histories).text();
+  expect(await textAt(2_240)).toContain("prod1: Deployment worse-prod/pay differs in spec.replicas");
+  const later = await textAt(2_300);
+  expect(later).toContain("prod1: Deployment worse-prod/pay is missing");
+  expect(later).not.toContain("differs");
 });
