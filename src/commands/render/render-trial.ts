@@ -63,5 +63,7 @@ export async function applyStep(
 ): Promise<Outcome> {
   const { rule, message, stream, thread } = step;
   const attempt = { rule, message, stream, instance, repository: parseRepository(message.gitRepo.repo), verify: false, thread };
-  return await applyTo(attempt, { ...io, rows: () => [rowOf(message)], now: () => message.createdMs }, signal);
+  // A trial has no ledger, from which `run` takes the apps of a row.
+  const row = { ...rowOf(message), apps: message.apps };
+  return await applyTo(attempt, { ...io, rows: () => [row], now: () => message.createdMs }, signal);
 }
