@@ -27,8 +27,8 @@ test("a failure names only the app that fails, and its version is never called d
   expect(chatOf(it).at(-1)).toMatch(/^❌ shop 2.4.l failed on c1 and c2 · 2\/2 clusters failed: .*Both by author2$/);
   await it.merge("Typo", bundles({ "apps/shop": "acme/shop:2.4.1" }));
   // The version 2.4.1 is that of #3, so #1 names none.
-  expect(verdictOf(it.comment(1))).toBe("✅ shop is deployed to 2 clusters, after #3");
-  expect(verdictOf(it.comment(3))).toMatch(/^✅ shop .*2\.4\.1 is deployed to 2 clusters/);
+  expect(verdictOf(it.comment(1))).toBe("✅ shop is deployed to c1 and c2, after #3");
+  expect(verdictOf(it.comment(3))).toMatch(/^✅ shop .*2\.4\.1 is deployed to c1 and c2/);
   expect(it.comment(1).split("<sub>")[0]).not.toContain("2.4.l");
 });
 

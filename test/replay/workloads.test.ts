@@ -60,7 +60,7 @@ function verdictsIn({ requests, rows, heads }: BesideGitea) {
       ]),
     ),
     // The version that is deployed instead comes from the workloads.
-    rows: JSON.stringify(rows).replaceAll(/\w[\w.]* is deployed/g, ""),
+    rows: JSON.stringify(rows).replaceAll(/\w[\w.]*\)? is deployed/g, ""),
     heads: Object.values(heads).flatMap((it) => Object.values(it).map((status) => status.split(":")[0])),
   };
 }
