@@ -1,4 +1,4 @@
-import { helmOpNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
+import { objectNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
 import { nearest } from "../core/template/suggest.ts";
 
 export interface GitRepoName {
@@ -13,7 +13,7 @@ export class MissingGitRepoError extends Error {
   constructor(asked: GitRepoName, known: Iterable<GitRepoName>) {
     const all = [...known];
     // In another namespace, or a HelmOp in place of a GitRepo.
-    const bare = (it: GitRepoName) => helmOpNameOf(it.name) ?? it.name;
+    const bare = (it: GitRepoName) => objectNameOf(it.name);
     const namesake = all.find((it) => it.name === asked.name) ?? all.find((it) => bare(it) === bare(asked));
     const meant = namesake === undefined ? nearest(textOf(asked), all.map(textOf)) : textOf(namesake);
     const remedy = meant === null ? 'See "kubectl get gitrepos -A".' : `Did you mean ${meant}?`;

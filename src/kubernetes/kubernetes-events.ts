@@ -1,4 +1,4 @@
-import { helmOpNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
+import { objectNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
 import { forgetOldest } from "../core/git/forget-oldest.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
 import { oneLine } from "../core/template/one-line.ts";
@@ -105,7 +105,7 @@ export class KubernetesEvents {
 function regardingOf({ notification: { kind, namespace, name }, gitRepo, uid }: KubernetesEventInput) {
   if (gitRepo === undefined)
     return { apiVersion: "signalman.dev/v1alpha1", kind, name, uid, ...(namespace !== "" && { namespace }) };
-  const object = { kind: sourceKindOf(gitRepo.name), name: helmOpNameOf(gitRepo.name) ?? gitRepo.name };
+  const object = { kind: sourceKindOf(gitRepo.name), name: objectNameOf(gitRepo.name) };
   return { apiVersion: "fleet.cattle.io/v1alpha1", ...object, uid, namespace: gitRepo.namespace };
 }
 

@@ -1,5 +1,5 @@
 import { appVersionOf } from "../../core/app/version.ts";
-import { helmOpNameOf } from "../../core/fleet/helm-op.ts";
+import { objectNameOf } from "../../core/fleet/helm-op.ts";
 import { listNames } from "../../core/message/names.ts";
 import { type App, gitRepoOf, inTroubleOrder, type Stage, withStages } from "../../core/rollout-history/questions/apps.ts";
 import { hasUnwellBundle } from "../../core/rollout-history/questions/bundle-apps.ts";
@@ -67,7 +67,7 @@ function inNamespace(apps: readonly App[], namespace: string): readonly App[] {
 function asCells(shown: readonly StageNow[], { name, stages }: App): readonly StageNow[] {
   return shown.map((it, index) => ({
     ...it,
-    ownVersion: appVersionOf(helmOpNameOf(name) ?? name, it.current.versions),
+    ownVersion: appVersionOf(objectNameOf(name), it.current.versions),
     isAsFirstSeen: isAsFirstSeen((stages[index] as Stage).history) || undefined,
   }));
 }

@@ -1,4 +1,4 @@
-import { helmOpNameOf, parseSourceName } from "../../core/fleet/helm-op.ts";
+import { objectNameOf, parseSourceName } from "../../core/fleet/helm-op.ts";
 import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import type { Address } from "./address.ts";
@@ -43,7 +43,7 @@ function plain(name: string): string {
 /** A GitRepo's name stands for the whole of it, and not for each of its bundles. */
 function namesOf({ history: { gitRepo, bundle, whole } }: Stage, app: App): readonly string[] {
   const names = [app.name, bundle?.name, whole === undefined ? gitRepo : bundle?.shortName];
-  return names.flatMap((it) => (it === undefined ? [] : [it, helmOpNameOf(it) ?? it]));
+  return names.flatMap((it) => (it === undefined ? [] : [it, objectNameOf(it)]));
 }
 
 export function choiceAmong(found: readonly AddressedApp[], address: Address): NothingView {

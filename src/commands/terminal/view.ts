@@ -1,5 +1,5 @@
 import { appVersionOf } from "../../core/app/version.ts";
-import { helmOpNameOf } from "../../core/fleet/helm-op.ts";
+import { objectNameOf } from "../../core/fleet/helm-op.ts";
 import { valuesRemark } from "../../core/fleet/values-remark.ts";
 import { versionText } from "../../core/rollout-history/recognised.ts";
 import type { Recognised, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
@@ -59,6 +59,6 @@ export function versionsText({ versions = [] }: Recognised = {}): string {
 /** The app's version: `2.4.1`, `chart 1.2.0`, `redis 7.4`. `-o wide` shows all. */
 export function versionCell(app: string, known: Recognised | undefined, { width }: View): string {
   if (width === Infinity) return versionsText(known);
-  const shown = appVersionOf(helmOpNameOf(app) ?? app, known?.versions);
+  const shown = appVersionOf(objectNameOf(app), known?.versions);
   return shown === undefined ? "" : `${shown.of ?? ""} ${shown.version}${valuesRemark(shown)}`.trimStart();
 }

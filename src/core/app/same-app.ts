@@ -1,4 +1,4 @@
-import { helmOpNameOf } from "../fleet/helm-op.ts";
+import { helmOpNameOf, objectNameOf } from "../fleet/helm-op.ts";
 import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
 import type { AppName } from "../fleet/record.ts";
 import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
@@ -37,11 +37,7 @@ export function tenantOf({ namespace, isGranted }: Pick<AppSource, "namespace" |
 }
 
 export function wordsOfName(source: Pick<AppSource, "gitRepo">): readonly string[] {
-  return wordsOf(ownNameOf(source));
-}
-
-function ownNameOf({ gitRepo }: Pick<AppSource, "gitRepo">): string {
-  return helmOpNameOf(gitRepo) ?? gitRepo;
+  return wordsOf(objectNameOf(source.gitRepo));
 }
 
 /** Divides GitRepos into apps, and names them. One with the label of an app belongs to that app, and so does a guessed app of that name. */
@@ -81,7 +77,7 @@ function guessedStage(source: AppSource, { name, hasSiblings }: { name: string; 
 
 /** GitRepos of different repositories can be stages of one app only if they have this in common. */
 export function stemKeyOf(source: Pick<AppSource, "namespace" | "gitRepo">): string {
-  return `${source.namespace}/${parted(ownNameOf(source))?.stem ?? wordsOfName(source).join("-")}`;
+  return `${source.namespace}/${parted(objectNameOf(source.gitRepo))?.stem ?? wordsOfName(source).join("-")}`;
 }
 
 /** A label reaches into another namespace only among the platform's, or within a repository for which both have a grant. */
@@ -136,17 +132,17 @@ function ownStageBlanked(path: string, stage = ""): string {
 function guessedName(sources: readonly AppSource[]): string {
   const [first] = sources as [AppSource];
   const withoutStage = (name: string) => certainlyParted(name)?.stem ?? name;
-  if (sources.every((it) => it.gitRepo === first.gitRepo)) return withoutStage(ownNameOf(first));
+  if (sources.every((it) => it.gitRepo === first.gitRepo)) return withoutStage(objectNameOf(first.gitRepo));
   const common = commonWords(sources.map(wordsOfName)).join("-");
   const folders = (first.paths ?? []).map(appFolderOf);
   const candidates = [
     parted(common)?.stem === "" ? "" : withoutStage(common),
     ...(sources.every((it) => foldersOf(it) === foldersOf(first)) ? [] : folders),
-    ...sources.map((it) => parted(ownNameOf(it))?.stem ?? ownNameOf(it)),
+    ...sources.map((it) => parted(objectNameOf(it.gitRepo))?.stem ?? objectNameOf(it.gitRepo)),
     ...folders,
     repositoryKeyOf(first.repo).split(/[/ ]/).at(-1),
   ];
-  return candidates.find(Boolean) ?? ownNameOf(first);
+  return candidates.find(Boolean) ?? objectNameOf(first.gitRepo);
 }
 
 /** The words of the first list that every list has, as often as every list has them. */

@@ -49,6 +49,11 @@ export function helmOpNameOf(recordName: string): string | null {
   return recordName.startsWith(prefix) ? recordName.slice(prefix.length) : null;
 }
 
+/** The name that a GitRepo or HelmOp has in Kubernetes: `postgres` for the record `helmop/postgres`. */
+export function objectNameOf(recordName: string): string {
+  return helmOpNameOf(recordName) ?? recordName;
+}
+
 /** "HelmOp" or "GitRepo", for texts that name the kind. */
 export function sourceKindOf(recordName: string): "GitRepo" | "HelmOp" {
   return helmOpNameOf(recordName) === null ? "GitRepo" : "HelmOp";

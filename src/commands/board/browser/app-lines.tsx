@@ -1,4 +1,4 @@
-import { helmOpNameOf } from "../../../core/fleet/helm-op.ts";
+import { helmOpNameOf, objectNameOf } from "../../../core/fleet/helm-op.ts";
 import { listNames } from "../../../core/message/names.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
@@ -90,7 +90,7 @@ function Line({ app, columns, place }: { app: ListedApp; columns: readonly Colum
     <li class="app">
       <div class="app-name" title={`${namespace}/${name}`}>
         <h2>
-          <a href={linkTo({ app: stages[0]?.app ?? "", bundle: stages[0]?.bundle })}>{helmOpNameOf(name) ?? name}</a>
+          <a href={linkTo({ app: stages[0]?.app ?? "", bundle: stages[0]?.bundle })}>{objectNameOf(name)}</a>
         </h2>{" "}
         <span class="soft">{place}</span>
       </div>

@@ -1,7 +1,7 @@
 import { type ScaleTime, scaleTime } from "d3-scale";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ownerOf } from "../../../core/app/version.ts";
-import { helmOpNameOf } from "../../../core/fleet/helm-op.ts";
+import { objectNameOf } from "../../../core/fleet/helm-op.ts";
 import { shortSha } from "../../../core/message/names.ts";
 import { versionText } from "../../../core/rollout-history/recognised.ts";
 import type { Recognised } from "../../../core/rollout-history/rollout-history.ts";
@@ -152,7 +152,7 @@ function labelsOf(
   const former = new Set(before.versions?.map(versionText));
   const version = versions.find((it) => !former.has(versionText(it))) ?? versions[0];
   if (version === undefined) return [shortSha(rollout.commit)];
-  return [fullText(version), `${ownerOf(helmOpNameOf(app) ?? app, version)} ${version.version}`.trimStart()];
+  return [fullText(version), `${ownerOf(objectNameOf(app), version)} ${version.version}`.trimStart()];
 }
 
 /** The newest band is often too short for a label, and a version that failed has no band. */

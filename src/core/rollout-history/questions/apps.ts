@@ -1,5 +1,5 @@
 import { type Named, gitRepoOf, groupedByApp } from "../../app/same-app.ts";
-import { helmOpNameOf, helmOpRecordName } from "../../fleet/helm-op.ts";
+import { helmOpNameOf, objectNameOf, helmOpRecordName } from "../../fleet/helm-op.ts";
 import type { AppName } from "../../fleet/record.ts";
 import type { CurrentCommit, CurrentState, RolloutHistory, RunningCommit } from "../rollout-history.ts";
 import { type Present, nothingPresent } from "./present.ts";
@@ -70,7 +70,7 @@ export function inTroubleOrder(apps: readonly App[]): readonly App[] {
     (one, other) =>
       worstFirst.indexOf(one.state) - worstFirst.indexOf(other.state) ||
       compare(one.namespace, other.namespace) ||
-      compare(helmOpNameOf(one.name) ?? one.name, helmOpNameOf(other.name) ?? other.name),
+      compare(objectNameOf(one.name), objectNameOf(other.name)),
   );
 }
 

@@ -1,6 +1,6 @@
 import { commonWords, gitRepoOf, without } from "../../app/same-app.ts";
 import { stageText } from "../../app/stage.ts";
-import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { objectNameOf } from "../../fleet/helm-op.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import { wordsOf } from "../../fleet/stage-words.ts";
 import { limits } from "../../limits.ts";
@@ -50,7 +50,7 @@ function placeNaming(histories: readonly RolloutHistory[]): (history: RolloutHis
   const common = commonWords(histories.map(wordsOfBundle));
   const namings: ((history: RolloutHistory) => string)[] = [
     fewClustersOf,
-    (it) => helmOpNameOf(it.gitRepo) ?? it.gitRepo,
+    (it) => objectNameOf(it.gitRepo),
     (it) => (isPlatformNamespace(it.namespace) ? "" : it.namespace),
     (it) => without(wordsOfBundle(it), common).join("-") || it.gitRepo,
     clustersOf,
