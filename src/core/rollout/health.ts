@@ -11,7 +11,7 @@ const relapseMinMs = 60_000;
  *
  * - `okMs`: the time when the object last became ok. The settle time counts from here.
  * - `brokenMs`: the time when it broke. Deadlines count from here. A recovery of seconds does not reset this time; new work (a
- *   changed deploymentID) and the end of an excused wait do.
+ *   changed deploymentID), the end of an excused wait, and a new problem of resources that were only modified do.
  * - `unhealthyMs` adds up if it has **relapsed**: resources that were ready fail repeatedly, for longer than they are healthy in
  *   between (a crash loop).
  * - `errorMs`: the time when applying began to fail. The agent's retries hide the error briefly and do not reset this time;
@@ -51,6 +51,8 @@ export interface StoredHealth extends Readonly<Pick<Health, "brokenMs" | "codeMs
   readonly unhealthyMs: number;
   /** See `RolloutMemory.unanswered`; Infinity if the agent has answered. */
   readonly givenMs: number;
+  /** True if its resources were only modified. */
+  readonly wasSound?: boolean;
 }
 
 /** The past of work that has only just begun. */
@@ -80,7 +82,7 @@ export function resumeDeadlines(health: Fields, trouble: StoredHealth): void {
   health.unhealthyMs = trouble.unhealthyMs;
   health.hasRelapsed = trouble.unhealthyMs > 0;
   health.hasBeenOk ||= health.hasRelapsed;
-  if (health.code === null) return;
+  if (health.code === null || (trouble.wasSound === true && health.soundMs === Infinity)) return;
   health.brokenMs = Math.min(health.brokenMs, trouble.brokenMs);
   health.codeMs = Math.min(health.codeMs, trouble.codeMs);
   if (health.errorMs !== Infinity || reasonCodes[health.code].error === "kept")
@@ -107,9 +109,11 @@ export function follow(health: Fields, finding: Finding, now: number): void {
   else if (health.code !== code) endCode(health, now);
   if (code === null) health.hasBeenOk = true;
   else {
-    const hasRecovered = now - health.okMs >= limits.steadyMinMs;
+    // Modified resources still run, so their time does not count for the deadline of another problem.
+    const hasRecovered = now - (finding.isSound ? health.okMs : health.soundMs) >= limits.steadyMinMs;
     if (health.brokenMs === Infinity || hasRecovered) health.brokenMs = now;
-    if (code === "NotReady" && health.okMs !== Infinity) followRelapse(health, now);
+    health.hasBeenOk ||= hasRecovered;
+    if (code === "NotReady" && health.soundMs !== Infinity) followRelapse(health, now);
   }
   if (health.code !== code || health.codeMs === Infinity) health.codeMs = now;
   health.code = code;
@@ -128,17 +132,19 @@ function endCode(health: Fields, now: number): void {
 }
 
 function followRelapse(health: Fields, now: number): void {
-  const { unhealthyMs, okMs } = health;
-  health.hasRelapsed = unhealthyMs > 0 && now - okMs < Math.max(limits.steadyMinMs, Math.min(unhealthyMs, limits.steadyMaxMs));
+  const { unhealthyMs, soundMs } = health;
+  const steadyMs = Math.max(limits.steadyMinMs, Math.min(unhealthyMs, limits.steadyMaxMs));
+  health.hasRelapsed = unhealthyMs > 0 && now - soundMs < steadyMs;
   if (!health.hasRelapsed) health.unhealthyMs = 0;
 }
 
 /**
  * The time from which the health counts as stable. After relapses that reached the deadline it must first stay ok for as long, or
- * each round of a crash loop would be reported as a recovery.
+ * each round of a crash loop would be reported as a recovery. `sinceMs` is `okMs`, or `soundMs` if modified resources do not count.
  */
-export function steadySinceMs({ okMs, unhealthyMs, hasRelapsed }: Health, deadlineMs: number): number {
-  return hasRelapsed && unhealthyMs >= deadlineMs ? okMs + Math.min(deadlineMs, limits.steadyMaxMs) : okMs;
+export function steadySinceMs(health: Health, deadlineMs: number, sinceMs = health.okMs): number {
+  const { unhealthyMs, hasRelapsed } = health;
+  return hasRelapsed && unhealthyMs >= deadlineMs ? sinceMs + Math.min(deadlineMs, limits.steadyMaxMs) : sinceMs;
 }
 
 /** The time at which relapses add up to the deadline; Infinity without a relapse. A short dip is never enough. */

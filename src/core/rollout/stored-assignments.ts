@@ -22,7 +22,8 @@ const stagings = ["no", "withLabel", "later", "unconfirmed"] as const;
 
 /**
  * Objects in the same state share a row: `KEYS,COMMIT,STAGED`, with indexes into `commits` and `stagings`. A trouble adds
- * `hasRun`, `unhealthyMs` and the times of `troubleRowOf`, counted from the rollout's start. Numbers are in base 36; Infinity is empty.
+ * `hasRun`, `unhealthyMs`, the times of `troubleRowOf` counted from the rollout's start, and a 1 if its resources are only
+ * modified. Numbers are in base 36; Infinity is empty.
  * After a `;` come `givenBy` as an index and the fields of an earlier trouble; both are absent if there is nothing to say.
  * `errors` joins the `errorKey`s of the troubles, and is absent if there are none.
  */
@@ -140,8 +141,9 @@ function troubleRowOf(assignment: Assignment, uid: string, { unanswered, started
   // Each retry after an error changes the code, but no deadline.
   const since = [brokenMs, errorMs === Infinity ? codeMs : Infinity, errorMs, permanentMs, unanswered.get(uid) ?? Infinity];
   const times = code === null ? [] : since.map((it) => it - startedMs);
-  const group = [changedBy, ...state, ...times.map((it) => Math.floor(it / 1_000))].join();
-  return keepTroubleRow(assignment, { group, numbers: [...state, ...times] });
+  const sound = code !== null && health.soundMs !== Infinity ? [1] : [];
+  const group = [changedBy, ...state, ...times.map((it) => Math.floor(it / 1_000)), ...sound].join();
+  return keepTroubleRow(assignment, { group, numbers: [...state, ...times, ...sound] });
 }
 
 /** By `assignmentKey`. */
@@ -153,6 +155,7 @@ export function recallAssignments({ commits, rows }: Stored, startedMs: number):
     const [commit = 0, staged = 0, hasRun, unhealthyMs, ...times] = numbersOf(fields);
     const [given = Infinity, cause, subject = 0, text = 0, others = 0, sinceMs = 0] = numbersOf(past.split(","));
     const at = (index: number) => startedMs + (times[index] ?? Infinity);
+    const since = { brokenMs: at(0), codeMs: at(1), errorMs: at(2), permanentMs: at(3), givenMs: at(4) };
     const value: Recalled = {
       changedBy: commits[commit] ?? "",
       staged: stagings[staged] ?? "no",
@@ -160,10 +163,7 @@ export function recallAssignments({ commits, rows }: Stored, startedMs: number):
       givenBy: commits[given] ?? "",
       givenOrder: given < causesMax ? given : -1,
       earlier: cause === undefined ? null : { commit: commits[cause] ?? "", subject, text, others, sinceMs: startedMs + sinceMs },
-      trouble:
-        unhealthyMs === undefined
-          ? undefined
-          : { unhealthyMs, brokenMs: at(0), codeMs: at(1), errorMs: at(2), permanentMs: at(3), givenMs: at(4) },
+      trouble: unhealthyMs === undefined ? undefined : { unhealthyMs, ...since, ...(times[5] === 1 && { wasSound: true }) },
     };
     for (const key of splitKeys(keys)) recalled.set(key, value);
   }

@@ -46,8 +46,10 @@ const paused: Verdict = { ...waiting, status: "paused" };
  */
 export function verdictOf({ health, cluster, scope, bundleName }: Deployed, alarm: Alarm): Verdict {
   const { code } = health;
-  if (code === null) return readySince(steadySinceMs(health, scope.timing.notReadyDeadlineMs));
-  if (scope.modified === "ignore" && health.soundMs !== Infinity) return readySince(health.soundMs);
+  const { notReadyDeadlineMs } = scope.timing;
+  if (code === null) return readySince(steadySinceMs(health, notReadyDeadlineMs));
+  if (scope.modified === "ignore" && health.soundMs !== Infinity)
+    return readySince(steadySinceMs(health, notReadyDeadlineMs, health.soundMs));
   if (code === "Paused") return paused;
   if (isMissingDependency(health)) return withoutDependency({ health, cluster, scope, bundleName }, alarm);
   const { work, deadline } = reasonCodes[code];
