@@ -3,6 +3,7 @@ import { project } from "../../core/fleet/project.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { compileMatcher } from "../../core/notification/resolving/match.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
+import { readStages } from "../../core/notification/schema/read-stages.ts";
 import { parseNotification } from "../../core/notification/schema/parse-notification.ts";
 import {
   knownPolicy,
@@ -64,7 +65,9 @@ function resolved(
   const parsed = written.map(parseNotification);
   const valid = parsed.flatMap((it) => (it.kind === "valid" ? [it.notification] : []));
   const invalid = parsed.flatMap((it) => (it.kind === "invalid" ? [it] : []));
-  const identities = invalid.map((it) => it.identity);
+  const identities = parsed.flatMap((it, index) =>
+    it.kind === "invalid" ? { ...it.identity, stages: readStages(written[index], it.identity) } : [],
+  );
   const resolution = resolveRules(valid, { policy: knownPolicy(grants) }, identities);
   const { rules, problems } = resolution.rulesOf(gitRepo);
   // Other namespaces are not read here, so it is not known which of them are in use.

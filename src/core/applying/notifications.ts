@@ -13,6 +13,7 @@ import { limits } from "../limits.ts";
 import { listNames, shortSha } from "../message/names.ts";
 import { cut } from "../template/cut.ts";
 import { parseNotification } from "../notification/schema/parse-notification.ts";
+import { readStages } from "../notification/schema/read-stages.ts";
 import type { Notification, NotificationProblem } from "../notification/schema/notification.ts";
 import { resolveRules } from "../notification/resolving/resolve.ts";
 import { attemptByAnnotation } from "../notification/resolving/final-destinations.ts";
@@ -58,7 +59,7 @@ function resolveAgain(state: CoreState): readonly Notification[] {
   const { notifications, repositoryPolicy: policy, isOwnHost, ownSite, boardUrl, installation } = state;
   const all = [...notifications.known.values()];
   const valid = all.flatMap((it) => it.notification ?? []);
-  const invalid = all.filter((it) => it.notification === null).map((it) => it.identity);
+  const invalid = all.filter((it) => it.notification === null).map(({ identity, stages }) => ({ ...identity, stages }));
   const isWorkspace = (namespace: string) => notifications.workspaces.has(namespace);
   notifications.resolution = resolveRules(valid, { policy, isOwnHost, ownSite, boardUrl, installation, isWorkspace }, invalid);
   notifications.contextOwners.clear();
@@ -174,6 +175,7 @@ function put(known: Map<string, KnownNotification>, object: unknown): Notificati
     uid: uidOf(object),
     generation: isValid ? parsed.notification.generation : parsed.generation,
     notification: isValid ? parsed.notification : null,
+    stages: readStages(object, identity) ?? known.get(key)?.stages,
     problems: isValid ? [] : parsed.problems,
     reported: known.get(key)?.reported ?? "",
   });

@@ -15,7 +15,7 @@ import { asksToFollow, isAboutRollouts, isFollowed } from "../delivery/stream/fo
 import { streamsNamed } from "../delivery/stream/state.ts";
 import { isLeftover } from "../delivery/stream/leftover-identity.ts";
 import { behindSubject, gitRepoSubject, pollingSubject, bundlePrefix } from "../news/news-identity.ts";
-import { type StreamState, gitRepoNameOf } from "../delivery/stream/stream.ts";
+import { type StreamIdentity, type StreamState, gitRepoNameOf } from "../delivery/stream/stream.ts";
 import { traitsOf } from "../destination/traits.ts";
 import { helmOpNameOf } from "../fleet/helm-op.ts";
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
@@ -26,7 +26,7 @@ import { groupsIn } from "../state/groups-in.ts";
 import { isGrouping, isOfGroup } from "../group/repository-group.ts";
 import { hasMoved } from "../shards/handover.ts";
 import { asksForPolling } from "../news/polling-news.ts";
-import { isMutedFor, type NotificationIdentity, type Rule } from "../notification/rule.ts";
+import { isMutedFor, type Rule } from "../notification/rule.ts";
 import { keyOf } from "../state/notification-set.ts";
 import { rulesOf } from "./notifications.ts";
 import { isRuleOf, ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
@@ -147,11 +147,12 @@ function wasDivided({ orphanedFor, rule: former }: StreamState, { rule, hasLostO
  */
 function ruleOfLostTarget(state: CoreState, { identity, rule }: StreamState, gitRepos: readonly GitRepoRecord[]): Rule | null {
   const spec = state.notifications.known.get(keyOf(identity.notification))?.notification?.spec;
-  if (spec === undefined || spec.suspend === true || identity.target === "") return null;
-  const rules = state.notifications.resolution.clusterRulesOf(identity.gitRepoNamespace);
-  const isTaken = rules.some((it) => isRuleOf(it, identity));
-  if (isTaken || spec.targets?.some((it) => it.name === identity.target) === true) return null;
+  if (spec === undefined || spec.suspend === true || hasTarget(state, identity) !== false) return null;
   return rule ?? gitRepos.flatMap((it) => rulesOf(state, it)).find((it) => isRuleOf(it, { ...identity, target: "" })) ?? null;
+}
+
+function hasTarget({ notifications }: CoreState, { notification, gitRepoNamespace: namespace, target }: StreamIdentity) {
+  return target === "" || notifications.resolution.hasTarget(notification, { namespace, target });
 }
 
 /** Asks the history of the repository that the stream last reported on. */
@@ -172,7 +173,7 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
     const rule = rulesOf(state, gitRepo).find(isStreamRule);
     return rule === undefined ? [] : [{ rule, gitRepo }];
   });
-  if (attached.length === 0) return isInvalid(state, identity.notification) ? "muted" : "unreported";
+  if (attached.length === 0) return isInvalid(state, identity) ? "muted" : "unreported";
   if (!attached.every(({ rule, gitRepo }) => isMutedFor(rule, gitRepo))) return null;
   return attached.every(({ rule, gitRepo }) => gitRepo.suspended && !rule.isFinal) ? "suspended" : "muted";
 }
@@ -208,6 +209,9 @@ function asksAbout(rule: Rule, subject: string): boolean {
 }
 
 /** An invalid Notification will probably be fixed soon, so its streams are kept until then. */
-function isInvalid({ notifications }: CoreState, notification: NotificationIdentity): boolean {
-  return notifications.known.get(keyOf(notification))?.notification === null;
+function isInvalid(state: CoreState, identity: StreamIdentity): boolean {
+  return (
+    state.notifications.known.get(keyOf(identity.notification))?.notification === null ||
+    hasTarget(state, identity) === "unreadable"
+  );
 }

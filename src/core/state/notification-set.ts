@@ -10,6 +10,8 @@ export interface KnownNotification {
   readonly generation: number;
   /** null if the Notification is invalid: its last valid form does not keep running silently. */
   readonly notification: Notification | null;
+  /** Its stages, which count also while it is invalid. If they cannot be read, they are the last that could. */
+  readonly stages: Notification | undefined;
   readonly problems: readonly Problem[];
   /** The last report, as JSON; "" before the first. */
   reported: string;

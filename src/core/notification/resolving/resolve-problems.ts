@@ -1,16 +1,47 @@
 import { unreportedHelmOps } from "./helm-ops.ts";
-import type { Problem } from "../rule.ts";
+import { type RepositoryPolicy, trustOf } from "./repository-policy.ts";
+import type { Completed } from "./targets-from.ts";
+import { unknownTargetsOf } from "./unknown-targets.ts";
+import { withheldSecrets } from "./withheld-secrets.ts";
+import type { NotificationIdentity, Problem } from "../rule.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
 import { destinationsIn, targetOf, wholeDestination } from "./target-set.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 
+/** The problems of all valid Notifications that do not depend on a GitRepo. */
+export function problemsAmong(valid: readonly Completed[], policy: RepositoryPolicy): readonly NotificationProblem[] {
+  const { ClusterNotification: upper = [], Notification: lower = [] } = Object.groupBy(
+    valid,
+    (it) => it.notification.identity.kind,
+  );
+  const upperByName = new Map(upper.map((it) => [it.notification.identity.name, it.notification]));
+  return [
+    ...valid.flatMap((it) => it.problems),
+    ...upper.flatMap(({ asWritten }) => problemsOf(asWritten, null)),
+    ...lower.flatMap(({ asWritten: notification }) => {
+      const above = upperByName.get(notification.identity.name) ?? null;
+      const trust = trustOf(notification.identity.namespace, policy);
+      return [...problemsOf(notification, above), ...withheldSecrets(notification, { upper: above, trust })];
+    }),
+  ];
+}
+
+export function warningsOf(
+  valid: readonly Notification[],
+  invalid: readonly NotificationIdentity[],
+): readonly NotificationProblem[] {
+  return valid.flatMap((it) =>
+    unknownTargetsOf(it, { valid, invalid, isComplete: true }).map((problem) => ({ notification: it.identity, problem })),
+  );
+}
+
 /**
  * Finds the problems that do not depend on a GitRepo: destinations that are incomplete in every target, and targets without a
  * `match`. `upper` is the ClusterNotification of the same name; null if there is none, or if `own` is a ClusterNotification.
  */
-export function problemsOf(own: Notification, upper: Notification | null): readonly NotificationProblem[] {
+function problemsOf(own: Notification, upper: Notification | null): readonly NotificationProblem[] {
   const levels: Levels = { name: own.identity.name, spec: own.spec, above: upper?.spec ?? null };
   const found = [...ofDestinations(levels), ...ofTargets(levels), ...unreportedHelmOps(own, levels.above)];
   return found.map((problem) => ({ notification: own.identity, problem }));

@@ -6,18 +6,17 @@ import type { RuleFrame } from "./make-rule.ts";
 import { limits } from "../../limits.ts";
 import { compileMatcher, type GitRepoMatcher, isSelectedAlike, matcherWithoutLabels, type SelectedGitRepo } from "./match.ts";
 import { type Reservations, settleReserved } from "./reserved-contexts.ts";
-import { problemsOf } from "./resolve-problems.ts";
+import { problemsAmong, warningsOf } from "./resolve-problems.ts";
 import { rulesOfPair } from "./rules-of-pair.ts";
-import type { Notification, NotificationProblem } from "../schema/notification.ts";
+import type { InvalidNotification, Notification, NotificationProblem } from "../schema/notification.ts";
 import { anyRepository, type RepositoryPolicy, settlePolicy, trustOf, withGrant } from "./repository-policy.ts";
-import type { NotificationIdentity, Rule } from "../rule.ts";
+import type { NotificationIdentity, Rule, TargetSet } from "../rule.ts";
 import type { IsOwnHost } from "../../destination/account.ts";
 import type { Site } from "../../destination/host.ts";
 import { gitHubCom } from "../../destination/hosts/github-site.ts";
+import { type Pair, finestTargets, hasTarget, pairsOf, unreadableIn } from "./stages.ts";
 import { type Completed, withTargetsFrom } from "./targets-from.ts";
-import { unknownTargetsOf } from "./unknown-targets.ts";
 import { withBoard } from "./with-board.ts";
-import { withheldSecrets } from "./withheld-secrets.ts";
 import { withPages } from "./with-pages.ts";
 
 export interface Resolution {
@@ -33,6 +32,10 @@ export interface Resolution {
    * O(ClusterNotifications + Notifications of the namespace).
    */
   rulesOf(gitRepo: SelectedGitRepo): Settled;
+  /** Whether the Notification has the target in that namespace, whatever its destinations are. */
+  hasTarget(notification: NotificationIdentity, place: { namespace: string; target: string }): boolean | "unreadable";
+  /** The GitRepo's stages, whoever is told of them. `isComplete` is false while the stages of some Notification cannot be read. */
+  stagesOf(gitRepo: SelectedGitRepo): { readonly targets: TargetSet; readonly isComplete: boolean };
 }
 
 /**
@@ -81,6 +84,7 @@ interface Level extends Completed {
  * 17. A context that belongs to another namespace, or to a final gate, makes no rule (`settleReserved`).
  * 18. A tenant's override that changes a field which is not open to it inherits nothing secret (`inherit`).
  * 19. Before all this, `targetsFrom` gives a level the targets of another (`withTargetsFrom`).
+ * 20. An invalid Notification keeps its targets, and has no destinations (`readStages`).
  *
  * An overridden destination keeps the ClusterNotification's identity, so its streams continue when the override is added or
  * removed. A Secret is read from the namespace given by the level that names it.
@@ -88,7 +92,7 @@ interface Level extends Completed {
 export function resolveRules(
   notifications: readonly Notification[],
   access: Partial<HostAccess> = {},
-  invalid: readonly NotificationIdentity[] = [],
+  invalid: readonly InvalidNotification[] = [],
 ): Resolution {
   // Resolve on first use. At startup each arriving Notification changes the result, and only the last result is read.
   let made: Resolution | null = null;
@@ -110,17 +114,19 @@ export function resolveRules(
     },
     clusterRulesOf: (namespace) => resolution().clusterRulesOf(namespace),
     rulesOf: (gitRepo) => resolution().rulesOf(gitRepo),
+    hasTarget: (notification, place) => resolution().hasTarget(notification, place),
+    stagesOf: (gitRepo) => resolution().stagesOf(gitRepo),
   };
 }
 
 function resolve(
   notifications: readonly Notification[],
   access: HostAccess,
-  invalid: readonly NotificationIdentity[],
+  invalid: readonly InvalidNotification[],
 ): Resolution {
-  const completed = notifications.map((it) => withTargetsFrom(it, notifications));
+  const all = [...notifications, ...invalid.flatMap((it) => it.stages ?? [])];
+  const completed = all.map((it) => withTargetsFrom(it, all));
   const [upper, lower] = [levelsOf(completed, "ClusterNotification"), levelsOf(completed, "Notification")];
-  const upperByName = new Map(upper.map((it) => [it.notification.identity.name, it]));
   const lowerByNamespace = Map.groupBy(lower, (it) => it.notification.identity.namespace);
   // Many rules share a condition.
   const conditionOf = cachedBy((source: string) => source, compileCondition);
@@ -141,16 +147,18 @@ function resolve(
     isWorkspace: (namespace) => notifying.has(namespace) || access.isWorkspace(namespace),
     finalRulesOf: finalRulesAmong(upper, rulesOfSelection),
   };
+  const selectionOf = (gitRepo: SelectedGitRepo): Selection => ({
+    over: upper.filter((it) => it.selects(gitRepo)),
+    under: (lowerByNamespace.get(gitRepo.namespace) ?? []).filter((it) => it.selects(gitRepo)),
+  });
+  const targetsOfSelection = cachedBy(selectionKey, (selected) => finestTargets(pairsIn(selected)));
   return {
-    problems: [
-      ...completed.flatMap((it) => it.problems),
-      ...upper.flatMap(({ asWritten }) => problemsOf(asWritten, null)),
-      ...lower.flatMap(({ asWritten: notification }) => {
-        const above = upperByName.get(notification.identity.name)?.notification ?? null;
-        const trust = trustOf(notification.identity.namespace, policy);
-        return [...problemsOf(notification, above), ...withheldSecrets(notification, { upper: above, trust })];
-      }),
-    ],
+    problems: problemsAmong(completed.slice(0, notifications.length), policy),
+    hasTarget: (notification, place) => hasTarget(notification, { ...place, completed, invalid }),
+    stagesOf: (gitRepo) => ({
+      targets: targetsOfSelection(selectionOf(gitRepo)),
+      isComplete: unreadableIn(gitRepo.namespace, invalid).size === 0,
+    }),
     warnings: warningsOf(notifications, invalid),
     // These rules are needed each time the clusters are checked.
     clusterRulesOf: cachedBy(
@@ -158,8 +166,7 @@ function resolve(
       (namespace) => rulesIn(namespace, { over: upper, under: lowerByNamespace.get(namespace) ?? [] }),
     ),
     rulesOf: onceForEach((gitRepo) => {
-      const over = upper.filter((it) => it.selects(gitRepo));
-      const under = (lowerByNamespace.get(gitRepo.namespace) ?? []).filter((it) => it.selects(gitRepo));
+      const { over, under } = selectionOf(gitRepo);
       const applicable = rulesIn(gitRepo.namespace, { over, under }).filter((it) => canReport(it, gitRepo));
       const linked = withPages(applicable, gitRepo, access.ownSite);
       const allowed = settlePolicy(linked, { gitRepo, policy });
@@ -173,12 +180,6 @@ function resolve(
       return { rules: withBoard(withGrant(settled.rules, { gitRepo, policy }), access.boardUrl), problems };
     }),
   };
-}
-
-function warningsOf(valid: readonly Notification[], invalid: readonly NotificationIdentity[]): readonly NotificationProblem[] {
-  return valid.flatMap((it) =>
-    unknownTargetsOf(it, { valid, invalid, isComplete: true }).map((problem) => ({ notification: it.identity, problem })),
-  );
 }
 
 function finalRulesAmong(
@@ -221,18 +222,17 @@ function selectionKey({ over, under }: Selection): string {
   return JSON.stringify([...over, ...under].map(({ notification }) => notification.identity));
 }
 
+function pairsIn({ over, under }: Selection): readonly Pair[] {
+  const notificationsOf = (levels: readonly Level[]) => levels.map((it) => it.notification);
+  return pairsOf(notificationsOf(over), notificationsOf(under));
+}
+
 function rulesOfLevels(
-  { over, under }: Selection,
+  selection: Selection,
   { conditionOf, policy }: { conditionOf: RuleFrame["conditionOf"]; policy: RepositoryPolicy },
 ): Rule[] {
-  const merging = { conditionOf, trust: trustOf(under[0]?.notification.identity.namespace ?? "", policy) };
-  const underByName = new Map(under.map((it) => [it.notification.identity.name, it.notification]));
-  const rules = over.flatMap(({ notification }) => {
-    return rulesOfPair([notification, underByName.get(notification.identity.name) ?? null], merging);
-  });
-  const overridden = new Set(over.map((it) => it.notification.identity.name));
-  const own = under.filter((it) => !overridden.has(it.notification.identity.name));
-  return [...rules, ...own.flatMap((it) => rulesOfPair([null, it.notification], merging))];
+  const merging = { conditionOf, trust: trustOf(selection.under[0]?.notification.identity.namespace ?? "", policy) };
+  return pairsIn(selection).flatMap((it) => rulesOfPair(it, merging));
 }
 
 function levelsOf(notifications: readonly Completed[], kind: "Notification" | "ClusterNotification"): readonly Level[] {

@@ -5,11 +5,10 @@ import type { Trust } from "./repository-policy.ts";
 import { withOwner } from "./owner.ts";
 import type { Notification } from "../schema/notification.ts";
 import type { Rule, Target, TargetSet } from "../rule.ts";
+import type { Pair } from "./stages.ts";
 import { destinationsIn, inheritIn, targetOf, targetSetOf } from "./target-set.ts";
 import { originOfName } from "./trace-rule.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
-
-type Pair = readonly [upper: Notification | null, lower: Notification | null];
 
 interface Merging {
   readonly conditionOf: RuleFrame["conditionOf"];

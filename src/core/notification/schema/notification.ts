@@ -10,6 +10,12 @@ export interface Notification {
   readonly spec: NotificationSpec | ClusterNotificationSpec;
 }
 
+/** A Notification that sends nothing until it is fixed. */
+export interface InvalidNotification extends NotificationIdentity {
+  /** What is known of its stages (`readStages`). */
+  readonly stages?: Notification | undefined;
+}
+
 /** A problem, and the Notification that has it. */
 export interface NotificationProblem {
   readonly notification: NotificationIdentity;

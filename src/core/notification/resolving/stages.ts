@@ -1,0 +1,61 @@
+import type { InvalidNotification, Notification } from "../schema/notification.ts";
+import type { NotificationIdentity, TargetSet } from "../rule.ts";
+import { targetSetOf } from "./target-set.ts";
+import type { Completed } from "./targets-from.ts";
+
+/** A ClusterNotification and the Notification of the same name. At most one is null. */
+export type Pair = readonly [upper: Notification | null, lower: Notification | null];
+
+/** Joins the levels by their names. The ClusterNotifications come first. */
+export function pairsOf(upper: readonly Notification[], lower: readonly Notification[]): readonly Pair[] {
+  const lowerByName = new Map(lower.map((it) => [it.identity.name, it]));
+  const overridden = new Set(upper.map((it) => it.identity.name));
+  return [
+    ...upper.map((it): Pair => [it, lowerByName.get(it.identity.name) ?? null]),
+    ...lower.filter((it) => !overridden.has(it.identity.name)).map((it): Pair => [null, it]),
+  ];
+}
+
+/** The targets of the pair that has the most. One that lists them goes before one that takes them, whose timing is for its own receiver. */
+export function finestTargets(pairs: readonly Pair[]): TargetSet {
+  const takes = (pair: Pair) => Number(pair.some((it) => it?.spec.targetsFrom !== undefined));
+  const sets = pairs
+    .toSorted((one, other) => takes(one) - takes(other) || (nameOf(one) < nameOf(other) ? -1 : 1))
+    .map(([upper, lower]) => targetSetOf(upper?.spec ?? null, lower?.spec ?? null));
+  return sets.toSorted((one, other) => other.targets.length - one.targets.length)[0] ?? targetSetOf(null, null);
+}
+
+/** Sorts a ClusterNotification before a Notification. */
+function nameOf([upper, lower]: Pair): string {
+  return upper === null ? `2 ${lower?.identity.name}` : `1 ${upper.identity.name}`;
+}
+
+/** The names of the invalid Notifications whose stages are not known, as far as they concern the namespace. */
+export function unreadableIn(namespace: string, invalid: readonly InvalidNotification[]): ReadonlySet<string> {
+  const unreadable = invalid.filter((it) => it.stages === undefined && isVisibleIn(namespace, it));
+  return new Set(unreadable.map((it) => it.name));
+}
+
+interface Asked {
+  readonly namespace: string;
+  readonly target: string;
+  readonly completed: readonly Completed[];
+  readonly invalid: readonly InvalidNotification[];
+}
+
+/** See `Resolution.hasTarget`. */
+export function hasTarget(
+  { name }: NotificationIdentity,
+  { namespace, target, completed, invalid }: Asked,
+): boolean | "unreadable" {
+  const levels = completed
+    .map((it) => it.notification)
+    .filter((it) => it.identity.name === name && isVisibleIn(namespace, it.identity));
+  if (levels.some(({ spec }) => spec.targets?.some((it) => it.name === target))) return true;
+  const unreadable = unreadableIn(namespace, invalid);
+  return unreadable.has(name) || levels.some(({ spec }) => unreadable.has(spec.targetsFrom ?? "")) ? "unreadable" : false;
+}
+
+function isVisibleIn(namespace: string, identity: NotificationIdentity): boolean {
+  return identity.kind === "ClusterNotification" || identity.namespace === namespace;
+}

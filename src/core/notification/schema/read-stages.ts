@@ -1,0 +1,34 @@
+import { z } from "zod";
+import type { Notification } from "./notification.ts";
+import { clusterNotificationSpecSchema, notificationSpecSchema } from "./schema.ts";
+import { targetsSchema } from "./target-schema.ts";
+import type { NotificationIdentity } from "../rule.ts";
+
+// A typo in one destination makes its whole Notification invalid. Other Notifications and the gauge of failing apps still need its
+// stages, so the fields that describe those are read by themselves.
+
+/** A setting that is invalid counts as absent. */
+function lenient<Schema extends z.ZodOptional>(schema: Schema) {
+  return schema.catch(undefined as z.output<Schema>);
+}
+
+const { timing, modified, maxOffline, targetsFrom } = notificationSpecSchema.shape;
+const { name, match } = targetsSchema.element.shape;
+const standards = { timing: lenient(timing), modified: lenient(modified), maxOffline: lenient(maxOffline) };
+const targets = z.array(z.object({ name, match, ...standards })).optional();
+
+function stagesSchema({ shape }: typeof notificationSpecSchema | typeof clusterNotificationSpecSchema) {
+  const selection = { gitRepos: lenient(shape.gitRepos), helmOps: lenient(shape.helmOps) };
+  return z.object({ spec: z.object({ ...selection, ...standards, targetsFrom, targets }) });
+}
+
+const schemas = {
+  Notification: stagesSchema(notificationSpecSchema),
+  ClusterNotification: stagesSchema(clusterNotificationSpecSchema),
+};
+
+/** The raw object as a Notification without destinations; undefined if the name or the match of a target is invalid. */
+export function readStages(raw: unknown, identity: NotificationIdentity): Notification | undefined {
+  const parsed = schemas[identity.kind].safeParse(raw);
+  return parsed.success ? { identity, generation: 0, creationMs: 0, spec: parsed.data.spec as Notification["spec"] } : undefined;
+}
