@@ -290,7 +290,7 @@ spec:
                           GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 25
+                        maxItems: 26
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -317,6 +317,7 @@ spec:
                             - AppWaiting
                             - AppDeployed
                             - AppRolledBack
+                            - AppWarning
                             - AppFailed
                             - AppRecovered
                             - AppRemoved
@@ -1429,7 +1430,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 25
+                        maxItems: 26
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1456,6 +1457,7 @@ spec:
                             - AppWaiting
                             - AppDeployed
                             - AppRolledBack
+                            - AppWarning
                             - AppFailed
                             - AppRecovered
                             - AppRemoved
@@ -1463,7 +1465,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 25
+                        maxItems: 26
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1490,6 +1492,7 @@ spec:
                             - AppWaiting
                             - AppDeployed
                             - AppRolledBack
+                            - AppWarning
                             - AppFailed
                             - AppRecovered
                             - AppRemoved
@@ -1698,7 +1701,7 @@ spec:
                                 GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 25
+                              maxItems: 26
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1725,6 +1728,7 @@ spec:
                                   - AppWaiting
                                   - AppDeployed
                                   - AppRolledBack
+                                  - AppWarning
                                   - AppFailed
                                   - AppRecovered
                                   - AppRemoved
@@ -2841,7 +2845,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 25
+                              maxItems: 26
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2868,6 +2872,7 @@ spec:
                                   - AppWaiting
                                   - AppDeployed
                                   - AppRolledBack
+                                  - AppWarning
                                   - AppFailed
                                   - AppRecovered
                                   - AppRemoved
@@ -2875,7 +2880,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 25
+                              maxItems: 26
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2902,6 +2907,7 @@ spec:
                                   - AppWaiting
                                   - AppDeployed
                                   - AppRolledBack
+                                  - AppWarning
                                   - AppFailed
                                   - AppRecovered
                                   - AppRemoved

@@ -1,5 +1,5 @@
 # Discord: one message for each change of an app, edited as the rollout goes on. An edit notifies nobody, and a webhook cannot reply, so
-# a failure is also a message of its own.
+# a warning or a failure is also a message of its own.
 # The Secret "discord" has the webhook URL under the key "url". It must end with ?wait=true, or Discord does not answer with
 # the message's id. Discord requires a User-Agent of this form; use your own URL and version.
 # A title stands outside its link, because Discord escapes nothing in a link's label and shows the backslashes.
@@ -14,7 +14,7 @@ spec:
   # targetsFrom: deployments
   destinations:
     - name: discord
-      events: [AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
+      events: [AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppWarning, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: discord, key: url }
         headers:
@@ -34,4 +34,4 @@ spec:
           requests:
             - method: PATCH
               path: messages/{{remembered.id}}
-            - when: rollout.failure != null
+            - when: rollout.failure != null || type == "AppWarning"

@@ -13,7 +13,7 @@ spec:
   # targetsFrom: deployments
   destinations:
     - name: discord
-      events: [AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
+      events: [AppDeployed, AppRolledBack, AppWarning, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: discord, key: url }
         headers:

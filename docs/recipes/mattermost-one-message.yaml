@@ -1,4 +1,5 @@
-# Mattermost: one message for each change of an app, edited as the rollout goes on. An edit notifies nobody, so a failure is also a reply.
+# Mattermost: one message for each change of an app, edited as the rollout goes on. An edit notifies nobody, so a warning or a
+# failure is also a reply.
 # An incoming webhook cannot edit, so this needs a bot. The Secret "mattermost" has its token under the key "token".
 # Add the bot to the channel, and write the channel's id below. Mattermost renders Markdown, so md escapes the text.
 apiVersion: signalman.dev/v1alpha1
@@ -11,7 +12,7 @@ spec:
   # targetsFrom: deployments
   destinations:
     - name: mattermost
-      events: [AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
+      events: [AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppWarning, AppFailed, AppRecovered, AppRemoved]
       webhook:
         url: https://mattermost.example.com/api/v4/posts
         auth:
@@ -37,7 +38,7 @@ spec:
               path: "{{remembered.id}}/patch"
               body: |
                 { "message": "**{{md brief.headline}}**{{#if brief.cause}}\n{{md brief.cause}}{{/if}}{{#if brief.names}}\n{{md brief.names}}{{/if}}{{#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}" }
-            - when: rollout.failure != null
+            - when: rollout.failure != null || type == "AppWarning"
               body: |
                 {
                   "channel_id": "{{remembered.channel}}",

@@ -10,7 +10,7 @@ spec:
   # targetsFrom: deployments
   destinations:
     - name: mattermost
-      events: [AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
+      events: [AppDeployed, AppRolledBack, AppWarning, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: mattermost, key: url }
         # A failure mentions its authors: their logins on the git host, and their user names in Mattermost.

@@ -15,7 +15,8 @@ spec:
   destinations:
     - name: pagerduty
       events: [AppFailed, AppRecovered, AppRemoved]
-      when: rollout.failure != null || endsFailure
+      # An app that was edited by hand, and still runs, calls nobody.
+      when: harm != "edited" && (rollout.failure != null || endsFailure)
       webhook:
         url: https://events.pagerduty.com/v2/enqueue
         auth:

@@ -12,7 +12,7 @@ spec:
   # targetsFrom: deployments
   destinations:
     - name: slack
-      events: [AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
+      events: [AppDeployed, AppRolledBack, AppWarning, AppFailed, AppRecovered, AppRemoved]
       webhook:
         url: https://slack.com/api/chat.postMessage
         deliveredWhen: answer.ok

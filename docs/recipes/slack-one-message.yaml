@@ -1,5 +1,5 @@
-# Slack: one message for each change of an app, edited as the rollout goes on. An edit notifies nobody, so a failure is also a reply
-# that is shown in the channel.
+# Slack: one message for each change of an app, edited as the rollout goes on. An edit notifies nobody, so a warning or a
+# failure is also a reply that is shown in the channel.
 # The Secret "slack" has a bot's token (xoxb-…, with the scope chat:write) under the key "token". Invite the bot to the channel.
 # "text" is what a notification shows. In a rich_text block, titles and errors cannot become mentions or markup.
 apiVersion: signalman.dev/v1alpha1
@@ -12,7 +12,7 @@ spec:
   # targetsFrom: deployments
   destinations:
     - name: slack
-      events: [AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
+      events: [AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppWarning, AppFailed, AppRecovered, AppRemoved]
       webhook:
         url: https://slack.com/api/chat.postMessage
         deliveredWhen: answer.ok
@@ -61,7 +61,7 @@ spec:
                     {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
                   {{/if}}{{/if}}]
                 }
-            - when: rollout.failure != null
+            - when: rollout.failure != null || type == "AppWarning"
               body: |
                 {
                   "channel": "{{remembered.channel}}",

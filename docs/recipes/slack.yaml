@@ -10,7 +10,7 @@ spec:
   # targetsFrom: deployments
   destinations:
     - name: slack
-      events: [AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
+      events: [AppDeployed, AppRolledBack, AppWarning, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: slack, key: url }
         # A failure mentions its authors: their logins on the git host, and their member ids in Slack.

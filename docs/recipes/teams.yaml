@@ -11,7 +11,7 @@ spec:
   # targetsFrom: deployments
   destinations:
     - name: teams
-      events: [AppDeployed, AppRolledBack, AppFailed, AppRecovered, AppRemoved]
+      events: [AppDeployed, AppRolledBack, AppWarning, AppFailed, AppRecovered, AppRemoved]
       webhook:
         urlSecretRef: { name: teams, key: url }
         # A failure mentions its authors: their logins on the git host, and their user principal names.

@@ -23,14 +23,14 @@ export const sickAppSteps = [
     },
   },
   {
-    title: "Somebody edits cart by hand in tokyo. The GitRepo is red already, and cart still gets an alert of its own",
+    title: "Somebody deletes cart's Deployment in tokyo. The GitRepo is red already, and cart still gets an alert of its own",
     act: async (world: DemoWorld) => {
-      world.act((fleet) => fleet.setWhole(cart, false));
+      world.act((fleet) => fleet.deleteWorkload(cart));
       return [expectAppEvent("AppFailed", "cart")];
     },
   },
   {
-    title: "The edit is undone. The alert of cart ends, and that of search stays open",
+    title: "The Deployment is back. The alert of cart ends, and that of search stays open",
     act: async (world: DemoWorld) => {
       world.act((fleet) => fleet.setWhole(cart, true));
       return [expectAppEvent("AppRecovered", "cart")];

@@ -10,9 +10,9 @@ const removed = (app: string) => ({ [`apps/${app}/fleet.yaml`]: null, [`apps/${a
 /** The wiki is sick in prod, and everybody knows. */
 async function besideSickWiki(notifications: Record<string, object> = {}) {
   const it = await startOnCall({ files }, notifications);
-  it.setWhole("wiki", "c2", false);
+  it.deleteWorkload("wiki", "c2");
   await it.pass();
-  expect([it.chat(), it.openAlerts()]).toEqual([["⚠️ wiki 1 was changed outside git in prod"], ["prod/wiki"]]);
+  expect([it.chat(), it.openAlerts()]).toEqual([["❌ wiki 1 is no longer healthy in prod"], ["prod/wiki"]]);
   return it;
 }
 
@@ -116,8 +116,8 @@ test("a stage that loses its last cluster, or is taken out, ends its alerts and 
   it.stage.fleet.setClusterLabels("c2", { stage: "staging" });
   await it.pass();
   expect(it.chat()).toEqual([
-    "⚠️ wiki 1 was changed outside git in staging",
-    "🗑️ wiki is no longer reported in prod; the failure is over · The stage is gone, or has no clusters for it",
+    "❌ wiki 1 is no longer healthy in staging",
+    "🗑️ wiki is no longer reported in prod; its alert is closed · The stage is gone, or has no clusters for it",
   ]);
   await it.stage.notify("pagerduty", { ...shipped("pagerduty"), targetsFrom: undefined });
   expect(it.openAlerts()).toEqual(["/wiki"]);
@@ -187,7 +187,7 @@ test("the issue recipe opens an issue for each app, and closes it with that app'
   const posts = it.posts.filter(({ path }) => path.startsWith("/issue"));
   const number = it.posts.indexOf(posts[1]!) + 1;
   expect(posts.map(({ path, body }) => [path, body["title"] ?? body["state"]])).toEqual([
-    ["/issue", "⚠️ wiki 1 was changed outside git in prod"],
+    ["/issue", "❌ wiki 1 is no longer healthy in prod"],
     ["/issue", "❌ pay 1 is no longer healthy in prod"],
     [`/issue/${number}`, "closed"],
     [`/issue/${number}/comments`, undefined],

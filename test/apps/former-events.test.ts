@@ -99,6 +99,7 @@ test("the paging recipe is changed as the page on upgrading says, and no alert s
   const body = webhook.body.replace("{{alertKey}}", "{{gitRepo.namespace}}/{{gitRepo.name}}/{{target.name}}");
   const former = { events: rolloutEvents, webhook: { ...webhook, body } };
   await using it = await besideSickWiki({ pagerduty: shipped("pagerduty", former) });
+  it.deleteWorkload("wiki", "c1");
   await it.stage.notify("pagerduty-apps", shipped("pagerduty"));
   await it.stage.notify("pagerduty", shipped("pagerduty", { ...former, when: "endsFailure" }));
   expect(it.openAlerts()).toEqual(["", "/wiki"]);

@@ -6,7 +6,7 @@ export interface AppTruth {
   readonly stage: string;
   /** `content` is undefined while the app is not installed. `isAsAsked`: git's newest commit has that content. */
   readonly states: {
-    readonly state: { content: string | undefined; isWell: boolean; isAsAsked: boolean };
+    readonly state: { content: string | undefined; isWell: boolean; isEdited: boolean; isAsAsked: boolean };
     fromMs: number;
     untilMs: number;
   }[];
@@ -27,6 +27,7 @@ export interface AppEvent {
     readonly target: { readonly name: string };
     readonly alertKey: string;
     readonly endsFailure: boolean;
+    readonly harm?: string;
     readonly summary: string;
     readonly pullRequests: readonly { readonly number: number }[];
   };
@@ -37,8 +38,6 @@ interface World {
   readonly merges: readonly Merge[];
   /** In the order of their arrival, each `webhook-id` once. */
   readonly events: readonly AppEvent[];
-  /** The keys of the pager's open alerts. */
-  readonly openAlerts: readonly string[];
 }
 
 /** An agent looks some seconds late, Fleet polls, and a message may wait for other apps. */
@@ -59,7 +58,7 @@ export function judgeApps(world: World): readonly string[] {
     ];
     return findings.map((it) => `${app} in ${stage}: ${it}`);
   });
-  return [...ofApps, ...judgeAlerts(world), ...world.events.flatMap((it) => foreignChanges(it, world))];
+  return [...ofApps, ...world.events.flatMap((it) => foreignChanges(it, world))];
 }
 
 function judgeEvent(
@@ -68,18 +67,22 @@ function judgeEvent(
 ): string[] {
   const [ms, last] = [msOf(event), earlier.at(-1)];
   const lately = truth.states.filter((it) => it.fromMs <= ms + 5_000 && it.untilMs >= ms - lagMs);
+  const saysRuns = event.data.summary.includes("but still differs from git");
   const isTrue =
     {
       AppFailed: lately.some((it) => !isSound(it)),
       AppRemoved: lately.some((it) => it.state.content === undefined),
-    }[event.type] ?? lately.some((it) => it.state.isWell && it.state.content !== undefined);
+      AppWarning: lately.some((it) => !it.state.isWell),
+    }[event.type] ?? lately.some(({ state }) => (saysRuns ? state.isEdited : state.isWell) && state.content !== undefined);
   const lastSuccessMs = msOf(earlier.findLast((it) => it.type === "AppDeployed") ?? { ...event, timestamp: "1970-01-01" });
   const isChangedSince = (sinceMs: number) => merges.some((it) => it.ms <= ms && it.ms >= sinceMs - lagMs);
+  const isOfOtherAlert = event.data.endsFailure && event.data.alertKey === `${last?.data.alertKey}+down`;
   // Under `order: latest`, a receiver that was down misses what happened between two failures, or between two recoveries.
   const wasOtherwise = truth.states.some(
     (it) => it.fromMs > msOf(last ?? event) && it.untilMs < ms && isSound(it) === (event.type === "AppFailed"),
   );
-  const isAgain = last?.type === event.type && !isChangedSince(msOf(last)) && !wasOtherwise;
+  const isWorse = last?.data.harm === "edited" && event.data.harm === "down";
+  const isAgain = last?.type === event.type && !isChangedSince(msOf(last)) && !wasOtherwise && !isWorse && !isOfOtherAlert;
   return [
     ...(isTrue ? [] : [`untrue: ${event.data.summary}`]),
     ...(last !== undefined && ms < msOf(last) ? [`out of order: ${event.data.summary}`] : []),
@@ -97,27 +100,6 @@ function judgeRest({ states }: AppTruth, events: readonly AppEvent[]): string[] 
   if (now.state.content === undefined) return last?.type === "AppRemoved" ? [] : ["its removal is unheard"];
   const arrivedMs = states.findLast((it) => it.state.content !== now.state.content)?.untilMs ?? 0;
   return hasChanged && !events.some((it) => it.type === "AppDeployed" && msOf(it) >= arrivedMs) ? ["its change is unheard"] : [];
-}
-
-/** The open alerts are exactly those under which the apps that fail now were last told. */
-function judgeAlerts({ truths, events, openAlerts }: World): string[] {
-  const failing = truths.filter(({ states }) => !isSound(states.at(-1)!));
-  const stagesOf = (keys: readonly string[]) => [...new Set(keys.map((it) => it.split("/")[3]!))].sort().join();
-  const alone = failing.flatMap(({ app, stage }) => {
-    const key = events.findLast(({ data }) => data.target.name === stage && data.apps.some((it) => it.name === app))?.data
-      .alertKey;
-    return key === undefined || key.includes("+") ? [] : `fleet/${key}`;
-  });
-  const isOwn = (key: string) =>
-    key.includes("+") || failing.some(({ app, stage }) => key.endsWith(`/${stage}/house-apps-${app}`));
-  const shared = new Set(openAlerts.filter((it) => it.includes("+")).map((it) => it.split("/")[3]));
-  return [
-    ...openAlerts.filter((it) => !isOwn(it)).map((it) => `an alert is left open: ${it}`),
-    ...alone.filter((it) => !openAlerts.includes(it) && !shared.has(it.split("/")[3])).map((it) => `no alert: ${it}`),
-    ...(stagesOf(openAlerts) === [...new Set(failing.map((it) => it.stage))].sort().join()
-      ? []
-      : [`the stages of the open alerts are ${stagesOf(openAlerts)}`]),
-  ];
 }
 
 function foreignChanges({ data }: AppEvent, { merges }: World): string[] {

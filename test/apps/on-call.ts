@@ -1,4 +1,5 @@
 import type { HttpRequest, HttpResponse } from "../../src/http/request.ts";
+import { failingAppsIn } from "../../src/core/judging/failing-apps.ts";
 import { SlackWorld } from "../../simulator/world/slack.ts";
 import { bundles, type EstateOptions, startEstate } from "../bundles/estate.ts";
 import { recipeSpec } from "../samples/recipe.ts";
@@ -9,7 +10,11 @@ export const failsMs = 1_800_000;
 /** What PagerDuty keeps. Only a trigger whose key has no open alert calls somebody. */
 export interface Alert {
   readonly key: string;
+  /** That of the trigger which called somebody, and its time. */
   readonly summary: string;
+  readonly openedMs: number;
+  /** The apps that its triggers have named, each with the time of the last. */
+  readonly apps: Map<string, number>;
   isOpen: boolean;
 }
 
@@ -35,6 +40,24 @@ export function shipped(name: string, changes: object = {}) {
   };
 }
 
+/** The paging recipe as it was copied from 0.2.0, which also pages for an edit. */
+export function copiedPager() {
+  const copy = shipped("pagerduty", { when: "rollout.failure != null || endsFailure" });
+  copy.destinations[0]!.webhook.url = "https://receiver.example.com/copied";
+  return copy;
+}
+
+/** Makes a Notification invalid, as somebody does who mutes an app in a hurry. */
+export function withTypo(spec: object): object {
+  const chat = {
+    name: "chat",
+    events: ["AppFailed"],
+    when: 'app.nmae != "old"',
+    webhook: { url: "https://receiver.example.com/chat" },
+  };
+  return { ...spec, destinations: [chat] };
+}
+
 /** The files of apps that run their version 1. */
 export function apps(...names: readonly string[]) {
   return bundles(Object.fromEntries(names.map((it) => [`apps/${it}`, `acme/${it}:1`])));
@@ -43,14 +66,21 @@ export function apps(...names: readonly string[]) {
 export type OnCall = Awaited<ReturnType<typeof startOnCall>>;
 
 /** An estate with the stages staging (c1) and prod (c2), a chat and a pager. */
-export async function startOnCall(options: EstateOptions, notifications: Record<string, object> = {}) {
+export async function startOnCall(
+  options: EstateOptions & { exportsApps?: boolean },
+  notifications: Record<string, object> = {},
+) {
   const estate = await startEstate({ hasStages: true, ...options });
   const { stage } = estate;
+  stage.exportsApps = options.exportsApps === true;
+  if (stage.exportsApps) await stage.restart();
   const [posts, alerts, ids, slack] = [[] as Post[], [] as Alert[], new Set<string>(), new SlackWorld()];
+  /** Those of `copiedPager`. */
+  const copiedAlerts: Alert[] = [];
   const carryOut = ({ url, headers, body }: HttpRequest): HttpResponse => {
     const { pathname: path, host } = new URL(url);
     const post = { path, body: JSON.parse(body) as Post["body"] };
-    if (path === "/pagerduty") page(alerts, post.body);
+    if (path === "/pagerduty" || path === "/copied") page(path === "/copied" ? copiedAlerts : alerts, post.body, estate.now());
     if (!ids.has(headers["webhook-id"]!)) posts.push(post);
     ids.add(headers["webhook-id"]!);
     return {
@@ -70,6 +100,7 @@ export async function startOnCall(options: EstateOptions, notifications: Record<
     ...estate,
     posts,
     alerts,
+    copiedAlerts,
     slack,
     carryOut,
     newPosts,
@@ -83,23 +114,33 @@ export async function startOnCall(options: EstateOptions, notifications: Record<
           ].join(" "),
         )
         .sort(),
-    openAlerts: () =>
-      alerts
+    openAlerts: (among = alerts) =>
+      among
         .flatMap((it) => (it.isOpen ? it.key.replace("fleet/fleet-default/house/", "").replace("house-apps-", "") : []))
         .sort(),
     setHealthy: (app: string, cluster: string, isHealthy: boolean) => stage.fleet.setHealthy(place(app, cluster), isHealthy),
     setWhole: (app: string, cluster: string, isWhole: boolean) => stage.fleet.setWhole(place(app, cluster), isWhole),
+    deleteWorkload: (app: string, cluster: string) => stage.fleet.deleteWorkload(place(app, cluster)),
+    /** The series of the gauge, as "prod pay down". */
+    gauge: () =>
+      failingAppsIn(stage.state)
+        .apps.map((it) => `${it.stage} ${it.name} ${it.harm}`)
+        .sort(),
     pass: (ms = failsMs) => stage.pass(ms),
   };
 }
 
-function page(alerts: Alert[], body: Post["body"]): void {
-  const {
-    event_action: action,
-    dedup_key: key,
-    payload,
-  } = body as { event_action: string; dedup_key: string; payload: { summary: string } };
+interface Page {
+  readonly event_action: string;
+  readonly dedup_key: string;
+  readonly payload: { readonly summary: string; readonly custom_details: { readonly apps: readonly { name: string }[] } };
+}
+
+function page(alerts: Alert[], body: Post["body"], now: number): void {
+  const { event_action: action, dedup_key: key, payload } = body as unknown as Page;
+  if (action === "trigger" && !alerts.some((it) => it.key === key && it.isOpen))
+    alerts.push({ key, summary: payload.summary, openedMs: now, apps: new Map(), isOpen: true });
   const open = alerts.find((it) => it.key === key && it.isOpen);
-  if (action === "trigger" && open === undefined) alerts.push({ key, summary: payload.summary, isOpen: true });
+  if (action === "trigger") for (const { name } of payload.custom_details.apps) open?.apps.set(name, now);
   if (action === "resolve" && open !== undefined) open.isOpen = false;
 }

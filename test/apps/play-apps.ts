@@ -1,10 +1,11 @@
 import { Dice } from "../../simulator/simulation/dice.ts";
 import { workload } from "../../simulator/world/fleet-tree-of-files.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
-import { HttpError } from "../../src/http/http-error.ts";
 import { disagreements } from "./agreement.ts";
 import { gather } from "./gather.ts";
+import { judgePager, type TrueHealth } from "./judge-alerts.ts";
 import { type AppEvent, type AppTruth, judgeApps, type Merge } from "./judge-apps.ts";
+import { beginFault, pausesMs, restMs, withOutages } from "./faults.ts";
 import { apps, type OnCall, shipped, startOnCall } from "./on-call.ts";
 
 /** "canary" and "dev" are also names of stages. */
@@ -13,10 +14,6 @@ const withSidecar = new Set(["cart", "mail"]);
 /** Only its fleet.yaml ever changes. The failure of the Job is told in its name, and so is not taken for that of another app. */
 const typoApp = "rules";
 const stages = { staging: "c1", prod: "c2" } as const;
-
-/** After an act: within a poll, the settle time, a grace period, and until all is at rest. */
-const pausesMs = [0, 5_000, 25_000, 60_000, 240_000, 700_000];
-const restMs = 3_000_000;
 
 /** What git has. An app without an image is removed. */
 interface Repository {
@@ -80,33 +77,20 @@ function changeCluster(it: OnCall, dice: Dice, { images }: Repository): string {
   return `${act} ${chosen.join(", ")} on ${cluster}`;
 }
 
-/** Begins a fault that ends by itself. */
-async function beginFault(
-  it: OnCall,
-  dice: Dice,
-  outages: { receiverMs: number; answersMs: number; hostMs: number },
-): Promise<string> {
-  const fault = dice.weighted({ "": 6, restart: 3, receiverMs: 1, answersMs: 1, hostMs: 1 });
-  if (fault === "restart") await it.stage.restart(0);
-  else if (fault !== "") outages[fault] = it.now() + dice.between(5_000, 400_000);
-  return fault;
-}
-
-/** Returns the times until which the receiver, its answers and the git host are out. */
-function withOutages(it: OnCall) {
-  const outages = { receiverMs: 0, answersMs: 0, hostMs: 0 };
-  const { receiver } = it.stage;
-  it.stage.receiver = (request, take) => {
-    const response = it.now() < outages.receiverMs ? { status: 503, headers: {}, body: "" } : receiver(request, take);
-    if (it.now() < outages.answersMs) throw new HttpError("ConnectionLost", { message: "reset", mayHaveArrived: true });
-    return response;
-  };
-  it.stage.front = async (_request, pass) => (it.now() < outages.hostMs ? new Response("", { status: 503 }) : await pass());
-  return outages;
-}
-
 function eventsOf({ posts }: OnCall): readonly AppEvent[] {
   return posts.flatMap(({ path, body }) => (path === "/log" ? (body as unknown as AppEvent) : []));
+}
+
+/** Returns a function that gives the true health at a rest. */
+function following(truths: readonly AppTruth[]): (now: number) => readonly TrueHealth[] {
+  const ranMs = new Map<AppTruth, number>();
+  return (now) =>
+    truths.map((truth) => {
+      const { isWell, isEdited, isAsAsked } = truth.states.at(-1)!.state;
+      const harm = isAsAsked && (isWell || isEdited) ? (isWell ? "none" : "edited") : "down";
+      if (harm !== "down") ranMs.set(truth, now);
+      return { app: truth.app, stage: truth.stage, harm, ranMs: ranMs.get(truth) ?? 0 };
+    });
 }
 
 /** Plays a random story of six apps in two stages, and judges it at each rest. Every third ends with a failing Job. `sabotage` breaks a rule on purpose. */
@@ -129,10 +113,12 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
   const contents = new Map([[it.first, structuredClone(repository)]]);
   await watch(it, { truths, contents, pauseMs: 1_000 });
   const agreement = async () => disagreements(await gather(it, eventsOf(it)));
-  const judge = async () => {
-    const openAlerts = it.alerts.flatMap((one) => (one.isOpen ? one.key : []));
-    return [...judgeApps({ truths, merges, events: eventsOf(it), openAlerts }), ...(await agreement())];
-  };
+  const healths = following(truths);
+  const judge = async () => [
+    ...judgeApps({ truths, merges, events: eventsOf(it) }),
+    ...judgePager(healths(it.now()), { alerts: it.alerts, pagesForEdits: false }),
+    ...(await agreement()),
+  ];
   for (let act = 1; act <= 12; act += 1) {
     const before = structuredClone(repository);
     const text = dice.chance(0.6) ? changeRepository(repository, dice, act + 1) : changeCluster(it, dice, repository);
@@ -184,7 +170,7 @@ async function watch(
       const live = it.stage.fleet.runs(stages[stage as keyof typeof stages], "house").get(`apps/${app}`);
       const [content, asked] = [live && contentOf(contents.get(live.sha)!, app, stage), contentOf(wanted, app, stage)];
       const isWell = live === undefined || (live.isHealthy && live.isWhole);
-      const state = { content, isWell, isAsAsked: content === asked };
+      const state = { content, isWell, isEdited: live?.isHealthy === true && !live.isWhole, isAsAsked: content === asked };
       const last = states.at(-1);
       if (last === undefined || JSON.stringify(state) !== JSON.stringify(last.state))
         states.push({ state, fromMs: it.now(), untilMs: it.now() });

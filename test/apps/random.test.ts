@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { OnCall } from "./on-call.ts";
+import { playAlerts } from "./play-alerts.ts";
 import { playApps } from "./play-apps.ts";
 
 const first = Number(process.env["PROPERTY_SEED"] ?? 1);
@@ -41,5 +42,36 @@ test.each([
   const findings: string[] = [];
   for (let seed = 1; seed <= 12 && !findings.some((it) => finding.test(it)); seed += 1)
     findings.push(...(await playApps(seed, sabotage)).findings);
+  expect(findings).toContainEqual(expect.stringMatching(finding));
+});
+
+test.each(seeds)("night %i: at each rest, the open alerts and the gauge are those of the apps' true health", async (seed) => {
+  const { story, findings, posts } = await playAlerts(seed);
+  const pages = posts.flatMap(({ path, body }) =>
+    "dedup_key" in body
+      ? `${path} ${String(body["event_action"])} ${String(body["dedup_key"])} ${JSON.stringify(body["payload"]).slice(30, 170)}`
+      : [],
+  );
+  expect(findings, [...story, ...pages].join("\n")).toEqual([]);
+});
+
+function withGauge(change: (series: readonly string[]) => string[]) {
+  return (it: OnCall) => {
+    const { gauge } = it;
+    it.gauge = () => change(gauge());
+  };
+}
+
+test.each([
+  ["an outage is not paged", dropping(/"trigger".*no longer healthy/s), /^no alert: .* is down/],
+  ["an alert is not resolved", dropping(/"event_action": "resolve"/), /^an alert is left open/],
+  ["an outage goes under the key of an edit", altering(/\+down/, ""), /^copied: nobody was called/],
+  ["a page counts too few clusters", altering(/\d\/4 clusters/, "1/4 clusters"), /^its growth is unheard/],
+  ["the gauge lacks a series", withGauge((series) => series.slice(1)), /^a series is missing/],
+  ["the gauge keeps a series", withGauge((series) => [...series, "prod wiki down"]), /^a series is left over/],
+])("sabotage at night: it is found if %s", async (_, sabotage, finding) => {
+  const findings: string[] = [];
+  for (let seed = 1; seed <= 12 && !findings.some((it) => finding.test(it)); seed += 1)
+    findings.push(...(await playAlerts(seed, sabotage)).findings);
   expect(findings).toContainEqual(expect.stringMatching(finding));
 });

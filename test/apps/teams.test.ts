@@ -60,12 +60,12 @@ test("a channel that does not exist holds up no other team", async () => {
 test("muting an app leaves no alert open, and its failure is heard once it is no longer muted", async () => {
   const muted = shipped("pagerduty", { when: 'app.name != "wiki" && (rollout.failure != null || endsFailure)' });
   await using it = await startOnCall(options);
-  it.setWhole("wiki", "c1", false);
+  it.deleteWorkload("wiki", "c1");
   await it.pass();
   await it.stage.notify("pagerduty", muted);
   it.setWhole("wiki", "c1", true);
   await it.pass();
-  it.setWhole("wiki", "c1", false);
+  it.deleteWorkload("wiki", "c1");
   await it.merge("Pay", bundles({ "apps/pay": "acme/pay:2.l" }), failsMs);
   expect([it.alerts.length, it.openAlerts()]).toEqual([2, ["/pay"]]);
   await it.stage.notify("pagerduty", shipped("pagerduty"));

@@ -88,6 +88,8 @@ export async function startEstate(options: EstateOptions) {
     host,
     first,
     gitRepos,
+    /** The spec of the Notification "team". */
+    spec: specOf(stage.receiverUrl, options),
     /** By commit: the bundles that Fleet reads from it. */
     trees,
     merges,

@@ -117,7 +117,9 @@ describe("what 9134bb0 stored of apps", () => {
   const histories = linesOf("histories", "0.2.0-9134bb0.jsonl");
 
   test.each<Sought>([
-    ...appEvents.map((event): Sought => [`a waiting ${event}`, new RegExp(`"queue":\\[\\{[^\\]]*"event":"${event}"`)]),
+    ...appEvents
+      .filter((it) => it !== "AppWarning")
+      .map((event): Sought => [`a waiting ${event}`, new RegExp(`"queue":\\[\\{[^\\]]*"event":"${event}"`)]),
     ["an open alert", /"name":"pagerduty".*"subject":"app\/.*"queue":\[\].*"failure":\{"stamp"/],
     ["an app that is on its way", /"underWay":\{"stamp"/],
     ["an app that is gone", /"isGone":true/],

@@ -15,6 +15,7 @@ import { appOfGitRepo, namesOf } from "./name.ts";
  * | what is it called, and its stage? | name.ts, with same-app.ts, same-bundle.ts, folder.ts and stage.ts  |
  * | which number is its version?      | version.ts chooses among those that versions-on.ts finds           |
  * | how is it now?                    | health.ts                                                          |
+ * | which alert should be open?       | alert.ts                                                           |
  * | which changes were its own?       | changes.ts                                                         |
  */
 

@@ -1,5 +1,7 @@
+import { limits } from "../limits.ts";
 import { isOfGitRepo } from "../rollout/bundle-failure.ts";
-import type { Rollout, TargetBundle } from "../rollout/rollout.ts";
+import type { BundleOnCluster, Failure, PodTrouble, Rollout, TargetBundle } from "../rollout/rollout.ts";
+import type { harms } from "../template/app-data.ts";
 
 /** How an app is on one target, now. */
 export type AppHealth = Unfailed | Failed;
@@ -24,9 +26,17 @@ export interface Failed extends Judged {
   readonly verdict: Rollout;
   /** anotherCommit: the failure is no verdict on Fleet's commit, so no change of that commit is to blame. */
   readonly during: "thisCommit" | "anotherCommit";
-  /** edited: on each cluster that fails, all its resources are there and ready, and only differ from git. down: anything worse. */
-  readonly harm: "edited" | "down";
+  readonly harm: Exclude<Harm, "blocked">;
 }
+
+/**
+ * How bad a failure is.
+ *
+ * - edited: on each cluster whose grace period is over, all the app's resources are there and ready, and only differ from git.
+ * - down: any other failure of an app.
+ * - blocked: Fleet cannot apply a commit to any app of the GitRepo.
+ */
+export type Harm = (typeof harms)[number];
 
 /** `rollout` is the verdict on the whole target that has `bundle`. */
 export function healthOf(bundle: TargetBundle, rollout: Rollout): AppHealth {
@@ -34,14 +44,26 @@ export function healthOf(bundle: TargetBundle, rollout: Rollout): AppHealth {
   const ofCommit = rollout.targetBundles?.byName.size === 1 ? rollout : bundle.alone;
   if (verdict === undefined) return { kind: phase === "failed" ? "heldUp" : phase, ofCommit };
   const failure = ofCommit?.failure ?? null;
-  const isEdited = verdict.failure?.isOnlyModified === true && !bundle.lacksResource;
+  const failing = verdict.failure?.kind === "cluster" ? bundle.clusters().filter((it) => it.status === "failed") : [];
   return {
     kind: "failed",
     verdict,
     ofCommit,
     during: failure === null || isOfGitRepo(failure) ? "anotherCommit" : "thisCommit",
-    harm: isEdited ? "edited" : "down",
+    harm: failing.length > 0 && failing.every(isOnlyEdited) ? "edited" : "down",
   };
+}
+
+export function isOnlyEdited({ symptom, runsMs }: BundleOnCluster): boolean {
+  return symptom === "Modified" && runsMs !== Infinity;
+}
+
+/** The failure of a commit that no bundle is known to be at fault for, such as that of Fleet's Job. */
+export function blockingFailure(rollout: Rollout): Failure | null {
+  const { failure } = rollout;
+  if (failure === null || isOfGitRepo(failure)) return failure;
+  const isOfApp = failure.kind !== "deadline" || failedApps(rollout).some((it) => it.verdict.failure?.kind === "deadline");
+  return isOfApp ? null : failure;
 }
 
 /** The app's present failure; undefined unless it fails. */
@@ -70,4 +92,15 @@ export function verdictsApart(rollout: Rollout): readonly { readonly bundle: Tar
   return [...(rollout.targetBundles?.byName.values() ?? [])].flatMap((bundle) =>
     bundle.alone === undefined ? [] : { bundle, verdict: bundle.alone },
   );
+}
+
+/** The fault of Pods that ran, and now keep crashing. */
+export function crashLoopOf({ trouble }: TargetBundle): PodTrouble | undefined {
+  return trouble?.pods?.isCrashLoop === true ? trouble.pods : undefined;
+}
+
+/** The time at which a crash loop counts as over. A crashing Pod is ready between its crashes, so only a long quiet time shows that. */
+export function crashLoopEndMs(bundle: TargetBundle): number {
+  const mayCrash = bundle.clusters().filter((it) => it.status !== "paused");
+  return mayCrash.reduce((ms, it) => Math.max(ms, it.runsMs + limits.steadyMaxMs), 0);
 }

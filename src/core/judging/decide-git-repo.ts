@@ -20,6 +20,7 @@ import { isHistory } from "../notification/resolving/context-conflicts.ts";
 import { isMutedFor, type Rule, type TargetSet } from "../notification/rule.ts";
 import { noteConflicts, rulesOf } from "../applying/notifications.ts";
 import { explaining } from "./explain-judgements.ts";
+import { followFailingApps } from "./failing-apps.ts";
 import { occupancyOf } from "./occupancy.ts";
 import { withoutForeignCommit } from "./foreign-commit.ts";
 import { orphanEmptyTarget } from "../applying/orphan-streams.ts";
@@ -70,20 +71,18 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   const memory = remember(state, gitRepo);
   track(memory, seen, now);
   const view = withAppNames(state, seen);
+  const judge = judging(state, { view, memory, asksHost: rules.length > 0 }, now);
+  const gaugeWakeAtMs = followFailingApps(state, { gitRepo, memory, judge }, now);
   // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
   const stored = storeMemory(memory);
   let kept = stored.text;
-  const judged = new Map<string, ReadonlyMap<string, Judgement>>();
   const explain = explaining(state, { view, rules }, now);
   const effects: CoreEffect[] = [];
   const grouped: Omit<JudgedMember, "memory">[] = [];
   let wakeAtMs = rules.length === 0 ? Infinity : stored.changesMs;
   for (const rule of rules) {
-    const { key } = rule.targets;
     const division = divisionOf(state, { view, memory, targets: rule.targets }, now);
-    const judgements = judged.get(key) ?? judgeWithHead(state, division, now);
-    judged.set(key, judgements);
-    const found = judgements.get(rule.target);
+    const found = judge(rule.targets).get(rule.target);
     if (found === undefined) throw new Error(`target "${rule.target}" is missing from the rule's target set`);
     const judgement = explain(found, rule);
     wakeAtMs = Math.min(wakeAtMs, judgement.wakeAtMs);
@@ -111,7 +110,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   takeMember(state, gitRepo, members);
   const news = reportNews(state, { view, memory, rules }, now);
   // Everything due was just judged. Wake strictly later, or the loop would never rest.
-  state.wakes.set(uid, Math.max(Math.min(wakeAtMs, news.wakeAtMs), now + 1));
+  state.wakes.set(uid, Math.max(Math.min(wakeAtMs, gaugeWakeAtMs, news.wakeAtMs), now + 1));
   return [...effects, ...news.effects];
 }
 
@@ -170,6 +169,21 @@ function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly J
   if (former !== null && repositoryGroups.get(former) === null) recheckRules(state, gitRepo);
 }
 
+/** Returns a function that judges the GitRepo once for each set of targets. The git host is not asked for the gauge alone. */
+function judging(
+  state: CoreState,
+  { asksHost, ...subject }: { view: GitRepoView; memory: RolloutMemory; asksHost: boolean },
+  now: number,
+): (targets: TargetSet) => ReadonlyMap<string, Judgement> {
+  const judged = new Map<string, ReadonlyMap<string, Judgement>>();
+  const judge = (division: Division) => (asksHost ? judgeWithHead(state, division, now) : judgeTargets(division, now));
+  return (targets) => {
+    const judgements = judged.get(targets.key) ?? judge(divisionOf(state, { ...subject, targets }, now));
+    judged.set(targets.key, judgements);
+    return judgements;
+  };
+}
+
 /**
  * Judges with the branch's head from the host, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head is
  * requested once the commit is applied (is-applied.ts), or if polls cannot confirm a rollback.
@@ -213,6 +227,7 @@ function remember(state: CoreState, gitRepo: GitRepoRecord): RolloutMemory {
 function forget(state: CoreState, uid: string): void {
   state.memories.delete(uid);
   state.appNames.delete(uid);
+  state.failingApps?.delete(uid);
   state.workloads?.forget(uid);
   state.reportedBundles.delete(uid);
   state.decided.delete(uid);

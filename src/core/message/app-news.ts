@@ -1,7 +1,9 @@
 import type { AppIdentity } from "../app/apps-on.ts";
+import type { Harm } from "../app/health.ts";
 import { stageOn } from "../app/stage.ts";
 import { shortHash } from "../fleet/short-hash.ts";
 import type { CommitText } from "../git/relation.ts";
+import type { PodFault } from "../rollout/rollout.ts";
 import type { AppData } from "../template/app-data.ts";
 import type { SeenData } from "../template/event-data.ts";
 import { openRecord } from "../template/open-record.ts";
@@ -26,8 +28,14 @@ export interface AppNews {
   readonly count: number;
   /** The commits without a pull request that changed the apps. */
   readonly pushes: readonly (CommitText & { readonly commit: string })[];
-  /** Set if a failure is that of content which has run before. */
+  /** Set if a failure or a warning is that of content which has run before. */
   readonly isLater?: true | undefined;
+  /** Set if the message tells a failure, or ends one. */
+  readonly harm?: Harm | undefined;
+  /** Set with AppWarning, and with the AppRecovered that takes a warning back. */
+  readonly podFault?: PodFault | undefined;
+  /** Set with an AppRecovered whose apps run again, but are not well: their resources differ from git. */
+  readonly isStillEdited?: true | undefined;
   /** Set with AppRemoved. */
   readonly removal?: (typeof removals)[number] | undefined;
   /** A sentence that explains a message which has no failure. */

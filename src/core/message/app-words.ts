@@ -3,6 +3,7 @@ import type { AppName } from "../fleet/record.ts";
 import { valuesRemark } from "../fleet/values-remark.ts";
 import { limits } from "../limits.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
+import type { PodFault } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine } from "../template/one-line.ts";
 
@@ -82,6 +83,19 @@ export function enumerated(names: readonly string[], more = 0): string {
 /** `3 clusters`, `2 of 3 clusters`. */
 export function clustersText(count: number, total = count): string {
   return `${count === total ? "" : `${count} of `}${total} ${total === 1 ? "cluster" : "clusters"}`;
+}
+
+export const podFaultWords: Readonly<Record<PodFault, string>> = {
+  image: "Cannot pull its image",
+  configuration: "Cannot start",
+  memory: "Runs out of memory",
+  crash: "Crashes",
+  scheduling: "Cannot be scheduled",
+};
+
+/** `crashes in`, as a `Statement.verb`. */
+export function podFaultVerb(fault: PodFault): string {
+  return `${podFaultWords[fault].toLowerCase()} in`;
 }
 
 export interface Statement {

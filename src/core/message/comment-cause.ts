@@ -84,8 +84,8 @@ export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): 
 }
 
 /** `2 clusters failed in prod: c1, c7`, as plain text. */
-function titleOf({ state, failed, failedNames, isDrift }: CommentRow, where: string): string {
-  if (state !== "failed") return `Not deployed yet${where}`;
+function titleOf({ state, failed, failedNames, isDrift, hasRun }: CommentRow, where: string): string {
+  if (state !== "failed") return `${hasRun === true ? "Deployed, then crashing" : "Not deployed yet"}${where}`;
   if (failed === 0) return `Fleet could not apply this commit${where}`;
   const what = isDrift === true ? `Changed on ${clustersText(failed)}` : `${clustersText(failed)} failed`;
   return [what + where, listNames(failedNames, failed)].filter(Boolean).join(": ");

@@ -36,6 +36,8 @@ export interface CommentRow {
   readonly remarks?: Pick<EntryState, "isSuperseded" | "changedSince" | "failingBeside">;
   /** Set in the row of one pull request whose own Pods show a fault. `headline` has their cause. Never stored. */
   readonly podFault?: PodFault;
+  /** Set with `podFault` if the change was deployed before its Pods began to crash. Never stored. */
+  readonly hasRun?: true;
   /** Set in the row of one pull request that was in trouble, and has not run: what was wrong. Untrusted, and never stored. */
   readonly formerCause?: string;
   /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */

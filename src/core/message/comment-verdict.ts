@@ -1,5 +1,6 @@
 import { limits } from "../limits.ts";
 import type { NamedApp } from "../rollout/named-apps.ts";
+import { podFaults } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
 import {
@@ -9,11 +10,13 @@ import {
   clustersText,
   enumerated,
   namedClusters,
+  podFaultVerb,
+  podFaultWords,
   statementText,
   withoutVersion,
 } from "./app-words.ts";
 import { type CommentRow, shownApps } from "./comment-row.ts";
-import { appsOfRow, hasOneOwner, rowNaming, shortLabel, waitOf, podFaultWords } from "./comment-words.ts";
+import { appsOfRow, hasOneOwner, rowNaming, shortLabel, waitOf } from "./comment-words.ts";
 
 /** The verb for the words with which a row's label begins. The rest of the label follows the places. */
 const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
@@ -30,7 +33,7 @@ const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
   [/^Replaced/, "was replaced in"],
   [/^Rolled back/, "was rolled back in"],
   [/^Removed/, "was removed from"],
-  ...Object.values(podFaultWords).map((it) => [new RegExp(`^${it}`), `${it.toLowerCase()} in`] as const),
+  ...podFaults.map((it) => [new RegExp(`^${podFaultWords[it]}`), podFaultVerb(it)] as const),
 ];
 
 interface Part extends AppsInStage {

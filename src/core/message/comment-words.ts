@@ -1,10 +1,9 @@
 import { appOfGitRepo } from "../app/name.ts";
 import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
 import type { NamedApp } from "../rollout/named-apps.ts";
-import type { PodFault } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
-import { type AppsInStage, appText, appsInStage, clustersText, enumerated } from "./app-words.ts";
+import { type AppsInStage, appText, appsInStage, clustersText, enumerated, podFaultWords } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { sharedWithText } from "./pull-request-view.ts";
 
@@ -68,14 +67,6 @@ function deployedInstead(row: CommentRow): string {
   const subjects = apps.map((it) => appText({ ...it, before: undefined }));
   return escapeMarkdown(`${enumerated(subjects, more)} ${subjects.length + more > 1 ? "are" : "is"} deployed`);
 }
-
-export const podFaultWords: Readonly<Record<PodFault, string>> = {
-  image: "Cannot pull its image",
-  configuration: "Cannot start",
-  memory: "Runs out of memory",
-  crash: "Crashes",
-  scheduling: "Cannot be scheduled",
-};
 
 /** The start of the headline of a row that waits. Stored rows have it too. */
 export const waitingOpening = "Waiting: ";

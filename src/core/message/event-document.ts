@@ -22,6 +22,7 @@ export function eventDocument(message: Message, installation = message.installat
   return {
     ...sent,
     ...appData(message.appNews),
+    harm: message.appNews?.harm ?? "",
     stage: stageOf(message),
     installation,
     pullRequestsPending,
@@ -68,6 +69,7 @@ export function sentDocument(message: Message): EventData {
     })),
     ...(message.pullRequestsPending && { pullRequestsPending: true }),
     ...(message.appNews && appData(message.appNews)),
+    ...(message.appNews?.harm && { harm: message.appNews.harm }),
   };
 }
 

@@ -2,7 +2,7 @@ import type { EventType } from "../notification/rule.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { ClusterCounts } from "../rollout/rollout.ts";
 import { type AppEvent, isAppEvent } from "../template/event-types.ts";
-import { alertKeyOf } from "./app-news.ts";
+import { type AppNews, alertKeyOf } from "./app-news.ts";
 import type { Message, MessageRollout } from "./message.ts";
 
 const commit = "4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f";
@@ -138,7 +138,18 @@ const likeEvents = {
   AppFailed: "GitRepoFailed",
   AppRecovered: "GitRepoReady",
   AppRemoved: "GitRepoRemoved",
+  AppWarning: "GitRepoWaiting",
 } as const satisfies Record<AppEvent, EventType>;
+
+const sampleDetails: Partial<Record<AppEvent, Partial<AppNews>>> = {
+  AppFailed: { harm: "down" },
+  AppRecovered: { harm: "down" },
+  AppRemoved: { harm: "down", removal: "uninstalled" },
+  AppWarning: { podFault: "crash" },
+};
+
+const crashMessage = "web crashes: exit code 1, 2 restarts (seen on c1)";
+const crashReason = { code: "NotReady", bundle: "shop-web", cluster: "c1", message: crashMessage, sinceMs: startedMs } as const;
 
 function sampleOfApp(event: AppEvent, changes: SampleChanges): Message {
   const like = sampleMessage(likeEvents[event], changes);
@@ -149,11 +160,11 @@ function sampleOfApp(event: AppEvent, changes: SampleChanges): Message {
     ...like,
     event,
     apps: like.apps ?? { commit, listed: [{ name: app.name, bundle: app.bundle }] },
-    appNews: { alertKey, listed: [app], count: 1, pushes: [], ...(event === "AppRemoved" && { removal: "uninstalled" }) },
+    appNews: { alertKey, listed: [app], count: 1, pushes: [], ...sampleDetails[event] },
     ...((event === "AppRecovered" || event === "AppRemoved") && { endsFailure: true }),
     ...(event === "AppRolledBack" && { commit: olderCommit, previousCommit: commit, rolledBackFrom: commit, relation: "behind" }),
     ...changes,
-    rollout: like.rollout,
+    rollout: event === "AppWarning" ? { ...like.rollout, waitingFor: [crashReason] } : like.rollout,
   };
 }
 

@@ -7,9 +7,11 @@ import {
   appsInStage,
   clustersText,
   namedClusters,
+  podFaultVerb,
   statementText,
   withoutVersion,
 } from "./app-words.ts";
+import { errorLine } from "./error-text.ts";
 import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message, MessageRollout } from "./message.ts";
 import { shortSha } from "./names.ts";
@@ -24,6 +26,8 @@ export interface AppVerdict {
   readonly verb: string;
   /** The number of clusters that it is true of. */
   readonly count: number;
+  /** See `Statement.prefix`. */
+  readonly prefix?: string;
   readonly rest?: string;
   readonly cause?: Sentence | undefined;
 }
@@ -43,7 +47,9 @@ export function verdictIn(message: Message): AppVerdict | undefined {
 function verdictOfEvent(message: Message): AppVerdict | undefined {
   const { event, rollout, endsFailure, appNews } = message;
   const { ready, total } = countsOf(message);
-  const over = endsFailure === true ? "; the failure is over" : "";
+  // Only an app that was seen well or was removed is known to have stopped failing.
+  const ending = appNews?.removal === "unreported" ? "; its alert is closed" : "; the failure is over";
+  const over = endsFailure === true ? ending : "";
   const remark = appNews?.remark === undefined ? undefined : { opening: appNews.remark };
   const success = { count: ready, rest: `${offlineText(rollout)}${over}`, cause: remark };
   switch (event) {
@@ -70,12 +76,25 @@ function verdictOfEvent(message: Message): AppVerdict | undefined {
     case "AppDeployed":
       return { ...success, icon: "✅", verb: "is deployed to" };
     case "AppRecovered":
-      return { icon: "✅", verb: "has stopped failing in", count: ready === total ? total : 0, cause: remark };
+      return { count: ready === total ? total : 0, cause: remark, ...recoveryIn(message) };
+    case "AppWarning":
+      return { icon: "⚠️", verb: podFaultVerb(appNews?.podFault ?? "crash"), count: total - ready, cause: podCauseIn(rollout) };
     case "AppRemoved":
       return { icon: "🗑️", verb: removalVerbs[appNews?.removal ?? "unreported"], count: 0, rest: over, cause: remark };
     default:
       return undefined;
   }
+}
+
+function recoveryIn({ appNews }: Message): Omit<AppVerdict, "count"> & { readonly count?: 0 } {
+  // The end of a failure of the whole GitRepo says nothing about the health of any app.
+  if (appNews?.listed[0]?.bundle === "") return { icon: "▶️", prefix: "Fleet applies commits for ", verb: "again in", count: 0 };
+  if (appNews?.isStillEdited === true) return { icon: "⚠️", verb: "runs again in", rest: ", but still differs from git" };
+  return { icon: "✅", verb: appNews?.podFault === undefined ? "has stopped failing in" : "has stopped crashing in" };
+}
+
+function podCauseIn({ waitingFor: [first] }: MessageRollout): Sentence | undefined {
+  return first && { opening: errorLine(first.message) };
 }
 
 function countsOf({ apps, rollout }: Message): NonNullable<NamedApps["counts"]> {
@@ -97,7 +116,8 @@ function troubleIn(message: Message): AppVerdict {
   const rollout = ofNamedApps(message);
   const count = Math.min(rollout.clusters.failed, countsOf(message).total);
   const cause = message.event === "GitRepoDegraded" ? degradedSentence(rollout) : failureSentence(rollout);
-  if (rollout.failure?.isDrift === true) return { icon: "⚠️", verb: "was changed outside git in", count, cause };
+  const isEdit = rollout.failure?.isDrift === true && message.appNews?.harm !== "down";
+  if (isEdit) return { icon: "⚠️", verb: "was changed outside git in", count, cause };
   if (isLaterTrouble(message)) return { icon: "❌", verb: "is no longer healthy in", count, cause };
   if (failedCommit(message) !== undefined) return { icon: "❌", verb: "failed in", count, cause };
   return { icon: "⚠️", verb: "is failing in", count, cause: withoutBlame(message, cause) };
@@ -113,7 +133,7 @@ function ofNamedApps({ rollout, apps }: Message): MessageRollout {
 }
 
 /** `shop 2.4.0 → 2.4.1 is deployed to prod`. */
-export function statementOf(message: Message, { verb, count, apps, more, stage }: AppVerdict & AppsInStage): string {
+export function statementOf(message: Message, { prefix = "", verb, count, apps, more, stage }: AppVerdict & AppsInStage): string {
   const places = stage === "" ? clustersIn(message, count) : [stage];
   // The version that runs again after a rollback must not read as the one that was rolled back.
   const isBack = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
@@ -122,7 +142,7 @@ export function statementOf(message: Message, { verb, count, apps, more, stage }
       isBack(it) ? withoutVersion({ ...it, isRemoved: undefined }) : isLaterTrouble(message) ? { ...it, before: undefined } : it,
     ),
   );
-  return statementText({ subjects, more, verb, places, isOnClusters: stage === "" });
+  return statementText({ prefix, subjects, more, verb, places, isOnClusters: stage === "" });
 }
 
 /** The clusters by their names if they are few, and else by their number. */

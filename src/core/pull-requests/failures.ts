@@ -18,6 +18,11 @@ import { namesBeside, said } from "./words.ts";
 /** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
 export const unhealthyAfterSuccessMs = 3_600_000;
 
+/** True if the entry is deployed, and trouble that begins now may still be its doing. */
+export function isSoonAfterSuccess({ state, ran }: Entry, now: number): boolean {
+  return state.word === "deployed" && ran !== undefined && now - ran.ms <= unhealthyAfterSuccessMs;
+}
+
 export interface Trouble extends Moment {
   /** Set if the trouble is not the doing of Fleet's commit: when it began. */
   readonly standingSinceMs: number | undefined;

@@ -139,6 +139,8 @@ export interface EntryState extends Moment {
   readonly failingBeside?: { readonly count: number; readonly names: readonly string[] } | undefined;
   /** Only in a comment: the failure of its own bundle, among several. */
   readonly failure?: OwnFailure | undefined;
+  /** Only in a comment, with "deployed": set while one of its bundles is in a crash loop that has not become a failure. */
+  readonly crash?: { readonly bundle: string; readonly fault: PodFault; readonly text: string } | undefined;
   /** Only with "reverted": set until that has had a success. */
   readonly isUnderWay?: true | undefined;
   /** Only with "rolledBack". */
@@ -215,6 +217,12 @@ export function sharesBundle(one: Entry, other: Entry): boolean {
 /** True if its own files explain the change. */
 export function isCertain({ place, isShared }: Entry): boolean {
   return place === "inside" && isShared !== true;
+}
+
+/** The newest change is to blame. Beside a landing in the app's own folder, a shared file is the less likely cause. */
+export function likeliestOf(entries: readonly Entry[]): readonly Entry[] {
+  const newest = entries.filter((it) => it.cameWith === entries.at(-1)?.cameWith);
+  return newest.some(isCertain) ? newest.filter(isCertain) : newest;
 }
 
 /** For people: "#2", or a short SHA. `numberPrefix` is the host's character before a number. */

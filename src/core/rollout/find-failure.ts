@@ -6,6 +6,7 @@ import type { Caused } from "./failure-states.ts";
 import { type Findings, bundlesWithError } from "./find-reasons.ts";
 import { healthMessage } from "./health.ts";
 import { isUnreadable, jobFailure } from "./job-failure.ts";
+import type { JudgedDeployment } from "./judged.ts";
 import { graceEndMs } from "./verdict-of.ts";
 import type { Scope } from "./scope.ts";
 import { overdueSentence } from "./reason-sentence.ts";
@@ -42,7 +43,8 @@ function failedJob(scope: Scope, { ofRollout }: Findings, alarm: Alarm): Failure
 }
 
 export function clusterFailure(scope: Scope, tally: Pick<Tally, "failing" | "judged" | "change">): Failure | null {
-  const { failing } = tally;
+  // The first cluster gives the cause, and an edit must not stand for an outage.
+  const failing = tally.failing.toSorted((one, other) => Number(isEdited(one)) - Number(isEdited(other)));
   const own = failing.filter((it) => it.standingSinceMs === Infinity);
   const ordered = [...own, ...failing.filter((it) => it.standingSinceMs !== Infinity)];
   const reason = ordered[0]?.reason ?? null;
@@ -66,6 +68,10 @@ export function clusterFailure(scope: Scope, tally: Pick<Tally, "failing" | "jud
   const isOnlyModified = failing.every(({ assignment: { health } }) => health.code === "Modified" && health.soundMs !== Infinity);
   const failure: Failure = { kind: "cluster", message, clusters, ...standing };
   return isOnlyModified ? { ...failure, isOnlyModified } : failure;
+}
+
+function isEdited({ assignment: { health }, deployment }: JudgedDeployment): boolean {
+  return health.code === "Modified" && deployment.lacksResource !== true;
 }
 
 function deadlineFailure({ view }: Scope, reason: Reason): Failure & Caused {

@@ -1,10 +1,10 @@
 import type { BundleRecord, GitRepoRecord, DeploymentPlace } from "../fleet/record.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
-import { type Assignment, type Recalled, carryOver } from "./assignment.ts";
-import type { StoredHealth } from "./health.ts";
+import { type Assignment, carryOver } from "./assignment.ts";
 import { type ReadyRule, readyRule } from "./ready-rule.ts";
 import type { ReasonCode } from "./reason-codes.ts";
+import { type Recollection, nothingRecalled } from "./recollection.ts";
 import type { RolloutKey } from "./rollout.ts";
 import { type JobMemory, noJob } from "./track-jobs.ts";
 import type { PollMemory } from "./track-polls.ts";
@@ -93,18 +93,9 @@ interface Fields {
   /** The version of the view's change log that was seen; -1: all objects must be read. */
   version: number;
   trackedMs: number;
+  /** The series of the gauge of failing apps, serialized by judging/failing-apps.ts and opaque here; "" if there are none. */
+  failingApps: string;
 }
-
-/** What an earlier process stored about the objects. */
-interface Recollection {
-  /** By `assignmentKey`. */
-  readonly assignments: ReadonlyMap<string, Recalled>;
-  readonly errorKeys: ReadonlySet<string>;
-  /** `assignments` in the format of 0.1.0, by the first eight characters of the uid. */
-  readonly troubles: ReadonlyMap<string, StoredHealth>;
-}
-
-const nothingRecalled: Recollection = { assignments: new Map(), errorKeys: new Set(), troubles: new Map() };
 
 /** What every attempt has to find out anew. */
 const unproven = {
@@ -148,6 +139,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     bundlesByName: new Map(),
     recalled: nothingRecalled,
     trackedMs: 0,
+    failingApps: "",
     ...unproven,
   };
 }
@@ -250,6 +242,10 @@ export function noteBehind(memory: Fields, isBehind: boolean, now: number): bool
 
 export function noteShown(memory: Fields, shown: ShownCommit): void {
   memory.shown = shown;
+}
+
+export function noteFailingApps(memory: Fields, failingApps: string): void {
+  memory.failingApps = failingApps;
 }
 
 /** Starts the deadline of Fleet's controllers again. */

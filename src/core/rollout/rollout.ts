@@ -160,8 +160,16 @@ export interface BundleTrouble {
   readonly cluster: string;
   /** True if it began before the rollout's commit. */
   readonly isStanding: boolean;
-  /** Set if its Pods show a fault. `text` is their cause, and is untrusted. */
-  readonly pods?: { readonly fault: PodFault; readonly text: string };
+  /** Set if its Pods show a fault. */
+  readonly pods?: PodTrouble;
+}
+
+export interface PodTrouble {
+  readonly fault: PodFault;
+  /** The Pods' cause. Untrusted. */
+  readonly text: string;
+  /** True if a container has ended at least twice within a few minutes. */
+  readonly isCrashLoop: boolean;
 }
 
 export interface BundleOnCluster {
@@ -174,6 +182,8 @@ export interface BundleOnCluster {
   readonly resourceCount: number;
   /** Since when it runs well there, whichever commit its label names; Infinity if it does not. */
   readonly okMs: number;
+  /** Since when all its resources are there and ready, even if some differ from git; Infinity if not, or if that cannot be seen. */
+  readonly runsMs: number;
   /** What its agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
   readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
 }
@@ -192,8 +202,6 @@ export interface TargetBundle {
    * Its own failure, from the end of its grace period. Unlike `alone`, this also shows while Fleet applies another commit, or cannot.
    */
   readonly failed?: Rollout | undefined;
-  /** True if a cluster lacks one of its resources. */
-  readonly lacksResource: boolean;
   /** True if Fleet cannot apply its commit, and every cluster has run what it has of this bundle well for the settle time. */
   readonly runsWellMeanwhile: boolean;
   /** The commit whose change of it has not run yet, or has run only in this rollout; "" if there is none. */

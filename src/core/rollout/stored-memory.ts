@@ -36,6 +36,7 @@ const stored = z.object({
   stuckSinceMs: z.number().nullable(),
   /** Absent unless Fleet is behind its branch. */
   behindMs: z.number().optional(),
+  failingApps: z.string().optional(),
   /** Since when parts of rule A do not hold. */
   waits: z.record(z.string(), z.number()),
   /** Absent in the format of 0.1.0, which has the three fields below instead. */
@@ -83,6 +84,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     wanted: memory.polls.later >= 2,
     stuckSinceMs: !memory.hasMetRule && isOld(memory.progressMs) ? memory.progressMs : null,
     behindMs: memory.behindMs === Infinity ? undefined : memory.behindMs,
+    failingApps: memory.failingApps || undefined,
     waits: Object.fromEntries([...memory.waits].filter(([, sinceMs]) => isOld(sinceMs))),
     // Every write of a Delivery carries this text, so the usual values are left out.
     objects: {
@@ -140,6 +142,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
     hasMetRule: value.held,
     progressMs: value.stuckSinceMs ?? Infinity,
     behindMs: value.behindMs ?? Infinity,
+    failingApps: value.failingApps ?? "",
     job: { ...empty.job, outcome: value.job, message: safeText(value.jobMessage, false) },
     polls: { ...empty.polls, newestMs: pollMs ?? 0, later: value.wanted ? 2 : 0 },
     firstAppliedMs,

@@ -6,6 +6,7 @@ import { bundleFailure } from "./bundle-failure.ts";
 import { troubleOf } from "./bundle-trouble.ts";
 import { countClusters } from "./count-clusters.ts";
 import type { Findings } from "./find-reasons.ts";
+import { steadySinceMs } from "./health.ts";
 import { type JudgedDeployment, hasFormerIds, isLabelled, okMsOf } from "./judged.ts";
 import { withOwnVersions } from "./parent-bundle.ts";
 import { phaseOf } from "./phase.ts";
@@ -57,7 +58,6 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       phase: verdict.phase,
       alone: verdict.alone,
       failed: made === null ? undefined : bundleFailure({ own, alone: isWritten ? alone : undefined }, whole),
-      lacksResource: made !== null && own.some((it) => it.deployment.lacksResource),
       runsWellMeanwhile: !isWritten && phase === "failed" && hasRunWell(own, whole),
       changedBy: own.find((it) => it.changedBy !== "")?.changedBy ?? "",
       record,
@@ -67,7 +67,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       isApplied: own.length > 0 && own.every((it) => it.deployment.appliedDeploymentId === it.deployment.stagedDeploymentId),
       trouble: made === null ? undefined : troubleOf(memory.bundles.get(record.uid), own, alarm),
       clusterCount: own.length,
-      clusters: () => own.map(onCluster),
+      clusters: () => own.map((it) => onCluster(it, timing)),
     };
   });
   return {
@@ -123,13 +123,19 @@ function countsByBundle({ ofAllScopes }: Tally): ReadonlyMap<string, number> {
   return counts;
 }
 
-function onCluster({ cluster: name, deployment, verdict, assignment }: JudgedDeployment): BundleOnCluster {
+function onCluster(
+  { cluster: name, deployment, verdict, assignment }: JudgedDeployment,
+  timing: Scope["timing"],
+): BundleOnCluster {
   const { variant = "", stagedDeploymentId, resourceCount = 0 } = deployment;
   const { status, okMs, showsError } = verdict;
-  const { code } = assignment.health;
+  const { health } = assignment;
+  const { code } = health;
   const shown = code === "NotReady" || code === "Modified" ? code : showsError ? "error" : undefined;
   const symptom = status === "updating" || status === "failed" ? shown : undefined;
-  return { name, key: clusterKeyOf(deployment), status, variant, stagedDeploymentId, resourceCount, okMs, symptom };
+  const mayRun = status !== "offline" && deployment.lacksResource !== true;
+  const runsMs = Math.min(okMs, mayRun ? steadySinceMs(health, timing.notReadyDeadlineMs, health.soundMs) : Infinity);
+  return { name, key: clusterKeyOf(deployment), status, variant, stagedDeploymentId, resourceCount, okMs, runsMs, symptom };
 }
 
 /** True once Fleet has written every Bundle of the commit, and made all their BundleDeployments. */

@@ -17,6 +17,7 @@ import { References } from "./references.ts";
 import type { ReportedBundles } from "./reported-bundles.ts";
 import { Wakes } from "../delivery/stream/wakes.ts";
 import { type Watched, nothingWatched } from "./watched.ts";
+import type { FailingApp } from "../app/failing-apps.ts";
 import type { GitRepoNames, ToName } from "../app/name.ts";
 import type { IsOwnHost } from "../destination/account.ts";
 import type { Site } from "../destination/host.ts";
@@ -60,6 +61,8 @@ export interface CoreState {
   readonly references: References;
   /** undefined unless the operator allows a look at workloads. */
   readonly workloads: WorkloadReads | undefined;
+  /** The series of the gauge, by GitRepo uid. undefined unless the operator has turned it on. */
+  readonly failingApps: Map<string, readonly FailingApp[]> | undefined;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
   /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which makes their messages wait. */
@@ -105,10 +108,12 @@ export function newCoreState({
   boardUrl = "",
   canAskGitOf = () => true,
   workloadAccess,
+  exportsApps = false,
 }: Pick<CoreState, "repositoryPolicy"> &
   Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownSite" | "boardUrl" | "canAskGitOf">> & {
     readonly shard: string;
     readonly workloadAccess?: WorkloadAccess | undefined;
+    readonly exportsApps?: boolean;
   }): CoreState {
   const delivery = newDeliveryState(shard);
   return {
@@ -130,6 +135,7 @@ export function newCoreState({
     knownGit: new KnownGitByTenant(),
     references: new References(),
     workloads: workloadAccess && new WorkloadReads(workloadAccess),
+    failingApps: exportsApps ? new Map() : undefined,
     delivery,
     handover: newHandover(),
     toJudge: delivery.toJudge,

@@ -6,6 +6,15 @@ const listedApp = z.strictObject({
   bundle: z.string().describe('The name of its Bundle; "" if the message is about the whole GitRepo'),
 });
 
+/** See `Harm` in app/health.ts. */
+export const harms = ["edited", "down", "blocked"] as const;
+
+export const harmSchema = z
+  .enum(["", ...harms])
+  .describe(
+    'How bad the failure is that an App event tells or ends: the app runs but differs from git (edited), any other failure of an app (down), or Fleet cannot apply the commit (blocked). It is "" for other events, and format: event then leaves it out',
+  );
+
 /** The fields of an event about apps. */
 export const appDataSchema = z.strictObject({
   app: listedApp

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { appDataSchema } from "./app-data.ts";
+import { appDataSchema, harmSchema } from "./app-data.ts";
 import { briefSchema } from "./brief-data.ts";
 import { changesSchema } from "./changes-data.ts";
 import { eventTypes } from "./event-types.ts";
@@ -184,12 +184,14 @@ export const eventDataSchema = z.strictObject({
     .describe("The pull requests that came in with the rollout (or went away with a rollback); at most 100"),
   pullRequestsPending: pullRequestsPending.optional(),
   ...appDataSchema.partial().shape,
+  harm: harmSchema.optional(),
 });
 export type EventData = z.infer<typeof eventDataSchema>;
 
 /** The data that templates and CEL read: the event plus the annotations, which are sent only if a template names them. */
 export const seenDataSchema = eventDataSchema.extend({
   ...appDataSchema.shape,
+  harm: harmSchema,
   stage,
   installation,
   pullRequestsPending,

@@ -4,6 +4,7 @@ export const appEvents = [
   "AppWaiting",
   "AppDeployed",
   "AppRolledBack",
+  "AppWarning",
   "AppFailed",
   "AppRecovered",
   "AppRemoved",
@@ -15,9 +16,9 @@ export function isAppEvent(event: string): event is AppEvent {
   return event.startsWith("App");
 }
 
-/** True for the events that say that a change is still on its way. */
+/** True for the events that say that an outcome is still to come. */
 export function isUnderWayEvent(event: string): boolean {
-  return ["GitRepoDeploying", "GitRepoWaiting", "AppDeploying", "AppWaiting"].includes(event);
+  return ["GitRepoDeploying", "GitRepoWaiting", "AppDeploying", "AppWaiting", "AppWarning"].includes(event);
 }
 
 /** All event types. Among the events of a rollout, a later entry is more final. */

@@ -40,7 +40,8 @@ export function troublesOf(
     // In a rollout from cluster to cluster, the Pods that have waited longest are the least likely to be just starting.
     const lateness = (it: JudgedDeployment) => Math.floor((brokenMsOf(it) - sinceMs) / causeKnownMs);
     const candidates = () => clusters.toSorted((one, other) => lateness(one) - lateness(other));
-    const canAnswer = (it: JudgedDeployment) => alarm.passed(brokenMsOf(it) + firstReadMs);
+    // A crash loop begins with dips of a few seconds, so content that has run is read at once.
+    const canAnswer = (it: JudgedDeployment) => it.assignment.hasRun || alarm.passed(brokenMsOf(it) + firstReadMs);
     const key = `${bundle.facts.name} ${bundle.facts.revision} ${name}`;
     const found = sample({ purpose: "cause", key, candidates, canAnswer }, sampling);
     // A cause ends when its cluster has other work, or has been ready for longer than a crashing Pod is.
@@ -51,8 +52,10 @@ export function troublesOf(
     const named = workloadNamedBy(deployment);
     // A Pod that may only be starting is named when a comment first says that the rollout is slow.
     const slowMs = Math.min(sinceMs + slowStartMs, Math.max(rollout.startedMs + slowStartMs, sinceMs + causeAgeMs));
-    const isWorthSaying = ({ kind, workload }: PodCause) =>
-      kind !== "slow" || (workload.name === named?.name && (bundle.phase === "failed" || alarm.passed(slowMs)));
+    const isWorthSaying = ({ kind, workload, isCrashLoop }: PodCause) => {
+      if (kind !== "slow") return isCrashLoop === true || alarm.passed(sinceMs + firstReadMs);
+      return workload.name === named?.name && (bundle.phase === "failed" || alarm.passed(slowMs));
+    };
     const cause = read && found?.cause && isWorthSaying(found.cause) ? found.cause : undefined;
     return { bundle, clusters, cause, url: pageOf(cause?.workload ?? named, deployment, sampling) };
   });
@@ -126,7 +129,7 @@ export function podTroubleOf(troubles: readonly UnreadyWorkload[], rollout: Roll
     const { clusters, cause } = trouble;
     const place = clusters.find((it) => isNew(it, trouble, rollout)) ?? clusters[0];
     if (place === undefined || cause === undefined || cause.kind === "slow") return [];
-    const pods = { fault: cause.kind, text: cause.text };
+    const pods = { fault: cause.kind, text: cause.text, isCrashLoop: cause.isCrashLoop === true };
     return [{ cluster: clusterKeyOf(place.deployment), isStanding: !isNew(place, trouble, rollout), pods }];
   });
   return found.find((it) => !it.isStanding) ?? found[0];

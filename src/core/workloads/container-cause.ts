@@ -65,13 +65,18 @@ function imageIn(message: string, { spec, pod }: Container): string {
   return [own, ...mounted].find((it) => it !== "" && message.includes(it)) ?? own;
 }
 
+/** The kubelet forgets a container's earlier crashes once it has run for this long. */
+const crashForgottenMs = 600_000;
+
 function exited(container: Container, phrasing: Phrasing): Finding | undefined {
   const { spec, status, pod } = container;
   const ended = fieldOf(status, "state.terminated") ?? fieldOf(status, "lastState.terminated");
   if (ended === undefined || hasRecovered(container)) return undefined;
   const { reason, message } = objectOf(ended);
   const [restarts, exitCode] = [numberOf(status["restartCount"]), numberOf(fieldOf(ended, "exitCode"))];
-  if (reason === "OOMKilled") return memoryFinding("killed for memory", spec, phrasing);
+  const ranMs = timeMsOf(fieldOf(ended, "finishedAt")) - timeMsOf(fieldOf(ended, "startedAt"));
+  const loop = restarts > 0 && ranMs < crashForgottenMs && ({ isCrashLoop: true } as const);
+  if (reason === "OOMKilled") return { ...memoryFinding("killed for memory", spec, phrasing), ...loop };
   if (reason === "StartError" || reason === "ContainerCannotRun")
     return startFinding({ spec, step: "started", message: rawMessage(message) }, phrasing);
   // The node has lost the container, as in a reboot, and made up the exit code.
@@ -83,7 +88,8 @@ function exited(container: Container, phrasing: Phrasing): Finding | undefined {
   if (restarts === 0 && !hasFailed(pod) && fieldOf(pod, "spec.restartPolicy") !== "Never")
     return { kind: "slow", text: `${subject}: has exited once, with exit code ${exitCode}` };
   const count = restarts === 0 ? "" : `, ${restarts} ${restarts === 1 ? "restart" : "restarts"}`;
-  return { kind: "crash", text: `${subject} ${exitCode === 0 ? "keeps exiting" : "crashes"}: exit code ${exitCode}${count}` };
+  const text = `${subject} ${exitCode === 0 ? "keeps exiting" : "crashes"}: exit code ${exitCode}${count}`;
+  return { kind: "crash", text, ...loop };
 }
 
 /** One exit is forgiven if the container runs again. A Pod that was ready since its last exit has another problem. */

@@ -7,6 +7,8 @@ export const causeKinds = ["image", "configuration", "memory", "crash", "schedul
 export interface Finding {
   readonly kind: (typeof causeKinds)[number];
   readonly text: string;
+  /** Set if a container has ended at least twice within a few minutes. */
+  readonly isCrashLoop?: true;
 }
 
 export interface Phrasing {

@@ -13,6 +13,7 @@ import { type Workload, fieldOf, objectsAt, workloadKinds } from "./workload.ts"
 export interface PodCause {
   readonly workload: Workload;
   readonly kind: Finding["kind"];
+  readonly isCrashLoop?: true;
   /** `web crashes: exit code 1, 4 restarts (seen on berlin)`. */
   readonly text: ErrorText;
 }
@@ -36,11 +37,12 @@ export function podCauseOf(
   const found = all.find((it) => it.text.startsWith(`${first.text}: `)) ?? first;
   const source = sourceOf(workloadKinds[workload.kind].plural, { metadata: workload }, isFed);
   const text = readResourceError({ kind: workload.kind, about: writeCause({ cause: found.text, seenOn: cluster }) }, source);
-  return { workload, kind: found.kind, text };
+  return { workload, kind: found.kind, text, ...(found.isCrashLoop && { isCrashLoop: true }) };
 }
 
 export function mostTelling<Found extends Finding>(all: readonly Found[]): Found | undefined {
-  return all.toSorted((one, other) => causeKinds.indexOf(one.kind) - causeKinds.indexOf(other.kind))[0];
+  const rankOf = ({ kind, isCrashLoop }: Found) => 2 * causeKinds.indexOf(kind) + (isCrashLoop === true ? 0 : 1);
+  return all.toSorted((one, other) => rankOf(one) - rankOf(other))[0];
 }
 
 /** Between two tries, an older kubelet says only that it backs off from pulling an image, and not why. */

@@ -345,7 +345,7 @@ spec:
                           GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 25
+                        maxItems: 26
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -372,6 +372,7 @@ spec:
                             - AppWaiting
                             - AppDeployed
                             - AppRolledBack
+                            - AppWarning
                             - AppFailed
                             - AppRecovered
                             - AppRemoved
@@ -1679,7 +1680,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 25
+                        maxItems: 26
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1706,6 +1707,7 @@ spec:
                             - AppWaiting
                             - AppDeployed
                             - AppRolledBack
+                            - AppWarning
                             - AppFailed
                             - AppRecovered
                             - AppRemoved
@@ -1713,7 +1715,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 25
+                        maxItems: 26
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1740,6 +1742,7 @@ spec:
                             - AppWaiting
                             - AppDeployed
                             - AppRolledBack
+                            - AppWarning
                             - AppFailed
                             - AppRecovered
                             - AppRemoved
@@ -1949,7 +1952,7 @@ spec:
                                 GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 25
+                              maxItems: 26
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1976,6 +1979,7 @@ spec:
                                   - AppWaiting
                                   - AppDeployed
                                   - AppRolledBack
+                                  - AppWarning
                                   - AppFailed
                                   - AppRecovered
                                   - AppRemoved
@@ -3287,7 +3291,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 25
+                              maxItems: 26
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -3314,6 +3318,7 @@ spec:
                                   - AppWaiting
                                   - AppDeployed
                                   - AppRolledBack
+                                  - AppWarning
                                   - AppFailed
                                   - AppRecovered
                                   - AppRemoved
@@ -3321,7 +3326,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 25
+                              maxItems: 26
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -3348,6 +3353,7 @@ spec:
                                   - AppWaiting
                                   - AppDeployed
                                   - AppRolledBack
+                                  - AppWarning
                                   - AppFailed
                                   - AppRecovered
                                   - AppRemoved

@@ -53,7 +53,7 @@ function rowAt({ commit, ready, total, offline, ms: updatedMs }: Moment, { gitRe
 
 /** An outcome is a past fact, and keeps the commit, the counts and the time that it had. */
 function closedRow(state: EntryState, latest: CommentRow): CommentRow {
-  const { word, commit, isUnderWay, departure, failure, isSuperseded, changedSince, failingBeside } = state;
+  const { word, commit, isUnderWay, departure, failure, isSuperseded, changedSince, failingBeside, crash } = state;
   const { count: offline = 0, names: offlineNames = [] } = state.offline ?? {};
   const row = rowAt(state, latest);
   if (failure !== undefined)
@@ -64,6 +64,8 @@ function closedRow(state: EntryState, latest: CommentRow): CommentRow {
     return { ...left, state: "rewritten", ...(departure.how === "switch" && { isSwitched: true }) };
   }
   if (word === "reverted" || word === "unconfirmed") return { ...row, state: word, isUnderWay };
+  if (crash !== undefined)
+    return { ...row, state: "inProgress", ready: 0, podFault: crash.fault, headline: waitingOpening + crash.text, hasRun: true };
   if (word === "changed") return { ...row, state: "replaced", remarks: { isSuperseded } };
   return {
     ...row,

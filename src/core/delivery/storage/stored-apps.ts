@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { isSameValue } from "../../fleet/same-record.ts";
-import type { BundleFacts } from "../../rollout/rollout.ts";
+import { type BundleFacts, podFaults } from "../../rollout/rollout.ts";
+import { harms } from "../../template/app-data.ts";
 import type { ToldApp, ToldApps, ToldFailure } from "../stream/told-apps.ts";
 import { deflated, inflated } from "./deflated.ts";
 import { bundleFacts, packBundles } from "./stored-bundles.ts";
@@ -20,12 +21,16 @@ const storedApp = z.object({
     .object({
       stamp: text,
       cause: text,
+      harm: z.enum(harms).optional(),
       clusters: texts.optional(),
+      clusterCount: z.number().optional(),
+      isEscalated: z.literal(true).optional(),
       expected: texts.optional(),
       isUnheard: z.literal(true).optional(),
     } satisfies Shape<ToldFailure>)
     .optional(),
   underWay: z.object({ stamp: text, cause: text }).optional(),
+  warning: z.object({ stamp: text, fault: z.enum(podFaults) }).optional(),
   isGone: z.literal(true).optional(),
 } satisfies Shape<ToldApp>);
 

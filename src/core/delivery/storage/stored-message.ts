@@ -6,7 +6,15 @@ import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "
 import { type EntryState, words } from "../../pull-requests/ledger.ts";
 import type { BundleChange, Changes } from "../../rollout/bundle-changes.ts";
 import { eventTypes } from "../../template/event-types.ts";
-import type { ClusterCounts, Failure, GitRepoCounts, Reason, Remedy, RolloutKey } from "../../rollout/rollout.ts";
+import {
+  type ClusterCounts,
+  type Failure,
+  type GitRepoCounts,
+  type Reason,
+  type Remedy,
+  type RolloutKey,
+  podFaults,
+} from "../../rollout/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
 import { storedAppName, storedAppNews, storedApps } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
@@ -42,6 +50,7 @@ export const storedEntryState = z.object({
       isDrift: z.literal(true).optional(),
     })
     .optional(),
+  crash: z.object({ bundle: text, fault: z.enum(podFaults), text }).optional(),
   isUnderWay: z.literal(true).optional(),
   departure: z.object({ from: text, how: z.enum(["rollback", "rewrite", "switch"]) }).optional(),
 } satisfies Shape<EntryState>);

@@ -3,6 +3,8 @@ import type { AppIdentity } from "../../app/apps-on.ts";
 import type { AppName } from "../../fleet/record.ts";
 import { type AppNews, removals } from "../../message/app-news.ts";
 import type { NamedApp, NamedApps } from "../../rollout/named-apps.ts";
+import { podFaults } from "../../rollout/rollout.ts";
+import { harms } from "../../template/app-data.ts";
 import type { Shape } from "./shape.ts";
 
 const [text, number] = [z.string(), z.number()];
@@ -46,6 +48,9 @@ export const storedAppNews = z.object({
   count: number,
   pushes: z.array(z.object({ commit: text, firstLine: text, author: text })),
   isLater: z.literal(true).optional(),
+  harm: z.enum(harms).optional(),
+  podFault: z.enum(podFaults).optional(),
+  isStillEdited: z.literal(true).optional(),
   removal: z.enum(removals).optional(),
   remark: text.optional(),
 } satisfies Shape<AppNews>);

@@ -38,6 +38,7 @@ export const storedRow = z.looseObject({
     | "by"
     | "isUnderWay"
     | "podFault"
+    | "hasRun"
     | "formerCause"
     | "remarks"
     | "isAlarming"

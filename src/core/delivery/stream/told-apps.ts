@@ -1,7 +1,8 @@
+import type { Alert } from "../../app/alert.ts";
 import type { AppIdentity } from "../../app/apps-on.ts";
 import { hostEvents } from "../../destination/event-types.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { BundleFacts } from "../../rollout/rollout.ts";
+import type { BundleFacts, PodFault } from "../../rollout/rollout.ts";
 import { appEvents } from "../../template/event-types.ts";
 import { type Change, changeStream } from "./change.ts";
 
@@ -24,18 +25,25 @@ export interface ToldApp {
   readonly failure?: ToldFailure | undefined;
   /** Set while the last message says that this content is on its way. `cause` is "" until one has said why it takes long. */
   readonly underWay?: { readonly stamp: string; readonly cause: string } | undefined;
+  /** Set from a warning about the Pods of this content until the app has an outcome, or has stopped crashing. */
+  readonly warning?: { readonly stamp: string; readonly fault: PodFault } | undefined;
   /** Set once it is removed. Such a record only keeps the older ones from counting. */
   readonly isGone?: true | undefined;
 }
 
-export interface ToldFailure {
+/** The alert that the receiver has open. */
+export interface ToldFailure extends Omit<Alert, "harm"> {
+  /** Absent in a record of an earlier version, like `clusterCount`. */
+  readonly harm?: Alert["harm"] | undefined;
   /** The content that fails; "" while Fleet has not shown it. */
   readonly stamp: string;
   /** Equal for apps that fail for one reason. */
   readonly cause: string;
-  /** Hashes of the clusters on which it has failed. Absent if the failure is that of all. */
-  readonly clusters?: readonly string[] | undefined;
-  /** The apps that were about to fail for the same reason, by their bundles. Only the first app of an alert has them. */
+  /** The number of clusters that the last message counted, without those that have recovered since. */
+  readonly clusterCount?: number | undefined;
+  /** Set if the receiver has two alerts open: one for an edit, and one for the outage that followed it. */
+  readonly isEscalated?: true | undefined;
+  /** The apps that are still about to fail for the same reason, by their bundles. Only the first app of an alert has them. */
   readonly expected?: readonly string[] | undefined;
   /** Set if the rule did not ask for the failure. It is told if the rule does so later. */
   readonly isUnheard?: true | undefined;

@@ -11,7 +11,7 @@ import type { Message } from "../../message/message.ts";
 import type { Entry } from "../../pull-requests/ledger.ts";
 import type { NamedApps } from "../../rollout/named-apps.ts";
 import type { Failure } from "../../rollout/rollout.ts";
-import type { AppChange, AppPass } from "./app-pass.ts";
+import { type AppChange, type AppPass, harmIn } from "./app-pass.ts";
 
 /** Where the messages of a batch get their content. */
 export interface Sources {
@@ -29,13 +29,14 @@ export function appMessage(changes: readonly AppChange[], { base, pass }: Source
     .map(({ after: { identity } }, index) => (index === 0 ? identity : { ...identity, labels: undefined }));
   const { pullRequests, pushes } = pass === undefined ? { pullRequests: [], pushes: [] } : landingsOf(changes, pass);
   const shown = pass === undefined || first.event === "AppRemoved" ? undefined : shownRollout(changes, pass);
+  const harm = harmIn(first);
   const own = pushes.find((it) => it.commit === base.commit);
   return {
     ...base,
     event: first.event,
     rollout: shown?.rollout ?? { ...base.rollout, phase: "removed" },
     apps: { ...(shown?.apps ?? plainApps(changes, base)), stage: first.after.identity.stage },
-    appNews: { alertKey, listed: identities, count: changes.length, pushes, ...first.details },
+    appNews: { alertKey, listed: identities, count: changes.length, pushes, ...(harm && { harm }), ...first.details },
     pullRequests,
     ...(own && { commitText: { author: own.author, firstLine: own.firstLine } }),
     listsCulprits: first.event === "AppFailed",

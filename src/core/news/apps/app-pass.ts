@@ -49,7 +49,19 @@ export interface AppChange {
   readonly verdict?: Rollout | undefined;
   /** The apps to name, if the change is about the whole GitRepo. */
   readonly names?: readonly string[] | undefined;
-  readonly details?: Pick<AppNews, "isLater" | "removal" | "remark">;
+  /** Set for an AppFailed that only brings its open alert up to date. */
+  readonly isUpdate?: true;
+  readonly details?: Pick<AppNews, "isLater" | "removal" | "remark" | "podFault" | "isStillEdited">;
+}
+
+export function endsOwnFailure({ before, after }: AppChange): boolean {
+  return before?.record.failure !== undefined && after.failure === undefined;
+}
+
+/** The harm of the failure that the change tells or ends. */
+export function harmIn(change: AppChange): AppNews["harm"] {
+  if (endsOwnFailure(change)) return change.before?.record.failure?.harm;
+  return change.event === "AppFailed" ? change.after.failure?.harm : undefined;
 }
 
 /** The app's record with these fields, as its next state. */

@@ -1,3 +1,4 @@
+import { hasLeftTarget } from "../../app/alert.ts";
 import type { AppIdentity } from "../../app/apps-on.ts";
 import { closingMessage, orphan } from "../../delivery/deciding/orphan.ts";
 import { finishByRule } from "../../delivery/stream/attachment.ts";
@@ -12,7 +13,6 @@ import { composeNews } from "../../message/compose-news.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { MovedFolder } from "../../pull-requests/folders.ts";
 import { hasLeft, idOf, type Entry } from "../../pull-requests/ledger.ts";
-import { mayBeOnTarget } from "../../rollout/target-bundles.ts";
 import { cut } from "../../template/cut.ts";
 import { oneLine } from "../../template/one-line.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
@@ -24,10 +24,9 @@ import { tell } from "./tell.ts";
 export function removalOfApp(before: Held, pass: AppPass): AppChange | undefined {
   const { rollout, targetBundles, isAdmitted } = pass;
   const { identity, ran, isGone, landings } = before.record;
-  const { byName, leaving, isWritten, isSettled } = targetBundles;
+  const { byName, isSettled } = targetBundles;
+  if (isGone === true || identity.bundle === "" || !isAdmitted || !hasLeftTarget(identity.bundle, rollout)) return undefined;
   const bundle = byName.get(identity.bundle);
-  if (isGone === true || identity.bundle === "" || (bundle !== undefined && mayBeOnTarget(bundle))) return undefined;
-  if (!isAdmitted || leaving.has(identity.bundle) || (!isWritten && rollout.phase !== "failed")) return undefined;
   // Without a new revision, the app's clusters have left the target. After a move of its folder, it runs as another bundle.
   const isMoved = () =>
     [...byName.values()].some((it) => it.isOnTarget && it.isChanged && isSameApp(pass.identityOf(it.record), identity));

@@ -21,10 +21,16 @@ export interface Batch {
 export function batchesOf(changes: readonly AppChange[]): readonly Batch[] {
   const holderOf = ({ before }: AppChange) => (before && isUnsettled(before.record) ? before.stream : undefined);
   const sorted = changes.toSorted((one, other) => (one.after.identity.bundle < other.after.identity.bundle ? -1 : 1));
-  const alike = Map.groupBy(sorted, (it) => JSON.stringify([it.event, it.cause, it.after.identity.stage, holderOf(it)?.key]));
+  const alike = Map.groupBy(sorted, (it) =>
+    JSON.stringify([it.event, it.cause, it.after.identity.stage, holderOf(it)?.key, it.isUpdate]),
+  );
   return [...alike.values()].flatMap((same) => {
     const { expected = [], due = [] } = Object.groupBy(same, (it) => (it.timing === "expected" ? "expected" : "due"));
-    return due.slice(0, 1).map((first) => ({ event: first.event, holder: holderOf(first), changes: due, expected }));
+    // A warning names one fault for all its apps.
+    const parts = [...Map.groupBy(due, (it) => (it.event === "AppWarning" ? it.details?.podFault : "")).values()];
+    return parts.flatMap((part) =>
+      part.slice(0, 1).map((first) => ({ event: first.event, holder: holderOf(first), changes: part, expected })),
+    );
   });
 }
 
@@ -55,7 +61,8 @@ export class Gathering {
   /** `lacksDetails`: an answer of the git host is missing. */
   isDue(batch: Batch, { lacksDetails }: { readonly lacksDetails: boolean }): boolean {
     const { event, changes, expected } = batch;
-    const awaitsOthers = expected.length > 0 && (event !== "AppFailed" || isMass(batch));
+    const isUrgent = event === "AppFailed" || event === "AppWarning";
+    const awaitsOthers = expected.length > 0 && (!isUrgent || isMass(batch));
     if (!lacksDetails && !awaitsOthers && changes.every((it) => it.timing === "due")) return true;
     const sinceMs = changes.reduce((ms, it) => Math.min(ms, this.sinceMs(`${event} ${it.after.identity.bundle}`)), Infinity);
     return this.#alarm.passed(sinceMs + gatherMs);

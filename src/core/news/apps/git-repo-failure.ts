@@ -1,13 +1,12 @@
+import { isBlocked } from "../../app/alert.ts";
 import type { AppIdentity } from "../../app/apps-on.ts";
-import { failedApps } from "../../app/health.ts";
+import { blockingFailure } from "../../app/health.ts";
 import { appOfGitRepo } from "../../app/name.ts";
 import { filteredOf } from "../../message/app-news.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { shortSha } from "../../message/names.ts";
 import { hasLeft, mayHaveChanged } from "../../pull-requests/ledger.ts";
 import { bundlesWithFiles } from "../../pull-requests/ties.ts";
-import { isOfGitRepo } from "../../rollout/bundle-failure.ts";
-import type { Failure } from "../../rollout/rollout.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import type { Held } from "./held-apps.ts";
 
@@ -19,11 +18,11 @@ export function changeOfGitRepo(pass: AppPass): AppChange | undefined {
   const { held, rollout, targetBundles, stream } = pass;
   const before = held.byBundle.get("");
   const told = before?.record.failure;
-  const failure = failureOfGitRepo(pass);
+  const failure = blockingFailure(rollout);
   if (!pass.isAdmitted) return undefined;
   const common = { before, cause: "GitRepo", entries: [], changedBy: "" };
   if (failure === null) {
-    if (before === undefined || told === undefined || !targetBundles.isWritten) return undefined;
+    if (before === undefined || told === undefined || isBlocked(rollout, true)) return undefined;
     const after = nextRecord(before, { identity: before.record.identity, failure: undefined, isGone: true });
     const details = { remark: `Fleet has applied ${shortSha(rollout.key.commit)}` };
     return { ...common, event: "AppRecovered", after, timing: targetBundles.isSettled ? "due" : "early", details };
@@ -37,16 +36,9 @@ export function changeOfGitRepo(pass: AppPass): AppChange | undefined {
   const bundles = new Set(entries.flatMap((it) => bundlesWithFiles(it, rollout) ?? []));
   const apps = [...bundles].flatMap((it) => targetBundles.byName.get(it)?.record ?? []).map(pass.identityOf);
   const identity = told === undefined || told.isUnheard === true ? blamedApp(apps, pass) : (before as Held).record.identity;
-  const after = nextRecord(before, { identity, failure: { stamp, cause: common.cause } });
+  const after = nextRecord(before, { identity, failure: { harm: "blocked", stamp, cause: common.cause } });
   const names = apps.length > 0 ? apps.map((it) => it.name) : undefined;
   return { ...common, event: "AppFailed", after, timing: "due", entries, changedBy: stamp, verdict: rollout, names };
-}
-
-function failureOfGitRepo({ rollout }: AppPass): Failure | null {
-  const { failure } = rollout;
-  if (failure === null || isOfGitRepo(failure)) return failure;
-  const isOfApp = failure.kind !== "deadline" || failedApps(rollout).some((it) => it.verdict.failure?.kind === "deadline");
-  return isOfApp ? null : failure;
 }
 
 /** The team whose app was changed hears of it. But no app gets another commit until the fix, so muting that app must not hide it. */

@@ -32,7 +32,7 @@ import { isNewsTo, tell, unheard } from "./tell.ts";
 /*
  * The events about apps. Each pass compares the verdict on every bundle with the record of what the receiver knows:
  *
- * 1. app-change.ts, app-removal.ts and git-repo-failure.ts find what has happened to each app.
+ * 1. app-change.ts, app-removal.ts and git-repo-failure.ts find what has happened to each app. alert-change.ts has the table for alerts.
  * 2. batches.ts joins the changes of one cause, and lets them wait a moment for each other.
  * 3. tell.ts asks the rule, chooses the stream, and queues the message together with the new records.
  *

@@ -8,7 +8,7 @@ import { type ToldApp, appPrefix, holdsApps, isUnsettled } from "../../delivery/
 import { isWebhook } from "../../destination/kinds.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { limits } from "../../limits.ts";
-import { alertKeyOf, appData, filteredOf } from "../../message/app-news.ts";
+import { appData, filteredOf } from "../../message/app-news.ts";
 import { asksFor, mayAskFor } from "../../message/asks-for.ts";
 import { withPagesOf } from "../../message/commit-urls.ts";
 import { templateContext, eventDocument } from "../../message/event-document.ts";
@@ -20,8 +20,9 @@ import { isTemplate } from "../../template/is-template.ts";
 import { renderField } from "../../template/render-field.ts";
 import { TemplateError } from "../../template/template-problem.ts";
 import { noteUndecided } from "../news.ts";
+import { alertKeysOf, isEscalated } from "./alert-keys.ts";
 import { type Sources, appMessage } from "./app-message.ts";
-import type { AppChange } from "./app-pass.ts";
+import { type AppChange, endsOwnFailure, harmIn } from "./app-pass.ts";
 import { type Batch, isMass } from "./batches.ts";
 import { type HeldApps, holdingRule, keep, unsettledIn } from "./held-apps.ts";
 
@@ -42,8 +43,8 @@ export function tell(held: HeldApps, telling: Telling, now: number): DeliveryEff
   });
   keep(held, { records: unasked.flatMap(unheard) }, now);
   for (const alike of byRoute(asked, held.rule, telling)) {
-    const isShared =
-      batch.event !== "AppFailed" || isMass({ changes: alike, expected: batch.expected }) || awaitingAlert(held, alike);
+    const opensAlerts = batch.event === "AppFailed" && alike.every((it) => it.isUpdate !== true);
+    const isShared = !opensAlerts || isMass({ changes: alike, expected: batch.expected }) || awaitingAlert(held, alike);
     for (const changes of isShared ? [alike] : alike.map((it) => [it]))
       effects.push(...send(held, { ...telling, batch: { ...batch, changes } }, now));
   }
@@ -56,7 +57,9 @@ export function isNewsTo(rule: Rule, change: AppChange): boolean {
   if (before !== undefined && isUnsettled(before.record)) return true;
   // An app that never ran here, or that is only reported elsewhere now, leaves without a word.
   if (event === "AppRemoved" && (before?.record.ran === undefined || details?.removal === "unreported")) return false;
-  return mayAskFor(rule, { type: event, ...filteredOf(after.identity, rule), endsFailure: endsOwnFailure(change) });
+  const harm = harmIn(change);
+  const known = { ...filteredOf(after.identity, rule), endsFailure: endsOwnFailure(change), ...(harm && { harm }) };
+  return mayAskFor(rule, { type: event, ...known });
 }
 
 /** `when` has let the beginning through. It is not asked about the app again, or a changed filter would leave an alert open. */
@@ -66,12 +69,9 @@ function needsAsking({ when }: Rule, { event, before }: AppChange): boolean {
   );
 }
 
-function endsOwnFailure({ before, after }: AppChange): boolean {
-  return before?.record.failure !== undefined && after.failure === undefined;
-}
-
 /** The record of a change that the rule does not ask for, if it needs one. */
-export function unheard({ before, after }: AppChange): readonly ToldApp[] {
+export function unheard({ event, before, after }: AppChange): readonly ToldApp[] {
+  if (event === "AppWarning") return [];
   if (after.underWay !== undefined && after.underWay !== before?.record.underWay) return [];
   if (after.failure === undefined) return [after];
   return before?.record.failure === undefined ? [{ ...after, failure: { ...after.failure, isUnheard: true } }] : [];
@@ -110,11 +110,9 @@ function awaitingAlert(held: HeldApps, changes: readonly AppChange[]): StreamSta
 /** The stream whose alert or message these changes continue, or else one of their own. */
 function streamFor(held: HeldApps, batch: Batch): StreamState {
   const { event, holder, changes } = batch;
-  const [{ before, after }] = changes as [AppChange];
-  const hasFailed = before?.record.failure !== undefined;
-  const continues =
-    holder &&
-    (unsettledIn(held, holder).length === changes.length || event === "AppWaiting" || (hasFailed && event !== "AppFailed"));
+  const [{ before, after, isUpdate = false }] = changes as [AppChange];
+  const isOfOpenAlert = before?.record.failure !== undefined && (event !== "AppFailed" || isUpdate);
+  const continues = holder && (unsettledIn(held, holder).length === changes.length || event === "AppWaiting" || isOfOpenAlert);
   const known = continues ? holder : awaitingAlert(held, changes);
   if (known !== undefined) return known;
   const isAlone = changes.length === 1 && !(event === "AppFailed" && isMass(batch));
@@ -135,17 +133,27 @@ function send(held: HeldApps, telling: Telling, now: number): DeliveryEffect[] {
     )
   )
     return [];
-  const expected = batch.event === "AppFailed" && isMass(batch) ? batch.expected.map((it) => it.after.identity.bundle) : [];
-  const records = batch.changes.map(({ after }, index) =>
-    index === 0 && after.failure && expected.length > 0 ? { ...after, failure: { ...after.failure, expected } } : after,
-  );
-  keep(held, { records, into: stream }, now);
+  const escalated = isEscalated(held, stream, batch.changes);
+  keep(held, { records: recordsOf(batch, escalated), into: stream }, now);
   const message = messageIn(held, { ...telling, stream });
-  if (message === null) return [];
-  const { superseded, news } = rule.order === "latest" ? superseding(stream, message) : { superseded: 0, news: message };
-  const { overflowed } = enqueue(stream, holdingRule(rule), news);
+  if (message?.appNews === undefined) return [];
+  const { appNews, endsFailure = false } = message;
   state.active.add(stream);
-  return [...noteUnsent("superseded", stream.key, superseded), ...noteUnsent("fellOff", stream.key, overflowed)];
+  return alertKeysOf(stream, { isEscalated: escalated, endsFailure }).flatMap((alertKey) => {
+    const keyed = { ...message, appNews: { ...appNews, alertKey } };
+    const { superseded, news } = rule.order === "latest" ? superseding(stream, keyed) : { superseded: 0, news: keyed };
+    const { overflowed } = enqueue(stream, holdingRule(rule), news);
+    return [...noteUnsent("superseded", stream.key, superseded), ...noteUnsent("fellOff", stream.key, overflowed)];
+  });
+}
+
+/** The records of the batch's apps, with what only their alert as a whole knows. */
+function recordsOf(batch: Batch, escalated: boolean): readonly ToldApp[] {
+  const expected = batch.event === "AppFailed" && isMass(batch) ? batch.expected.map((it) => it.after.identity.bundle) : [];
+  return batch.changes.map(({ after }, index) => {
+    const ofAlert = { ...(escalated && { isEscalated: true as const }), ...(index === 0 && expected.length > 0 && { expected }) };
+    return after.failure === undefined ? after : { ...after, failure: { ...after.failure, ...ofAlert } };
+  });
 }
 
 /** The stream has the batch's records already. null if the rule does not ask for this end of an alert or a message. */
@@ -156,8 +164,7 @@ function messageIn(held: HeldApps, { batch, stream, ...sources }: Telling & { re
   const endsFailure = hasEnded && failing.length === 0;
   const remark = hasEnded && !endsFailure ? { remark: `Still failing: ${listNames(failing, failing.length)}` } : {};
   const changes = batch.changes.map((it) => ({ ...it, details: { ...remark, ...it.details } }));
-  const alertKey = alertKeyOf(stream.identity, stream.identity.subject.slice(appPrefix.length));
-  const message = { ...withPagesOf(rule, appMessage(changes, sources, alertKey)), ...(endsFailure && { endsFailure }) };
+  const message = { ...withPagesOf(rule, appMessage(changes, sources, "")), ...(endsFailure && { endsFailure }) };
   // A receiver that asks for recoveries also hears of one that a new version brings.
   const isFix = hasEnded && (batch.event === "AppDeployed" || batch.event === "AppRolledBack");
   const { rollout } = eventDocument(message);
@@ -174,14 +181,17 @@ function messageIn(held: HeldApps, { batch, stream, ...sources }: Telling & { re
  */
 function superseding(stream: StreamState, message: Message): { readonly superseded: number; readonly news: Message } {
   const last = stream.queue.at(-1);
-  const bundlesOf = ({ appNews }: Message) => [appNews?.count, appNews?.listed.map((it) => it.bundle)];
+  const bundlesOf = ({ appNews }: Message) => [appNews?.alertKey, appNews?.count, appNews?.listed.map((it) => it.bundle)];
   const isSuccess = ({ event }: Message) => event === "AppDeployed" || event === "AppRolledBack";
   const isCovered =
     last !== undefined && isSameValue(bundlesOf(last), bundlesOf(message)) && (!isSuccess(last) || last.event === message.event);
   const endsFailure = last?.endsFailure === true && message.event !== "AppFailed";
   const isUnderWay = isUnderWayEvent(message.event);
-  if (!isCovered || (isUnderWay && (endsFailure || last.event === "AppFailed")) || !withdrawLast(stream))
-    return { superseded: 0, news: message };
+  // A pager must close the alert of an edit before an outage can call somebody under the same key, and the other way round.
+  const isOtherAlert =
+    last?.endsFailure === true && message.event === "AppFailed" && last.appNews?.harm !== message.appNews?.harm;
+  const mustStay = isOtherAlert || (isUnderWay && (endsFailure || last?.event === "AppFailed"));
+  if (!isCovered || mustStay || !withdrawLast(stream)) return { superseded: 0, news: message };
   const missed = isSuccess(last)
     ? last.pullRequests.filter((it) => message.pullRequests.every(({ number }) => number !== it.number))
     : [];

@@ -156,10 +156,10 @@ test("the error for every bad destination says where, what was found, what is al
     TemplateUnknownField spec.destinations[0].github.commitStatus.description: Line 1, column 3: There is no field "status.text". Did you mean "@root.brief.text"?
 
     # an event of nobody
-    UnknownValue spec.destinations[0].events[0]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppFailed", "AppRecovered" or "AppRemoved".
+    UnknownValue spec.destinations[0].events[0]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved".
 
     # a misspelt event
-    UnknownValue spec.destinations[0].events[0]: Found "gitRepoRady"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppFailed", "AppRecovered" or "AppRemoved". Did you mean "GitRepoReady"?
+    UnknownValue spec.destinations[0].events[0]: Found "gitRepoRady"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved". Did you mean "GitRepoReady"?
 
     # an event twice
     DuplicateValue spec.destinations[0].events[1]: "GitRepoReady" appears twice. Remove one of the two.

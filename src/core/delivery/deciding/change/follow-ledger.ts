@@ -15,6 +15,7 @@ import { type Journal, type SeenCommit, hasRun, isDeliveredOrLeftOut } from "../
 import { receivedBy } from "../../stream/received.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { unappliedCommits } from "../unapplied.ts";
+import { withCrashLoops } from "./crash-loops.ts";
 import { type Following, judgeEntries } from "./judge-entries.ts";
 import { withApps } from "./name-apps.ts";
 import { withOwnCauses } from "./own-cause.ts";
@@ -49,8 +50,10 @@ export function followLedger(following: Following): Followed {
     if (judged === null) return { ledger: arrived ?? ledger, isBehind: true };
     ledger = judged.isResumed === true ? resumedAt(turn, judged, following) : judged;
   }
-  const namesApps = (traitsOf(rule.config.type).keepsRow || marksByApp(rule)) && ledger.commit === following.rollout.key.commit;
+  const { keepsRow } = traitsOf(rule.config.type);
+  const namesApps = (keepsRow || marksByApp(rule)) && ledger.commit === following.rollout.key.commit;
   if (!namesApps) return { ledger, isBehind: false };
+  if (keepsRow) ledger = withCrashLoops(ledger, following.rollout, following.now);
   return {
     ledger: withApps(stream.ledger, { ...following, ledger: withOwnCauses(ledger, following.rollout) }, marksByApp(rule)),
     isBehind: false,

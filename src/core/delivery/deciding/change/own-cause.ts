@@ -31,13 +31,13 @@ function causeNow(entry: Entry, rollout: Rollout, isShown: boolean): OwnCause | 
   const { word, commit, failure } = entry.state;
   const bundle = isShown ? troubledBundleOf(entry, rollout) : undefined;
   const { pods } = bundle?.trouble ?? {};
-  if (pods !== undefined) return { text: lineOf(pods.text), podFault: pods.fault };
+  if (pods !== undefined) return { text: causeLine(pods.text), podFault: pods.fault };
   const verdict = reportedRollout((bundle && healthOf(bundle, rollout).ofCommit) ?? rollout);
   const hasFailedNow =
     word === "failed" && commit === rollout.key.commit && failure === undefined && rollout.awaitsCause !== true;
   if (bundle === undefined && !(hasFailedNow && verdict.failure !== null)) return undefined;
   const text = (verdict.failure === null ? progress(verdict) : failureSentence(verdict)).reason;
-  return text ? { text: lineOf(text) } : undefined;
+  return text ? { text: causeLine(text) } : undefined;
 }
 
 /** The entry's bundle that is in trouble now. A fault of Pods tells the most. */
@@ -47,6 +47,6 @@ export function troubledBundleOf({ troubled = [] }: Entry, { targetBundles }: Ro
 }
 
 /** A crashing Pod restarts for ever, and each count would be another write. */
-function lineOf(text: string): string {
+export function causeLine(text: string): string {
   return cutToCause(withoutRestarts(oneLine(splitHint(text)[0])), causeMax);
 }

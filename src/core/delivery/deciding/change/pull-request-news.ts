@@ -86,6 +86,7 @@ export function hasNews({ rule, rollout, ledger, received }: Pick<Draft, "rule" 
 
 /** True if the entry's bundles have an outcome, which need not wait for that of their GitRepo. */
 function hasOwnOutcome({ bundles = [], state }: Entry): boolean {
+  if (state.crash !== undefined) return true;
   return bundles.length > 0 && (isOpen(state) ? state.failure !== undefined : state.isUnderWay !== true);
 }
 

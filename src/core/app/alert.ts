@@ -1,0 +1,66 @@
+import { shortHash } from "../fleet/short-hash.ts";
+import { limits } from "../limits.ts";
+import type { Alarm } from "../rollout/alarm.ts";
+import type { BundleOnCluster, Rollout, TargetBundle } from "../rollout/rollout.ts";
+import { mayBeOnTarget } from "../rollout/target-bundles.ts";
+import { type AppHealth, type Harm, blockingFailure } from "./health.ts";
+
+// Which alerts should be open? The App events and the gauge of failing apps both ask here. An alert opens when its app fails. It ends
+// only when the app was seen well or has left: a fix that is on its way, or a cluster that is offline, ends nothing.
+
+export interface Alert {
+  readonly harm: Harm;
+  /** Hashes of the clusters on which the app has failed. Absent if the failure is that of all. */
+  readonly clusters?: readonly string[] | undefined;
+}
+
+interface Present {
+  readonly bundle: TargetBundle;
+  readonly health: AppHealth;
+  readonly settleMs: number;
+  readonly alarm: Alarm;
+}
+
+/** The alert that should be open for an app on its target. `open` is the one that has been open until now. */
+export function dueAlert(open: Alert | undefined, present: Present): Alert | undefined {
+  const { bundle, health } = present;
+  if (health.kind !== "failed") return open === undefined || isSeenWell(open, present) ? undefined : open;
+  const staysDown = open?.harm === "down" && health.harm === "edited" && !isSeenRunning(open, present);
+  const before = open === undefined ? [] : open.clusters;
+  const now = bundle.clusters().flatMap((it) => (it.status === "failed" ? shortHash(it.key) : []));
+  const clusters = [...new Set([...(before ?? []), ...now])];
+  // A failure of no cluster, or of very many, counts as that of all.
+  const isOfAll = before === undefined || now.length === 0 || clusters.length > limits.listedClustersMax;
+  return { harm: staysDown ? "down" : health.harm, ...(!isOfAll && { clusters }) };
+}
+
+/** An app is well once the clusters that failed run it well, even if others still wait for the fix. */
+function isSeenWell(open: Alert, { bundle, health, settleMs, alarm }: Present): boolean {
+  const clusters = bundle.clusters();
+  // Under `maxOffline`, an app can be ready without a word from the cluster that failed.
+  if (health.kind === "ready")
+    return open.clusters === undefined || clusters.every((it) => it.status !== "offline" || !hasFailedOn(it, open));
+  if (!bundle.isOnTarget || (open.clusters === undefined && !bundle.isKnown)) return false;
+  return clusters.every((it) => (hasFailedOn(it, open) ? alarm.passed(it.okMs + settleMs) : it.symptom === undefined));
+}
+
+function isSeenRunning(open: Alert, { bundle, settleMs, alarm }: Present): boolean {
+  return bundle.clusters().every((it) => !hasFailedOn(it, open) || alarm.passed(it.runsMs + settleMs));
+}
+
+function hasFailedOn({ key }: BundleOnCluster, { clusters }: Alert): boolean {
+  return clusters?.includes(shortHash(key)) !== false;
+}
+
+/** True if the alert of the whole GitRepo should be open. It ends once Fleet has written the Bundles of a commit. */
+export function isBlocked(rollout: Rollout, wasBlocked: boolean): boolean {
+  return blockingFailure(rollout) !== null || (wasBlocked && rollout.targetBundles?.isWritten !== true);
+}
+
+/** True if the bundle is no longer on the target, and Fleet has finished taking it away. */
+export function hasLeftTarget(name: string, { targetBundles, phase }: Rollout): boolean {
+  if (targetBundles === undefined) return false;
+  const { byName, leaving, isWritten } = targetBundles;
+  const bundle = byName.get(name);
+  return (bundle === undefined || !mayBeOnTarget(bundle)) && !leaving.has(name) && (isWritten || phase === "failed");
+}

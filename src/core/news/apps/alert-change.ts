@@ -1,0 +1,151 @@
+import { type Alert, dueAlert } from "../../app/alert.ts";
+import { type Failed, isOnlyEdited } from "../../app/health.ts";
+import type { ToldFailure } from "../../delivery/stream/told-apps.ts";
+import { type Entry, likeliestOf } from "../../pull-requests/ledger.ts";
+import type { BundleOnCluster, Rollout } from "../../rollout/rollout.ts";
+import type { AppChange, AppPass } from "./app-pass.ts";
+import { unsettledIn } from "./held-apps.ts";
+import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
+
+/**
+ * The difference between the alert that the receiver has open (the rows) and the one that should be open (the columns).
+ *
+ * - open: AppFailed. Its `harm` lets a pager leave edits out.
+ * - escalate: AppFailed under a key of its own, so that the alert of the edit does not hide the outage (alert-keys.ts).
+ * - keep: AppFailed again if a change of the app has failed too, or if many more clusters fail. Otherwise nothing.
+ * - ease: the outage ends. The edit that is left opens its alert in the next pass.
+ * - end: the app was seen well. If it has new content, its success says so; otherwise AppRecovered does.
+ */
+const steps = {
+  none: { none: "nothing", edited: "open", down: "open" },
+  edited: { none: "end", edited: "keep", down: "escalate" },
+  down: { none: "end", edited: "ease", down: "keep" },
+} as const;
+
+export interface AlertStep {
+  readonly step: (typeof steps)[Level][Level];
+  readonly due: Alert | undefined;
+}
+
+type Level = keyof typeof steps;
+
+export function alertStepOf({ bundle, health, told }: Subject, { held, alarm }: AppPass): AlertStep {
+  // A record without `harm` is taken to know the present one, so that an upgrade tells nobody anything again.
+  const { harm = health.kind === "failed" ? health.harm : "down", clusters, isUnheard = false } = told?.failure ?? {};
+  const open = told?.failure && { harm, clusters };
+  const due = dueAlert(open, { bundle, health, settleMs: held.rule.timing.settleMs, alarm });
+  // A failure that the rule has refused is offered to it again for as long as it lasts.
+  const step = steps[isUnheard && due !== undefined ? "none" : levelOf(open)][levelOf(due)];
+  return { step, due };
+}
+
+function levelOf(alert: Alert | undefined): Level {
+  if (alert === undefined) return "none";
+  return alert.harm === "edited" ? "edited" : "down";
+}
+
+/** The change that takes the step; undefined if the step needs no message. */
+export function changeOfAlert(subject: Subject, { step, due }: AlertStep, pass: AppPass): AppChange | undefined {
+  const { health, before } = subject;
+  if (step === "end" || step === "ease") return recoveryOf(subject, step, pass);
+  // An alert can stay open while its failure is out of sight. There is nothing to say of it then.
+  if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
+  const isRepeated = hasFailedAgain(subject, health);
+  if (step === "keep" && !isRepeated && !hasSpread(subject, due)) return undefined;
+  const change = failureOf(subject, { health, due }, pass);
+  if (step !== "keep" || isRepeated) return change;
+  // When a further cluster breaks, the apps of a shared alert reach their deadlines one after the other.
+  const isShared = before !== undefined && unsettledIn(pass.held, before.stream).length > 1;
+  return { ...change, isUpdate: true, timing: isShared ? "early" : "due" };
+}
+
+function recoveryOf(subject: Subject, step: "end" | "ease", pass: AppPass): AppChange {
+  const { bundle } = subject;
+  const change = changeTo("AppRecovered", subject, pass);
+  const after = { ...change.after, failure: undefined };
+  if (step === "ease") return { ...change, after, cause: "edited", details: { isStillEdited: true } };
+  // If only the confirmation of the commit is missing, one message can say that the fix is deployed.
+  const isNearlyReady = bundle.phase === "deploying" && bundle.clusters().every((it) => it.okMs !== Infinity);
+  return { ...change, after, timing: isNearlyReady ? "early" : "due" };
+}
+
+function hasOtherContent({ bundle, told }: Subject): boolean {
+  return differenceSince(told?.failure?.stamp ?? "", bundle) !== "none";
+}
+
+function hasFailedAgain(subject: Subject, { verdict }: Failed): boolean {
+  const { standingSinceMs, hasOpenChange } = verdict.failure ?? {};
+  // The verdict knows only the change of Fleet's commit. The app's own change may have come with an earlier one.
+  const isOfChange = standingSinceMs === undefined || hasOpenChange === true || subject.bundle.changedBy !== "";
+  return isOfChange && hasOtherContent(subject);
+}
+
+/** Many more clusters are all of them, or twice as many and at least two more. So 1,000 clusters cost at most ten messages. */
+function hasSpread({ bundle, told }: Subject, due: Alert): boolean {
+  const [before, now] = [told?.failure?.clusterCount ?? Infinity, failedClusters(bundle.clusters(), due)];
+  return now > before && (now === bundle.clusterCount || now >= Math.max(2 * before, before + 2));
+}
+
+/** Clusters that are only edited do not count for an outage. */
+function failedClusters(clusters: readonly BundleOnCluster[], { harm }: Alert): number {
+  return clusters.filter((it) => it.status === "failed" && (harm === "edited" || !isOnlyEdited(it))).length;
+}
+
+function failureOf(subject: Subject, { health, due }: { health: Failed; due: Alert }, pass: AppPass): AppChange {
+  const { bundle, isNew } = subject;
+  const { verdict } = health;
+  const [change, isAgain, clusters] = [changeTo("AppFailed", subject, pass), hasOtherContent(subject), bundle.clusters()];
+  // The message also counts the clusters that are about to fail in the same way.
+  const counted = verdict.clusters.failed - (due.harm === "edited" ? 0 : clusters.filter(isOnlyEdited).length);
+  const clusterCount = Math.max(counted, failedClusters(clusters, due)) || bundle.clusterCount;
+  const failure = { ...due, stamp: stampOf(bundle), cause: change.cause, clusterCount };
+  // Trouble that began before the newest change is that of an earlier one.
+  const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === verdict.failure?.causeCommit);
+  const suspects = earlier.length > 0 ? earlier : change.entries;
+  return {
+    ...change,
+    after: { ...change.after, failure, underWay: undefined, warning: undefined },
+    entries: isNew || isAgain ? likeliestOf(suspects) : blamedEntries(subject, verdict, pass),
+    verdict,
+    details: isNew || isAgain ? {} : { isLater: true },
+  };
+}
+
+/** The app's last change, if the ledger blames it for trouble that came soon after its success. A person's edit is no change's fault. */
+function blamedEntries({ bundle }: Subject, { failure }: Rollout, { entriesOf, targetBundles }: AppPass): readonly Entry[] {
+  const isOwn = (it: Entry) => targetBundles.byName.size === 1 || it.bundles?.length === 1;
+  if (failure?.isOnlyModified === true) return [];
+  return likeliestOf(entriesOf(bundle.facts.name)).filter((it) => it.state.word === "failed" && isOwn(it));
+}
+
+/** The record of an alert that stays open, brought up to date without a message. */
+export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: AppPass): ToldFailure {
+  const { bundle, health } = subject;
+  const { step, due } = alertStepOf(subject, pass);
+  if (due === undefined) return failure;
+  const { clusters: _clusters, expected: formerlyExpected = [], clusterCount = Infinity, ...kept } = failure;
+  const isRetried = health.kind === "failed" && pass.isForced && differenceSince(failure.stamp, bundle) === "options";
+  const isWell = (it: BundleOnCluster) =>
+    pass.alarm.passed((due.harm === "edited" ? it.okMs : it.runsMs) + pass.held.rule.timing.settleMs);
+  const expected = formerlyExpected.filter((it) => isStillExpected(it, pass));
+  return {
+    ...kept,
+    // A forced sync only gives Fleet another try at the content that failed.
+    stamp: isRetried || (failure.stamp === "" && health.kind === "failed") ? stampOf(bundle) : failure.stamp,
+    harm: step === "escalate" || step === "ease" ? failure.harm : due.harm,
+    ...(due.clusters && { clusters: due.clusters }),
+    clusterCount: Math.min(
+      clusterCount,
+      bundle.clusters().filter((it) => !isWell(it)).length || clusterCount,
+      bundle.clusterCount,
+    ),
+    ...(expected.length > 0 && { expected }),
+  };
+}
+
+/** An alert expects an app only until that app has joined it, or is well. A later failure of it must call somebody. */
+function isStillExpected(name: string, { held, targetBundles }: AppPass): boolean {
+  const hasFailed = held.byBundle.get(name)?.record.failure !== undefined;
+  const clusters = targetBundles.byName.get(name)?.clusters() ?? [];
+  return !hasFailed && clusters.some((it) => it.okMs === Infinity);
+}

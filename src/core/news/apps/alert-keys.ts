@@ -1,0 +1,38 @@
+import type { StreamState } from "../../delivery/stream/stream.ts";
+import { appPrefix } from "../../delivery/stream/told-apps.ts";
+import { isWebhook } from "../../destination/kinds.ts";
+import { alertKeyOf } from "../../message/app-news.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { AppChange } from "./app-pass.ts";
+import { type HeldApps, unsettledIn } from "./held-apps.ts";
+
+// An alert has the key of the stream that holds its apps. A pager calls nobody for a key that is open already, so an outage that
+// follows an edit gets a second key. The app is not well then, so the edit's alert stays open too, and both end together.
+
+/** True if the stream has both keys open once these changes are told. Ask before their records are kept. */
+export function isEscalated(held: HeldApps, stream: StreamState, changes: readonly AppChange[]): boolean {
+  const outgrowsEdit = ({ before, after }: AppChange) =>
+    before?.stream === stream &&
+    before.record.failure?.harm === "edited" &&
+    before.record.failure.isUnheard !== true &&
+    after.failure?.harm === "down";
+  return (
+    unsettledIn(held, stream).some((it) => it.failure?.isEscalated === true) ||
+    (changes.some(outgrowsEdit) && readsAlertKey(held.rule))
+  );
+}
+
+/** A chat does not read the key, and would show the end twice. */
+function readsAlertKey({ config }: Rule): boolean {
+  if (!isWebhook(config)) return false;
+  const { format, url, body, headers } = config;
+  return format !== "template" || [url, body, ...Object.values(headers)].some((it) => /\balertKey\b/.test(it));
+}
+
+/** The keys under which a message is sent, one copy for each. */
+export function alertKeysOf({ identity }: StreamState, alert: { isEscalated: boolean; endsFailure: boolean }): readonly string[] {
+  const name = identity.subject.slice(appPrefix.length);
+  const [first, second] = [alertKeyOf(identity, name), alertKeyOf(identity, `${name}+down`)];
+  if (!alert.isEscalated) return [first];
+  return alert.endsFailure ? [first, second] : [second];
+}

@@ -1,0 +1,81 @@
+import { type AppHealth, isOnlyEdited, healthOf } from "../../app/health.ts";
+import type { ToldApp } from "../../delivery/stream/told-apps.ts";
+import { shortHash } from "../../fleet/short-hash.ts";
+import { type Entry, hasLeft, idOf } from "../../pull-requests/ledger.ts";
+import { differenceOf, differenceOfStamps } from "../../rollout/bundle-difference.ts";
+import type { BundleFacts, TargetBundle } from "../../rollout/rollout.ts";
+import { readDigest, writeStamp } from "../../rollout/stamp.ts";
+import type { AppEvent } from "../../template/event-types.ts";
+import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
+import type { Held } from "./held-apps.ts";
+
+/** One app as it is now, beside what the receiver knows of it. */
+export interface Subject {
+  readonly bundle: TargetBundle;
+  readonly health: AppHealth;
+  readonly before: Held | undefined;
+  /** The record in `before`, unless the app was removed. */
+  readonly told: ToldApp | undefined;
+  /** True if the bundle has other content than last ran well. */
+  readonly isNew: boolean;
+}
+
+export function subjectOf(bundle: TargetBundle, pass: AppPass): Subject {
+  const before = pass.held.byBundle.get(bundle.facts.name);
+  const told = before?.record.isGone === true ? undefined : before?.record;
+  const health = healthOf(bundle, pass.rollout);
+  return { bundle, health, before, told, isNew: hasNewContent(bundle, told?.ran) && !isOnlyForced({ bundle, told }, pass) };
+}
+
+/** While the digest is not known, Fleet's ids say whether a new revision reaches this target. */
+export function hasNewContent({ facts, changedBy }: TargetBundle, ran: BundleFacts | undefined): boolean {
+  if (ran === undefined) return true;
+  const difference = differenceOf(ran, facts);
+  return difference === "unknown" ? changedBy !== "" : difference !== "none";
+}
+
+/** True if a forced sync explains all that differs from the content that ran. */
+export function isOnlyForced({ bundle, told }: Pick<Subject, "bundle" | "told">, pass: AppPass): boolean {
+  if (!pass.isForced || told?.ran === undefined || told.underWay !== undefined) return false;
+  const [files, filesBefore] = [bundle.facts, told.ran].map((it) => it.digest && readDigest(it.digest).files);
+  return (files === undefined || files === filesBefore) && untoldEntries({ bundle, told }, pass).length === 0;
+}
+
+/** Stands for the bundle's content; "" while Fleet has not shown it. */
+export function stampOf({ facts: { revision, digest } }: TargetBundle): string {
+  return digest === undefined ? "" : writeStamp({ revision, ...readDigest(digest) });
+}
+
+/** How the bundle's content differs from that of an earlier `stampOf`. Content that is not known does not differ. */
+export function differenceSince(stamp: string, bundle: TargetBundle): ReturnType<typeof differenceOfStamps> {
+  const now = stampOf(bundle);
+  return stamp === "" || now === "" ? "none" : differenceOfStamps(stamp, now);
+}
+
+/** A change that is due, and that leaves the app's record as it is. Callers add what their event changes. */
+export function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppChange {
+  const { bundle, before, isNew } = subject;
+  const after = nextRecord(before, { identity: pass.identityOf(bundle.record) });
+  const entries = untoldEntries(subject, pass);
+  const cause = causeOf(event, subject, entries);
+  return { event, before, after, cause, timing: "due", entries, changedBy: isNew ? bundle.changedBy : "" };
+}
+
+/** The landings that have changed the app since it last ran well, without those that were undone, or lost lines after trouble. */
+function untoldEntries({ bundle, told }: Pick<Subject, "bundle" | "told">, { entriesOf }: AppPass): readonly Entry[] {
+  const isThere = (it: Entry) => it.content === "whole" || (it.content !== "undone" && it.state.hasFailed !== true);
+  return entriesOf(bundle.facts.name).filter((it) => told?.landings.includes(idOf(it)) !== true && !hasLeft(it) && isThere(it));
+}
+
+/** The value of `AppChange.cause`. Apps that no commit has changed fail for one reason if the same clusters show the same symptom. */
+function causeOf(event: AppEvent, { bundle, health, isNew }: Subject, entries: readonly Entry[]): string {
+  if (event === "AppRecovered") return "";
+  const ofChange = entries.map(idOf).join() || bundle.changedBy;
+  if (event !== "AppFailed" && event !== "AppWarning") return ofChange;
+  const troubled = bundle.clusters().filter((it) => it.symptom !== undefined);
+  const symptoms = troubled.map(({ key, symptom }) => `${key} ${symptom}`);
+  const cause = isNew ? ofChange : `on ${shortHash(symptoms.sort().join())}`;
+  // An edit never shares an alert with an outage.
+  const isEdit = health.kind === "failed" ? health.harm === "edited" : troubled.length > 0 && troubled.every(isOnlyEdited);
+  return isEdit ? `${cause} edited` : cause;
+}

@@ -1,0 +1,56 @@
+import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
+import { isSoonAfterSuccess } from "../../pull-requests/failures.ts";
+import { likeliestOf } from "../../pull-requests/ledger.ts";
+import { reasonOf } from "../../rollout/find-reasons.ts";
+import type { PodTrouble } from "../../rollout/rollout.ts";
+import type { AppChange, AppPass } from "./app-pass.ts";
+import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
+
+// A warning says that Pods show a fault, while the app's grace period is not over. It opens no alert.
+
+/** Warns once for each content. Only a rule that asks for warnings has them recorded. */
+export function warningOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
+  const { bundle, health, told, isNew } = subject;
+  const pods = mayWarn(subject, pass) ? faultToTell(subject) : undefined;
+  if (pods === undefined) return undefined;
+  const change = changeTo("AppWarning", subject, pass);
+  const { fault, text: message } = pods;
+  const own = health.ofCommit ?? pass.rollout;
+  const reason = { ...reasonOf("NotReady", pass.alarm.now), bundle: bundle.facts.name, message };
+  // A message that is kept current has the cause now, and needs no AppWaiting for it.
+  const underWay = told?.underWay && { stamp: bundle.facts.revision, cause: own.causeId ?? told.underWay.cause };
+  const lastChange = likeliestOf(pass.entriesOf(bundle.facts.name)).filter((it) => isSoonAfterSuccess(it, pass.alarm.now));
+  return {
+    ...change,
+    after: { ...change.after, warning: { stamp: stampOf(bundle), fault }, underWay },
+    entries: isNew ? likeliestOf(change.entries) : lastChange,
+    verdict: { ...own, waitingFor: [reason] },
+    details: { podFault: fault, ...(!isNew && { isLater: true }) },
+  };
+}
+
+export function mayWarn({ bundle, health, told }: Subject, { held }: AppPass): boolean {
+  const isWarned = told?.warning !== undefined && differenceSince(told.warning.stamp, bundle) === "none";
+  return held.rule.events.has("AppWarning") && health.kind !== "failed" && !isWarned;
+}
+
+/** In a rollout, any fault of Pods is news. Afterwards only a crash loop is. */
+function faultToTell({ bundle, told, isNew }: Subject): PodTrouble | undefined {
+  const { pods, isStanding = true } = bundle.trouble ?? {};
+  const isKnownDown = told?.failure !== undefined && told.failure.harm !== "edited";
+  if (isKnownDown) return isNew && !isStanding && differenceSince(told.failure.stamp, bundle) !== "none" ? pods : undefined;
+  return isNew ? pods : crashLoopOf(bundle);
+}
+
+/** Takes back the warning about an app that has no rollout, and so gets no other outcome. */
+export function endOfWarning(subject: Subject, pass: AppPass): AppChange | undefined {
+  const { bundle, told, isNew } = subject;
+  if (told?.warning === undefined || isNew || !bundle.isOnTarget || !pass.alarm.passed(crashLoopEndMs(bundle))) return undefined;
+  const change = changeTo("AppRecovered", subject, pass);
+  return {
+    ...change,
+    after: { ...change.after, warning: undefined, ...(bundle.phase === "ready" && { ran: bundle.facts }) },
+    cause: "warning",
+    details: { podFault: told.warning.fault },
+  };
+}
