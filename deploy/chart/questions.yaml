@@ -82,3 +82,8 @@ questions:
     label: Create alerts
     description: Needs the metrics.
     type: boolean
+  - variable: appAlerts.enabled
+    group: Backup and monitoring
+    label: Create an alert for each app that fails
+    description: Needs Rancher Monitoring, and includes the two above. All who can read the metrics see the names of those apps.
+    type: boolean

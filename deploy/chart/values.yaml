@@ -159,6 +159,9 @@ podMonitor:
 alerts:
   enabled: false
   labels: {}
+appAlerts:
+  # An alert for each app that fails. It turns on the two above, with their labels. All who can read the metrics see the apps' names.
+  enabled: false
 
 dashboard:
   # A ConfigMap that Grafana's sidecar finds by its labels.

@@ -137,6 +137,17 @@ const now: readonly Panel[] = [
   ),
 ];
 
+const failingApps = course(
+  {
+    title: "Failing apps",
+    description:
+      "One bar for each app and stage, after its grace period. Empty unless the chart's value `appAlerts.enabled` is set.",
+    expression: `max by (app, stage, harm) (${of("signalman_app_failing")})`,
+    legend: "{{app}} {{stage}}: {{harm}}",
+  },
+  GraphDrawStyle.Bars,
+);
+
 const rollouts: readonly Panel[] = [
   course(
     {
@@ -236,9 +247,10 @@ function row(panels: readonly Panel[], { top, width, height }: { top: number; wi
 export function dashboard(): string {
   const panels = [
     ...row(now, { top: 0, width: 4, height: 4 }),
-    ...row(rollouts, { top: 4, width: 12, height: 8 }),
-    ...row(messages, { top: 12, width: 12, height: 8 }),
-    ...row(surroundings, { top: 28, width: 12, height: 8 }),
+    ...row([failingApps], { top: 4, width: 24, height: 8 }),
+    ...row(rollouts, { top: 12, width: 12, height: 8 }),
+    ...row(messages, { top: 20, width: 12, height: 8 }),
+    ...row(surroundings, { top: 36, width: 12, height: 8 }),
   ];
   const made: Dashboard = {
     uid: "signalman",

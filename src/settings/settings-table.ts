@@ -169,6 +169,12 @@ export const settingsTable = {
     usedBy: egressGuarded,
     description: "Lets Notifications use only the Secrets that have the label signalman.dev/secret=true.",
   },
+  appMetrics: {
+    flag: "app-metrics",
+    fallback: false,
+    usedBy: ["run"],
+    description: "Exports the gauge signalman_app_failing, which names the apps that fail to all who can read the metrics.",
+  },
   strictEgress: {
     flag: "strict-egress",
     fallback: false,

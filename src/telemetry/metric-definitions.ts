@@ -9,7 +9,7 @@ export interface MetricDefinition {
 
 /**
  * Every metric of the program: the only place where one is named. Labels have few values (kinds, destinations' types, hosts that
- * the configuration names): never a commit, a GitRepo or a cluster.
+ * the configuration names): never a commit or a cluster, and a GitRepo or an app only with `--app-metrics`.
  */
 export const metricDefinitions = {
   signalman_build_info: { type: "gauge", help: "Always 1. Its label has the program's version.", labels: ["version"] },
@@ -78,6 +78,17 @@ export const metricDefinitions = {
     help: "Time from the start of a rollout in a history to its first outcome, in seconds.",
     labels: ["outcome"],
     buckets: [15, 30, 60, 120, 300, 600, 1_200, 3_600, 14_400, 86_400],
+  },
+  // -- apps
+  signalman_app_failing: {
+    type: "gauge",
+    help: "1 while an app fails in a stage, by harm: edited, down or blocked. Only with --app-metrics.",
+    labels: ["app", "stage", "app_namespace", "harm", "gitrepo_namespace", "gitrepo", "target", "bundle", "shard"],
+  },
+  signalman_apps_known: {
+    type: "gauge",
+    help: "1 while signalman_app_failing is complete for the shard. Only with --app-metrics.",
+    labels: ["shard"],
   },
   // -- the world outside
   signalman_github_requests_total: { type: "counter", help: "Requests to GitHub, by status class.", labels: ["status"] },

@@ -20,18 +20,21 @@ export interface AlertCase {
 
 /** Runs a case against deploy/alerts.yaml in promtool (`PROMTOOL`, else from the PATH). Returns the errors, or "". */
 export async function promtool({ series, at, fired }: AlertCase): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), "signalman-alerts-"));
-  const file = join(folder, "case.json");
   const hasFired = 'group by (alertname, shard) (present_over_time(ALERTS{alertstate="firing"}[1h]))';
   const expected = fired.map((labels) => ({ labels, value: 1 }));
-  const played = {
-    interval: "1m",
+  return await testRules(ruleFile, {
     input_series: series,
     promql_expr_test: [{ expr: hasFired, eval_time: at, exp_samples: expected }],
-  };
+  });
+}
+
+/** Runs one of promtool's tests, with a value each minute. Returns the errors, or "". */
+export async function testRules(rules: object, test: object): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), "signalman-alerts-"));
+  const [file, played] = [join(folder, "case.json"), { interval: "1m", ...test }];
   try {
     // JSON is YAML.
-    await writeFile(join(folder, "rules.json"), JSON.stringify(ruleFile));
+    await writeFile(join(folder, "rules.json"), JSON.stringify(rules));
     await writeFile(file, JSON.stringify({ rule_files: ["rules.json"], evaluation_interval: "1m", tests: [played] }));
     return await new Promise((resolve) => {
       execFile(process.env["PROMTOOL"] ?? "promtool", ["test", "rules", file], (error, stdout, stderr) => {

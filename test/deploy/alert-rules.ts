@@ -21,3 +21,6 @@ export const ruleFile = (parse(readFileSync(join(import.meta.dirname, "../../dep
   .spec;
 
 export const alertRules = ruleFile.groups.flatMap(({ rules }) => rules);
+
+/** The chart installs this file as it is. */
+export const appRulesPath = join(import.meta.dirname, "../../deploy/chart/files/app-alerts.yaml");

@@ -11,6 +11,8 @@ export interface ProductOptions {
   readonly app?: { readonly id: number; readonly privateKey: string };
   /** Shared by the successive containers of one Pod; "" for a standalone process. */
   readonly podUid: string;
+  /** Additional flags of `run`. */
+  readonly flags?: readonly string[] | undefined;
   /** Additional environment variables. */
   readonly env?: Readonly<Record<string, string>>;
   /** Starts Signalman in place of this clone's `bin/signalman`. */
@@ -28,6 +30,7 @@ export function startProduct(options: ProductOptions): ProductProcess {
       "--ops-port=0",
       "--host=127.0.0.1",
       "--namespace=signalman",
+      ...(options.flags ?? []),
     ],
     env: {
       KUBECONFIG: kubeconfigPath,

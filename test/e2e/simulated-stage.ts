@@ -44,7 +44,8 @@ export class SimulatedStage {
     env = {},
     beside,
     program,
-  }: Pick<ProductOptions, "env" | "program"> & { beside?: SimulatedStage } = {}): Promise<SimulatedStage> {
+    flags,
+  }: Pick<ProductOptions, "env" | "program" | "flags"> & { beside?: SimulatedStage } = {}): Promise<SimulatedStage> {
     const now = () => Date.now();
     const objects = new KubernetesObjects({ nowMs: now() });
     for (const name of [namespace, "signalman"]) objects.create(kinds.namespace, { metadata: { name } }, { nowMs: now() });
@@ -67,6 +68,7 @@ export class SimulatedStage {
       gitHubToken: token,
       podUid: "",
       program,
+      flags,
       env: { REPOSITORY_POLICY: `${namespace}=acme/*`, ...env },
     });
     return new SimulatedStage({ objects, github, receiver, fleet, faces, folder, ownsGitHub: beside === undefined }, product);

@@ -48,6 +48,9 @@ spec:
             {{- if (include "signalman.values" .root | fromJson).secrets.requireLabel }}
             - --require-secret-label
             {{- end }}
+            {{- if ($values.appAlerts).enabled }}
+            - --app-metrics
+            {{- end }}
             {{- if $values.egress.strict }}
             - --strict-egress
             {{- end }}

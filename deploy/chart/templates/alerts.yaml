@@ -1,4 +1,4 @@
-{{- if .Values.alerts.enabled }}
+{{- if or .Values.alerts.enabled (.Values.appAlerts).enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

@@ -1,4 +1,4 @@
-{{- if .Values.podMonitor.enabled }}
+{{- if or .Values.podMonitor.enabled (.Values.appAlerts).enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

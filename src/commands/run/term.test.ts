@@ -29,6 +29,7 @@ async function startTerm() {
       settings: {
         repositoryPolicy: [],
         requireSecretLabel: false,
+        appMetrics: false,
         agentCheckinIntervalMs: 900_000,
         boardUrl: "",
         workloadWorkspaces: [],

@@ -38,6 +38,8 @@ import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 import { watchMetrics } from "../../kubernetes/watch-metrics.ts";
 import { destinationIo } from "../destination-io.ts";
+import { failingAppsIn } from "../../core/judging/failing-apps.ts";
+import { setAppMetrics } from "./app-metrics.ts";
 import { countedHistories } from "./counted-histories.ts";
 import { Reporter } from "./reporter.ts";
 import { sweepHistories } from "./sweep-histories.ts";
@@ -55,7 +57,10 @@ export interface TermOptions {
   readonly github: Pick<GitHub, "clients" | "isOwnHost" | "connect">;
   readonly http: HttpClient;
   readonly instance: Instance;
-  readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl" | "requireSecretLabel"> &
+  readonly settings: Pick<
+    Settings,
+    "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl" | "requireSecretLabel" | "appMetrics"
+  > &
     SiteSettings &
     AccessSettings;
   /** Which process this is. */
@@ -94,6 +99,7 @@ export class Term {
     });
     this.#state = newCoreState({
       workloadAccess: this.#workloads?.access,
+      exportsApps: settings.appMetrics,
       shard: instance.shard,
       installation: instance.name,
       boardUrl: settings.boardUrl,
@@ -167,6 +173,7 @@ export class Term {
     metrics.beforeScrape((set) => {
       for (const [state, count] of Object.entries(this.engine.streams())) set("signalman_streams", { state }, count);
       for (const [cause, count] of this.engine.heldBack()) set("signalman_streams_held_back", { cause }, count);
+      setAppMetrics(set, failingAppsIn(this.#state), instance.shard);
     }, this.#held);
     if (!(await this.#watch.synced)) return;
     health.done("caches");

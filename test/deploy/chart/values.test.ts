@@ -62,6 +62,11 @@ describe("what is installed", () => {
     ["shards", ["shards={eu}"], ["Deployment signalman-shard-eu", "PodDisruptionBudget signalman-shard-eu"]],
     ["a network policy", ["networkPolicy.enabled=true"], ["NetworkPolicy signalman"]],
     ["monitoring", ["podMonitor.enabled=true", "alerts.enabled=true"], ["PodMonitor signalman", "PrometheusRule signalman"]],
+    [
+      "alerts of apps",
+      ["appAlerts.enabled=true"],
+      ["PodMonitor signalman", "PrometheusRule signalman", "PrometheusRule signalman-apps"],
+    ],
     ["a first Notification", ["clusterNotification.enabled=true"], ["ClusterNotification deployments"]],
     [
       "Secrets of two namespaces",
