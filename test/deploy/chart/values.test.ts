@@ -106,6 +106,15 @@ describe("the settings of `run`", () => {
     expect([isRequired([]), isRequired(["secrets.requireLabel=true"])]).toEqual([false, true]);
   });
 
+  test("name the failing apps only if the operator asks for their alerts", () => {
+    const namesApps = (set: string[]) => podsOf(render({ set })).containers[0].args.includes("--app-metrics");
+    expect([[], ["alerts.enabled=true", "recommended=byApp"], ["appAlerts.enabled=true"]].map(namesApps)).toEqual([
+      false,
+      false,
+      true,
+    ]);
+  });
+
   test("come from the chart's values", () => {
     const pods = podsOf(
       render({
