@@ -268,3 +268,36 @@ test("the gauge keeps a series while a fix is on its way, also through a restart
   await it.merge("Drop", { "apps/pay/fleet.yaml": null, "apps/pay/main.yaml": null }, 120_000);
   expect(it.gauge()).toEqual([]);
 });
+
+test("the gauge is off by default", async () => {
+  await using it = await startOnCall({ files });
+  it.setHealthy("pay", "c2", false);
+  await it.pass();
+  expect([it.openAlerts(), it.gauge()]).toEqual([["prod/pay"], []]);
+});
+
+test("a series keeps its names while its app fails, and has the grace period of the Notification with the stages", async () => {
+  await using it = await withProdOf(1);
+  await it.stage.notify("team", { ...it.spec, timing: { errorGrace: "20m" } });
+  it.deleteWorkload("pay", "c2");
+  await it.pass(1_140_000);
+  expect(it.gauge()).toEqual([]);
+  await it.pass(120_000);
+  it.stage.fleet.changeGitRepo("house", { labels: { "signalman.dev/app": "mall" } });
+  it.deleteWorkload("wiki", "c2");
+  await it.pass();
+  expect(it.gauge()).toEqual(["prod mall down", "prod pay down"]);
+});
+
+test("a receiver that was down still gets a failure that a later success has not ended", async () => {
+  await using it = await withProdOf(3, { slack: { ...shipped("slack"), maxOffline: 1 } });
+  const { receiver } = it.stage;
+  it.stage.receiver = () => ({ status: 503, headers: {}, body: "" });
+  it.setHealthy("pay", "c2", false);
+  await it.pass();
+  it.stage.fleet.setClusterOnline("c2", false);
+  await it.merge("Mend", bundles({ "apps/pay": "acme/pay:2" }), 4 * failsMs);
+  it.stage.receiver = receiver;
+  await it.pass(2 * failsMs);
+  expect(it.chat()).toContain("❌ pay 1 is no longer healthy in prod");
+});

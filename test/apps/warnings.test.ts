@@ -18,11 +18,13 @@ async function withCartDeployed(files: Record<string, string>, notifications: Re
   return it;
 }
 
-/** Lets cart's container in prod end after it ran for `ranMs`, and be ready again after `downMs`. */
-async function crash(
-  it: OnCall,
-  { restartCount, downMs, ranMs = 45_000 }: { restartCount: number; downMs: number; ranMs?: number },
-) {
+interface Container {
+  readonly restartCount: number;
+  readonly ranMs?: number;
+}
+
+/** Lets cart's container in prod end after it ran for `ranMs`. */
+function beginCrash(it: OnCall, { restartCount, ranMs = 45_000 }: Container): void {
   it.setHealthy("cart", "c2", false);
   const [startedAt, finishedAt] = [it.now() - ranMs, it.now()].map((ms) => new Date(ms).toISOString());
   const state = { terminated: { exitCode: 1, reason: "Error", startedAt, finishedAt } };
@@ -30,6 +32,10 @@ async function crash(
   it.stage.downstream.objects = downstreamObjects(it.stage.fleet, "c2", "house").map((object) =>
     object.kind === "Pod" && object.metadata.name.startsWith("cart") ? { ...object, status } : object,
   );
+}
+
+async function crash(it: OnCall, { downMs, ...container }: Container & { readonly downMs: number }): Promise<void> {
+  beginCrash(it, container);
   await it.pass(downMs);
   it.setHealthy("cart", "c2", true);
   it.stage.downstream.objects = undefined;
@@ -114,6 +120,15 @@ test("a neighbour's change is green beside the loop, and a fix leaves what was w
     ["✅ cart 1.1.0 → 1.1.1 is deployed to prod · Fix by author3"],
     expect.stringMatching(/What was wrong.*crashes: exit code 1/s),
   ]);
+});
+
+test("a change that Fleet withholds is not blamed for the Pods of the content before it", async () => {
+  await using it = await withCartDeployed(several);
+  beginCrash(it, { restartCount: 3, ranMs: 604_800_000 });
+  await it.pass(60_000);
+  it.stage.fleet.setPaused("house", true);
+  await it.merge("Fix", app("cart", "acme/cart:1.1.1"), 240_000);
+  expect(ofProd(it)).toEqual([]);
 });
 
 test("a fault of Pods during a rollout is posted once, and is a reply to a message that stays current", async () => {

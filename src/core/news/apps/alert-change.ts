@@ -63,7 +63,11 @@ function recoveryOf(subject: Subject, step: "end" | "ease", pass: AppPass): AppC
   const { bundle } = subject;
   const change = changeTo("AppRecovered", subject, pass);
   const after = { ...change.after, failure: undefined };
-  if (step === "ease") return { ...change, after, cause: "edited", details: { isStillEdited: true } };
+  if (step === "ease") {
+    // Nothing in Fleet may change soon, so the next pass is asked for here.
+    pass.alarm.passed(pass.alarm.now + 1_000);
+    return { ...change, after, cause: "edited", details: { isStillEdited: true } };
+  }
   // If only the confirmation of the commit is missing, one message can say that the fix is deployed.
   const isNearlyReady = bundle.phase === "deploying" && bundle.clusters().every((it) => it.okMs !== Infinity);
   return { ...change, after, timing: isNearlyReady ? "early" : "due" };
@@ -80,7 +84,7 @@ function hasFailedAgain(subject: Subject, { verdict }: Failed): boolean {
   return isOfChange && hasOtherContent(subject);
 }
 
-/** Many more clusters are all of them, or twice as many and at least two more. So 1,000 clusters cost at most ten messages. */
+/** Many more clusters are all of them, or twice as many and at least two more. So 1,000 clusters cost some ten messages. */
 function hasSpread({ bundle, told }: Subject, due: Alert): boolean {
   const [before, now] = [told?.failure?.clusterCount ?? Infinity, failedClusters(bundle.clusters(), due)];
   return now > before && (now === bundle.clusterCount || now >= Math.max(2 * before, before + 2));

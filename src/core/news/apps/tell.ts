@@ -177,7 +177,7 @@ function messageIn(held: HeldApps, { batch, stream, ...sources }: Telling & { re
 
 /**
  * Under `order: latest` a message replaces the waiting ones about the same apps, and takes over what they would have ended or listed.
- * Only a success stays before other news: it was true, and nothing else would name its pull requests.
+ * A success stays before other news: it was true, and nothing else would name its pull requests. A failure stays until its end.
  */
 function superseding(stream: StreamState, message: Message): { readonly superseded: number; readonly news: Message } {
   const last = stream.queue.at(-1);
@@ -186,11 +186,11 @@ function superseding(stream: StreamState, message: Message): { readonly supersed
   const isCovered =
     last !== undefined && isSameValue(bundlesOf(last), bundlesOf(message)) && (!isSuccess(last) || last.event === message.event);
   const endsFailure = last?.endsFailure === true && message.event !== "AppFailed";
-  const isUnderWay = isUnderWayEvent(message.event);
   // A pager must close the alert of an edit before an outage can call somebody under the same key, and the other way round.
   const isOtherAlert =
     last?.endsFailure === true && message.event === "AppFailed" && last.appNews?.harm !== message.appNews?.harm;
-  const mustStay = isOtherAlert || (isUnderWay && (endsFailure || last?.event === "AppFailed"));
+  const leavesAlertOpen = last?.event === "AppFailed" && message.event !== "AppFailed" && message.endsFailure !== true;
+  const mustStay = isOtherAlert || leavesAlertOpen || (endsFailure && isUnderWayEvent(message.event));
   if (!isCovered || mustStay || !withdrawLast(stream)) return { superseded: 0, news: message };
   const missed = isSuccess(last)
     ? last.pullRequests.filter((it) => message.pullRequests.every(({ number }) => number !== it.number))
