@@ -38,10 +38,8 @@ async function toldOf(name: string, target: string, as = (it: Recording) => it) 
 test("beside a Modified app, a good change is deployed, and a deleted Deployment has its own alert", async () => {
   const { chat, pages } = await toldOf("duo", "prod");
   expect(chat).toContain("✅ cart 1.0.0 → 1.1.0 is deployed to prod · Cart 1.1.0");
-  expect(chat).toContainEqual(
-    expect.stringMatching(/^⚠️ pay 1.0.0 was changed outside git in prod · .* duo-prod\/pay is missing$/),
-  );
-  expect(pages).toEqual(["trigger legacy", "trigger pay", "resolve pay", "trigger pay", "resolve legacy", "resolve pay"]);
+  expect(chat).toContainEqual(expect.stringMatching(/^❌ pay 1.0.0 is no longer healthy in prod · .* duo-prod\/pay is missing$/));
+  expect(pages).toEqual(["trigger pay", "resolve pay", "trigger pay", "resolve pay"]);
 });
 
 test("among 18 apps, each failure has its own name, cause, pull request and alert", async () => {
@@ -49,12 +47,10 @@ test("among 18 apps, each failure has its own name, cause, pull request and aler
   expect(pages).toEqual([
     "trigger postman",
     "resolve postman",
-    "trigger legacy",
     "trigger payments",
     "trigger checkout",
     "resolve payments",
     "resolve checkout",
-    "resolve legacy",
   ]);
   const [payments, checkout] = ["payments", "checkout"].map((app) => chat.filter((it) => it.startsWith(`❌ ${app}`)));
   expect(payments).toEqual([expect.stringMatching(/Deployment platform-prod\/payments.* · Payments 1.1.0 on prod$/)]);

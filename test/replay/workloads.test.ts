@@ -48,7 +48,7 @@ const crashing = answering(({ purpose, cluster, deployment }) =>
 
 /** Each outcome of each destination with its time, and what stands at the end. A new text for the same outcome is left out. */
 function verdictsIn({ requests, rows, heads }: BesideGitea) {
-  const outcomes = requests.filter((it) => !/Deploying|Waiting/.test(it.event));
+  const outcomes = requests.filter((it) => !/Deploying|Waiting|Warning/.test(it.event));
   const streams = Map.groupBy(outcomes, (it) => `${it.destination} ${it.gitRepo} ${it.target}`);
   return {
     streams: Object.fromEntries(
