@@ -11,6 +11,21 @@ import type { AppChange, AppPass } from "./app-pass.ts";
 import { type Subject, changeTo, hasNewContent, isOnlyForced, stampOf, subjectOf } from "./subject.ts";
 import { endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
 
+/*
+ * | what happens                                     | what follows                            | where                           |
+ * |--------------------------------------------------|-----------------------------------------|---------------------------------|
+ * | new content runs                                 | AppDeployed or AppRolledBack            | `successOfApp`                  |
+ * | an app is edited by hand, and still runs         | AppFailed with the harm "edited"        | alert-change.ts: open           |
+ * | an app is down, or lacks a resource              | AppFailed with the harm "down"          | alert-change.ts: open, escalate |
+ * | a fix fails too, or many more clusters fail      | AppFailed again                         | alert-change.ts: keep           |
+ * | a failure is out of sight, as behind a fix       | nothing; its alert stays open           | app/alert.ts                    |
+ * | a failing app is seen well, or only edited       | its alert ends                          | alert-change.ts: end, ease      |
+ * | an app of a shared alert is well, and then fails | an alert of its own                     | `isStillExpected` there         |
+ * | Pods show a fault before the grace period ends   | AppWarning, once                        | warning-change.ts               |
+ * | new content is on its way                        | AppDeploying, and AppWaiting if slow    | `progressOfApp`                 |
+ * | the failure of Fleet's Job begins or ends        | an alert of the GitRepo, and of no app  | git-repo-failure.ts             |
+ */
+
 /** What has happened to an app that is on the target; undefined if nothing has. One pass tells one thing, the first of this list. */
 export function changeOfApp(bundle: TargetBundle, pass: AppPass): AppChange | undefined {
   const subject = subjectOf(bundle, pass);
