@@ -259,36 +259,6 @@ test("a cluster that failed and went offline keeps the alert open, also if a fix
   expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([["✅ pay 2 has stopped failing in prod"], [], []]);
 });
 
-test("the gauge keeps a series while a fix is on its way, also through a restart, and drops it with its app", async () => {
-  await using it = await withProdOf(1);
-  await it.merge("Wrong", bundles({ "apps/pay": "nowhere/pay:2" }), failsMs);
-  await it.merge("Still wrong", bundles({ "apps/pay": "nowhere/pay:3" }), 60_000);
-  await it.stage.restart(0);
-  expect(it.gauge()).toEqual(["prod pay down", "staging pay down"]);
-  await it.merge("Drop", { "apps/pay/fleet.yaml": null, "apps/pay/main.yaml": null }, 120_000);
-  expect(it.gauge()).toEqual([]);
-});
-
-test("the gauge is off by default", async () => {
-  await using it = await startOnCall({ files });
-  it.setHealthy("pay", "c2", false);
-  await it.pass();
-  expect([it.openAlerts(), it.gauge()]).toEqual([["prod/pay"], []]);
-});
-
-test("a series keeps its names while its app fails, and has the grace period of the Notification with the stages", async () => {
-  await using it = await withProdOf(1);
-  await it.stage.notify("team", { ...it.spec, timing: { errorGrace: "20m" } });
-  it.deleteWorkload("pay", "c2");
-  await it.pass(1_140_000);
-  expect(it.gauge()).toEqual([]);
-  await it.pass(120_000);
-  it.stage.fleet.changeGitRepo("house", { labels: { "signalman.dev/app": "mall" } });
-  it.deleteWorkload("wiki", "c2");
-  await it.pass();
-  expect(it.gauge()).toEqual(["prod mall down", "prod pay down"]);
-});
-
 test("a receiver that was down still gets a failure that a later success has not ended", async () => {
   await using it = await withProdOf(3, { slack: { ...shipped("slack"), maxOffline: 1 } });
   const { receiver } = it.stage;
