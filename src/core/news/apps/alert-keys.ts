@@ -5,6 +5,7 @@ import { alertKeyOf } from "../../message/app-news.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { AppChange } from "./app-pass.ts";
 import { type HeldApps, unsettledIn } from "./held-apps.ts";
+import { templatesReading } from "./templates-reading.ts";
 
 // An alert has the key of the stream that holds its apps. A pager calls nobody for a key that is open already, so an outage that
 // follows an edit gets a second key. The app is not well then, so the edit's alert stays open too, and both end together.
@@ -24,9 +25,7 @@ export function isEscalated(held: HeldApps, stream: StreamState, changes: readon
 
 /** A chat does not read the key, and would show the end twice. */
 function readsAlertKey({ config }: Rule): boolean {
-  if (!isWebhook(config)) return false;
-  const { format, url, body, headers } = config;
-  return format !== "template" || [url, body, ...Object.values(headers)].some((it) => /\balertKey\b/.test(it));
+  return (isWebhook(config) && config.format !== "template") || templatesReading("alertKey", config).length > 0;
 }
 
 /** The keys under which a message is sent, one copy for each. */

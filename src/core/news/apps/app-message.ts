@@ -21,8 +21,8 @@ export interface Sources {
   readonly pass?: AppPass | undefined;
 }
 
-/** The message about these changes, all of one kind. Nothing in it comes from another app. */
-export function appMessage(changes: readonly AppChange[], { base, pass }: Sources, alertKey: string): Message {
+/** The message about these changes, all of one kind. Nothing in it comes from another app. It gets its `alertKey` when it is queued. */
+export function appMessage(changes: readonly AppChange[], { base, pass }: Sources): Message {
   const [first] = changes as [AppChange];
   const identities = changes
     .slice(0, listedAppsMax)
@@ -36,7 +36,7 @@ export function appMessage(changes: readonly AppChange[], { base, pass }: Source
     event: first.event,
     rollout: shown?.rollout ?? { ...base.rollout, phase: "removed" },
     apps: { ...(shown?.apps ?? plainApps(changes, base)), stage: first.after.identity.stage },
-    appNews: { alertKey, listed: identities, count: changes.length, pushes, ...(harm && { harm }), ...first.details },
+    appNews: { alertKey: "", listed: identities, count: changes.length, pushes, ...(harm && { harm }), ...first.details },
     pullRequests,
     ...(own && { commitText: { author: own.author, firstLine: own.firstLine } }),
     listsCulprits: first.event === "AppFailed",

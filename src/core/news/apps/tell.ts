@@ -5,7 +5,6 @@ import { openStream } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { endThreadOfFailure } from "../../delivery/stream/thread.ts";
 import { type ToldApp, appPrefix, holdsApps, isUnsettled } from "../../delivery/stream/told-apps.ts";
-import { isWebhook } from "../../destination/kinds.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { limits } from "../../limits.ts";
 import { appData, filteredOf } from "../../message/app-news.ts";
@@ -16,7 +15,6 @@ import type { Message } from "../../message/message.ts";
 import { listNames } from "../../message/names.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { isUnderWayEvent } from "../../template/event-types.ts";
-import { isTemplate } from "../../template/is-template.ts";
 import { renderField } from "../../template/render-field.ts";
 import { TemplateError } from "../../template/template-problem.ts";
 import { noteUndecided } from "../news.ts";
@@ -25,6 +23,7 @@ import { type Sources, appMessage } from "./app-message.ts";
 import { type AppChange, endsOwnFailure, harmIn } from "./app-pass.ts";
 import { type Batch, isMass } from "./batches.ts";
 import { type HeldApps, holdingRule, keep, unsettledIn } from "./held-apps.ts";
+import { templatesReading } from "./templates-reading.ts";
 
 interface Telling extends Sources {
   readonly batch: Batch;
@@ -35,7 +34,7 @@ export function tell(held: HeldApps, telling: Telling, now: number): DeliveryEff
   const { batch } = telling;
   const effects: DeliveryEffect[] = [];
   const { asked = [], unasked = [] } = Object.groupBy(batch.changes, (change) => {
-    const message = isNewsTo(held.rule, change) && needsAsking(held.rule, change) ? appMessage([change], telling, "") : undefined;
+    const message = isNewsTo(held.rule, change) && needsAsking(held.rule, change) ? appMessage([change], telling) : undefined;
     const answer = message && asksFor(held.rule, { ...message, ...(endsOwnFailure(change) && { endsFailure: true }) });
     if (message && answer?.kind === "error")
       effects.push(...noteUndecided(held.state, { ...held, message, error: answer.error }));
@@ -79,10 +78,9 @@ export function unheard({ event, before, after }: AppChange): readonly ToldApp[]
 
 /** A template can choose a channel by `app`. Apps share a message only if its templates make the same of each. */
 function byRoute(changes: readonly AppChange[], { config }: Rule, sources: Sources): readonly (readonly AppChange[])[] {
-  const written = isWebhook(config) ? [config.url, config.body, ...Object.values(config.headers)] : [];
-  const templates = written.filter((it) => isTemplate(it) && /\bapp\b/.test(it));
+  const templates = templatesReading("app", config);
   if (changes.length < 2 || templates.length === 0) return changes.length === 0 ? [] : [changes];
-  const context = templateContext(appMessage(changes.slice(0, 1), sources, ""), "");
+  const context = templateContext(appMessage(changes.slice(0, 1), sources), "");
   const routeOf = ({ after }: AppChange) => {
     const { app } = appData({ listed: [after.identity] });
     try {
@@ -164,7 +162,7 @@ function messageIn(held: HeldApps, { batch, stream, ...sources }: Telling & { re
   const endsFailure = hasEnded && failing.length === 0;
   const remark = hasEnded && !endsFailure ? { remark: `Still failing: ${listNames(failing, failing.length)}` } : {};
   const changes = batch.changes.map((it) => ({ ...it, details: { ...remark, ...it.details } }));
-  const message = { ...withPagesOf(rule, appMessage(changes, sources, "")), ...(endsFailure && { endsFailure }) };
+  const message = { ...withPagesOf(rule, appMessage(changes, sources)), ...(endsFailure && { endsFailure }) };
   // A receiver that asks for recoveries also hears of one that a new version brings.
   const isFix = hasEnded && (batch.event === "AppDeployed" || batch.event === "AppRolledBack");
   const { rollout } = eventDocument(message);
