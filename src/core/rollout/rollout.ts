@@ -208,7 +208,7 @@ export interface TargetBundle {
   readonly changedBy: string;
   readonly trouble?: BundleTrouble | undefined;
   readonly clusterCount: number;
-  /** The list is made on request, because most passes do not need it. */
+  /** The list is made at the first request, because most passes do not need it. */
   readonly clusters: () => readonly BundleOnCluster[];
   /** True if a cluster of the target gets a change of it with this rollout. */
   readonly isChanged: boolean;

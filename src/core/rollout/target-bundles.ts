@@ -51,6 +51,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     const verdict = isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase };
     const alone = present.length === 1 ? rollout : verdict.alone;
     const { facts, values } = factsOf(ownPartOf(record), own, { isKnown, app: view.gitRepo.bundleApps?.byName.get(record.name) });
+    let clusters: readonly BundleOnCluster[] | undefined;
     // This runs for each bundle in each verdict. An object that begins with a spread takes V8 several times as long to build.
     return {
       facts,
@@ -67,7 +68,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       isApplied: own.length > 0 && own.every((it) => it.deployment.appliedDeploymentId === it.deployment.stagedDeploymentId),
       trouble: made === null ? undefined : troubleOf(memory.bundles.get(record.uid), own, alarm),
       clusterCount: own.length,
-      clusters: () => own.map((it) => onCluster(it, timing)),
+      clusters: () => (clusters ??= own.map((it) => onCluster(it, timing))),
     };
   });
   return {
