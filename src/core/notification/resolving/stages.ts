@@ -18,16 +18,20 @@ export function pairsOf(upper: readonly Notification[], lower: readonly Notifica
 
 /** The targets of the pair that has the most. One that lists them goes before one that takes them, whose timing is for its own receiver. */
 export function finestTargets(pairs: readonly Pair[]): TargetSet {
-  const takes = (pair: Pair) => Number(pair.some((it) => it?.spec.targetsFrom !== undefined));
-  const sets = pairs
-    .toSorted((one, other) => takes(one) - takes(other) || (nameOf(one) < nameOf(other) ? -1 : 1))
-    .map(([upper, lower]) => targetSetOf(upper?.spec ?? null, lower?.spec ?? null));
-  return sets.toSorted((one, other) => other.targets.length - one.targets.length)[0] ?? targetSetOf(null, null);
-}
-
-/** Sorts a ClusterNotification before a Notification. */
-function nameOf([upper, lower]: Pair): string {
-  return upper === null ? `2 ${lower?.identity.name}` : `1 ${upper.identity.name}`;
+  const candidates = pairs.map(([upper, lower]) => ({
+    set: targetSetOf(upper?.spec ?? null, lower?.spec ?? null),
+    takesTargets: (upper?.spec.targetsFrom ?? lower?.spec.targetsFrom) !== undefined,
+    isOfNamespace: upper === null,
+    name: (upper ?? lower)?.identity.name ?? "",
+  }));
+  const [finest] = candidates.sort(
+    (one, other) =>
+      other.set.targets.length - one.set.targets.length ||
+      Number(one.takesTargets) - Number(other.takesTargets) ||
+      Number(one.isOfNamespace) - Number(other.isOfNamespace) ||
+      (one.name < other.name ? -1 : 1),
+  );
+  return finest?.set ?? targetSetOf(null, null);
 }
 
 /** The names of the invalid Notifications whose stages are not known, as far as they concern the namespace. */

@@ -1,0 +1,18 @@
+import { expect, test } from "vitest";
+import { clusterNotification, gitRepo, notification } from "../../../../test/notifications/make-notification.ts";
+import { resolveRules } from "./resolve.ts";
+
+const prod = "targets: [{ name: prod, match: { clusterGroup: prod } }]";
+/** The settle time tells whose targets were chosen. */
+const spec = (seconds: number, rest = "") =>
+  `timing: { settle: ${seconds}s }\ndestinations: [{ name: history, history: {} }]\n${rest}`;
+
+test.each([
+  ["the one with the most targets", [clusterNotification(spec(2), { name: "a" }), notification(spec(1, prod), { name: "b" })]],
+  ["one that lists them", [notification(spec(2, "targetsFrom: b"), { name: "a" }), notification(spec(1, prod), { name: "b" })]],
+  ["a ClusterNotification", [notification(spec(2), { name: "a" }), clusterNotification(spec(1), { name: "b" })]],
+  ["the first by name", [notification(spec(2), { name: "b" }), notification(spec(1), { name: "a" })]],
+])("a GitRepo's stages come from %s", (_, notifications) => {
+  for (const all of [notifications, notifications.toReversed()])
+    expect(resolveRules(all).stagesOf(gitRepo()).targets.targets[0]?.timing.settleMs).toBe(1_000);
+});
