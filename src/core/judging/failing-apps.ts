@@ -15,7 +15,7 @@ import { harms } from "../template/app-data.ts";
 // The gauge of failing apps belongs to no destination, so no filter, typo or suspension can hide an app from it. Its alerts are
 // stored with the GitRepo's memory, so that the next Lease holder goes on with them.
 
-/** Room for some 3,000 alerts. If there are more, the next Lease holder begins with the apps that it sees failing. */
+/** Room for some 2,000 alerts. If there are more, the next Lease holder begins with the apps that it sees failing. */
 const storedLengthMax = 32_768;
 
 const text = z.string();

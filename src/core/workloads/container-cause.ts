@@ -1,4 +1,5 @@
 import { type RawObject, nameOf, numberOf, objectOf, timeMsOf } from "../fleet/raw-value.ts";
+import { limits } from "../limits.ts";
 import { type Finding, type Phrasing, rawMessage } from "./finding.ts";
 import { pullFinding } from "./pull-cause.ts";
 import { memoryFinding, startFinding } from "./start-cause.ts";
@@ -65,9 +66,6 @@ function imageIn(message: string, { spec, pod }: Container): string {
   return [own, ...mounted].find((it) => it !== "" && message.includes(it)) ?? own;
 }
 
-/** The kubelet forgets a container's earlier crashes once it has run for this long. */
-const crashForgottenMs = 600_000;
-
 function exited(container: Container, phrasing: Phrasing): Finding | undefined {
   const { spec, status, pod } = container;
   const ended = fieldOf(status, "state.terminated") ?? fieldOf(status, "lastState.terminated");
@@ -75,7 +73,7 @@ function exited(container: Container, phrasing: Phrasing): Finding | undefined {
   const { reason, message } = objectOf(ended);
   const [restarts, exitCode] = [numberOf(status["restartCount"]), numberOf(fieldOf(ended, "exitCode"))];
   const ranMs = timeMsOf(fieldOf(ended, "finishedAt")) - timeMsOf(fieldOf(ended, "startedAt"));
-  const loop = restarts > 0 && ranMs < crashForgottenMs && ({ isCrashLoop: true } as const);
+  const loop = restarts > 0 && ranMs < limits.steadyMaxMs && ({ isCrashLoop: true } as const);
   if (reason === "OOMKilled") return { ...memoryFinding("killed for memory", spec, phrasing), ...loop };
   if (reason === "StartError" || reason === "ContainerCannotRun")
     return startFinding({ spec, step: "started", message: rawMessage(message) }, phrasing);
