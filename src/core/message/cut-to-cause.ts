@@ -39,7 +39,7 @@ const placesMax = 2;
 /** Keeps the first errors whole, and of the next ones their places. No cut may put one error's cause behind another's place. */
 function cutErrors(errors: readonly string[], max: number): string {
   const restFrom = (index: number) => {
-    const places = errors.slice(index, index + placesMax).map((it) => `${/^[^:]*: /.exec(it)?.[0] ?? ""}${ellipsis}`);
+    const places = errors.slice(index, index + placesMax).map((it) => placeOf(it) + ellipsis);
     return ["", ...places, ...(errors.length > index + placesMax ? [ellipsis] : [])].join(betweenErrors);
   };
   let fitting = "";
@@ -49,8 +49,14 @@ function cutErrors(errors: readonly string[], max: number): string {
     fitting = text;
   }
   if (fitting !== "") return fitting;
-  const rest = [restFrom(1), betweenErrors + ellipsis].find((it) => lengthOf(it) <= max / 4) ?? "";
+  // A field that is refused twice is not worth the room of its first cause.
+  const isRepeated = errors[0]?.includes(` ${placeOf(errors[1] ?? "")}`) === true;
+  const rest = [...(isRepeated ? [] : [restFrom(1)]), betweenErrors + ellipsis].find((it) => lengthOf(it) <= max / 4) ?? "";
   return cutError(errors[0] ?? "", max - lengthOf(rest)) + rest;
+}
+
+function placeOf(error: string): string {
+  return /^[^:]*: /.exec(error)?.[0] ?? "";
 }
 
 function cutError(error: string, max: number): string {

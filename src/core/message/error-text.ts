@@ -5,6 +5,7 @@ import { oneLine, printable } from "../template/one-line.ts";
 import { isPodCause } from "../rollout/pod-cause-text.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { betweenErrors, joinedErrors } from "./joined-errors.ts";
+import { listedErrors } from "./listed-errors.ts";
 
 /** Go wraps errors as `action: cause: cause`. These patterns match actions that mean nothing to a user of Fleet. */
 const wrappers = [
@@ -22,6 +23,7 @@ const wrappers = [
   /^(INSTALLATION|UPGRADE|ROLLBACK) FAILED$/,
   /^error validating (""|data)$/,
   /^rpc error$/,
+  /^\d+ errors? occurred$/,
 ];
 
 /**
@@ -36,8 +38,11 @@ export function errorLine(message: string): string {
   return joined.map(({ place, error }) => (place === "" ? causeOf(error) : `${place}: ${causeOf(error)}`)).join(betweenErrors);
 }
 
+/** Each error is shortened alone, so that no pattern reaches from the field of one to the cause of the next. */
 function causeOf(error: string): string {
-  return rephrase(unwrap(oneLine(withoutAdvice(error))));
+  return listedErrors(withoutAdvice(error))
+    .map((it) => rephrase(unwrap(it)))
+    .join(betweenErrors);
 }
 
 /** `shop-web: the cause`; "" for an empty message. */
@@ -99,7 +104,8 @@ function rephrase(line: string): string {
       .replace(/^resource mapping not found for name: "[^"]*" namespace: "[^"]*" from "[^"]*": /, "")
       .replace(/^((?:\w+\.)*\w+ "[^"]*") is invalid: \[?/, "$1: ")
       .replace(/: (?:Forbidden|Required value|Unsupported value|Duplicate value): /, ": ")
-      .replace(/: Invalid value: (?:.{0,2000}: )?(?=field is immutable)/, ": ")
+      .replace(/: Invalid value: (?:(?:(?!Invalid value: ).){0,2000}: )?(?=field is immutable)/, ": ")
+      .replace(": Invalid value: {…}: ", ": ")
       .replace(/: Invalid value: ("[^"]*"|-?\d+|\[withheld\]): /, ": $1: ")
       .replaceAll(/ \(e\.g\. .{0,200}?regex used for validation is '[^']*'\)/g, "")
       .replace(/ReplicaSet "[^"]*" has timed out progressing, /, "new Pods are not ready, ")

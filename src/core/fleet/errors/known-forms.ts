@@ -26,6 +26,9 @@ const manager = raw`"[-\w./]{1,128}"(?: with subresource "[a-z]{1,30}")?(?: usin
 const refusal = raw`(?:Invalid|Required|Unsupported|Duplicate) value|Forbidden|Not found|Too (?:long|many)|field not declared`;
 const invalidObject = raw`${kind}${group} "${name}?" is invalid`;
 
+/** The comma before the next field in Kubernetes' list of refused fields. */
+export const beforeNextField = new RegExp(raw`, (?=(?:${path}|<nil>|\[\]): (?:${refusal}|Internal error)|${mark}: )`);
+
 const bundleState = "(?:Ready|NotReady|WaitApplied|ErrApplied|OutOfSync|Pending|Modified|WaitingForDependency)";
 const dependency = raw`${name} \(state: ${bundleState}, accepted: ${bundleState}(?:, ${bundleState}){0,8}\)`;
 

@@ -1,5 +1,6 @@
 import {
   beforeBareValue,
+  beforeNextField,
   beforeOwnWords,
   distinctForm,
   formInOwnWords,
@@ -76,10 +77,16 @@ function readOnce(text: string): string {
     kept += part.known;
     if (part.end === text.length) break;
     start = nextStart(reading, part);
-    const skipped = text.slice(part.end, start?.index);
-    kept += withheldMark + (start === null ? "" : (/(?:[:,;] |\n- |\n| \()$/.exec(skipped)?.[0] ?? " "));
+    kept += withheldMark + (start === null ? "" : afterWithheld(text.slice(part.end), start.index - part.end));
   }
   return kept;
+}
+
+/** What follows the mark for the first `length` characters. A field among them gets a mark too: the next cause belongs to it. */
+function afterWithheld(text: string, length: number): string {
+  const separator = /(?:[:,;] |\n- |\n| \()$/.exec(text.slice(0, length))?.[0] ?? " ";
+  const hasField = (beforeNextField.exec(text)?.index ?? length) < length;
+  return hasField && separator !== ", " ? `, ${withheldMark}: ` : separator;
 }
 
 /** Finds the end of an unknown part. Within quotes and after a bare value, words and forms may be the value's own. */
