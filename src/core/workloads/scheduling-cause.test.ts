@@ -30,13 +30,21 @@ test.each([
     "1 node(s) didn't have free ports for the requested pod ports, 5 node(s) didn't satisfy plugin(s) [NodeAffinity]",
     "no node has its hostPort free",
   ],
-  ["6 node(s) were unschedulable", "each node is cordoned, or has a taint that it does not tolerate"],
   ["6 node(s) had untolerated taint {team: a}", "no node has only taints that it tolerates"],
   ["1 Insufficient cpu, 5 node(s) are too far from the sea", "no node can run it"],
 ])("the nodes that came closest give the cause: %s", (reasons, words) => {
   for (const tainted of controlPlanes)
     for (const message of [among(`${tainted}, ${reasons}`), `0/9 nodes are available: ${reasons}, ${tainted}.`])
       expect(causeOf(message)).toBe(`scheduling | web: ${words}`);
+});
+
+test.each([
+  ["", "no node has only taints that it tolerates"],
+  [", 6 node(s) were unschedulable", "each node is cordoned, or has a taint that it does not tolerate"],
+])("a taint is a fault only if its name shows that the node is not new%s", (more, words) => {
+  expect(controlPlanes.map((it) => causeOf(among(it + more)))).toEqual(
+    ["slow", "scheduling", "scheduling", "slow"].map((kind) => `${kind} | web: ${words}`),
+  );
 });
 
 test("a reason counts also behind many taints", () => {

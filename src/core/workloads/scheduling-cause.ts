@@ -2,6 +2,7 @@ import type { Finding, Phrasing, Wording } from "./finding.ts";
 
 const lackOfRoom = /^(?:Insufficient |Too many pods)/;
 const taint = /had (?:untolerated )?taint/;
+const namedTaint = /had (?:untolerated )?taint \{/;
 const cordon = /were unschedulable/;
 /** A node that has just joined has one of these taints for a while. */
 const youngNode = /had (?:untolerated )?taint \{[^}:]{0,253}(?:not-ready|uninitialized|unregistered)|were not ready/;
@@ -65,7 +66,9 @@ function closest(clauses: readonly string[]): Finding {
   // An unknown reason is a plugin's, and plugins run last. Its nodes came closest, so no other reason may take its place.
   if (found === undefined || !clauses.every((it) => filters.some(([pattern]) => pattern.test(it))))
     return { kind: "scheduling", text: "no node can run it" };
-  const [pattern, words, kind = "scheduling"] = found;
+  const [pattern, words, usualKind = "scheduling"] = found;
+  // Newer schedulers name no taint (kubernetes#134740), so it may be that of a node that has just joined.
+  const kind = pattern === taint && !has(namedTaint) ? "slow" : usualKind;
   if (pattern === lackOfRoom) return { kind, text: `no node ${lackedResources(clauses) ?? words}` };
   // The control plane's taint is always there, so it must not hide that the other nodes are cordoned.
   if (pattern === taint && has(cordon)) return { kind, text: "each node is cordoned, or has a taint that it does not tolerate" };
