@@ -32,8 +32,16 @@ export async function listFleetCounts(
       if (record === null) return;
       const commit = kind === "GitRepo" ? record.commit : undefined;
       const announcedMs = (record.webhookCommit === commit && record.lastWebhookMs) || undefined;
+      // The Job then clones the branch, and only labels it with the revision (fleet-facts §1.1).
+      const isRevisionIgnored = record.branch !== "" && record.revision !== "";
       const status = objectOf(object)["status"];
-      counts.set(`${record.namespace}/${record.name}`, { ...countsOf(status), ...errorsOf(record), commit, announcedMs });
+      counts.set(`${record.namespace}/${record.name}`, {
+        ...countsOf(status),
+        ...errorsOf(record),
+        commit,
+        announcedMs,
+        isRevisionIgnored,
+      });
     };
     return listEach(client, { resource, namespace, onItem }, AbortSignal.any([signal, AbortSignal.timeout(patienceMs)]));
   });

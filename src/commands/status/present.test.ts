@@ -75,6 +75,19 @@ test.each([
   expect((await shown(status)).includes("behind Fleet")).toBe(isMentioned);
 });
 
+test.each([
+  ["failed", { branch: "main", revision: sampleCommit(1) }, true],
+  ["deployed", { branch: "main", revision: "v1" }, true],
+  ["failed", { revision: sampleCommit(1) }, false],
+  ["failed", { branch: "main" }, false],
+] as const)("a %s stage says if Fleet ignores its revision: %j", async (outcome, spec, isIgnored) => {
+  const rollouts = [samplePastRollout(3, { outcome }), samplePastRollout(1)];
+  const { objects, shown } = await historyTerminal([sampleHistory({ rollouts })]);
+  objects.create(kinds.gitRepo, { metadata: { name: "shop" }, spec }, options);
+  for (const format of ["-owide", "-ojson"])
+    expect((await shown(status, format)).includes("Fleet deploys the branch while both")).toBe(isIgnored);
+});
+
 const staged = [
   sampleHistory({ target: "staging", clusters: [{ name: "berlin" }, { name: "b2" }, { name: "b3" }] }),
   sampleHistory({

@@ -19,6 +19,8 @@ export interface FleetCounts extends PresentCounts {
   /** Why Fleet cannot read the repository, and why it cannot apply its commit. Each is absent if it can. */
   readonly pollError?: string | undefined;
   readonly applyError?: string | undefined;
+  /** True if the GitRepo has a branch beside its revision. A history that has a failure to tell does not say so. */
+  readonly isRevisionIgnored?: boolean;
 }
 
 /** What a reader learns beside the histories. */

@@ -27,6 +27,7 @@ export function stageInFleet(history: RolloutHistory, live: readonly RolloutHist
   // Where Fleet contradicts the history, the new commit may be the cause.
   const isExcused = state === undefined && settlingTargets.includes(target);
   const lines = [
+    fleet.isRevisionIgnored ? "Fleet deploys the branch while both branch and revision are set; set only one" : "",
     pollError === undefined ? "" : `Fleet cannot read the repository, and sees no new commits${pollError && `: ${pollError}`}`,
     commit === "" || commit === current.commit || isExcused ? "" : `The history is behind Fleet, which is at ${shortSha(commit)}`,
     unexplained,
