@@ -65,3 +65,17 @@ test("behind the stop, a cluster that has applied what Fleet wants is known only
   });
   expect(withheldOf({ spec: {}, status })?.current).toEqual([]);
 });
+
+test("behind the stop, a cluster that waits for a dependency has not got the change either", () => {
+  const waiting = {
+    desiredReady: 2,
+    ready: 1,
+    waitingForDependency: 1,
+    nonReadyResources: [{ name: "b", bundleState: "WaitingForDependency" }],
+  };
+  const status = {
+    partitions: [partition("staging", "a"), { name: "prod", count: 2, summary: waiting }],
+    unavailablePartitions: 1,
+  };
+  expect(withheldOf({ spec, status })).toMatchObject({ clusters: ["b"], isComplete: true });
+});

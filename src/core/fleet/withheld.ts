@@ -72,8 +72,9 @@ function waitingIn(counted: RawObject): Waiting {
     listed.filter((it) => states.includes(it["bundleState"])).map((it) => nameOf(it["name"]));
   return {
     total: numberOf(counted["count"] ?? summary["desiredReady"]),
-    count: numberOf(summary["waitApplied"]) + numberOf(summary["errApplied"]),
-    names: namesIn("WaitApplied", "ErrApplied"),
+    // Before Fleet 0.16.2, a cluster that waits for a dependency counted as ErrApplied.
+    count: numberOf(summary["waitApplied"]) + numberOf(summary["errApplied"]) + numberOf(summary["waitingForDependency"]),
+    names: namesIn("WaitApplied", "ErrApplied", "WaitingForDependency"),
     current: namesIn("OutOfSync", "NotReady"),
     missing: namesIn("Pending"),
   };
