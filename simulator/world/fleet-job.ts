@@ -26,8 +26,9 @@ export interface JobReport {
  *
  * created → started → running → **cloned** → applied → done, or failed.
  * A Job is created for a commit, and labels everything that it writes with that commit. But it clones the current **head of the
- * branch**, so the content may be newer than the label (fleet-facts §1.1, step 4). An unreadable bundle fails the Job before any
- * write. A successful Job is deleted at once. A failed Job stays and is never retried.
+ * branch**, so the content may be newer than the label (fleet-facts §1.1, step 4). Up to Fleet 0.16, an unreadable bundle fails the
+ * Job before any write. In 0.17 (rancher/fleet#5446) the Job deletes nothing, writes the readable bundles, and then fails.
+ * A successful Job is deleted at once. A failed Job stays and is never retried.
  */
 export function startJob(context: FleetContext, gitRepo: GitRepoState, plan: Attempt & { readonly report: JobReport }): JobState {
   const { agenda, objects } = context;
@@ -91,9 +92,9 @@ function* steps({ context, gitRepo, writer, commit, report }: JobRun): Process {
   if (cloned.sha !== commit) context.strayClones.push({ gitRepo: gitRepo.name, commit, sha: cloned.sha, ms: agenda.nowMs });
   yield* apply({ context, gitRepo, commit, cloned });
   // As in the recording beside-gitea/move, a Job that finds no bundle fails only after it has deleted the former ones.
-  if (cloned.tree.size === 0) {
+  if (cloned.tree.size === 0 || cloned.errors.length > 0) {
     yield* fail(context, writer);
-    report.failed("no resource found at the following paths to deploy");
+    report.failed(cloned.errors.join("\n") || "no resource found at the following paths to deploy");
     return;
   }
   yield* succeed(context, writer);
@@ -102,18 +103,25 @@ function* steps({ context, gitRepo, writer, commit, report }: JobRun): Process {
 
 interface Cloned {
   readonly sha: string;
+  /** The bundles that can be read, and an error for each of the others. */
   readonly tree: FleetTree;
+  readonly errors: readonly string[];
 }
 
 /** Returns the commit and tree to apply, or the problem: the server is down, the commit is missing, or a bundle is unreadable. */
-function clone({ git }: FleetContext, { spec }: GitRepoState): Cloned | { readonly problem: string } {
+function clone({ git, version }: FleetContext, { spec }: GitRepoState): Cloned | { readonly problem: string } {
   try {
     const sha = wantedCommit(git, spec);
     const tree = sha === null ? null : git.tree(spec.repo, sha);
     if (sha === null || tree === null) return { problem: `fatal: reference is not a tree: ${sha ?? spec.branch}` };
-    const own = inPaths(tree, spec);
-    for (const { outcome } of own.values()) if (outcome.kind === "jobFails") return { problem: outcome.message };
-    return { sha, tree: own };
+    const [readable, errors] = [new Map(inPaths(tree, spec)), [] as string[]];
+    for (const [path, { outcome }] of readable) {
+      if (outcome.kind !== "jobFails") continue;
+      if (version === "0.16") return { problem: outcome.message };
+      errors.push(`${path}: ${outcome.message}`);
+      readable.delete(path);
+    }
+    return { sha, tree: readable, errors };
   } catch (error) {
     return { problem: error instanceof Error ? error.message : String(error) };
   }
@@ -132,7 +140,7 @@ function* apply({
   cloned: Cloned;
 }): Process {
   const own = [...context.bundles.values()].filter((bundle) => bundle.gitRepo === gitRepo);
-  for (const bundle of own.filter(({ path }) => !cloned.tree.has(path))) {
+  for (const bundle of own.filter(({ path }) => cloned.errors.length === 0 && !cloned.tree.has(path))) {
     removeBundle(context, bundle);
     yield context.timings.betweenWrites;
   }

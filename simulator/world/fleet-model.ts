@@ -177,6 +177,7 @@ export interface FleetContext {
   readonly objects: FleetObjects;
   readonly git: FleetGit;
   readonly timings: FleetTimings;
+  readonly version: FleetVersion;
   /** The regular expression that a GitRepoRestriction requires `spec.repo` to match; null if there is no restriction. */
   allowedRepo: string | null;
   readonly gitRepos: Map<string, GitRepoState>;
@@ -186,6 +187,9 @@ export interface FleetContext {
   /** The Jobs that cloned another commit than they are named after. Fleet's objects do not show that. */
   readonly strayClones: StrayClone[];
 }
+
+/** The two differ only in what a Job does beside a folder that it cannot read (fleet-job.ts). */
+export type FleetVersion = "0.16" | "0.17";
 
 export interface StrayClone {
   readonly gitRepo: string;

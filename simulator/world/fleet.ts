@@ -22,6 +22,7 @@ import {
   targetedClusters,
   type ClusterState,
   type FleetContext,
+  type FleetVersion,
   type GitRepoSpec,
   type GitRepoState,
   type StrayClone,
@@ -41,6 +42,7 @@ export interface FleetOptions {
   readonly git: FleetGit;
   readonly random: Random;
   readonly timings?: FleetTimings;
+  readonly version?: FleetVersion | undefined;
 }
 
 export interface GitRepoOptions extends Partial<GitRepoSpec> {
@@ -61,11 +63,11 @@ const defaultNamespace = "fleet-default";
 export class Fleet {
   readonly #context: FleetContext;
 
-  constructor({ startMs, objects, git, random, timings = recordedTimings }: FleetOptions) {
+  constructor({ startMs, objects, git, random, timings = recordedTimings, version = "0.16" }: FleetOptions) {
     const agenda = new Agenda(startMs, random);
     const maps = { gitRepos: new Map(), bundles: new Map(), clusters: new Map() };
     const wake = makeWake(() => this.#context);
-    this.#context = { agenda, objects, git, timings, wake, allowedRepo: null, strayClones: [], ...maps };
+    this.#context = { agenda, objects, git, timings, version, wake, allowedRepo: null, strayClones: [], ...maps };
   }
 
   get nowMs(): number {

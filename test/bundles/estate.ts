@@ -1,6 +1,8 @@
 import { startGitHubApi } from "../../simulator/faces/github-api.ts";
 import { tableRows } from "../../simulator/world/comment-table.ts";
 import type { FleetTree } from "../../simulator/world/fleet-content.ts";
+import type { FleetVersion } from "../../simulator/world/fleet-model.ts";
+import { type FleetTimings, recordedTimings } from "../../simulator/world/fleet-timings.ts";
 import { treeOfFiles, workload } from "../../simulator/world/fleet-tree-of-files.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import { createGitHubWorld } from "../../simulator/world/github.ts";
@@ -33,6 +35,8 @@ export interface EstateOptions {
   /** Adds a webhook that gets the App events as JSON. */
   readonly logsApps?: boolean;
   readonly seed?: number;
+  readonly fleetVersion?: FleetVersion;
+  readonly fleetTimings?: FleetTimings;
   /** Leaves the Notification out, so that only the simulators work. */
   readonly isSilent?: boolean;
   /** More fields of the destination for statuses, and of its `commitStatus`. */
@@ -55,7 +59,14 @@ const usualStages = { c1: "staging", c2: "prod" };
 
 /** A repository of many bundles on a simulated GitHub, with Fleet and Signalman under a virtual clock, as the README installs it. */
 export async function startEstate(options: EstateOptions) {
-  const { files, gitRepos = [{ name: "house", paths: ["apps"] }], seed = 1, workloadAccess } = options;
+  const {
+    files,
+    gitRepos = [{ name: "house", paths: ["apps"] }],
+    seed = 1,
+    workloadAccess,
+    fleetVersion,
+    fleetTimings = recordedTimings,
+  } = options;
   const clock = new VirtualClock(Date.UTC(2026, 10, 23, 12));
   const world = createGitHubWorld({ now: () => clock.now() });
   world.addToken(gitHubToken, "signalman-bot");
@@ -63,7 +74,7 @@ export async function startEstate(options: EstateOptions) {
   const host = await gitHubTeamHost({ world, apiUrl: face.url }, "house", files);
   const repository = world.repository(host.fullName);
   rememberRanges(host.git);
-  const stage = new VirtualStage({ clock, host, seed, workloadAccess });
+  const stage = new VirtualStage({ clock, host, seed, workloadAccess, fleetVersion, fleetTimings });
   const [heads, trees] = [new Map<string, string>(), new Map<string, FleetTree>()];
   /** Shows Fleet the head of main. `fetched` stands for what Fleet's Job downloads, and git does not have. */
   const publish = async (fetched: Files = {}) => {
@@ -88,6 +99,7 @@ export async function startEstate(options: EstateOptions) {
     host,
     first,
     gitRepos,
+    fleetVersion,
     /** The spec of the Notification "team". */
     spec: specOf(stage.receiverUrl, options),
     /** By commit: the bundles that Fleet reads from it. */
