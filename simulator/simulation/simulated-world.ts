@@ -101,9 +101,9 @@ export class SimulatedWorld {
     this.repositories = setting.repositories;
     this.gitRepos = setting.gitRepos;
     const random = dice.fork("fleet").random;
-    const git = gitOf(this.repositories);
     const timings = { ...worldTimings, failedPolls: setting.failedPolls };
-    this.fleet = new Fleet({ startMs, objects: this.objects, git, random, timings });
+    const version = dice.fork("version").pick(["0.16", "0.17"] as const);
+    this.fleet = new Fleet({ startMs, objects: this.objects, git: gitOf(this.repositories), random, timings, version });
     this.isDivided = setting.isDivided;
     this.isGrouped = setting.isGrouped;
     this.skewMs = setting.replicas.length === 0 ? 0 : skewMaxMs;

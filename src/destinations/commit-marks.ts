@@ -209,6 +209,8 @@ function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted:
       return shown.state === "success" || shown.state === "failure";
     case "unlessSuccess":
       return shown.state === "success";
+    case "unlessPending":
+      return shown.state === "success" || shown.state === "pending";
     case "pending":
       return shown.state !== "pending";
   }

@@ -10,6 +10,7 @@ import type { NamedPullRequest } from "../core/message/message.ts";
 import { concernedBy } from "../core/message/pull-request-view.ts";
 import { renderComment } from "../core/message/comment-template.ts";
 import type { EventType, PullRequestCommentConfig } from "../core/notification/rule.ts";
+import { hasWord } from "../core/pull-requests/ledger.ts";
 import { TemplateError } from "../core/template/template-problem.ts";
 import { hostOutcome } from "./host-outcome.ts";
 import { notOnHost } from "./commit-marks.ts";
@@ -140,7 +141,7 @@ async function reconcileComment(writing: Writing, io: DestinationIo): Promise<vo
 /** Any other message only edits a comment that is there. A pull request's own bundles can have an outcome before their GitRepo. */
 function isWorthComment({ attempt: { message, rule }, pullRequest: { impact, state } }: Place): boolean {
   if (impact === "none" && rule.unchanged === "skip") return false;
-  return outcomes.has(message.event) || message.event === "GitRepoWaiting" || (state !== undefined && state.word !== "open");
+  return outcomes.has(message.event) || message.event === "GitRepoWaiting" || (state !== undefined && hasWord({ state }));
 }
 
 /** Comes before the edit, which notes the failure as told. In the other order, a crash between the two would lose it. */

@@ -40,6 +40,7 @@ const packedSchema = z.tuple([
       bundle: bundleNamesSchema,
       clusters: z.array(z.number()).optional(),
       unreadyCause: z.string().optional(),
+      isSkipped: z.literal(true).optional(),
     } satisfies Shape<BundleHistory>),
   ),
 ]);

@@ -82,7 +82,7 @@ test("the tags of two stages in one poll are shown for neither", async () => {
   await it.merge("Promote", tag("prod", "2.0.0"), 0);
   await it.merge("Try", tag("staging", "3.0.0"));
   expect(it.status().text() + it.comment(1) + it.comment(2)).not.toContain("3.0.0");
-  expect(it.rows(2)).toEqual(["staging", "prod"].map((stage) => `${stage} ✅ Deployed (in one rollout with #1)`));
+  expect([it.rows(1), it.rows(2)]).toEqual([["prod ✅ Deployed"], ["staging ✅ Deployed"]]);
 });
 
 test("a key that a change removed is noticed when it returns with another value", async () => {

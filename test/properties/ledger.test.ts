@@ -67,6 +67,7 @@ test("after each success, every word agrees with the values that run", () => {
   const seen = new Set<string>();
   const property = fc.property(histories, walks, (history, walk) => {
     let ledger = start;
+    const ran = new Set<number>();
     for (const [ms, { place, isReady }] of walk.entries()) {
       const [at, before] = [place % history.length, ledger];
       ledger = played(ledger, history, { at, isReady, ms });
@@ -76,6 +77,7 @@ test("after each success, every word agrees with the values that run", () => {
         const keys = [0, 1, 2].filter((key) => history[number]![key] !== history[number - 1]![key]);
         const isLike = (commit: number) => keys.every((key) => history[at]![key] === history[commit]![key]);
         seen.add(`${is?.word}`);
+        if (number <= at && isLike(number)) ran.add(number);
         // A change whose values an older commit has too can be there without its own commit.
         const hasTwin = history.slice(0, number).some((values) => keys.every((key) => values[key] === history[number]![key]));
         if (hasTwin && is !== undefined && walk.some((it) => it.place % history.length < number)) continue;
@@ -90,7 +92,9 @@ test("after each success, every word agrees with the values that run", () => {
         else if (was?.word === "reverted" || (isLike(number - 1) && was?.word !== "deployed"))
           expect(isGreen(is!) && was?.word !== "changed").toBe(false);
         else if (was?.word === "failed") expect(is?.word !== "deployed" && !isGreen(is!)).toBe(true);
-        else if (was?.word !== "deployed") expect(["changed", "reverted", "unconfirmed"]).toContain(is?.word);
+        // A change that has run was deployed, also if it returns from a rollback with later edits.
+        else if (was?.word !== "deployed" && !(ran.has(number) && is?.changedSince))
+          expect(["changed", "reverted", "unconfirmed"]).toContain(is?.word);
       }
     }
   });

@@ -29,7 +29,9 @@ test("shops: the long wait for edge names its last check-in, and costs no furthe
   expect(waiting.flatMap((it) => (it as { data?: EventData }).data?.summary ?? [])).toEqual([
     `fleet-default/shops: 3fb88f4 is still waiting: ${wait}`,
   ]);
-  expect(statusesOf(played, "3fb88f4").filter((it) => it.includes("updating"))).toEqual(["2/3 clusters ready, 1 updating: edge"]);
+  expect(statusesOf(played, "3fb88f4").filter((it) => it.includes("updating"))).toEqual([
+    "2/3 clusters ready, 1 updating: edge: shops-app: the cluster has not picked the change up, or still installs it",
+  ]);
 });
 
 test("web: two minutes into a bad image tag, the comment and the chat name the cause, and no other webhook hears of it", async () => {

@@ -33,11 +33,13 @@ export interface AppsOn {
   readonly whole: AppName;
   /** True if the GitRepo has only ever had one bundle, or has the label of an app. Its bundles then have the versions of all. */
   readonly isOneApp: boolean;
+  /** True if this is the name that a new folder's Bundle would have, and Fleet has not made it. */
+  readonly isUnmade: (bundle: string) => boolean;
   /** A bundle's app, with a `stage` only if that is not the GitRepo's. `former` is what a removed bundle was last called. */
   readonly nameOf: (bundle: string, former?: AppName) => AppName;
   /** The same, but the bundles of a GitRepo with the label of an app have names of their own. */
   readonly partOf: (bundle: string, former?: AppName) => AppName;
-  readonly identityOf: (bundle: BundleRecord) => AppIdentity;
+  readonly identityOf: (bundle: Pick<BundleRecord, "name" | "releaseNamespace" | "labels">) => AppIdentity;
 }
 
 /** Costs nothing for each bundle until that is asked for. */
@@ -48,17 +50,22 @@ export function appsOn(rollout: Rollout, ledger: Pick<Ledger, "isDivided" | "cut
   const isDivided = bundleApps.isDivided || ledger.isDivided === true;
   // The names were made before this ledger read the commit's files. They have its new folders from the next pass on.
   const learnt = (ledger.cutFolders ?? []).filter((it) => !bundleApps.cutFolders.includes(it));
+  const isUnmade = (bundle: string) => {
+    const made = rollout.applied ? [] : [...(rollout.targetBundles?.byName.keys() ?? [])];
+    // A Bundle with a `name` of its own may be that of any folder.
+    return made.length > 0 && made.every((it) => it !== bundle && it.startsWith(`${gitRepo.name}-`));
+  };
   const partOf = (bundle: string, former?: AppName) => {
     const isOutdated = isDivided && learnt.some((it) => bundleNameOf(gitRepo.name, it) === bundle);
     const known = isOutdated ? undefined : (bundleApps.byName.get(bundle) ?? former);
-    return known ?? (isDivided ? byFolder(bundle, gitRepo, ledger) : { name: whole.name });
+    return known ?? (isDivided || isUnmade(bundle) ? byFolder(bundle, gitRepo, ledger) : { name: whole.name });
   };
   const nameOf = (bundle: string, former?: AppName) => (isLabelled ? { name: whole.name } : partOf(bundle, former));
-  const identityOf = ({ name: bundle, releaseNamespace: namespace = "", labels }: BundleRecord) => {
+  const identityOf: AppsOn["identityOf"] = ({ name: bundle, releaseNamespace: namespace = "", labels }) => {
     const { name, stage = whole.stage } = nameOf(bundle);
     return { bundle, name, namespace, ...(stage && { stage }), ...(labels && { labels }) };
   };
-  return { whole, isOneApp: isLabelled || !isDivided, nameOf, partOf, identityOf };
+  return { whole, isOneApp: isLabelled || !isDivided, isUnmade, nameOf, partOf, identityOf };
 }
 
 function isNamed(gitRepo: GitRepoRecord): gitRepo is GitRepoRecord & { app: AppName; bundleApps: BundleApps } {

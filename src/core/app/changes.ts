@@ -5,14 +5,17 @@ import type { TargetBundles } from "../rollout/rollout.ts";
  * Returns a function that finds the entries which changed a bundle, oldest first. One without ties counts for all bundles, but not
  * before Fleet has shown its commit.
  */
-export function findingChanges(
-  { entries }: Ledger,
-  { isWritten }: Pick<TargetBundles, "isWritten">,
-): (bundle: string) => readonly Entry[] {
+export function findingChanges({ entries }: Ledger, { isWritten, byName }: TargetBundles): (bundle: string) => readonly Entry[] {
   const changing = entries.filter((it) => mayHaveChanged(it) && it.copiedAs === undefined);
-  const ofAll = changing.filter((it) => it.bundles === undefined && (isWritten || it.folders === undefined));
+  const ofAll = changing.filter(
+    (it) => it.bundles === undefined && ((isWritten && it.state.jobError === undefined) || it.folders === undefined),
+  );
   const tied = new Set(changing.flatMap((it) => it.bundles ?? []));
-  return (bundle) => (tied.has(bundle) ? changing.filter((it) => it.bundles?.includes(bundle) ?? ofAll.includes(it)) : ofAll);
+  const hasReached = (entry: Entry, bundle: string) =>
+    entry.state.jobError === undefined || (isWritten && byName.get(bundle)?.isSkipped !== true);
+  const isOf = (entry: Entry, bundle: string) =>
+    (entry.bundles?.includes(bundle) ?? ofAll.includes(entry)) && hasReached(entry, bundle);
+  return (bundle) => (tied.has(bundle) ? changing.filter((it) => isOf(it, bundle)) : ofAll);
 }
 
 /** The entries that may have changed one of these bundles. One without ties may have changed any. */

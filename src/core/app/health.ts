@@ -1,6 +1,7 @@
 import { limits } from "../limits.ts";
 import { isOfGitRepo } from "../rollout/bundle-failure.ts";
 import type { BundleOnCluster, Failure, PodTrouble, Rollout, TargetBundle } from "../rollout/rollout.ts";
+import { isPartlyApplied } from "../rollout/target-bundles.ts";
 import type { harms } from "../template/app-data.ts";
 
 /** How an app is on one target, now. */
@@ -34,14 +35,14 @@ export interface Failed extends Judged {
  *
  * - edited: on each cluster whose grace period is over, all the app's resources are there and ready, and only differ from git.
  * - down: any other failure of an app.
- * - blocked: Fleet cannot apply a commit to any app of the GitRepo.
+ * - blocked: Fleet cannot apply a commit, or a part of it.
  */
 export type Harm = (typeof harms)[number];
 
 /** `rollout` is the verdict on the whole target that has `bundle`. */
 export function healthOf(bundle: TargetBundle, rollout: Rollout): AppHealth {
   const { failed: verdict, phase } = bundle;
-  const ofCommit = rollout.targetBundles?.byName.size === 1 ? rollout : bundle.alone;
+  const ofCommit = rollout.targetBundles?.byName.size === 1 && !isPartlyApplied(rollout) ? rollout : bundle.alone;
   if (verdict === undefined) return { kind: phase === "failed" ? "heldUp" : phase, ofCommit };
   const failure = ofCommit?.failure ?? null;
   const failing = verdict.failure?.kind === "cluster" ? bundle.clusters().filter((it) => it.status === "failed") : [];

@@ -15,6 +15,8 @@ interface Naming {
   /** The bundles to name, and their number if the list is cut. An empty list stands for the whole GitRepo. */
   readonly bundles: readonly string[];
   readonly count: number;
+  /** How many to list; by default as many as a first line has. */
+  readonly listedMax?: number | undefined;
   readonly changes: Changes | undefined;
   /** The versions of one bundle, or else of the whole GitRepo. */
   readonly versionsOf: (facts?: BundleFacts) => readonly Version[];
@@ -32,12 +34,12 @@ export function namedApps(naming: Naming): NamedApps {
   const isOfSole = naming.bundles.length === 0 && present.length === 1;
   const bundles = isOfSole ? present : withoutParents(naming, moved);
   const count = naming.count - naming.bundles.length + bundles.length;
-  const { isOneApp } = apps;
+  const isOneApp = apps.isOneApp && !bundles.some(apps.isUnmade);
   const named = isOneApp
     ? []
     : bundles
         .toSorted()
-        .slice(0, limits.namesInDescriptionMax)
+        .slice(0, naming.listedMax ?? limits.namesInDescriptionMax)
         .map((it) => ofBundle(it, naming, moved));
   const [sole] = isOneApp && present.length === 1 ? present : [];
   const whole = sole === undefined ? { name: apps.whole.name, bundle: "" } : { ...apps.nameOf(sole), bundle: sole };
@@ -56,6 +58,8 @@ function ofBundle(bundle: string, naming: Naming, moved: readonly BundleChange[]
   const found = rollout.targetBundles?.byName.get(bundle);
   const former = found ? undefined : (formerNameOf?.(bundle) ?? changes?.removed.find((it) => it.name === bundle)?.app);
   const app = { ...apps.nameOf(bundle, former), bundle };
+  // A failed Job has made no Bundle of a new folder.
+  if (found === undefined && !rollout.applied && changes?.removed.some((it) => it.name === bundle) !== true) return app;
   if (found === undefined || (found.isKnown && !found.isOnTarget)) return { ...app, isRemoved: true };
   const own = moved.filter((it) => it.name === bundle);
   return withVersion(app, found.isKnown ? versionsOf(found.facts) : [], own);

@@ -2,6 +2,7 @@ import { certainlyParted, stageText } from "../app/stage.ts";
 import type { AppName } from "../fleet/record.ts";
 import { valuesRemark } from "../fleet/values-remark.ts";
 import { limits } from "../limits.ts";
+import type { MovedFolder } from "../pull-requests/folders.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
 import type { PodFault } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
@@ -119,6 +120,11 @@ export function statementText({ prefix = "", subjects, more, verb, places, isOnC
   const said = `${subject} ${prefix === "" && subjects.length + more > 1 ? plural : verb}`;
   if (places.length === 0) return said.replace(/ \w+$/, "");
   return `${isOnClusters ? said.replace(/ in$/, " on") : said} ${enumerated(places.map(shortText))}`;
+}
+
+/** A move out of `paths` looks harmless in a diff, and uninstalls the app. */
+export function movedOutText({ from, to }: MovedFolder, gitRepo: string): string {
+  return `Its folder moved from ${shortText(from)} to ${shortText(to)}, which is outside the paths of the GitRepo ${gitRepo}`;
 }
 
 function shortText(text: string): string {

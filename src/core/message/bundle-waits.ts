@@ -27,6 +27,9 @@ export function bundleWaits(rollout: Rollout): readonly BundleWait[] | undefined
     }));
 }
 
+/** What a change waits for whose lines are gone. The cause of its app's rollout is the later change's. */
+export const overwrittenText = "A later change has replaced this one, and is on its way";
+
 export function waitingHeadline(rollout: MessageRollout): string {
   return waitingOpening + writeSentence(progress(rollout), limits.summaryMax);
 }

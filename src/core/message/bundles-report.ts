@@ -64,6 +64,8 @@ export interface BundleReport extends Content {
   readonly error: string;
   /** Set if it fails during another commit than its own (`Failed.during`). */
   readonly failed?: { readonly verdict: FailureVerdict; readonly error: string } | undefined;
+  /** See `TargetBundle.isSkipped`. */
+  readonly isSkipped?: boolean;
   /** See `TargetBundle.runsWellMeanwhile`. */
   readonly runsWellMeanwhile?: boolean;
   /** See `BundleFacts.revision`. */

@@ -1,8 +1,9 @@
+import { limits } from "../limits.ts";
 import { remedyAdvice, remedyPlace } from "../rollout/remedies.ts";
 import { escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
 import { readCause, writeCause } from "../rollout/pod-cause-text.ts";
 import { causeAbout } from "./app-cause.ts";
-import { clustersText, enumerated } from "./app-words.ts";
+import { clustersText, enumerated, movedOutText } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { appsOfRow, gitRepoName, type RowNaming, waitOf } from "./comment-words.ts";
 import { cutToCause } from "./cut-to-cause.ts";
@@ -74,9 +75,25 @@ function podCauseText(cause: string, { seenOn, rows, verdict, title = "" }: Said
   return seenOn.every(isSaid) ? rest : writeCause({ cause: rest, seenOn: listNames(seenOn, seenOn.length) });
 }
 
+/** Names the failed apps that the first line only counts. */
+export function failedAppsNotes(rows: readonly CommentRow[]): string[] {
+  const failed = rows.filter((it) => it.state === "failed" && it.by === undefined).map((it) => appsOfRow(it));
+  const names = [...new Set(failed.flatMap((it) => it.apps.map((app) => app.name)))];
+  const count = names.length + Math.max(0, ...failed.map((it) => it.more));
+  return names.length <= limits.namesInDescriptionMax + 1
+    ? []
+    : [`Failed: ${escapeMarkdown(listNames(names, count, names.length))}\n`];
+}
+
+/** Why apps were uninstalled. */
+export function moveNotes(rows: readonly CommentRow[]): string[] {
+  const texts = rows.flatMap((row) => row.moves?.map((it) => movedOutText(it, gitRepoName(row))) ?? []);
+  return [...new Set(texts)].map((it) => `> ${escapeMarkdown(it)}\n`);
+}
+
 /** What was wrong with a change that is no longer there. */
 export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): string[] {
-  const causes = rows.flatMap((it) => it.formerCause ?? []).map(readCause);
+  const causes = rows.flatMap((it) => (it.formerCause === undefined ? [] : aboutApps(it.formerCause, it))).map(readCause);
   return [...Map.groupBy(causes, (it) => it.cause)].map(([cause, same]) => {
     const seenOn = [...new Set(same.flatMap((it) => it.seenOn ?? []))];
     return `**What was wrong**\n${quoted(seenOn.length === 0 ? cause : podCauseText(cause, { seenOn, rows, verdict }))}\n`;

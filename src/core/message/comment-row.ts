@@ -1,5 +1,6 @@
 import type { AppName } from "../fleet/record.ts";
 import type { PullRequest } from "../git/relation.ts";
+import type { MovedFolder } from "../pull-requests/folders.ts";
 import type { EntryState, OwnFailure } from "../pull-requests/ledger.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
@@ -40,6 +41,8 @@ export interface CommentRow {
   readonly hasRun?: true;
   /** Set in the row of one pull request that was in trouble, and has not run: what was wrong. Untrusted, and never stored. */
   readonly formerCause?: string;
+  /** Set in the row of one pull request that has uninstalled apps by moving their folders. Never stored. */
+  readonly moves?: readonly MovedFolder[];
   /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */
   readonly owners?: readonly number[] | undefined;
   /** What the rollout does to the bundles. Only `owners` are shown it: to others it is the change of a later commit. */
@@ -87,8 +90,8 @@ export function failureCells({
   workloadUrl,
 }: MessageRollout): Omit<OwnFailure, "isDrift"> {
   return {
-    failed,
-    failedNames,
+    // Other apps may fail on some clusters meanwhile. The Job's error is not theirs.
+    ...(failure?.kind === "job" ? { failed: 0, failedNames: [] } : { failed, failedNames }),
     failureMessage: failure === null ? "" : failureText(failure),
     ...(remedies && { remedies }),
     ...(workloadUrl && { workloadUrl }),

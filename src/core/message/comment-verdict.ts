@@ -33,6 +33,7 @@ const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
   [/^Replaced/, "was replaced in"],
   [/^Rolled back/, "was rolled back in"],
   [/^Removed/, "was removed from"],
+  [/^Uninstalled/, "was uninstalled from"],
   ...podFaults.map((it) => [new RegExp(`^${podFaultWords[it]}`), podFaultVerb(it)] as const),
 ];
 
@@ -57,14 +58,21 @@ export function verdictLine(rows: readonly CommentRow[], about = rows): string {
   const candidates = parts.filter((it) => asked.has(it.row));
   const [first] = candidates.toSorted((one, other) => urgencyOf(one.row) - urgencyOf(other.row));
   if (first === undefined) return "Nothing is deployed";
-  const leading = candidates.filter((it) => isAlike(it, first));
-  const rest = leading.every((it) => it.rest === first.rest) ? first.rest : "";
-  const line = `${escapeMarkdown(statementText(statementOf(leading, parts)))}${rest}`;
+  const alike = candidates.filter((it) => isAlike(it, first));
+  const leading = alike.every(isStageInDoubt) ? alike : alike.filter((it) => !isStageInDoubt(it));
+  const rest = leading.every((it) => it.rest === leading[0]?.rest) ? (leading[0]?.rest ?? "") : "";
+  const statement = { ...statementOf(leading, parts), ...(leading.every(isStageInDoubt) && { places: [] }) };
+  const line = `${escapeMarkdown(statementText(statement))}${rest}`;
   if (first.row.state !== "deployed") return `${first.icon} ${line}`;
   const open = parts.filter((it) => it.row.state === "inProgress");
   if (open.length > 0) return `⏳ ${line}; ${escapeMarkdown(openText(open, parts))}`;
   const lacksOffline = !rest.includes("; offline") && rows.some((it) => it.changed && it.offline > 0);
   return `${first.icon} ${line}${lacksOffline ? "; some clusters are offline" : ""}`;
+}
+
+/** True if the stage runs the pull request's commit, but what has changed there may be another pull request's alone. */
+function isStageInDoubt({ row, stage }: Part): boolean {
+  return row.state === "deployed" && row.sharedWith !== undefined && stage !== "";
 }
 
 /** A lower value matters more. */
@@ -88,6 +96,8 @@ function partsOf(rows: readonly CommentRow[]): readonly Part[] {
 }
 
 function isAlike(one: Part, other: Part): boolean {
+  // A later edit in one stage does not take the other stages out of the first line.
+  if (one.icon === "✅") return other.icon === "✅";
   return one.icon === other.icon && one.verb === other.verb && (one.verb !== "in" || one.rest === other.rest);
 }
 
@@ -98,7 +108,8 @@ interface Placing {
 
 /** "A and B in X and Y" speaks of all four pairs. If that is not true, the versions go first, and then the rows are named one by one. */
 function statementOf(leading: readonly Part[], all: readonly Part[]): Statement {
-  const [{ verb, row, more }] = leading as [Part];
+  const [first] = leading as [Part];
+  const { verb, row, more } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
   const prefix = row.previewOf !== undefined ? "The preview of " : isOfChange(row) ? "This change of " : "";
   for (const textOf of [appText, (app: NamedApp) => appText(withoutVersion(app))])
     for (const { placesOf, isOnClusters } of placings(leading, all)) {

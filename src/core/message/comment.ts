@@ -1,6 +1,6 @@
 import { stagePlaceOf } from "../fleet/stage-words.ts";
 import { limits } from "../limits.ts";
-import { causeNotes, folded, neighbourNotes, formerCauseNotes } from "./comment-cause.ts";
+import { causeNotes, failedAppsNotes, folded, formerCauseNotes, moveNotes, neighbourNotes } from "./comment-cause.ts";
 import { changeLists } from "./comment-changes.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { rowsText, wholeLine } from "./comment-table.ts";
@@ -48,6 +48,7 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
     marker,
     heading,
     "",
+    ...fitting([...failedAppsNotes(concerned), ...moveNotes(concerned)], "remark"),
     ...fitting(causeNotes([...shown], { nameOf, verdict }), "error"),
     ...(isUnfolded ? [...table, ""] : []),
     ...(concerned.some((it) => it.state === "unconfirmed") ? [unconfirmedNote] : []),

@@ -7,7 +7,7 @@ import { failureSentence } from "./failure-sentence.ts";
 import type { MessageRollout, OwnStatus } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { offlineText, progress } from "./progress.ts";
-import { namesText, sharedWithText } from "./pull-request-view.ts";
+import { heldUpSentence, namesText, sharedWithText } from "./pull-request-view.ts";
 import type { Sentence } from "./sentence.ts";
 import { type CommitState, commitState, leftStatus, lostLinesStatus } from "./status-description.ts";
 // The texts of a status that is about the apps of one landing. Its word in the ledger decides, as it does for a comment's row.
@@ -58,15 +58,15 @@ const appsBeforeCauseMax = 45;
 function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Sentence {
   const apps = appsText(entry, { commit: entry.commit, max: appsBeforeCauseMax });
   // The text of an earlier commit has no counts, because each change of them would cost a write for each such commit.
-  const later = { opening: "On the way with a later commit", reason: entry.cause?.text ?? "" };
+  const later = entry.state.wait ?? { opening: "On the way with a later commit", reason: entry.cause?.text ?? "" };
   const sentence = isCurrent ? progress(verdict) : later;
-  if (apps === "" || !verdict.applied) return sentence;
+  if (apps === "" || (isCurrent && !verdict.applied)) return sentence;
   return { ...sentenceAbout(sentence, entry.apps), opening: `${apps}: ${lowered(sentence.opening)}` };
 }
 
 function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   const { word, by, sharedWith, commit } = entry.state;
-  if (word === "heldUp" && by !== undefined) return { opening: `Held up by ${namesText(by)}, which failed in the same rollout` };
+  if (word === "heldUp" && by !== undefined) return heldUpSentence(entry.state);
   const { failure, clusters, applied } = verdict;
   const found = failure === null ? { opening: "", reason: entry.cause?.text ?? "" } : failureSentence(verdict);
   const shared = sharedWithText(namesText(sharedWith));
@@ -91,7 +91,13 @@ function appsText({ apps }: Entry, { commit, max }: { readonly commit: string; r
   const { listed, more = 0 } = apps;
   const names = listed.map((it) => appText(withoutVersion(it)));
   const versions = apps.commit === commit ? listed.map((it) => appText({ ...it, before: undefined })) : names;
-  const forms = [enumerated(versions, more), enumerated(names, more), enumerated(names.slice(0, 1), more + names.length - 1)];
+  const everyName = more === 0 && names.length > limits.namesInDescriptionMax + 1 ? [names.join(", ")] : [];
+  const forms = [
+    ...everyName,
+    enumerated(versions, more),
+    enumerated(names, more),
+    enumerated(names.slice(0, 1), more + names.length - 1),
+  ];
   return (forms.find((it) => lengthOf(it) <= max) ?? cut(forms.at(-1) ?? "", Math.max(max, 20))).replace(/^the /, "The ");
 }
 

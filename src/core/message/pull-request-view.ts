@@ -1,6 +1,7 @@
 import { type EntryState, isGreen } from "../pull-requests/ledger.ts";
 import type { Fate, Message, MessageRollout, NamedPullRequest } from "./message.ts";
 import { listNames } from "./names.ts";
+import type { Sentence } from "./sentence.ts";
 import { asOwnFailure } from "./standing-failure.ts";
 
 /** Every pull request that the message has a word for. */
@@ -27,6 +28,12 @@ export function fateOfState(
   if (word === "rolledBack") return phase === "ready" && departure?.how === "rollback" ? { fate: word } : undefined;
   if (word === "reverted" || word === "unconfirmed") return { fate: word, by: namesText(state.by) };
   return word === "changed" ? { fate: "replaced", by: namesText(state.by) } : undefined;
+}
+
+/** The status of a change that the landings in `by` hold up. */
+export function heldUpSentence({ by, jobError }: Pick<EntryState, "by" | "jobError">): Sentence {
+  const why = jobError === undefined ? "failed in the same rollout" : "Fleet cannot apply";
+  return { opening: `Held up by ${namesText(by)}, which ${why}`, reason: jobError ?? "" };
 }
 
 /** `#6, 4f2a91c`. These are our own words, and need no escaping. */

@@ -1,10 +1,11 @@
 import { limits } from "../limits.ts";
+import { errorLine } from "./error-text.ts";
 import { degradedSentence, failureSentence, driftText } from "./failure-sentence.ts";
 import { groupFailure, groupProgress } from "./group-sentence.ts";
 import type { Fate, Message, OwnStatus } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { countReady, offlineText, progress } from "./progress.ts";
-import { sharedWithText } from "./pull-request-view.ts";
+import { heldUpSentence, sharedWithText } from "./pull-request-view.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 import { asSeenBy, isBeforeCause, standingOpening, withoutBlame } from "./standing-failure.ts";
 import { withoutEmoji } from "./without-emoji.ts";
@@ -36,10 +37,11 @@ export function statusDescription(message: Message): CommitState {
     case "GitRepoFailed":
       return commitState(
         "failure",
-        shared(
-          withoutBlame(message, gitRepos === undefined ? failureSentence(rollout) : groupFailure(gitRepos, rollout)),
-          message,
-        ),
+        heldUpByJob(message) ??
+          shared(
+            withoutBlame(message, gitRepos === undefined ? failureSentence(rollout) : groupFailure(gitRepos, rollout)),
+            message,
+          ),
       );
     case "GitRepoDegraded":
       return commitState("failure", withoutBlame(message, degradedSentence(rollout)));
@@ -51,6 +53,13 @@ export function statusDescription(message: Message): CommitState {
       // The schema refuses the other events for every destination that shows a status.
       throw new Error(`${message.event} has no commit status`);
   }
+}
+
+/** Set if the commit's Job fails as that of an earlier commit did. */
+function heldUpByJob({ rollout: { failure, gitRepos } }: Message): Sentence | undefined {
+  if (failure?.kind !== "job" || failure.standingSinceMs === undefined || failure.causeCommit === undefined || gitRepos)
+    return undefined;
+  return heldUpSentence({ by: [shortSha(failure.causeCommit)], jobError: errorLine(failure.message) });
 }
 
 export function ownStatusOn(commit: string, { own }: Pick<Message, "own">): OwnStatus | undefined {

@@ -111,7 +111,7 @@ test("a failed bundle that is removed and returns healthy is reported, even if i
   // A new process knows only from the streams which events were reported.
   state.reportedBundles.clear();
   const well = assigned({ code: null, okMs: 0 });
-  const settled = { appliedMs: 0, rule: { ...readyRule, applied: {}, confirmed: {} } };
+  const settled = { writtenMs: 0, rule: { ...readyRule, applied: {}, confirmed: {} } };
   const healed = { ...division.memory, ...settled, deployments: new Map([["uid-0", well]]) };
   report({ ...division, memory: healed }, now + 2_000);
   report({ ...division, memory: healed }, now + 3_000);

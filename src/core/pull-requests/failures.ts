@@ -10,9 +10,11 @@ import {
   isGreen,
   isOpen,
   mayHaveChanged,
+  narrowed,
   sharesBundle,
   withEntries,
 } from "./ledger.ts";
+import { isOverwritten } from "./trace.ts";
 import { namesBeside, said } from "./words.ts";
 
 /** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
@@ -52,10 +54,21 @@ export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], numbe
         return hasSpread || hasOtherCause(entry, before, trouble)
           ? { ...entry, state: { ...state, ready, total, failure } }
           : entry;
-      const words = { word: "failed", hasFailed: true, sharedWith: namesBeside(entry, culprits, numberPrefix), failure } as const;
+      const words = {
+        word: "failed",
+        hasFailed: true,
+        sharedWith: sharingFailure(entry, culprits, numberPrefix),
+        failure,
+      } as const;
       return said(entry, { commit, ms, ready, total, offline, ...words }, ledger.version + 1);
     });
   }, ledger);
+}
+
+/** The value of `EntryState.sharedWith`. A change that has failed in an earlier rollout was not in one rollout with this one. */
+export function sharingFailure(entry: Entry, culprits: readonly Entry[], numberPrefix: string): readonly string[] | undefined {
+  const together = culprits.filter((it) => it.state.word !== "failed" || it.cameWith === entry.cameWith);
+  return namesBeside(entry, together, numberPrefix);
 }
 
 /** True if the bundle that a failed entry quotes has another cause now. After a later change of that bundle, the cause is that change's. */
@@ -70,20 +83,24 @@ function hasOtherCause({ state, cameWith }: Entry, { entries }: Ledger, { bundle
 
 /**
  * The rollout of the ledger's commit fails. The entries that are still open after `withCulprits` are held up by that.
- * If `ofBundles` has the failure of each bundle, an entry is held up only by one of its own.
+ * If `ofBundles` has the failure of each bundle, an entry is held up only by one of its own. `isPartial`: see `isPartlyApplied`.
  */
 export function withHeldUp(
   ledger: Ledger,
-  { ofWhole, ofBundles }: { readonly ofWhole: Trouble; readonly ofBundles: readonly Trouble[] },
+  {
+    ofWhole,
+    ofBundles,
+    isPartial,
+  }: { readonly ofWhole: Trouble; readonly isPartial: boolean; readonly ofBundles: readonly Trouble[] },
   numberPrefix: string,
 ): Ledger {
-  const present = presentIn(ledger, ofWhole);
+  const present = presentIn(ledger, isPartial ? { ...ofWhole, onlyOf: undefined } : ofWhole);
   const failed = present.filter(
     ({ state, bundles }) => state.word === "failed" && (bundles === undefined || state.commit === ofWhole.commit),
   );
   return withEntries(ledger, (entry) => {
     const { state, bundles } = entry;
-    const isApart = ofBundles.length > 0 && bundles !== undefined;
+    const isApart = (isPartial || ofBundles.length > 0) && bundles !== undefined;
     const trouble = isApart ? ofBundles.find((it) => bundles.includes(it.bundle?.name ?? "")) : ofWhole;
     if (trouble === undefined || state.word !== "open" || !present.includes(entry)) return entry;
     const { commit, ms, ready, total, offline, standingSinceMs, hasOpenChange, bundle } = trouble;
@@ -100,26 +117,31 @@ export function withHeldUp(
           ),
         };
     // If only one bundle fails, the rollout's own text is about that one.
-    const failure = ofBundles.length > 1 ? bundle?.failure && { ...bundle.failure, isDrift: undefined } : undefined;
+    const failure = isPartial || ofBundles.length > 1 ? bundle?.failure && { ...bundle.failure, isDrift: undefined } : undefined;
     return said(entry, { commit, ms, ready, total, offline, word: "heldUp", ...cause, failure }, ledger.version + 1);
   });
 }
 
-function presentIn({ entries }: Ledger, { onlyOf }: Trouble): readonly Entry[] {
-  return entries.filter((it) => !hasLeft(it) && onlyOf?.has(it.cameWith) !== false);
+/** `onlyOf` comes from the journal, which forgets commits while a Job fails for many. */
+export function presentIn({ entries }: Ledger, { onlyOf }: Trouble): readonly Entry[] {
+  return entries.filter((it) => !hasLeft(it) && (it.state.jobError !== undefined || onlyOf?.has(it.cameWith) !== false));
 }
 
-function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
+export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
   const { bundle, commit, standingSinceMs } = trouble;
   const present = presentIn(ledger, trouble);
   // Fleet deploys a bundle again for another variant's files, and that can fail too.
   const isRedeployed = standingSinceMs === undefined && bundle?.isChanged === true;
-  const isTied = ({ bundles }: Entry) => bundle === undefined || bundles?.includes(bundle.name) !== false;
+  const isTied = ({ bundles, state }: Entry) =>
+    bundle === undefined || (bundles?.includes(bundle.name) ?? state.jobError === undefined);
   const tied = present.filter((it) => isTied(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
   const lastChange = tied.findLast((it) => it.impact === "own")?.cameWith ?? "";
   const suspects = tied.filter(suspicion(bundle === undefined ? ledger : { entries: tied, lastChange }, trouble));
   // A file outside all apps may be shared. Beside a change in the bundle's own folder, it is the less likely cause.
-  const changing = suspects.filter((it) => !changesNoBundle(it));
+  const changing = narrowed(
+    suspects.filter((it) => !changesNoBundle(it)),
+    (it) => !isOverwritten(it),
+  );
   const likeliestFirst = [changing.filter(isCertain), changing.filter((it) => it.place === "inside"), changing];
   return likeliestFirst.find((it) => it.length > 0) ?? suspects;
 }
@@ -138,7 +160,8 @@ function suspicion({ entries, lastChange }: Pick<Ledger, "entries" | "lastChange
     const hasRun = isGreen(state) || (state.word === "failed" && ran !== undefined);
     if (hasRun) return (isSoon && ran?.ms === ranMs) || failedNames.some((it) => state.offline?.names.includes(it));
     if (!isOpen(state)) return false;
-    if (isStanding) return cameWith === cause;
+    // A change that a failed Job has kept from some bundles reaches those with a later commit.
+    if (isStanding) return cameWith === cause || (state.word === "open" && state.commit === cause);
     return state.word !== "heldUp" || cameWith === commit;
   };
 }

@@ -65,6 +65,25 @@ export function foldersOf(files: readonly ChangedFile[] | null, placeOf: Placing
   return paths === undefined || folders.size > foldersMax ? [anyFolder] : [...folders];
 }
 
+/** Each stream stores the names. */
+const filesMax = 20;
+
+/** The files in the GitRepo's folders. Of too many, only each fleet.yaml is kept, and `anyFolder` stands for the others. */
+export function filesOf(files: readonly ChangedFile[] | null, placeOf: Placing): readonly string[] {
+  const all = new Set(files?.flatMap((it) => [it.path, it.oldPath]));
+  const paths = [...all].filter((path) => placeOf({ path, oldPath: path }) === "inside");
+  return files !== null && paths.length <= filesMax ? paths : [anyFolder, ...paths.filter(isFleetYaml).slice(0, foldersMax)];
+}
+
+export function isFleetYaml(path: string): boolean {
+  return /(?:^|\/)fleet\.ya?ml$/.test(path);
+}
+
+/** The root is "". */
+export function folderOf(path: string): string {
+  return path.split("/").slice(0, -1).join("/");
+}
+
 export function isUndeployed(folder: string): boolean {
   return undeployed.test(`${folder}/`);
 }
@@ -84,9 +103,12 @@ const movedFoldersMax = 10;
 /** The folders whose files went from inside the GitRepo's folders to outside, the outermost first. undefined if there are none. */
 export function movedOutOf(files: readonly ChangedFile[] | null, placeOf: Placing): readonly MovedFolder[] | undefined {
   const isInside = (path: string) => placeOf({ path, oldPath: path }) === "inside";
-  const folderOf = (path: string) => withParents(path).at(-2) ?? ".";
+
   const left = (files ?? []).filter((it) => it.path !== it.oldPath && isInside(it.oldPath) && !isInside(it.path));
-  const moves = [...new Map(left.map((it) => [folderOf(it.oldPath), folderOf(it.path)]))].map(([from, to]) => ({ from, to }));
+  const moves = [...new Map(left.map((it) => [folderOf(it.oldPath) || ".", folderOf(it.path) || "."]))].map(([from, to]) => ({
+    from,
+    to,
+  }));
   return moves.length === 0
     ? undefined
     : moves.sort((one, other) => one.from.length - other.from.length).slice(0, movedFoldersMax);

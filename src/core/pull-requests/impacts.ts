@@ -1,4 +1,4 @@
-import { isCleared, nearest } from "./folders.ts";
+import { type FilePlace, isCleared, nearest } from "./folders.ts";
 import { type Entry, type Ledger, isOpen, withEntries } from "./ledger.ts";
 
 export interface ShownChange {
@@ -22,6 +22,11 @@ export function withImpacts(ledger: Ledger, { commit, change, mingledWith }: Sho
     isNew(it) ? { ...it, impact: isCleared(it.place, closest) ? "none" : "own", cameWith: commit } : it,
   );
   return placed.lastChange === commit ? placed : { ...placed, lastChange: commit };
+}
+
+/** Fleet cannot show what its commit changes. So each new landing with files in one of these places counts as a change. */
+export function withImpactsByFiles(ledger: Ledger, places: readonly FilePlace[]): Ledger {
+  return withEntries(ledger, (it) => (it.impact === undefined && places.includes(it.place) ? { ...it, impact: "own" } : it));
 }
 
 /** True if the entry is on its way to the clusters, or on its way back. */

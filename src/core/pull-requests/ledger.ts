@@ -3,7 +3,7 @@ import type { Changes } from "../rollout/bundle-changes.ts";
 import type { NamedApps } from "../rollout/named-apps.ts";
 import type { BundleFacts, Remedy, PodFault } from "../rollout/rollout.ts";
 import { type FilePlace, mayConcern, type MovedFolder } from "./folders.ts";
-import type { Trace } from "./trace.ts";
+import { type Trace, isOverwritten } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
 
 /*
@@ -12,7 +12,7 @@ import type { ValueTags } from "./value-tags.ts";
  * 1. move.ts brings the ledger to Fleet's commit. The lines of each landing that came or went say what is left of the others.
  * 2. impacts.ts says which of the new landings changed the target, by Fleet's ids and by their files.
  * 3. ties.ts says which of the GitRepo's bundles each of them changed.
- * 4. words.ts gives each entry its word at a success, and failures.ts at a failure.
+ * 4. words.ts gives each entry its word at a success, and failures.ts at a failure. If Fleet's Job fails, failed-job.ts goes by files.
  *
  * This room knows no kind of destination and no way of merging. A doubt becomes "unconfirmed", and never a further rule.
  */
@@ -74,6 +74,10 @@ export interface Entry extends Trace {
   readonly impact?: "own" | "none" | undefined;
   /** The folders of its files, for as long as `bundles` may still change. */
   readonly folders?: readonly string[] | undefined;
+  /** See `filesOf`. Kept for as long as `folders`. */
+  readonly files?: readonly string[] | undefined;
+  /** The bundles that have got its change, while a failed Job keeps it from others. Kept for as long as `folders`. */
+  readonly appliedTo?: readonly string[] | undefined;
   /** The first few folders whose files it moved out of the GitRepo's own folders, and where they went. */
   readonly movedOut?: readonly MovedFolder[] | undefined;
   /** The bundles that it changed on the target. Absent if it counts for all, as in a GitRepo of one bundle. */
@@ -131,9 +135,15 @@ export interface EntryState extends Moment {
   readonly sharedWith?: readonly string[] | undefined;
   /** Set from a failure, or from a sign of one, until it runs whole. */
   readonly hasFailed?: true | undefined;
+  /** Only with "failed" and "heldUp": the error of Fleet's Job, for as long as that keeps the change back. One line, untrusted. */
+  readonly jobError?: string | undefined;
+  /** Only with "open", in a comment or a status by app: set once its author is to hear what it waits for. */
+  readonly wait?: OwnWait | undefined;
+  /** Set from a rollback until its next outcome, if it was deployed before. */
+  readonly wasDeployed?: true | undefined;
   /** Only with "changed": set if none of the lines that it added is left. */
   readonly isSuperseded?: true | undefined;
-  /** Only in a comment: the landing that took lines from it after it ran. */
+  /** The landing that took lines from it after it ran. Only a comment shows this. */
   readonly changedSince?: string | undefined;
   /** Only in a comment: other bundles that were failing when it ran. */
   readonly failingBeside?: { readonly count: number; readonly names: readonly string[] } | undefined;
@@ -145,6 +155,15 @@ export interface EntryState extends Moment {
   readonly isUnderWay?: true | undefined;
   /** Only with "rolledBack". */
   readonly departure?: Departure | undefined;
+}
+
+/** A `Sentence`, and the time at which it was true. Untrusted. */
+export interface OwnWait {
+  readonly ms: number;
+  readonly opening: string;
+  readonly names: readonly string[];
+  readonly count: number;
+  readonly reason: string;
 }
 
 export interface OwnCause {
@@ -191,6 +210,15 @@ export function isGreen({ word, hasFailed }: Pick<EntryState, "word" | "hasFaile
   return word === "deployed" || word === "unchanged" || (word === "changed" && hasFailed !== true);
 }
 
+/** True if there is something to tell its author: an outcome, or what it waits for. */
+export function hasWord({ state }: Pick<Entry, "state">): boolean {
+  return state.word !== "open" || state.wait !== undefined;
+}
+
+export function isHeldUpByJob({ state }: Pick<Entry, "state">): boolean {
+  return state.word === "heldUp" && state.jobError !== undefined;
+}
+
 export function hasLeft({ leftWith }: Entry): boolean {
   return leftWith !== undefined;
 }
@@ -222,7 +250,12 @@ export function isCertain({ place, isShared }: Entry): boolean {
 /** The newest change is to blame. Beside a landing in the app's own folder, a shared file is the less likely cause. */
 export function likeliestOf(entries: readonly Entry[]): readonly Entry[] {
   const newest = entries.filter((it) => it.cameWith === entries.at(-1)?.cameWith);
-  return newest.some(isCertain) ? newest.filter(isCertain) : newest;
+  return narrowed(newest, isCertain);
+}
+
+/** The entries that pass the test, or all of them if none does. */
+export function narrowed(entries: readonly Entry[], test: (entry: Entry) => boolean): readonly Entry[] {
+  return entries.some(test) ? entries.filter(test) : entries;
 }
 
 /** For people: "#2", or a short SHA. `numberPrefix` is the host's character before a number. */
@@ -238,6 +271,17 @@ export function idOf(entry: Pick<Entry, "number" | "commit">): string {
 /** True if a later landing was seen to take lines from the entry, and did not leave this target alone. */
 export function isEdited({ loss, changedBy }: Entry, { entries }: Ledger, numberPrefix: string): boolean {
   return loss !== undefined && !entries.some((it) => impactOf(it) === "none" && nameOf(it, numberPrefix) === changedBy);
+}
+
+/** True if a later change has overwritten the entry before it had any trouble, and has trouble itself. */
+export function isReplacedByTroubled(entry: Entry, { entries }: Ledger): boolean {
+  const isTroubled = (it: Entry) => isOpen(it.state) && it.cause !== undefined && sharesBundle(it, entry);
+  return entry.cause === undefined && isOverwritten(entry) && entries.some(isTroubled);
+}
+
+/** True if the entry is the inverse of an earlier one. */
+export function isRevert(entry: Entry, { entries }: Ledger, numberPrefix: string): boolean {
+  return entries.some((it) => it.loss === "inverse" && it.changedBy === nameOf(entry, numberPrefix));
 }
 
 /** Returns `ledger` itself if `change` returns every entry itself, so that nothing is stored again. */

@@ -1,5 +1,5 @@
 import { type Landing, type LandingsBetween, withCarried } from "../git/landing.ts";
-import { type FilePlace, type Placing, foldersOf, mayConcern, nearest, movedOutOf } from "./folders.ts";
+import { type FilePlace, type Placing, filesOf, foldersOf, mayConcern, movedOutOf, nearest } from "./folders.ts";
 import { type Entry, type Ledger, type Moment, idOf, isOpen, nameOf } from "./ledger.ts";
 import {
   type Diff,
@@ -152,6 +152,7 @@ class Moving {
       ...entry,
       ...(landing.pullRequest?.isCopy ? { copiedAs: carrier } : { carrier }),
       folders: foldersOf(landing.files, this.#context.place),
+      files: filesOf(landing.files, this.#context.place),
       ...(movedOut && { movedOut }),
       ...(restoresFailure && { state: { ...entry.state, hasFailed: true } }),
     };
@@ -183,7 +184,11 @@ class Moving {
       // One that was undone before it changed any bundle is tied anew, by the files that this landing restores.
       const isUntied = isRestored && entry.ran === undefined && entry.folders === undefined && !entry.bundles?.length;
       const files = landing.files?.filter((it) => isUntied && hasFile(entry, it.path)) ?? null;
-      const ties = isUntied && { folders: foldersOf(files, this.#context.place), bundles: undefined };
+      const ties = isUntied && {
+        folders: foldersOf(files, this.#context.place),
+        files: filesOf(files, this.#context.place),
+        bundles: undefined,
+      };
       // A change that the other history has too, line for line, has not left.
       const isBack = change.direction === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
       this.#put({ ...entry, changedBy: undefined, loss: undefined, ...trace, ...ties, ...(isBack && { leftWith: undefined }) });

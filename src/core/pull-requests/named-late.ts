@@ -42,8 +42,13 @@ function othersOf(names: readonly string[] | undefined, ownCommits: readonly str
   return others?.length === 0 ? undefined : others;
 }
 
-function tiesOfAll(parts: readonly Entry[]): Pick<Entry, "bundles" | "folders" | "changes"> {
+function tiesOfAll(parts: readonly Entry[]): Pick<Entry, "bundles" | "folders" | "files" | "changes"> {
   const union = (lists: readonly (readonly string[] | undefined)[]) =>
     lists.every((it) => it !== undefined) ? [...new Set(lists.flat())] : undefined;
-  return { bundles: union(parts.map((it) => it.bundles)), folders: union(parts.map((it) => it.folders)), changes: undefined };
+  return {
+    bundles: union(parts.map((it) => it.bundles)),
+    folders: union(parts.map((it) => it.folders)),
+    files: union(parts.map((it) => it.files)),
+    changes: undefined,
+  };
 }

@@ -1,6 +1,17 @@
 import type { TargetBundle, TargetBundles } from "../rollout/rollout.ts";
-import { type Entry, type Ledger, type TroubledBundle, hasLeft, isOpen, nameOf, withEntries, idOf, isCertain } from "./ledger.ts";
+import {
+  type Entry,
+  type Ledger,
+  type TroubledBundle,
+  hasLeft,
+  idOf,
+  isCertain,
+  isOpen,
+  isRevert,
+  withEntries,
+} from "./ledger.ts";
 import { formerDigestOf } from "./ties.ts";
+import { isOverwritten } from "./trace.ts";
 
 // A change that was in trouble needs evidence to turn green: its lines must be there, and must not have been switched off.
 
@@ -22,14 +33,16 @@ export function withTrouble(ledger: Ledger, { byName }: TargetBundles, numberPre
   return withEntries(ledger, (entry) => {
     const { state, bundles, impact, troubled: noted = [] } = entry;
     if (!isOpen(state) || impact !== "own" || hasLeft(entry)) return entry;
+    // The clusters do not have the lines of such a change, so their trouble is another's.
+    if (isOverwritten(entry) || (state.jobError !== undefined && bundles === undefined)) return entry;
     const isOwn = (it: TargetBundle) =>
       bundles?.includes(it.facts.name) ?? (byName.size === 1 || it.trouble?.isStanding === false);
     const found = troubled.filter((it) => isOwn(it) && noted.every(({ name }) => name !== it.facts.name));
     // A revert is meant to make a bundle what it was.
-    const isRevert = () => ledger.entries.some((it) => it.loss === "inverse" && it.changedBy === nameOf(entry, numberPrefix));
+    const isUndoing = () => isRevert(entry, ledger, numberPrefix);
     const added = found
       .slice(0, troubledMax - noted.length)
-      .map((it) => ({ ...noteOf(it), ...(isRevert() && { formerDigest: undefined }) }));
+      .map((it) => ({ ...noteOf(it), ...(isUndoing() && { formerDigest: undefined }) }));
     return added.length === 0 ? entry : { ...entry, troubled: [...noted, ...added], state: { ...state, hasFailed: true } };
   });
 }

@@ -4,7 +4,7 @@ import { type Version, isSameVersion, listedVersions, versionsMax } from "../fle
 import { type ChangedFile, type Landing, type LandingsBetween, mayHoldValues } from "../git/landing.ts";
 import type { TagEdits } from "../git/tag-edits.ts";
 import type { TargetBundle } from "../rollout/rollout.ts";
-import { type Placing, mayConcern } from "./folders.ts";
+import { type Placing, folderOf, isFleetYaml, mayConcern } from "./folders.ts";
 
 /*
  * Fleet keeps the Helm values of fleet.yaml in a Secret, so an image's tag in them is seen only in the diff that sets it. A diff does
@@ -60,7 +60,7 @@ export function tagsAfterMove(tags: ValueTags | undefined, way: LandingsBetween,
 }
 
 function editsOf({ path, tags = { ...noEdits, others: "harmless" } }: ChangedFile): Edits {
-  const folder = /(?:^|\/)fleet\.ya?ml$/.test(path) ? path.split("/").slice(0, -1).join("/") : undefined;
+  const folder = isFleetYaml(path) ? folderOf(path) : undefined;
   const placed = (it: Version) => (folder === undefined ? it : { ...it, folder });
   return { removed: tags.removed.map(placed), added: tags.added.map(placed), others: tags.others };
 }

@@ -35,8 +35,8 @@ type Said = Omit<EntryState, keyof Moment>;
 /** While a rollout is on its way, only its lines can change a word: they undo a change, or bring it back. */
 export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
   return withEntries(ledger, (entry) => {
-    const { word, hasFailed } = entry.state;
-    if (hasLeft(entry)) return entry;
+    const { word, hasFailed, wasDeployed } = entry.state;
+    if (hasLeft(entry) || hasReturnedOverwritten(entry)) return entry;
     const version = ledger.version + 1;
     if (isReverted(entry) && !isForOthers(entry, ledger, moment))
       return word === "reverted" ? entry : said(entry, { ...moment, ...revertedBy(entry), isUnderWay: true }, version);
@@ -45,8 +45,17 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
     const isWholeAgain = entry.content === "whole" && hadLost;
     if (word !== "rolledBack" && !isWholeAgain) return entry;
     const impact = entry.impact === "own" ? entry.impact : undefined;
-    return said({ ...entry, impact, cameWith: moment.commit }, { ...moment, word: "open", hasFailed }, version);
+    return said({ ...entry, impact, cameWith: moment.commit }, { ...moment, word: "open", hasFailed, wasDeployed }, version);
   });
+}
+
+/** A change that ran, was rolled back, and returns without its lines has no part in this rollout. It waits only for a success. */
+function hasReturnedOverwritten(entry: Entry): boolean {
+  return entry.state.word === "rolledBack" && isEditedAfterRunning(entry) && isOverwritten(entry);
+}
+
+function isEditedAfterRunning({ state, content, loss }: Entry): boolean {
+  return state.wasDeployed === true && state.hasFailed !== true && (content === "partial" || loss === "overwrite");
 }
 
 /** Every cluster runs the ledger's commit. */
@@ -70,11 +79,11 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
       return isOpen(state) ? { word: "unchanged" } : undefined;
     if (leftWith !== undefined) {
       const departure = word === "rolledBack" ? undefined : departureFrom(leftWith);
-      return departure && { word: "rolledBack", hasFailed, departure };
+      return departure && { word: "rolledBack", hasFailed, departure, wasDeployed: word === "deployed" || state.wasDeployed };
     }
     if (word === "reverted") return state.isUnderWay && revertedBy(entry);
     const isIdle = (entry.impact !== "own" || (isByBundle && changesNoBundle(entry))) && !isUndone(entry);
-    if (isOpen(state))
+    if (isOpen(state) || hasReturnedOverwritten(entry))
       return isIdle ? { word: "unchanged" } : { ...onceRunning(entry, { arriving, numberPrefix }), failingBeside };
     const wasIncomplete = isGreen(state) && !isIdle && (state.offline !== undefined || state.total === 0);
     return wasIncomplete && hasClusterReturned(state, momentFor(entry)) ? state : undefined;
@@ -126,11 +135,14 @@ interface Arrival {
 }
 
 function onceRunning(entry: Entry, { arriving, numberPrefix }: Arrival): Said {
+  if (isEditedAfterRunning(entry)) return { word: "deployed", changedSince: entry.changedBy };
   if (entry.content !== "whole") return withLostLines(entry);
   const later = entry.state.hasFailed === true ? arriving.slice(arriving.indexOf(entry) + 1) : [];
   const fixes = later.filter((it) => it.state.word === "open" && sharesBundle(it, entry));
   const fix = fixes.findLast(isCertain) ?? fixes.at(-1);
-  const together = isCertain(entry) ? [] : arriving.filter((it) => it.cameWith === entry.cameWith && sharesBundle(it, entry));
+  // Only an outcome of the whole GitRepo gets here for an entry without bundles. That outcome is another entry's work.
+  const isSharing = (it: Entry) => (changesNoBundle(entry) ? !changesNoBundle(it) : !isCertain(entry) && sharesBundle(it, entry));
+  const together = arriving.filter((it) => it.cameWith === entry.cameWith && isSharing(it));
   return {
     word: "deployed",
     sharedWith: namesBeside(entry, together, numberPrefix),

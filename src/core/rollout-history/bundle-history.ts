@@ -9,6 +9,7 @@ export function historyOfBundle(own: BundleHistory, whole: RolloutHistory): Roll
   return {
     ...place,
     ...state,
+    isSkipped: own.isSkipped,
     whole,
     get rollouts() {
       return own.rollouts;

@@ -37,8 +37,10 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
     // A GitRepo that is deleted takes its bundles along. So does a Job that fails after it has deleted some.
     const takesAlong = message.event === "GitRepoRemoved" || (report !== undefined && message.rollout.phase === "failed");
     const reports = new Map(report?.each.map((it) => [it.names.name, it]));
-    const meanwhile = (own: BundleHistory, found = reports.get(own.bundle.name)) =>
-      found === undefined ? own : withHealthMeanwhile(own, found, message);
+    const meanwhile = (own: BundleHistory, found = reports.get(own.bundle.name)) => ({
+      ...(found === undefined ? own : withHealthMeanwhile(own, found, message)),
+      isSkipped: undefined,
+    });
     return {
       bundle,
       bundleCount,
@@ -56,6 +58,7 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
   const present = each.flatMap((it) => {
     const own = known.get(it.names.name);
     known.delete(it.names.name);
+    if (it.isSkipped === true && own !== undefined) return { ...withHealthMeanwhile(own, it, message), isSkipped: true as const };
     return reportedAfter(own, it, { whole, told, isFirstLook });
   });
   const others = [...known.values()].flatMap((it) =>
@@ -76,7 +79,7 @@ function reportedAfter(
   // Every commit makes every bundle wait for Fleet. That is no rollout of one which it leaves alone.
   const isLeftAlone = rollout.phase === "deploying" && change !== "some" && !isOpen;
   const unreadyCause = isUnready ? causeText(progress(message.rollout), message.apps) : undefined;
-  if (isLeftAlone) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause }];
+  if (isLeftAlone) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause, isSkipped: undefined }];
   const found = own === undefined && change !== "some" ? withFormerChange(message, names.name, whole.before) : message;
   return bundleAfter(own, { whole, told: { ...told, message: found }, names }, report).map((it) => ({
     ...it,

@@ -61,12 +61,23 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   readonly whole?: RolloutHistory | undefined;
   /** Only for one bundle among several: one line on a problem that is no failure yet. */
   readonly unreadyCause?: string | undefined;
+  /** Only for one bundle among several. See `TargetBundle.isSkipped`. */
+  readonly isSkipped?: true | undefined;
 }
 
 /** What a bundle's history does not share with its GitRepo's. `clusters` is absent if it runs well on all of them. */
 export interface BundleHistory extends Pick<
   RolloutHistory,
-  "stamp" | "hasOwnValues" | "clusters" | "knownSinceMs" | "current" | "running" | "deletedMs" | "rollouts" | "unreadyCause"
+  | "stamp"
+  | "hasOwnValues"
+  | "clusters"
+  | "knownSinceMs"
+  | "current"
+  | "running"
+  | "deletedMs"
+  | "rollouts"
+  | "unreadyCause"
+  | "isSkipped"
 > {
   readonly bundle: BundleNames;
 }

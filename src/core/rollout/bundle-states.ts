@@ -6,7 +6,7 @@ import type { Assignment } from "./assignment.ts";
 import { healthMessage, steadySinceMs } from "./health.ts";
 import { phaseOf } from "./phase.ts";
 import { graceEndMs, verdictOf } from "./verdict-of.ts";
-import { whyNotApplied, whyNotConfirmed } from "./why-not-applied.ts";
+import { whyNotConfirmed } from "./why-not-applied.ts";
 
 /**
  * The state of one bundle on one cluster, for bundle events.
@@ -33,10 +33,7 @@ export function bundleStates(
 ): { readonly states: ReadonlyMap<string, readonly BundleState[]>; readonly wakeAtMs: number } {
   const { view, memory, targets, claimOn } = division;
   const alarm = new Alarm(now);
-  const isSettled =
-    memory.appliedMs !== Infinity &&
-    whyNotApplied(memory, view, now).length === 0 &&
-    whyNotConfirmed(memory, view, now).length === 0;
+  const isSettled = memory.writtenMs !== Infinity && whyNotConfirmed(memory, view, now).length === 0;
   const correcting = new Set([...view.bundles.values()].filter((it) => it.correctsDrift).map((it) => it.name));
   const scopes = new Map(targets.map((it): [string, Scope] => [it.target, { view, memory, ...it, modified: "failure" }]));
   const states = new Map(targets.map((it): [string, BundleState[]] => [it.target, []]));

@@ -1,4 +1,5 @@
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import type { Alarm } from "./alarm.ts";
 import type { Assignment } from "./assignment.ts";
 import { reasonCodes } from "./reason-codes.ts";
 import type { Reason } from "./rollout.ts";
@@ -13,14 +14,20 @@ interface Waiting {
 }
 
 /** Adds to a cluster's reason what Fleet's own message leaves out: a Pod that blocks the fix, or an agent that is silent. */
-export function explainWait(reason: Reason, waiting: Waiting): Reason {
+export function explainWait(reason: Reason, waiting: Waiting, alarm: Alarm): Reason {
   const statefulSet = blockedStatefulSet(reason, waiting);
   if (statefulSet !== undefined)
     return { ...reason, code: "NotReady", message: `${statefulSet}: the fix may wait behind a broken Pod; delete the Pod` };
   // A wait that no person chose is excused only while the agent has not checked in (verdict-of.ts).
   const isSilent = waiting.verdict.isExcused && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";
-  return isSilent ? { ...reason, checkinMs: waiting.lastSeenMs } : reason;
+  const isUntouched = reason.code === "WaitApplied" && reason.message === "" && waiting.verdict.status === "updating";
+  const explained = isUntouched && alarm.passed(reason.sinceMs + pickUpMs) ? { ...reason, message: notPickedUp } : reason;
+  return isSilent ? { ...explained, checkinMs: waiting.lastSeenMs } : explained;
 }
+
+/** An agent that runs needs a few seconds. It shows nothing while it waits for a Helm hook either. */
+const pickUpMs = 60_000;
+const notPickedUp = "the cluster has not picked the change up, or still installs it";
 
 /** A report that is this much older than the new work is about a Pod that is not just starting, even if the clocks differ a little. */
 const brokenBeforeMs = 60_000;

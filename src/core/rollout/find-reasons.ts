@@ -25,9 +25,8 @@ export interface Findings {
 /** Checks all of `ReadyRule`, that there is at least one cluster, and that each Bundle has all of its BundleDeployments. */
 export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const { view, memory } = scope;
-  const isAppliedNow = memory.appliedMs !== Infinity;
-  const applied = whyNotApplied(memory, view, now);
-  const confirmed = isAppliedNow ? whyNotConfirmed(memory, view, now) : [];
+  const applied = memory.appliedMs === Infinity ? whyNotApplied(memory, view, now) : [];
+  const confirmed = memory.writtenMs === Infinity ? [] : whyNotConfirmed(memory, view, now);
   const ofRollout = [...applied, ...confirmed].map((it) => ofGitRepo(scope, it));
   const bundles = bundlesOf(scope);
   ofRollout.push(...bundles.reasons);
@@ -39,7 +38,7 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   );
   // A commit that is cloned by its SHA needs no poll, so a poll does not restart the settle time.
   const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
-  const confirmedMs = Math.max(memory.appliedMs, isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs);
+  const confirmedMs = Math.max(memory.writtenMs, isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs);
   const settlingSinceMs = Math.max(confirmedMs, bundles.okMs, tally.okMs);
   return {
     reasons: reasons.slice(0, limits.reasonsMax),

@@ -27,7 +27,7 @@ export function isWanted(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean
 export function wantsBranchHead(memory: RolloutMemory, gitRepo: GitRepoRecord, alarm: Alarm): number | null {
   if (gitRepo.revision !== "" || memory.key === null || memory.key.commit === "") return null;
   const answeredMs = memory.branchHead?.askedMs ?? -Infinity;
-  const isUnconfirmed = memory.appliedMs !== Infinity && memory.confirmedMs === Infinity;
+  const isUnconfirmed = memory.writtenMs !== Infinity && memory.confirmedMs === Infinity;
   if (isUnconfirmed && answeredMs < memory.firstAppliedMs) return memory.firstAppliedMs;
   if (isWanted(memory, gitRepo)) return null;
   if (!isPollTooLate(gitRepo) && !mayBeLateWebhook(memory.key.commit, gitRepo)) return null;

@@ -14,6 +14,15 @@ export function isUnreadable({ view: { gitRepo, bundles }, memory }: Subject): b
   return bundles.size > 0 && [...bundles.values()].every((it) => it.commit === memory.key?.commit);
 }
 
+/** True if the failed Job has given its commit to some Bundles, as it does from Fleet 0.17 on (fleet-facts §1.1). */
+export function hasWrittenBeforeFailing({ view, memory }: Subject): boolean {
+  if (memory.job.outcome !== "failed" || isCloneError(memory.job.message)) return false;
+  const labelled = [...view.bundles.values()].filter((it) => it.commit === memory.key?.commit);
+  // If an earlier attempt at this commit has labelled every Bundle, the labels say nothing of this Job.
+  const mayBeOfEarlierAttempt = memory.commitMs < memory.startedMs && labelled.length === view.bundles.size;
+  return labelled.length > 0 && !mayBeOfEarlierAttempt;
+}
+
 /** The failure of a Job whose grace is over. `reasons`: those with the code "JobFailed". */
 export function jobFailure({ memory }: Subject, reasons: readonly Reason[]): Failure {
   const message = reasons.find((it) => it.message !== "")?.message ?? "";
@@ -32,8 +41,8 @@ export function jobFailure({ memory }: Subject, reasons: readonly Reason[]): Fai
 /** The value of `RolloutMemory.failedJob` for the rollout that follows this one. */
 export function failedJobOf(memory: RolloutMemory): RolloutMemory["failedJob"] {
   const { job, key, waits, startedMs } = memory;
-  if (memory.firstAppliedMs !== Infinity || key === null) return null;
-  if (job.outcome !== "failed") return memory.failedJob;
+  if (key === null) return null;
+  if (job.outcome !== "failed") return memory.firstAppliedMs === Infinity ? memory.failedJob : null;
   const own = { commit: key.commit, cause: causeOf(job.message), sinceMs: waits.get("JobFailed") ?? startedMs };
   return sameFailureBefore(memory) ?? own;
 }

@@ -82,7 +82,7 @@ export function judgeDeployment(
   else if (verdict.status === "offline") reason = { bundle, cluster, message: "", code: "Offline", sinceMs: lastSeenMs };
   else if (verdict.status !== "ready" && health.code !== null)
     reason = { bundle, cluster, message: health.errorMessage || health.message, code: health.code, sinceMs: health.codeMs };
-  reason &&= explainWait(reason, { deployment, assignment, verdict, lastSeenMs });
+  reason &&= explainWait(reason, { deployment, assignment, verdict, lastSeenMs }, alarm);
   return { cluster, clusterId, labelledMs, verdict, reason, waitsFor: null, deployment, assignment, changedBy, ...blame };
 }
 

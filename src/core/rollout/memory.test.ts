@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { Alarm } from "./alarm.ts";
 import { newAssignment, observe } from "./assignment.ts";
 import { broken } from "./clause.ts";
-import { type RolloutMemory, beginAttempt, confirm, newMemory, noteApplied, noteCounted } from "./memory.ts";
+import { type RolloutMemory, beginAttempt, confirm, newMemory, noteApplied, noteCounted, noteWritten } from "./memory.ts";
 import { recallAssignments, storeAssignments } from "./stored-assignments.ts";
 
 function begin(memory: RolloutMemory, commit: string, isConfirmed: boolean, now: number): RolloutMemory {
@@ -18,6 +18,7 @@ test.each<[string, commit: string, isConfirmed: boolean, Partial<RolloutMemory>]
 ])("an attempt at %s takes over no proof", (_name, commit, isConfirmed, expected) => {
   const memory = { ...begin(newMemory(), "a", true, 1), isChangedEverywhere: true, hasMetRule: true };
   noteApplied(memory, [], 2);
+  noteWritten(memory, true, 2);
   confirm(memory, 3);
   noteCounted(memory, { version: 7, hasAll: true }, 4);
   const unproven = { appliedMs: Infinity, firstAppliedMs: Infinity, confirmedMs: Infinity, hasMetRule: false, version: -1 };
@@ -35,8 +36,10 @@ test("each broken clause of rule A keeps its time, and only the first time that 
   noteApplied(memory, ["NotAccepted", "JobUnfinished"], 3);
   expect(Object.fromEntries(memory.waits)).toEqual({ JobUnfinished: 2, NotAccepted: 3 });
   noteApplied(memory, [], 4);
+  noteWritten(memory, true, 4);
   noteApplied(memory, ["NotAccepted"], 5);
   noteApplied(memory, [], 6);
+  noteWritten(memory, true, 6);
   expect(memory).toMatchObject({ appliedMs: 6, firstAppliedMs: 4, progressMs: 4 });
 });
 

@@ -59,8 +59,11 @@ interface Fields {
 
   job: JobMemory;
   polls: PollMemory;
-  /** Since when rule A holds without a break, and when it first held for the Job that was seen last. */
+  /** Since when rule A holds without a break. */
   appliedMs: number;
+  /** Since when rule A holds for the Bundles that have the commit. That includes a Job which wrote them and then failed. */
+  writtenMs: number;
+  /** When that first held for the Job that was seen last. */
   firstAppliedMs: number;
   /**
    * Only a poll after this time confirms the commit. It is `status.lastPollingTriggered` when rule A first held, or the Job's
@@ -101,6 +104,7 @@ interface Fields {
 const unproven = {
   hasMetRule: false,
   appliedMs: Infinity,
+  writtenMs: Infinity,
   firstAppliedMs: Infinity,
   firstAppliedPollMs: Infinity,
   confirmedMs: Infinity,
@@ -199,12 +203,17 @@ export function followRefusal(memory: Fields, { pollingCommit, commit, accepted 
   else if (memory.refused?.commit !== pollingCommit) memory.refused = { commit: pollingCommit, sinceMs };
 }
 
-/** Notes which clauses of rule A are broken; each keeps its time. The first moment with none is the one that a poll must follow. */
+/** Notes which clauses of rule A are broken; each keeps its time. */
 export function noteApplied(memory: Fields, codes: readonly ReasonCode[], now: number): void {
   const lasting = [...memory.waits].filter(([code]) => codes.includes(code));
   memory.waits = new Map([...lasting, ...codes.filter((it) => !memory.waits.has(it)).map((it) => [it, now] as const)]);
   memory.appliedMs = codes.length > 0 ? Infinity : Math.min(memory.appliedMs, now);
-  if (codes.length > 0 || memory.firstAppliedMs !== Infinity) return;
+}
+
+/** Notes whether the Job has ended, and has written Bundles. The first such moment is the one that a poll must follow. */
+export function noteWritten(memory: Fields, isWritten: boolean, now: number): void {
+  memory.writtenMs = isWritten ? Math.min(memory.writtenMs, now) : Infinity;
+  if (!isWritten || memory.firstAppliedMs !== Infinity) return;
   memory.firstAppliedMs = now;
   memory.firstAppliedPollMs = Math.max(memory.polls.newestMs, memory.job.completedMs);
   memory.progressMs = now;

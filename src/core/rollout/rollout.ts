@@ -140,7 +140,7 @@ export interface TargetBundles {
   readonly byName: ReadonlyMap<string, TargetBundle>;
   /** True once the objects show all that the commit does. Until then a bundle may be missing, or be the former commit's. */
   readonly isComplete: boolean;
-  /** True once Fleet has written every Bundle of the commit. The clusters may not have them yet. */
+  /** True once Fleet has written every Bundle of the commit, or some before its Job failed. The clusters may not have them yet. */
   readonly isWritten: boolean;
   /** True once that is also confirmed, and has been for the settle time. The Job can then not have cloned a later commit. */
   readonly isSettled: boolean;
@@ -192,6 +192,8 @@ export interface TargetBundle {
   readonly facts: BundleFacts;
   readonly record: BundleRecord;
   readonly isOnTarget: boolean;
+  /** True if the Job has written other Bundles of the commit, and failed without this one. Its folder is unreadable, or gone. */
+  readonly isSkipped: boolean;
   /** False while Fleet's objects do not show what each cluster of the target gets of it. */
   readonly isKnown: boolean;
   /** Its phase, whatever the GitRepo's other bundles do. */

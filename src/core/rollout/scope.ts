@@ -62,6 +62,8 @@ export function dividingByBundle(division: Division): (bundle: BundleRecord) => 
       view: { ...view, bundles: new Map([[bundle.uid, bundle]]), bundleDeployments },
       memory: {
         ...memory,
+        // The failure of a Job that has written this Bundle is about another one.
+        appliedMs: memory.writtenMs,
         bundles: new Map(assignment && [[bundle.uid, assignment]]),
         hasAllDeployments: bundleDeployments.size === bundle.desiredReady,
         removed: { clusters: new Map(), bundles: new Set() },

@@ -36,8 +36,10 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   const names = new Set(present.map((it) => it.name));
   const isLeaving = ({ deployment }: JudgedDeployment) => deployment.deleting || !names.has(deployment.bundleName);
   const byBundle = Map.groupBy(judged, (it) => (isLeaving(it) ? null : it.deployment.bundleName));
-  const isWritten = memory.appliedMs !== Infinity && present.every((it) => memory.bundles.get(it.uid)?.labelledMs !== Infinity);
-  const isConfirmed = isWritten && findings.ofRollout.every((it) => reasonCodes[it.code].part !== "A");
+  const hasCommit = ({ uid }: BundleRecord) => memory.bundles.get(uid)?.labelledMs !== Infinity;
+  const isPartial = memory.writtenMs !== Infinity && rollout.failure?.kind === "job";
+  const isWritten = isPartial || (memory.appliedMs !== Infinity && present.every(hasCommit));
+  const isConfirmed = isWritten && findings.ofRollout.every(({ code }) => code === "JobFailed" || reasonCodes[code].part !== "A");
   // The settle time alone is no reason to judge a GitRepo of one plain bundle again.
   const mayDiffer = present.length > 1 || present[0]?.digests !== undefined || phase === "failed";
   const isSettled = phase === "ready" || (isConfirmed && mayDiffer && alarm.passed(findings.confirmedMs + timing.settleMs));
@@ -45,11 +47,12 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   const ownPartOf = withOwnVersions(present);
   const bundles = present.map((record): TargetBundle => {
     const own = byBundle.get(record.name) ?? [];
+    const isCurrent = isWritten && hasCommit(record);
     const isKnown =
-      made === null || (isWritten && (made.get(record.name) ?? 0) === record.desiredReady && isPassedOn(record, own, scope));
-    const isApart = made !== null && present.length > 1 && isWritten;
+      made === null || (isCurrent && (made.get(record.name) ?? 0) === record.desiredReady && isPassedOn(record, own, scope));
+    const isApart = made !== null && (present.length > 1 || isPartial) && isCurrent;
     const verdict = isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase };
-    const alone = present.length === 1 ? rollout : verdict.alone;
+    const alone = isApart || present.length > 1 ? verdict.alone : rollout;
     const { facts, values } = factsOf(ownPartOf(record), own, { isKnown, app: view.gitRepo.bundleApps?.byName.get(record.name) });
     let clusters: readonly BundleOnCluster[] | undefined;
     // This runs for each bundle in each verdict. An object that begins with a spread takes V8 several times as long to build.
@@ -58,12 +61,13 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       values,
       phase: verdict.phase,
       alone: verdict.alone,
-      failed: made === null ? undefined : bundleFailure({ own, alone: isWritten ? alone : undefined }, whole),
-      runsWellMeanwhile: !isWritten && phase === "failed" && hasRunWell(own, whole),
+      failed: made === null ? undefined : bundleFailure({ own, alone: isCurrent ? alone : undefined }, whole),
+      runsWellMeanwhile: !isCurrent && phase === "failed" && hasRunWell(own, whole),
       changedBy: own.find((it) => it.changedBy !== "")?.changedBy ?? "",
       record,
       isKnown,
       isOnTarget: own.length > 0,
+      isSkipped: isPartial && !isCurrent,
       isChanged: own.some((it) => bringsChange(it, scope)),
       isApplied: own.length > 0 && own.every((it) => it.deployment.appliedDeploymentId === it.deployment.stagedDeploymentId),
       trouble: made === null ? undefined : troubleOf(memory.bundles.get(record.uid), own, alarm),
@@ -73,7 +77,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   });
   return {
     byName: new Map(bundles.map((it) => [it.facts.name, it])),
-    isComplete: judged.every(isLabelled) && areAllWritten(scope),
+    isComplete: isPartial ? bundles.every((it) => it.isKnown || it.isSkipped) : judged.every(isLabelled) && areAllWritten(scope),
     isWritten,
     isSettled,
     leaving: new Set(byBundle.get(null)?.map((it) => it.deployment.bundleName)),
@@ -83,6 +87,11 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
         new Set(),
       ),
   };
+}
+
+/** True if the commit's Job has failed, but has written some Bundles before. Those are judged by themselves. */
+export function isPartlyApplied({ applied, targetBundles }: Rollout): boolean {
+  return !applied && targetBundles?.isWritten === true;
 }
 
 /** False if the bundle is known to go to no cluster of the target. */

@@ -4,7 +4,7 @@ import { isSameValue } from "../fleet/same-record.ts";
 import { limits } from "../limits.ts";
 import { formerOf } from "./former-commit.ts";
 import { isPollTooLate } from "./is-confirmed.ts";
-import { failedJobOf } from "./job-failure.ts";
+import { failedJobOf, hasWrittenBeforeFailing } from "./job-failure.ts";
 import {
   type RolloutMemory,
   beginAttempt,
@@ -14,6 +14,7 @@ import {
   forgetRecalled,
   noteApplied,
   noteTracked,
+  noteWritten,
 } from "./memory.ts";
 import type { RolloutKey } from "./rollout.ts";
 import { followJobs } from "./track-jobs.ts";
@@ -52,7 +53,9 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
     forgetApplied(memory, hasClonedItsCommit(memory, gitRepo, now));
   followObjects({ memory, view, isFirst, now });
   const codes = whyNotApplied(memory, view, now).map((it) => it.code);
+  const isWritten = codes.length === 0 || (codes.every((it) => it === "JobFailed") && hasWrittenBeforeFailing({ view, memory }));
   noteApplied(memory, codes, now);
+  noteWritten(memory, isWritten, now);
   if (isShownByPoll && polls.newestMs > memory.firstAppliedPollMs) confirm(memory, now);
   noteTracked(memory, { gitRepo, hasMetRule: memory.hasMetRule || meetsReadyRule(memory, view, now) }, now);
 }

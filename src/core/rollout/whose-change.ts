@@ -35,5 +35,5 @@ export function bringsChange(
 export function withUnappliedChange(byIds: WhoseChange, failure: Failure | null, { memory }: Scope): WhoseChange {
   if (failure === null || failure.kind === "cluster" || memory.hasMetRule) return byIds;
   if (failure.standingSinceMs === undefined || (failure.kind === "bundle" && failure.hasOpenChange === true)) return "own";
-  return failure.kind === "job" ? "none" : byIds;
+  return failure.kind === "job" && memory.writtenMs === Infinity ? "none" : byIds;
 }

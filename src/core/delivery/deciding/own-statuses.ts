@@ -1,12 +1,11 @@
-import { healthOf } from "../../app/health.ts";
-import { reportedRollout } from "../../message/compose.ts";
-import type { Fate, MessageRollout, OwnStatus, OwnStatuses } from "../../message/message.ts";
+import type { Fate, OwnStatus, OwnStatuses } from "../../message/message.ts";
 import { ownStatusOf } from "../../message/own-status.ts";
 import { marksByApp } from "../../notification/rule.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import { isPartlyApplied } from "../../rollout/target-bundles.ts";
 import { isOpen as isOpenTurn, type SeenCommit } from "../stream/journal.ts";
-import { isOpen, type Entry, changesNoBundle, hasLeft, mayHaveChanged } from "../../pull-requests/ledger.ts";
+import { type Entry, changesNoBundle, hasLeft, hasWord, isOpen, mayHaveChanged, narrowed } from "../../pull-requests/ledger.ts";
+import { verdictOn } from "./change/own-cause.ts";
 import { isAskedFor } from "./change/pull-request-news.ts";
 import type { Draft } from "./pass.ts";
 // With `scope: apps`, a stream still follows the whole GitRepo: that gives the order, and the messages. But what a message writes on
@@ -17,15 +16,17 @@ type Sources = Pick<Draft, "rule" | "rollout" | "journal" | "ledger">;
 /** What a commit shows of its own apps; undefined if it gets the outcome of the whole GitRepo. */
 function statusOn(commit: string, sources: Sources): OwnStatus | undefined {
   const { rollout, journal, ledger } = sources;
-  if (commit === rollout.key.commit && rollout.failure !== null && !rollout.applied) return undefined;
   // A pinned commit is a release, and stands for all that came with it.
   const isOfIt = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && it.cameWith === commit);
   const entries = ledger.entries.filter((it) => isOfIt(it) && it.copiedAs === undefined);
+  const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
+  if (isUnapplied && entries.every((it) => it.state.jobError === undefined)) return undefined;
   if (entries.some((it) => hasLeft(it) && it.state.word !== "rolledBack")) return undefined;
   const turn = journal.turns.find((it) => it.commit === commit);
   const changing = entries.filter((it) => !isIdle(it));
   if (changing.length === 0) return entries.length === 0 && turn?.change === "some" ? undefined : idleStatus(commit, sources);
-  const statuses = changing.map((it) =>
+  // A release that has the unreadable change is not held up by it.
+  const statuses = narrowed(changing, ({ state }) => state.word === "failed" && state.jobError !== undefined).map((it) =>
     ownStatusOf(it, { verdict: verdictOn(it, rollout), isCurrent: commit === rollout.key.commit }),
   );
   return worstFirst.flatMap((state) => statuses.findLast((it) => it.state === state) ?? [])[0];
@@ -53,18 +54,6 @@ function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources)
   return { state: "pending", description: "Waiting for Fleet to apply this commit", over };
 }
 
-/** The verdict on the entry's bundles: on the first that fails or waits, or else their counts. */
-function verdictOn({ bundles }: Entry, rollout: Rollout): MessageRollout {
-  const { targetBundles } = rollout;
-  if (bundles === undefined || targetBundles?.isWritten !== true) return reportedRollout(rollout);
-  const verdicts = bundles
-    .flatMap((it) => targetBundles.byName.get(it) ?? [])
-    .flatMap((it) => healthOf(it, rollout).ofCommit ?? []);
-  const troubled = verdicts.find((it) => it.failure !== null) ?? verdicts.find((it) => it.causeId !== undefined) ?? verdicts[0];
-  const clusters = targetBundles.countsOf(bundles);
-  return reportedRollout(troubled ?? { ...rollout, failure: null, waitingFor: [], ...(clusters.total > 0 && { clusters }) });
-}
-
 /** What the journal notes of a commit that has got this status. */
 export function shownAs({ state, isRolledBack }: OwnStatus): SeenCommit["shows"] {
   return isRolledBack === true ? "rolledBack" : state === "pending" ? "pending" : "ended";
@@ -72,7 +61,7 @@ export function shownAs({ state, isRolledBack }: OwnStatus): SeenCommit["shows"]
 
 /** True if Fleet's commit has an outcome of its own, and does not show it yet. */
 export function isOwnOutcomeDue(sources: Sources): boolean {
-  const turn = marksByApp(sources.rule) ? sources.journal.turns.at(-1) : undefined;
+  const turn = marksByApp(sources.rule) && !sources.rollout.confirming ? sources.journal.turns.at(-1) : undefined;
   if (turn === undefined || !(isOpenTurn(turn) || (turn.shows === "" && sources.rule.unchanged !== "skip"))) return false;
   return (statusOn(turn.commit, sources)?.state ?? "pending") !== "pending";
 }
@@ -96,9 +85,11 @@ export function ownStatuses(draft: Draft): OwnStatuses | undefined {
   const isAsked = (it: Entry) => isAskedFor(it, rule) || mayConcern(it.place);
   const news = ledger.entries.filter((it) => it.version > received.toldVersion && it.state.word !== "open" && isAsked(it));
   const waiting = ledger.entries.filter((it) => it.state.word === "open" && !isIdle(it) && !hasLeft(it));
+  const slow = new Set(waiting.filter((it) => it.version > received.toldVersion && hasWord(it)).map((it) => it.commit));
   const marked = new Set(journal.turns.filter(isOpenTurn).map((it) => it.commit));
   const due = new Set([
     ...news.map((it) => it.commit),
+    ...slow,
     ...waiting.map((it) => it.commit).filter((it) => marked.has(it)),
     ...fates.flatMap((it) => (it.fate === "rolledBack" ? [] : it.commit)),
     rollout.key.commit,
@@ -106,7 +97,11 @@ export function ownStatuses(draft: Draft): OwnStatuses | undefined {
   const order = new Set([...ledger.entries.map((it) => it.commit), ...due]);
   const all = [...order].flatMap((commit) => {
     const status = due.has(commit) || waiting.some((it) => it.commit === commit) ? statusOn(commit, draft) : undefined;
-    return status === undefined ? [] : [{ ...status, commit }];
+    if (status === undefined) return [];
+    // An earlier commit keeps its pending text, unless its own apps have news.
+    const keepsText =
+      status.state === "pending" && status.over !== "pending" && commit !== rollout.key.commit && !slow.has(commit);
+    return [{ ...status, commit, ...(keepsText && { over: "unlessPending" as const }) }];
   });
   // A commit that Fleet skipped needs a pending status only once a later commit has an outcome, which `wait` would take for its own.
   const lastOutcome = all.findLastIndex((it) => it.state !== "pending" && it.over !== "pending");

@@ -1,9 +1,13 @@
+import { limits } from "../../limits.ts";
+import { overwrittenText } from "../../message/bundle-waits.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
-import { waitOf, waitingOpening } from "../../message/comment-words.ts";
+import { gitRepoName, waitOf, waitingOpening } from "../../message/comment-words.ts";
 import type { NamedPullRequest } from "../../message/message.ts";
 import { shortSha } from "../../message/names.ts";
 import { offlineText } from "../../message/progress.ts";
 import { namesText } from "../../message/pull-request-view.ts";
+import { writeSentence } from "../../message/sentence.ts";
+import { moveOutOf } from "../../pull-requests/bundle-folders.ts";
 import {
   type Entry,
   type EntryState,
@@ -11,7 +15,9 @@ import {
   type Moment,
   hasLeft,
   impactOf,
+  isHeldUpByJob,
   isOpen,
+  isReplacedByTroubled,
   sharesBundle,
 } from "../../pull-requests/ledger.ts";
 import type { BundleFacts } from "../../rollout/rollout.ts";
@@ -27,6 +33,8 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
   const { word, commit } = state;
   const words = { changed: impactOf(told) === "own", sharedWith: namesText(state.sharedWith), by: namesText(state.by) };
   if (latest.state === "removed") return latest;
+  if (isHeldUpByJob(told))
+    return { ...rowAt(state, latest), ...words, state: "failed", ready: 0, failureMessage: state.jobError ?? "" };
   if (!isOpen(state) || state.failure !== undefined) {
     const { owners, changes } = [latest, deployedRow].find((it) => (it?.rolledBackTo || it?.commit) === commit) ?? {};
     return { ...closedRow(state, latest), ...words, owners, changes };
@@ -80,16 +88,16 @@ export function withOwnChange(whole: CommentRow, stream: StreamState, number: nu
   const { rule, ledger } = stream;
   const entry = ledger.entries.find((it) => it.number === number);
   const { changes, ...row } = withOwnBundles(
-    withOwnCause(withOwnWait(withNames(whole, stream), stream, number), entry),
+    withOwnCause(withOwnWait(withNames(whole, stream), stream, entry), entry),
     ledger,
     number,
   );
   const { state, isDrift, owners = [] } = row;
-  if (!owners.includes(number)) return row;
+  if (!owners.includes(number) || entry?.state.word === "heldUp") return row;
   const isAnnounced = rule !== null && "announceFailures" in rule.config && rule.config.announceFailures === true;
   const isAlarming = isAnnounced && (state === "rolledBack" || (state === "failed" && isDrift !== true));
   const isBrought = state === "deployed" || state === "inProgress" || state === "failed";
-  return { ...row, ...(changes && isBrought && { changes }), ...(isAlarming && { isAlarming }) };
+  return withMovesOut({ ...row, ...(changes && isBrought && { changes }), ...(isAlarming && { isAlarming }) }, entry);
 }
 
 /** A row's texts name Bundles. The stream knows what their apps are called, also for one that is gone. */
@@ -103,21 +111,29 @@ function withNames(row: CommentRow, { app, ledger, journal }: StreamState): Comm
   };
 }
 
-function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, number: number): CommentRow {
-  if (bundleWaits === undefined || waitOf(row) === undefined) return row;
-  const bundles = ledger.entries.find((it) => it.number === number)?.bundles;
-  const { headline, workloadUrl } = bundleWaits.find((it) => bundles?.includes(it.bundle)) ?? row;
-  return { ...row, headline, workloadUrl };
+/** The stream's row says what Fleet's commit waits for. That may be another app, or the change that has replaced this one. */
+function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, entry: Entry | undefined): CommentRow {
+  if (entry === undefined || row.state !== "inProgress") return row;
+  const { bundles, cameWith } = entry;
+  const { wait, word, ready, total } = entry.state;
+  const isWaiting = waitOf(row) !== undefined;
+  const saying = (text: string) => ({ ...row, headline: waitingOpening + text, workloadUrl: undefined });
+  if (isWaiting && word === "open" && isReplacedByTroubled(entry, ledger)) return saying(overwrittenText);
+  const ofBundle = isWaiting ? bundleWaits?.find((it) => bundles?.includes(it.bundle)) : undefined;
+  const counts = wait && bundles && { ready, total };
+  if (ofBundle !== undefined) return { ...row, ...counts, headline: ofBundle.headline, workloadUrl: ofBundle.workloadUrl };
+  const isOwn = isWaiting && (bundles === undefined || row.commit === cameWith);
+  return wait === undefined || isOwn ? row : { ...saying(writeSentence(wait, limits.summaryMax)), ready, total };
 }
 
 /** The stream's row may be about a later commit, or about another bundle. The entry knows what was wrong with its own change. */
 function withOwnCause(row: CommentRow, entry: Entry | undefined): CommentRow {
   if (entry?.cause === undefined) return row;
   const { text, podFault } = entry.cause;
-  const { word, commit, ready, total } = entry.state;
+  const { word, commit, ready, total, jobError } = entry.state;
   if (row.state === "inProgress") return podFault === undefined ? row : { ...row, podFault, headline: waitingOpening + text };
   if (row.state !== "failed") return { ...row, formerCause: text };
-  const isOfUnappliedCommit = word === "failed" && row.failed === 0 && row.commit !== commit;
+  const isOfUnappliedCommit = word === "failed" && jobError === undefined && row.failed === 0 && row.commit !== commit;
   return isOfUnappliedCommit ? { ...row, commit, ready, total, failed: total - ready, failureMessage: text } : row;
 }
 
@@ -143,4 +159,19 @@ function withOwnBundles(whole: CommentRow, { entries }: Ledger, number: number):
         sharesBundle(it, entry),
     );
   return { ...row, owners: together.map((it) => it.number), changes: isOvertaken ? undefined : entry.changes };
+}
+
+/** A move out of `paths` looks harmless in a diff. The row says that it has uninstalled the app, in place of a success. */
+function withMovesOut(row: CommentRow, entry: Entry | undefined): CommentRow {
+  const { removed = [], added = [] } = entry?.changes ?? {};
+  if (entry?.movedOut === undefined || row.state !== "deployed") return row;
+  const gitRepo = gitRepoName(row);
+  const gone = removed.flatMap(({ name: bundle, app = { name: bundle }, keepsResources }) => {
+    const move = moveOutOf(entry, { gitRepo, bundle });
+    const runsOn = keepsResources === true || added.some((it) => it.app?.name === app.name);
+    return move === undefined || runsOn ? [] : { app: { ...app, bundle }, move };
+  });
+  if (gone[0] === undefined) return row;
+  const apps = { ...row.apps, commit: row.commit, listed: gone.map((it) => it.app), more: undefined };
+  return { ...row, state: "removed", headline: "Uninstalled", apps, moves: gone.map((it) => it.move) };
 }

@@ -24,6 +24,8 @@ const unusual = z.object({
   loss: z.enum(losses).optional(),
   spans: text.optional(),
   folders: z.array(text).optional(),
+  files: z.array(text).optional(),
+  appliedTo: z.array(text).optional(),
   movedOut: z.array(z.object({ from: text, to: text })).optional(),
   bundles: z.array(text).optional(),
   isShared: z.literal(true).optional(),

@@ -40,6 +40,7 @@ export const storedRow = z.looseObject({
     | "podFault"
     | "hasRun"
     | "formerCause"
+    | "moves"
     | "remarks"
     | "isAlarming"
     | "link"

@@ -96,13 +96,15 @@ function failedClusters(clusters: readonly BundleOnCluster[], { harm }: Alert): 
 }
 
 function failureOf(subject: Subject, { health, due }: { health: Failed; due: Alert }, pass: AppPass): AppChange {
-  const { bundle, isNew } = subject;
+  const { bundle, told, isNew } = subject;
   const { verdict } = health;
   const [change, isAgain, clusters] = [changeTo("AppFailed", subject, pass), hasOtherContent(subject), bundle.clusters()];
   // The message also counts the clusters that are about to fail in the same way.
   const counted = verdict.clusters.failed - (due.harm === "edited" ? 0 : clusters.filter(isOnlyEdited).length);
   const clusterCount = Math.max(counted, failedClusters(clusters, due)) || bundle.clusterCount;
-  const failure = { ...due, stamp: stampOf(bundle), cause: change.cause, clusterCount };
+  // Fleet shows no content while its Job fails. Without a stamp, the next change would be taken for the content that has failed.
+  const stamp = stampOf(bundle) || (told?.ran?.revision === bundle.facts.revision ? stampOf({ facts: told.ran }) : "");
+  const failure = { ...due, stamp, cause: change.cause, clusterCount };
   // Trouble that began before the newest change is that of an earlier one.
   const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === verdict.failure?.causeCommit);
   const suspects = earlier.length > 0 ? earlier : change.entries;

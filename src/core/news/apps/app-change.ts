@@ -1,14 +1,15 @@
 import { slowFromMs } from "../../delivery/deciding/waiting.ts";
 import { type ToldApp, isUnsettled } from "../../delivery/stream/told-apps.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { idOf } from "../../pull-requests/ledger.ts";
+import { type Entry, hasLeft, idOf } from "../../pull-requests/ledger.ts";
+import { differenceOf } from "../../rollout/bundle-difference.ts";
 import { changesWithChild } from "../../rollout/parent-bundle.ts";
 import type { TargetBundle } from "../../rollout/rollout.ts";
 import { readStamp } from "../../rollout/stamp.ts";
 import type { AppEvent } from "../../template/event-types.ts";
 import { alertStepOf, changeOfAlert, refreshedFailure } from "./alert-change.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
-import { type Subject, changeTo, hasNewContent, isOnlyForced, stampOf, subjectOf } from "./subject.ts";
+import { type Subject, changeTo, differenceSince, hasNewContent, isOnlyForced, stampOf, subjectOf } from "./subject.ts";
 import { endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
 
 /*
@@ -58,11 +59,25 @@ export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly App
 
 const ownEvents = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", "AppRemoved"]);
 
-/** True if a parent folder's bundle only repeats the news of an app below it. Trouble, its end and a new version are its own. */
-export function isEchoOfChild({ event, before, after }: AppChange, { targetBundles: { byName } }: AppPass): boolean {
+/**
+ * True if the app only changes along with another: as the bundle of its parent folder, or by options that Fleet has set by itself.
+ * Trouble, its end and a new version are always its own news.
+ */
+export function isEcho(change: AppChange, pass: AppPass): boolean {
+  const { event, before, after } = change;
+  const { byName } = pass.targetBundles;
   const bundle = byName.get(after.identity.bundle);
   if (bundle === undefined || ownEvents.has(event) || (before && isUnsettled(before.record))) return false;
-  return changesWithChild(bundle, byName) && isSameValue(before?.record.ran?.versions, bundle.facts.versions);
+  const followsOther = changesWithChild(bundle, byName) || hasOptionsFromFleet(change, bundle, pass);
+  return followsOther && isSameValue(before?.record.ran?.versions, bundle.facts.versions);
+}
+
+/** Fleet marks the resources that a bundle takes over from a removed one, and drops that mark with the next commit. */
+function hasOptionsFromFleet({ event, before, entries }: AppChange, bundle: TargetBundle, { stream, rollout }: AppPass): boolean {
+  const ran = before?.record.ran;
+  if (event !== "AppDeployed" || entries.length > 0 || ran === undefined || bundle.values !== undefined) return false;
+  const isOfThisRollout = (it: Entry) => it.commit === rollout.key.commit && it.state.ms >= rollout.startedMs;
+  return differenceOf(ran, bundle.facts) === "options" && stream.ledger.entries.some(isOfThisRollout);
 }
 
 /** The record of an app that has no news, if it needs an update; otherwise undefined. */
@@ -79,12 +94,17 @@ export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | 
   const isAtRest = isCurrent && phase === "ready" && failure === undefined && underWay === undefined;
   const fields = {
     ...(isCurrent && { identity: pass.identityOf(record), ran: facts }),
-    ...(isAtRest && { landings: pass.entriesOf(facts.name).map(idOf) }),
+    ...(isAtRest && { landings: presentLandings(pass.entriesOf(facts.name)) }),
     ...(failure && { failure: refreshedFailure(subjectOf(bundle, pass), failure, pass) }),
     ...(warning?.stamp === "" && { warning: { ...warning, stamp: stampOf(bundle) } }),
   };
   const isSame = Object.entries(fields).every(([name, value]) => isSameValue(value, told[name as keyof ToldApp]));
   return isSame ? undefined : { ...told, ...fields };
+}
+
+/** A landing that a rollback has taken away is news again when it returns. */
+function presentLandings(entries: readonly Entry[]): readonly string[] {
+  return entries.filter((it) => !hasLeft(it)).map(idOf);
 }
 
 function deployedEvent({ stream }: AppPass): AppEvent {
@@ -95,11 +115,13 @@ function deployedEvent({ stream }: AppPass): AppEvent {
 function successOfApp(subject: Subject, { endsAlert }: { endsAlert: boolean }, pass: AppPass): AppChange | undefined {
   const { bundle, health, told, isNew } = subject;
   if (health.kind !== "ready" || !(isNew || endsAlert || told?.underWay !== undefined)) return undefined;
-  const event = endsAlert && !isNew ? "AppRecovered" : deployedEvent(pass);
+  // A rollback ends a failure with the content that ran before, which is not new.
+  const isTakenBack = deployedEvent(pass) === "AppRolledBack" && differenceSince(told?.failure?.stamp ?? "", bundle) !== "none";
+  const event = endsAlert && !isNew && !isTakenBack ? "AppRecovered" : deployedEvent(pass);
   const change = changeTo(event, subject, pass);
   const entries = pass.entriesOf(bundle.facts.name);
   const ended = { underWay: undefined, warning: undefined, ...(endsAlert && { failure: undefined }) };
-  const after = { ...change.after, ran: bundle.facts, landings: entries.map(idOf), ...ended };
+  const after = { ...change.after, ran: bundle.facts, landings: presentLandings(entries), ...ended };
   const left = entries.filter((it) => it.leftWith === pass.stream.apps?.rolledBackFrom);
   return { ...change, after, ...(event === "AppRolledBack" && { entries: left, changedBy: "" }) };
 }

@@ -36,11 +36,26 @@ export function appMessage(changes: readonly AppChange[], { base, pass }: Source
     event: first.event,
     rollout: shown?.rollout ?? { ...base.rollout, phase: "removed" },
     apps: { ...(shown?.apps ?? plainApps(changes, base)), stage: first.after.identity.stage },
-    appNews: { alertKey: "", listed: identities, count: changes.length, pushes, ...(harm && { harm }), ...first.details },
+    appNews: {
+      alertKey: "",
+      listed: identities,
+      count: changes.length,
+      pushes,
+      ...(harm && { harm }),
+      ...caveatOf(changes),
+      ...first.details,
+    },
     pullRequests,
     ...(own && { commitText: { author: own.author, firstLine: own.firstLine } }),
     listsCulprits: first.event === "AppFailed",
   };
+}
+
+function caveatOf(changes: readonly AppChange[]): Pick<AppNews, "remark"> {
+  const isInDoubt = changes.some(
+    ({ event, entries }) => event === "AppDeployed" && entries.length > 1 && entries.some((it) => it.isShared),
+  );
+  return isInDoubt ? { remark: "These changes came in one rollout, and some may have changed nothing here" } : {};
 }
 
 /** True if the git host has not yet said which landings changed these apps, or what they are called. */

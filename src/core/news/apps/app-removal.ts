@@ -5,16 +5,12 @@ import { finishByRule } from "../../delivery/stream/attachment.ts";
 import type { DeliveryState } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { asksForApps, holdsApps, recordApps } from "../../delivery/stream/told-apps.ts";
-import { bundleNameOf } from "../../fleet/bundle-name.ts";
 import { sourceKindOf } from "../../fleet/helm-op.ts";
-import type { GitRepoRecord } from "../../fleet/record.ts";
-import { limits } from "../../limits.ts";
+import { movedOutText } from "../../message/app-words.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { MovedFolder } from "../../pull-requests/folders.ts";
+import { moveOutOf } from "../../pull-requests/bundle-folders.ts";
 import { hasLeft, idOf, type Entry } from "../../pull-requests/ledger.ts";
-import { cut } from "../../template/cut.ts";
-import { oneLine } from "../../template/one-line.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { batchesOf } from "./batches.ts";
 import { type Held, heldApps, holdingRule } from "./held-apps.ts";
@@ -31,7 +27,7 @@ export function removalOfApp(before: Held, pass: AppPass): AppChange | undefined
   const isMoved = () =>
     [...byName.values()].some((it) => it.isOnTarget && it.isChanged && isSameApp(pass.identityOf(it.record), identity));
   const isLeft = bundle === undefined ? isMoved() : bundle.facts.revision === ran?.revision;
-  const moveIn = ({ movedOut }: Entry) => movedOut?.find((it) => bundleNameOf(rollout.gitRepo.name, it.from) === identity.bundle);
+  const moveIn = (entry: Entry) => moveOutOf(entry, { gitRepo: rollout.gitRepo.name, bundle: identity.bundle });
   // If Fleet's Job fails for the move, no landing is tied to any bundle.
   const moving = pass.stream.ledger.entries.filter((it) => moveIn(it) !== undefined);
   const entries = [...pass.entriesOf(identity.bundle), ...moving]
@@ -44,7 +40,7 @@ export function removalOfApp(before: Held, pass: AppPass): AppChange | undefined
     cause: `${change.cause} ${entries.map(idOf).join()}`,
     timing: rollout.phase === "deploying" && !isSettled ? "early" : "due",
     entries: isLeft ? [] : entries,
-    details: { ...change.details, remark: move && movedOutText(move, rollout.gitRepo) },
+    details: { ...change.details, remark: move && movedOutText(move, rollout.gitRepo.name) },
   };
 }
 
@@ -57,12 +53,6 @@ function removalOf(before: Held, { isUninstalled }: { readonly isUninstalled: bo
   const removal = !isUninstalled ? "unreported" : ran?.keepsResources === true ? "unmanaged" : "uninstalled";
   const after = { identity, serial: serial + 1, landings: [], isGone: true } as const;
   return { event: "AppRemoved", before, after, cause: removal, timing: "due", entries: [], changedBy: "", details: { removal } };
-}
-
-/** A move out of `paths` looks harmless in a diff, and uninstalls the app. */
-function movedOutText(moved: MovedFolder, gitRepo: GitRepoRecord): string {
-  const [from, to] = [moved.from, moved.to].map((it) => cut(oneLine(it), limits.nameInTextMax));
-  return `Its folder moved from ${from} to ${to}, which is outside the paths of the GitRepo ${gitRepo.name}`;
 }
 
 interface Ending {

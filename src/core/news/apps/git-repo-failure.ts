@@ -5,8 +5,9 @@ import { appOfGitRepo } from "../../app/name.ts";
 import { filteredOf } from "../../message/app-news.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { shortSha } from "../../message/names.ts";
-import { hasLeft, mayHaveChanged } from "../../pull-requests/ledger.ts";
-import { bundlesWithFiles } from "../../pull-requests/ties.ts";
+import { type Entry, hasLeft, idOf, mayHaveChanged } from "../../pull-requests/ledger.ts";
+import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
+import { isPartlyApplied } from "../../rollout/target-bundles.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import type { Held } from "./held-apps.ts";
 
@@ -30,15 +31,46 @@ export function changeOfGitRepo(pass: AppPass): AppChange | undefined {
   // A later commit that fails in the same way has the same `causeCommit`.
   const stamp = failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : "";
   if (told !== undefined && told.isUnheard !== true && (stamp === "" || stamp === told.stamp)) return undefined;
-  const entries = stream.ledger.entries.filter(
-    (it) => it.cameWith === (stamp || rollout.key.commit) && mayHaveChanged(it) && !hasLeft(it),
+  const isTold = told !== undefined && told.isUnheard !== true;
+  const blocking = stream.ledger.entries.filter(
+    (it) => it.state.word === "failed" && it.state.jobError !== undefined && !hasLeft(it),
   );
-  const bundles = new Set(entries.flatMap((it) => bundlesWithFiles(it, rollout) ?? []));
-  const apps = [...bundles].flatMap((it) => targetBundles.byName.get(it)?.record ?? []).map(pass.identityOf);
-  const identity = told === undefined || told.isUnheard === true ? blamedApp(apps, pass) : (before as Held).record.identity;
-  const after = nextRecord(before, { identity, failure: { harm: "blocked", stamp, cause: common.cause } });
+  const untold = blocking.filter((it) => !isTold || before?.record.landings.includes(idOf(it)) !== true);
+  // The error also changes when one of several folders is mended.
+  if (untold.length === 0 && blocking.length > 0 && stream.ledger.commit === rollout.key.commit) return undefined;
+  const entries = untold.length > 0 || isPartlyApplied(rollout) ? untold : arrivedWith(stamp || rollout.key.commit, pass);
+  const apps = unreadableApps(entries, pass);
+  const identity = isTold ? (before as Held).record.identity : blamedApp(apps, pass);
+  const after = nextRecord(before, {
+    identity,
+    landings: blocking.map(idOf),
+    failure: { harm: "blocked", stamp, cause: common.cause },
+  });
   const names = apps.length > 0 ? apps.map((it) => it.name) : undefined;
-  return { ...common, event: "AppFailed", after, timing: "due", entries, changedBy: stamp, verdict: rollout, names };
+  return {
+    ...common,
+    event: "AppFailed",
+    after,
+    timing: "due",
+    entries,
+    changedBy: isPartlyApplied(rollout) && stream.ledger.commit === rollout.key.commit ? "" : stamp,
+    verdict: rollout,
+    names,
+  };
+}
+
+function arrivedWith(commit: string, { stream }: AppPass): readonly Entry[] {
+  return stream.ledger.entries.filter((it) => it.cameWith === commit && mayHaveChanged(it) && !hasLeft(it));
+}
+
+/** Without a change at fault, as when a chart's server is down, the bundles that the Job has skipped are named. */
+function unreadableApps(
+  entries: readonly Entry[],
+  { rollout, targetBundles: { byName }, identityOf }: AppPass,
+): readonly AppIdentity[] {
+  const skipped = [...byName].flatMap(([name, it]) => (it.isSkipped ? name : []));
+  const bundles = entries.length === 0 ? skipped : entries.flatMap((it) => unreadableBundlesOf(it, rollout));
+  return [...new Set(bundles)].map((name) => identityOf(byName.get(name)?.record ?? { name }));
 }
 
 /** The team whose app was changed hears of it. But no app gets another commit until the fix, so muting that app must not hide it. */

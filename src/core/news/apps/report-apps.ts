@@ -20,7 +20,7 @@ import { Alarm } from "../../rollout/alarm.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { mayBeOnTarget } from "../../rollout/target-bundles.ts";
 import { takeRule } from "../news.ts";
-import { changeOfApp, expectedOfApp, isEchoOfChild, refreshedRecord } from "./app-change.ts";
+import { changeOfApp, expectedOfApp, isEcho, refreshedRecord } from "./app-change.ts";
 import { lacksLandings } from "./app-message.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import { removalOfApp } from "./app-removal.ts";
@@ -134,7 +134,7 @@ function tellChanges(pass: AppPass, gathering: Gathering): DeliveryEffect[] {
   const ofBundles = new Map(bundles.map((it) => [it, changeOfApp(it, pass)]));
   const removals = [...held.byBundle.values()].map((it) => removalOfApp(it, pass));
   const found = [...ofBundles.values(), ...removals, changeOfGitRepo(pass)].filter((it) => it !== undefined);
-  const isNews = (it: AppChange) => isNewsTo(held.rule, it) && !isEchoOfChild(it, pass);
+  const isNews = (it: AppChange) => isNewsTo(held.rule, it) && !isEcho(it, pass);
   const { news = [], others = [] } = Object.groupBy(found, (it) => (isNews(it) ? "news" : "others"));
   keep(held, { records: others.flatMap(unheard) }, alarm.now);
   if (news.length === 0) return [];

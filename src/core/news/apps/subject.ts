@@ -42,7 +42,7 @@ export function isOnlyForced({ bundle, told }: Pick<Subject, "bundle" | "told">,
 }
 
 /** Stands for the bundle's content; "" while Fleet has not shown it. */
-export function stampOf({ facts: { revision, digest } }: TargetBundle): string {
+export function stampOf({ facts: { revision, digest } }: Pick<TargetBundle, "facts">): string {
   return digest === undefined ? "" : writeStamp({ revision, ...readDigest(digest) });
 }
 
@@ -58,13 +58,29 @@ export function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppC
   const after = nextRecord(before, { identity: pass.identityOf(bundle.record) });
   const entries = untoldEntries(subject, pass);
   const cause = causeOf(event, subject, entries);
-  return { event, before, after, cause, timing: "due", entries, changedBy: isNew ? bundle.changedBy : "" };
+  return { event, before, after, cause, timing: "due", entries, changedBy: isNew ? unlistedCommit(bundle, pass) : "" };
+}
+
+/** The commit that has changed the bundle, unless the ledger knows its files and has found them to be about other apps. */
+function unlistedCommit({ changedBy, facts }: TargetBundle, { stream }: AppPass): string {
+  const isOfOthers = stream.ledger.entries.some((it) => it.commit === changedBy && it.bundles?.includes(facts.name) === false);
+  return isOfOthers ? "" : changedBy;
 }
 
 /** The landings that have changed the app since it last ran well, without those that were undone, or lost lines after trouble. */
-function untoldEntries({ bundle, told }: Pick<Subject, "bundle" | "told">, { entriesOf }: AppPass): readonly Entry[] {
+function untoldEntries(
+  { bundle, told }: Pick<Subject, "bundle" | "told">,
+  { entriesOf, targetBundles, rollout }: AppPass,
+): readonly Entry[] {
+  // A landing without ties counts for all apps that were there when it came.
+  const isNewApp = told?.ran === undefined && targetBundles.byName.size > 1;
+  const isArriving = ({ cameWith, state }: Entry) =>
+    cameWith === bundle.changedBy || state.word === "open" || state.ms >= rollout.startedMs;
+  const isOlderThanApp = (it: Entry) => isNewApp && it.bundles === undefined && !isArriving(it);
   const isThere = (it: Entry) => it.content === "whole" || (it.content !== "undone" && it.state.hasFailed !== true);
-  return entriesOf(bundle.facts.name).filter((it) => told?.landings.includes(idOf(it)) !== true && !hasLeft(it) && isThere(it));
+  return entriesOf(bundle.facts.name).filter(
+    (it) => told?.landings.includes(idOf(it)) !== true && !hasLeft(it) && isThere(it) && !isOlderThanApp(it),
+  );
 }
 
 /** The value of `AppChange.cause`. Apps that no commit has changed fail for one reason if the same clusters show the same symptom. */

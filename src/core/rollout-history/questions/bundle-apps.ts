@@ -99,13 +99,11 @@ function presentOfBundle(history: RolloutHistory, stage: Stage): StagePresent {
   if (unreadyCause !== undefined) return { unseenSinceMs, state: "unready", trouble: unreadyCause };
   const isBehindFleet = trouble !== undefined && (state === "behind" || state === "unready");
   if (isBehindFleet && !hasUnwellBundle(whole)) return { ...known, state: "behind", trouble };
-  // A Job that fails keeps every bundle from the new commit.
+  const failure = `${whole.gitRepo} fails at ${shortSha(whole.current.commit)}: ${whole.current.cause}`;
+  if (state === "failed" && history.isSkipped === true) return { ...known, state: "behind", trouble: failure };
+  // No row has the error of a Job that has written no Bundle, or that fails for a new folder.
   if (state === "failed" && !hasUnwellBundle(whole))
-    return {
-      ...known,
-      state: "behind",
-      trouble: `${whole.gitRepo} fails at ${shortSha(whole.current.commit)}: ${whole.current.cause}`,
-    };
+    return { ...known, ...(current.commit !== whole.current.commit && { state: "behind" }), trouble: failure };
   const isUnexplained = state === "unready" && !hasUnwellBundle(whole);
   return { ...known, trouble: isUnexplained ? `Some bundle of ${whole.gitRepo} is not ready now` : trouble };
 }
@@ -114,8 +112,9 @@ const unwell = new WeakMap<RolloutHistory, boolean>();
 
 /** True if a bundle's own row shows why the GitRepo's commit is not deployed. */
 export function hasUnwellBundle(whole: RolloutHistory): boolean {
-  const isUnwell = ({ current: { state, commit }, unreadyCause }: BundleHistory) =>
-    commit === whole.current.commit && (unreadyCause !== undefined || (state !== "deployed" && state !== "removed"));
+  const isUnwell = ({ current: { state, commit }, unreadyCause, isSkipped }: BundleHistory) =>
+    isSkipped === true ||
+    (commit === whole.current.commit && (unreadyCause !== undefined || (state !== "deployed" && state !== "removed")));
   if (!unwell.has(whole)) unwell.set(whole, whole.bundles?.some(isUnwell) === true);
   return unwell.get(whole) === true;
 }

@@ -3,10 +3,10 @@ import { traitsOf } from "../../../destination/traits.ts";
 import type { LandingsBetween } from "../../../git/landing.ts";
 import { type Rule, marksByApp } from "../../../notification/rule.ts";
 import { bounded } from "../../../pull-requests/bounded.ts";
-import { mayConcern, placing } from "../../../pull-requests/folders.ts";
+import { type FilePlace, mayConcern, placing } from "../../../pull-requests/folders.ts";
 import type { Entry, Ledger } from "../../../pull-requests/ledger.ts";
 import { moved } from "../../../pull-requests/move.ts";
-import { withImpacts, type ShownChange } from "../../../pull-requests/impacts.ts";
+import { type ShownChange, withImpacts, withImpactsByFiles } from "../../../pull-requests/impacts.ts";
 import { afterUnseenFailure } from "../../../pull-requests/trouble.ts";
 import { tagsAfterMove } from "../../../pull-requests/value-tags.ts";
 import { afterSuccess, momentOf, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
@@ -16,9 +16,11 @@ import { receivedBy } from "../../stream/received.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { unappliedCommits } from "../unapplied.ts";
 import { withCrashLoops } from "./crash-loops.ts";
+import { withApps } from "./entry-apps.ts";
 import { type Following, judgeEntries } from "./judge-entries.ts";
-import { withApps } from "./name-apps.ts";
+
 import { withOwnCauses } from "./own-cause.ts";
+import { isJobSlow, withOwnWaits } from "./own-wait.ts";
 import { namesPullRequests, numberPrefixOf, followsBundles } from "./pull-request-news.ts";
 import { limits } from "../../../limits.ts";
 import { namedLate } from "../../../pull-requests/named-late.ts";
@@ -52,12 +54,10 @@ export function followLedger(following: Following): Followed {
   }
   const { keepsRow } = traitsOf(rule.config.type);
   const namesApps = (keepsRow || marksByApp(rule)) && ledger.commit === following.rollout.key.commit;
-  if (!namesApps) return { ledger, isBehind: false };
+  if (!namesApps) return { ledger: withOwnWaits(ledger, following), isBehind: false };
   if (keepsRow) ledger = withCrashLoops(ledger, following.rollout, following.now);
-  return {
-    ledger: withApps(stream.ledger, { ...following, ledger: withOwnCauses(ledger, following.rollout) }, marksByApp(rule)),
-    isBehind: false,
-  };
+  ledger = withOwnWaits(withOwnCauses(ledger, following.rollout), following);
+  return { ledger: withApps(stream.ledger, { ...following, ledger }, marksByApp(rule)), isBehind: false };
 }
 
 /** A push can be a pull request that the host had not named yet. Only the newest is worth a question after a restart. */
@@ -86,7 +86,7 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   if (!isCurrent && turn.change === undefined && !hasRun(turn) && ledger.commit !== "") return "later";
   // A change that waits for its own bundles must not wait for a neighbour, only because an idle commit came.
   const mayHaveNews = followsBundles(rule) && hasShownAll(rollout) && ledger.entries.some((it) => it.state.word === "open");
-  if (rule.unchanged === "skip" && isUnderWay && turn.change !== "some" && !mayHaveNews) return "later";
+  if (rule.unchanged === "skip" && isUnderWay && turn.change !== "some" && !mayHaveNews && !isJobSlow(following)) return "later";
   const move = moveBetween(ledger.commit, turn.commit, knowledge);
   if (move === "unknownYet") return null;
   // A git host may still be given access, and then hears of all that it missed. That ends once it has the success without them.
@@ -133,7 +133,11 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const unapplied = [unappliedCommits(journal, rollout)].find((it) => it?.has(commit));
   // The changes that Fleet has applied stay those of their own commits, for as long as it has not applied this one.
   const mingledWith = unapplied === undefined ? commitsMingledWith(turn, journal) : [];
-  const ledger = withShownChange(whileUnderWay(arrived, moment), { commit, change, rule, isFinal, mingledWith });
+  const underWay = withImpactsByFiles(
+    whileUnderWay(arrived, moment),
+    isCurrent && change !== "some" ? decidingPlaces(following) : [],
+  );
+  const ledger = withShownChange(underWay, { commit, change, rule, isFinal, mingledWith });
   if (isCurrent) return judgeEntries(ledger, following);
   const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
   if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger, unapplied) : ledger;
@@ -141,6 +145,12 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unheard, numberPrefixOf(rule));
   // Until a commit is replaced, `when` may still let its success through.
   return turn.isLeftOut === true && turn.shows !== "ended" ? withoutNews(ran, { commit, isLeftOut: true }) : ran;
+}
+
+/** If Fleet cannot show what its commit changes, files in these places count as a change. A slow Job may still show it. */
+function decidingPlaces(following: Following): readonly FilePlace[] {
+  if (following.rollout.failure?.kind === "job") return ["inside", "unclear"];
+  return isJobSlow(following) ? ["inside"] : [];
 }
 
 /** Tells nobody again what the release before the ledger has told. */

@@ -4,6 +4,7 @@ import { isSameValue } from "../../../fleet/same-record.ts";
 import { reportedRollout } from "../../../message/compose.ts";
 import { cutToCause } from "../../../message/cut-to-cause.ts";
 import { failureSentence } from "../../../message/failure-sentence.ts";
+import type { MessageRollout } from "../../../message/message.ts";
 import { progress } from "../../../message/progress.ts";
 import { type Entry, type Ledger, type OwnCause, hasLeft, isOpen, withEntries } from "../../../pull-requests/ledger.ts";
 import type { Rollout, TargetBundle } from "../../../rollout/rollout.ts";
@@ -49,4 +50,21 @@ export function troubledBundleOf({ troubled = [] }: Entry, { targetBundles }: Ro
 /** A crashing Pod restarts for ever, and each count would be another write. */
 export function causeLine(text: string): string {
   return cutToCause(withoutRestarts(oneLine(splitHint(text)[0])), causeMax);
+}
+
+/** The verdict on the entry's bundles: on the first that fails or waits, or else their counts. */
+export function verdictOn({ bundles, state, apps }: Entry, rollout: Rollout): MessageRollout {
+  const { targetBundles } = rollout;
+  if (bundles === undefined || state.jobError !== undefined || targetBundles?.isWritten !== true) return reportedRollout(rollout);
+  // The cause should be that of an app which the text names.
+  const isNamed = (name: string) => apps?.listed.some((it) => it.bundle === name) === true;
+  const verdicts = bundles
+    .toSorted((one, other) => Number(isNamed(other)) - Number(isNamed(one)))
+    .flatMap((it) => targetBundles.byName.get(it) ?? [])
+    .flatMap((it) => healthOf(it, rollout).ofCommit ?? []);
+  const troubled = verdicts.find((it) => it.failure !== null) ?? verdicts.find((it) => it.causeId !== undefined) ?? verdicts[0];
+  const clusters = targetBundles.countsOf(bundles);
+  return reportedRollout(
+    troubled ?? { ...rollout, applied: true, failure: null, waitingFor: [], ...(clusters.total > 0 && { clusters }) },
+  );
 }

@@ -12,6 +12,7 @@ import {
   type Ledger,
   changesNoBundle,
   hasLeft,
+  hasWord,
   impactOf,
   isGreen,
   isOpen,
@@ -77,16 +78,18 @@ function showsWords({ config }: Rule): boolean {
 /** True if a change of this target has a word that the receiver was not told, and that the rollout's event can bring. */
 export function hasNews({ rule, rollout, ledger, received }: Pick<Draft, "rule" | "rollout" | "ledger" | "received">): boolean {
   const { repeatsMessage, keepsRow } = traitsOf(rule.config.type);
+  // If the whole GitRepo is about to succeed, the words wait for that, so that one message tells them all.
+  if (rollout.confirming) return false;
   if (rollout.phase === "deploying" && !marksByApp(rule))
     return keepsRow && ledger.entries.some((it) => it.version > received.toldVersion && hasOwnOutcome(it));
   if (rollout.phase === "failed" && !showsWords(rule)) return false;
   const versionOf = (it: Entry) => (repeatsMessage ? (it.ran?.version ?? 0) : it.version);
-  return ledger.entries.some((it) => versionOf(it) > received.toldVersion && it.impact === "own" && it.state.word !== "open");
+  return ledger.entries.some((it) => versionOf(it) > received.toldVersion && it.impact === "own" && hasWord(it));
 }
 
 /** True if the entry's bundles have an outcome, which need not wait for that of their GitRepo. */
 function hasOwnOutcome({ bundles = [], state }: Entry): boolean {
-  if (state.crash !== undefined) return true;
+  if (state.crash !== undefined || state.wait !== undefined) return true;
   return bundles.length > 0 && (isOpen(state) ? state.failure !== undefined : state.isUnderWay !== true);
 }
 
@@ -132,7 +135,7 @@ export function newsIn(draft: Draft): { readonly listed: readonly Entry[]; reado
   const { repeatsMessage } = traitsOf(rule.config.type);
   const isNews = (it: Entry) => it.version > received.toldVersion || (!repeatsMessage && isOfThisOutcome(it, draft));
   const listed = listedIn(entries, draft, isNews);
-  const others = repeatsMessage ? [] : entries.filter((it) => isNews(it) && it.state.word !== "open" && !listed.includes(it));
+  const others = repeatsMessage ? [] : entries.filter((it) => isNews(it) && hasWord(it) && !listed.includes(it));
   return { listed, others };
 }
 
@@ -153,7 +156,7 @@ function listedIn(
   const isUntold = ({ bundles, state }: Entry) =>
     event === "GitRepoWaiting" && bundles !== undefined && rollout.startedMs - state.ms < rule.timing.notReadyDeadlineMs;
   const present = entries.filter(
-    (it) => !hasLeft(it) && it.state.changedSince === undefined && (!isShown || isNews(it) || isUntold(it)),
+    (it) => !hasLeft(it) && (!isShown || (it.state.changedSince === undefined && (isNews(it) || isUntold(it)))),
   );
   // A list has each pull request once, also if it fails and recovers later.
   if (event === "GitRepoReady")

@@ -51,6 +51,7 @@ export function reportBundles(draft: Draft, landings: BundlesReport["landings"])
         : { phase, failure: null, clusters: targetBundles.countsOf([name]), waitingFor: [] },
       error: wholeError(own?.failure ?? null),
       failed: failed && { verdict: reportedRollout(failed), error: wholeError(failed.failure) },
+      isSkipped: bundle.isSkipped,
       runsWellMeanwhile: bundle.runsWellMeanwhile,
       isUnready: isUnready(bundle, rollout),
       clusters: isLikeTarget ? undefined : placedClusters(bundle.clusters(), gitRepo.namespace),
@@ -81,7 +82,8 @@ export function reportBundles(draft: Draft, landings: BundlesReport["landings"])
 /** See `BundlesReport.text`. A report is worth no message of its own if the rollout's success is near. */
 export function bundlesText({ rollout, journal }: Sources): string | undefined {
   const { targetBundles, phase, confirming, gitRepo } = rollout;
-  if (targetBundles?.isWritten !== true || confirming || helmOpNameOf(gitRepo.name) !== null) return undefined;
+  if (targetBundles?.isWritten !== true || (confirming && !hasEarlySuccess(rollout)) || helmOpNameOf(gitRepo.name) !== null)
+    return undefined;
   const bundles = sortedBundles(rollout);
   const isSeveral = targetBundles.byName.size > 1;
   if (phase === "deploying" && !isSeveral && !bundles.some(hasVariants)) return undefined;
@@ -98,6 +100,11 @@ export function bundlesText({ rollout, journal }: Sources): string | undefined {
       bundles.map((it) => [stampOf([it]), it.facts.app, isSeveral && stateOf(it), ...runningImages(it.facts)]),
     ]),
   );
+}
+
+/** True if one changed bundle has settled before another. The next commit may replace it before the rollout's success. */
+function hasEarlySuccess(rollout: Rollout): boolean {
+  return new Set(sortedBundles(rollout).flatMap((it) => (it.changedBy === "" ? [] : it.phase))).size > 1;
 }
 
 /** See `ForHistory.causes`. */

@@ -1,0 +1,79 @@
+import { bundleNameOf } from "../fleet/bundle-name.ts";
+import type { Rollout } from "../rollout/rollout.ts";
+import { type FilePlace, type MovedFolder, anyFolder, folderOf, isFleetYaml, isUndeployed, withParents } from "./folders.ts";
+import type { Entry } from "./ledger.ts";
+
+// A Bundle is named after its folder. So a landing's files show which bundles it is about, without any help from Fleet.
+
+/** The bundles that have an entry's files. They name its apps while Fleet has not written the commit's Bundles, or cannot. */
+export function bundlesWithFiles(entry: Entry, { gitRepo, targetBundles }: Rollout): readonly string[] | undefined {
+  // A failed Job has made no Bundle of a new folder.
+  const unmade = entry.state.jobError === undefined ? [] : configuredFolders(entry).map((it) => bundleNameOf(gitRepo.name, it));
+  return placesAmong(entry, { gitRepo: gitRepo.name, names: new Set([...(targetBundles?.byName.keys() ?? []), ...unmade]) })
+    .named;
+}
+
+/** The folders whose fleet.yaml the entry has added, changed or removed. */
+export function configuredFolders({ files = [] }: Entry): readonly string[] {
+  return files.filter(isFleetYaml).map(folderOf);
+}
+
+/** The entry's files below a bundle's folder, without that folder. undefined unless all are known. */
+export function filesBelow(
+  { files }: Entry,
+  { gitRepo, bundle }: { gitRepo: string; bundle: string },
+): readonly string[] | undefined {
+  if (files === undefined || files.includes(anyFolder)) return undefined;
+  return files.flatMap((path) => {
+    const home = foldersAround(folderOf(path)).find((it) => bundleNameOf(gitRepo, it) === bundle);
+    return home === undefined ? [] : path.slice(home === "" ? 0 : home.length + 1);
+  });
+}
+
+interface Bundles {
+  readonly gitRepo: string;
+  readonly names: ReadonlySet<string>;
+  /** By a bundle's name, the folders that the landings have shown to give that name. */
+  readonly homes?: ReadonlyMap<string, readonly string[]>;
+}
+
+/** The folder itself and those above it, from the root. */
+export function foldersAround(folder: string): readonly string[] {
+  return folder === anyFolder ? [] : ["", ...withParents(folder)];
+}
+
+/** Where an entry's files lie for each bundle. `named`: the bundles that have its files, unless one `isOutside` them all. */
+export function placesAmong({ folders = [], place }: Entry, { gitRepo, names, homes }: Bundles) {
+  // A bundle also has the files of the bundles below it.
+  const holdersOf = (folder: string) =>
+    foldersAround(folder)
+      .map((it) => ({ folder: it, name: bundleNameOf(gitRepo, it) }))
+      .filter((it) => names.has(it.name));
+  const holders = folders.flatMap((folder) => [holdersOf(folder)].filter((it) => it.length > 0 || !isUndeployed(folder)));
+  const inside = new Set(holders.flat().map((it) => it.name));
+  const innermost = holders.map((it) => it.at(-1));
+  const isOutside = innermost.includes(undefined);
+  // The folders `shop/admin` and `shop-admin` give the same name. Only a landing's files can show which of them it is.
+  const mayLieBelow = (name: string, holder: { folder: string; name: string }) =>
+    name.startsWith(`${holder.name}-`) && homes?.get(name)?.some((it) => foldersAround(it).includes(holder.folder)) !== false;
+  const placeIn = (name: string): FilePlace => {
+    if (names.size === 1) return place;
+    if (inside.has(name)) return "inside";
+    if (innermost.some((it) => it === undefined || mayLieBelow(name, it))) return "unclear";
+    return holders.length > 0 || place === "elsewhere" ? "elsewhere" : "nowhere";
+  };
+  return {
+    placeIn,
+    isOutside,
+    innermost: innermost.flatMap((it) => it?.name ?? []),
+    named: inside.size === 0 || isOutside ? undefined : [...inside],
+  };
+}
+
+/** Set if the entry has moved this bundle's folder out of the GitRepo's `paths`. */
+export function moveOutOf(
+  { movedOut }: Entry,
+  { gitRepo, bundle }: { gitRepo: string; bundle: string },
+): MovedFolder | undefined {
+  return movedOut?.find((it) => bundleNameOf(gitRepo, it.from) === bundle);
+}

@@ -1,0 +1,64 @@
+import { patternOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
+import { isFleetYaml } from "./folders.ts";
+
+// A Bundle does not show which values file a cluster gets. Teams name such files and overlays after their stages, so the names decide.
+
+export interface Stages {
+  /** The target, or else the GitRepo's stage; "" if there is neither. */
+  readonly own: string;
+  /** The Notification's other targets. */
+  readonly others: readonly string[];
+}
+
+/** own: some are named after this stage · other: all are named after other stages · any: their names do not tell. */
+export type FilesStage = "own" | "other" | "any";
+
+/** Which stage these files of one bundle are for. Their paths begin below the bundle's folder. */
+export function stageOfFiles(paths: readonly string[], stages: Stages): FilesStage {
+  const found = paths.map((it) => stageOfFile(it, stages));
+  if (found.includes("own")) return "own";
+  return found.length > 0 && found.every((it) => it === "other") ? "other" : "any";
+}
+
+/** Every stage reads these folders, also a file such as `base/namespaces/prod.yaml`. */
+const sharedFolder = /(?:^|\/)(?:base|templates)\//;
+
+/** True for a manifest or a template that no overlay has for itself. */
+export function isForAllStages(path: string): boolean {
+  const words = wordsOf(path);
+  const mayHoldValues = words.includes("values") || isFleetYaml(path) || stageWordIn(words) !== undefined;
+  return sharedFolder.test(path) || (!path.includes("/") && !mayHoldValues);
+}
+
+function stageOfFile(path: string, { own, others }: Stages): FilesStage {
+  if (own === "" || sharedFolder.test(path)) return "any";
+  const labels = path
+    .replace(/\.\w+$/, "")
+    .split("/")
+    .map(labelOf)
+    .filter(Boolean);
+  const ownLabel = labelOf(own);
+  if (labels.includes(ownLabel)) return "own";
+  // The stage prod-eu may read the values of prod.
+  if (labels.some((it) => `-${ownLabel}-`.includes(`-${it}-`))) return "any";
+  if (others.some((it) => labels.includes(labelOf(it)))) return "other";
+  const places = labels.flatMap((it) => usualPlaceOf(it) ?? []);
+  const ownPlace = usualPlaceOf(ownLabel);
+  if (places.length === 0 || ownPlace === undefined || places.includes(ownPlace)) return "any";
+  // A GitRepo that is a stage by itself does not know its siblings.
+  const isKnownStage = others.length === 0 || others.some((it) => places.includes(usualPlaceOf(labelOf(it)) ?? -1));
+  return isKnownStage ? "other" : "any";
+}
+
+/** `values-Prod_EU` and `prod-eu.values` give `prod-eu`. */
+function labelOf(name: string): string {
+  return wordsOf(name)
+    .filter((it) => it !== "values")
+    .join("-");
+}
+
+/** Equal for the usual names of one stage, such as prod and production. undefined for any other name, and for one of several stages. */
+function usualPlaceOf(label: string): number | undefined {
+  const word = label.includes("nonprod") ? undefined : stageWordIn(wordsOf(label));
+  return word !== undefined && patternOf(word) === "*" ? word.place : undefined;
+}
