@@ -1,6 +1,6 @@
 // The plain data that the law of agreement reads. The shapes are written out here, so that no type of the product can bend them.
 
-export type Question = "name" | "stage" | "version" | "health" | "cause";
+export type Question = "name" | "stage" | "version" | "health" | "cause" | "change";
 export type Finding = readonly [Question, string];
 
 /** What is wrong with an app on one cluster. Of several troubles, the first in this list counts. */
@@ -21,6 +21,8 @@ export interface TrueApp extends Place {
   readonly troubles: Readonly<Record<string, Trouble>>;
   /** True if Fleet's Job cannot read the newest commit. */
   readonly jobFails: boolean;
+  /** True if that Job has not written its Bundle. */
+  readonly isBehind: boolean;
   /** When a commit or a hand last changed it. */
   readonly changedMs: number;
   /** The pull request that last changed it here. `isBroken`: that content cannot run. `isHeld`: the failing Job keeps it back. */
@@ -32,6 +34,10 @@ export interface Reported extends Place {
   readonly number: number;
   /** The bundles that it changed there. */
   readonly bundles: readonly string[];
+  /** Those whose folders it has made unreadable. */
+  readonly unreadable: readonly string[];
+  /** Those to which a failing Job has not brought its change. */
+  readonly heldBack: readonly string[];
   /** The Markdown of its living comment; "" if it has none. */
   readonly comment: string;
   /** Absent unless the statuses have `scope: apps`. */
@@ -43,6 +49,7 @@ export interface LoggedEvent {
   readonly timestamp: string;
   readonly data: {
     readonly summary: string;
+    readonly pullRequests: readonly { readonly number: number }[];
     readonly stage?: string;
     readonly gitRepo: { readonly namespace: string; readonly name: string };
     readonly target: { readonly name: string };

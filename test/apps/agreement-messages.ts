@@ -86,7 +86,7 @@ function* misjudged({ text, isGreen, isRed, cause }: Verdict, app: Described, ch
   const { number, isBroken, isHeld } = app.truth.lastChange!;
   const isLast = (it: Described) => it.truth.lastChange?.number === number;
   if (isGreen && (isBroken || isHeld)) yield ["health", `says "${text}" of a change that does not run`];
-  if (isRed && changed.every((it) => isLast(it) && !isFailing(it) && !it.truth.jobFails))
+  if (isRed && changed.every((it) => isLast(it) && !isFailing(it) && !it.truth.lastChange?.isHeld))
     yield ["health", `says "${text}", but its apps run`];
   // A text has room for one cause, which may be that of another app of the same change.
   const isAlone = changed.every((it) => it.name === app.name && isLast(it));
@@ -107,7 +107,9 @@ export function* inComment(app: Described, outputs: Outputs, all: readonly Descr
   for (const [, name] of open.matchAll(/\b(?:adds|changes|removes) `([^`]+)`/g))
     if (!all.some((it) => it.name === name)) yield ["name", `lists ${name}`];
   for (const other of all) yield* repeatsName(open, other);
-  if (icon === "✅" && subjects.some((it) => it.name === app.name)) yield* misplaced(text, app);
+  // A first line claims no stage that is in doubt.
+  if (icon === "✅" && !open.includes("in one rollout") && subjects.some((it) => it.name === app.name))
+    yield* misplaced(text, app);
   const cause = open.match(/(?<=^> ).*/gm)?.join(" ") ?? "";
   yield* misjudged({ text, isGreen: icon === "✅", isRed: icon === "❌", cause }, app, report.everywhere);
 }

@@ -8,10 +8,11 @@ import { apps, failsMs } from "./on-call.ts";
 
 let honest: Outputs;
 
-// One story serves all sabotages: cart 2 is deployed to both stages, and pay has a wrong tag in both.
+// One story serves all sabotages: cart 2 is deployed to both stages, wiki changes in staging, and pay has a wrong tag in both.
 beforeAll(async () => {
-  await using it = await startStory({ files: apps("cart", "pay"), hasStages: true });
+  await using it = await startStory({ files: apps("cart", "pay", "wiki"), hasStages: true });
   await it.merge("Two", bundles({ "apps/cart": "acme/cart:2" }), deploysMs);
+  await it.merge("Staging", { "apps/wiki/staging.yaml": "size: 2\n" }, deploysMs);
   await it.merge("Typo", bundles({ "apps/pay": "acme/pay:2.l" }), failsMs);
   honest = await gather(it);
 });
@@ -66,9 +67,24 @@ test.each<[Question, keyof typeof outputs, RegExp, string]>([
   ["cause", "the event", ...otherCause],
   ["cause", "the comment", ...otherCause],
   ["cause", "the commit status", ...otherCause],
+  ["change", "the event", /"number":1/g, '"number":3'],
+  ["change", "the comment", /wiki 1 is deployed to staging/g, "$& and prod"],
+  ["change", "the commit status", /^null$/g, '{"state":"success","description":"wiki deployed to 1/1 clusters"}'],
 ])("sabotage: the law finds another %s in %s", (...[question, output, pattern, replacement]) => {
   const alter: Alter = (value) => JSON.parse(JSON.stringify(value).replaceAll(pattern, replacement)) as typeof value;
   const before = new Set(disagreements(honest));
   const found = disagreements({ ...honest, ...outputs[output](alter) }).filter((it) => !before.has(it));
   expect(found).toContainEqual(expect.stringMatching(`^${question}: [^:]*: ${output} `));
+});
+
+test("sabotage: the law finds a change behind a failed Job that has heard nothing", async () => {
+  await using it = await startStory({ files: apps("cart", "pay") });
+  await it.merge("Tidy", { "apps/cart/fleet.yaml": "a: [\n" });
+  await it.merge("Pay", bundles({ "apps/pay": "acme/pay:2" }));
+  const told = await it.agreed();
+  const reported = told.reported.map((one) => (one.number === 2 ? { ...one, comment: "", status: undefined } : one));
+  expect(disagreements({ ...told, reported })).toEqual([
+    expect.stringContaining("the comment of #2"),
+    expect.stringContaining("the commit status of #2"),
+  ]);
 });

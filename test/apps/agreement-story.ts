@@ -16,6 +16,14 @@ export async function startStory(options: EstateOptions, filter = "true") {
   return {
     ...it,
     headline: (number: number) => verdictOf(it.comment(number)),
+    /** A pull request's headline, and the statuses of its merge commit. */
+    async toldTo(number: number) {
+      const statuses = await it.host.statuses(it.merges[number - 1]!.sha);
+      const texts = [...statuses].map(([context, { state, description }]) =>
+        `${context.replace(/^\S+/, "")} ${state}: ${description}`.trim(),
+      );
+      return [verdictOf(it.comment(number)), ...texts.sort()].filter(Boolean);
+    },
     /** Judges the story by the law, and lets it go on, so that one run shows all findings. Returns what the outputs say. */
     async agreed() {
       const outputs = await gather(it);

@@ -1,10 +1,11 @@
+import { miscited } from "./agreement-changes.ts";
 import { type Described, type Finding, isSamePlace, type Outputs, type TrueApp } from "./agreement-data.ts";
 import { inComment, inEvents, inStatus } from "./agreement-messages.ts";
 import { hasWord, isAmong, miscaused, repeatsName, statusTable, versionText } from "./agreement-words.ts";
 
 // The law: whenever a story rests, its comment, status, App event, `status` and the board's data agree on each app's name, stage,
-// own version, health and cause. The board is held against the simulated world, and every other output against the board. Nothing
-// here imports the product.
+// own version, health and cause, and cite the changes that are its own. The board and the cited changes are held against the simulated
+// world, and everything else against the board. Nothing here imports the product.
 
 /** Each finding begins with its question: `version: house-apps-cart in prod: status says …`. */
 export function disagreements(outputs: Outputs): readonly string[] {
@@ -26,7 +27,7 @@ export function disagreements(outputs: Outputs): readonly string[] {
       [...check(app, outputs, neighbours)].map(([question, text]) => `${question}: ${place}: ${output} ${text}`),
     );
   });
-  return [...new Set(findings)];
+  return [...new Set([...findings, ...miscited(outputs)])];
 }
 
 function describedOf(truth: TrueApp, { board }: Outputs): Described | undefined {
@@ -45,7 +46,7 @@ function statesOf({ truth, cell }: Described): readonly string[] {
   if (truth.isRemoved) return ["removed"];
   if (truth.jobFails && cell.bundle === undefined) return ["failed"];
   if (Object.keys(truth.troubles).length > 0) return ["failed", "degraded"];
-  return [truth.jobFails ? "behind" : "deployed"];
+  return [truth.isBehind ? "behind" : "deployed"];
 }
 
 function* onBoard(app: Described): Iterable<Finding> {

@@ -35,6 +35,8 @@ interface Deployed {
   readonly clusters: readonly string[];
   /** The GitRepo's bundles at the first commit, and after each merge. */
   readonly trees: readonly FleetTree[];
+  /** True if a Job that fails writes the bundles that it can read. */
+  readonly appliesPartly: boolean;
 }
 
 function placesOf({ name, namespace, cluster, paths }: EstateGitRepo, estate: Estate): readonly Deployed[] {
@@ -45,6 +47,7 @@ function placesOf({ name, namespace, cluster, paths }: EstateGitRepo, estate: Es
     place: { namespace: namespace ?? "fleet-default", gitRepo: name, target },
     clusters,
     trees,
+    appliesPartly: estate.fleetVersion === "0.17",
   }));
 }
 
@@ -63,32 +66,43 @@ function changesOf(path: string, deployed: Deployed): readonly number[] {
   return releases.flatMap((it, index) => (index > 0 && it?.manifest !== releases[index - 1]?.manifest ? index : []));
 }
 
-/** A story must let Fleet apply its last sound commit before it breaks the Job. */
+const isReadable = (tree: FleetTree) => outcomesOf(tree).every((it) => it.kind !== "jobFails");
+const isUnreadable = (path: string, tree: FleetTree) => tree.get(path)?.outcome.kind === "jobFails";
+
+/** The index of the commit that a folder's Bundle has. A story must let Fleet apply its last sound commit before it breaks the Job. */
+function appliedOf(path: string, { trees, appliesPartly }: Deployed): number {
+  return trees.findLastIndex((it) => isReadable(it) || (appliesPartly && it.has(path) && !isUnreadable(path, it)));
+}
+
 function truthsIn(deployed: Deployed, { stage, merges }: Estate): readonly TrueApp[] {
   const { place, clusters, trees } = deployed;
-  const applied = trees.findLastIndex((tree) => outcomesOf(tree).every((it) => it.kind !== "jobFails"));
-  return pathsOf(deployed).map((path) => {
-    const release = releasesOf(path, deployed)[applied];
-    const outcome = release?.outcome.kind;
-    const lives = clusters.map((it) => [it, stage.fleet.runs(it, place.gitRepo).get(path)] as const);
-    const troubles = lives.flatMap(([cluster, live]) => {
-      const trouble = outcome === "applyFails" ? "refused" : troubleOf(live);
-      return trouble === undefined ? [] : [[cluster, trouble] as const];
+  const hasHadBundle = (path: string) => trees.slice(0, appliedOf(path, deployed) + 1).some((it) => it.has(path));
+  return pathsOf(deployed)
+    .filter(hasHadBundle)
+    .map((path) => {
+      const applied = appliedOf(path, deployed);
+      const release = releasesOf(path, deployed)[applied];
+      const outcome = release?.outcome.kind;
+      const lives = clusters.map((it) => [it, stage.fleet.runs(it, place.gitRepo).get(path)] as const);
+      const troubles = lives.flatMap(([cluster, live]) => {
+        const trouble = outcome === "applyFails" ? "refused" : troubleOf(live);
+        return trouble === undefined ? [] : [[cluster, trouble] as const];
+      });
+      const index = changesOf(path, deployed).at(-1) ?? 0;
+      const merge = merges[index - 1];
+      const isBroken = outcome === "applyFails" || outcome === "neverReady";
+      return {
+        ...place,
+        bundle: bundleName({ name: place.gitRepo }, path),
+        clusters,
+        isRemoved: release === undefined,
+        troubles: Object.fromEntries(troubles),
+        jobFails: !isReadable(trees.at(-1)!),
+        isBehind: applied < trees.length - 1,
+        changedMs: Math.max(merge?.ms ?? 0, ...lives.map(([, live]) => live?.touchedMs ?? 0)),
+        ...(merge && { lastChange: { number: merge.number, isBroken, isHeld: index > applied } }),
+      };
     });
-    const index = changesOf(path, deployed).at(-1) ?? 0;
-    const merge = merges[index - 1];
-    const isBroken = outcome === "applyFails" || outcome === "neverReady";
-    return {
-      ...place,
-      bundle: bundleName({ name: place.gitRepo }, path),
-      clusters,
-      isRemoved: release === undefined,
-      troubles: Object.fromEntries(troubles),
-      jobFails: applied < trees.length - 1,
-      changedMs: Math.max(merge?.ms ?? 0, ...lives.map(([, live]) => live?.touchedMs ?? 0)),
-      ...(merge && { lastChange: { number: merge.number, isBroken, isHeld: index > applied } }),
-    };
-  });
 }
 
 function troubleOf(live: LiveContent | undefined): Trouble | undefined {
@@ -99,15 +113,19 @@ function troubleOf(live: LiveContent | undefined): Trouble | undefined {
 }
 
 async function reportedIn(deployed: Deployed, estate: Estate): Promise<readonly Reported[]> {
-  const { place } = deployed;
+  const { place, trees } = deployed;
+  const changedBy = (index: number, test = (_path: string) => true) =>
+    pathsOf(deployed)
+      .filter((it) => changesOf(it, deployed).includes(index) && test(it))
+      .map((it) => bundleName({ name: place.gitRepo }, it));
   const context = `fleet/${place.namespace}/${place.gitRepo}${place.target && ` (${place.target})`}`;
   const isLiving = new RegExp(`^.*/${place.namespace}:\\w+/comment -->`);
   const reports = estate.merges.map(async ({ number, sha }, index) => ({
     ...place,
     number,
-    bundles: pathsOf(deployed)
-      .filter((it) => changesOf(it, deployed).includes(index + 1))
-      .map((it) => bundleName({ name: place.gitRepo }, it)),
+    bundles: changedBy(index + 1),
+    unreadable: changedBy(index + 1, (it) => isUnreadable(it, trees[index + 1]!) && !isUnreadable(it, trees[index]!)),
+    heldBack: changedBy(index + 1, (it) => appliedOf(it, deployed) <= index),
     comment:
       estate
         .comment(number)

@@ -93,7 +93,10 @@ function following(truths: readonly AppTruth[]): (now: number) => readonly TrueH
     });
 }
 
-/** Plays a random story of six apps in two stages, and judges it at each rest. Every third ends with a failing Job. `sabotage` breaks a rule on purpose. */
+/**
+ * Plays a random story of six apps in two stages, and judges it at each rest. Every second ends with a Job that fails for several
+ * commits, on each Fleet in turn. `sabotage` breaks a rule on purpose.
+ */
 export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
   const dice = new Dice(seed).fork("apps");
   const repository: Repository = {
@@ -105,7 +108,8 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
   const order = dice.pick(["latest", "every"]);
   const log = shipped("slack", { order, webhook: { url: "https://receiver.example.com/log" } });
   const files = { ...apps(typoApp), ...filesOf(repository) };
-  await using it = await startOnCall({ files, seed, status: { scope: "apps" } }, { slack: log });
+  const fleetVersion = seed % 4 === 0 ? "0.17" : "0.16";
+  await using it = await startOnCall({ files, seed, fleetVersion, status: { scope: "apps" } }, { slack: log });
   const outages = withOutages(it);
   sabotage(it);
   const [story, merges] = [[`order: ${order}`], [] as Merge[]];
@@ -119,43 +123,69 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
     ...judgePager(healths(it.now()), { alerts: it.alerts, pagesForEdits: false }),
     ...(await agreement()),
   ];
-  for (let act = 1; act <= 12; act += 1) {
-    const before = structuredClone(repository);
-    const text = dice.chance(0.6) ? changeRepository(repository, dice, act + 1) : changeCluster(it, dice, repository);
-    const changed = truths.filter(({ app, stage }) => contentOf(before, app, stage) !== contentOf(repository, app, stage));
-    if (changed.length > 0) {
-      const { number, sha } = await it.merge(text, filesOf(repository), 0);
-      contents.set(sha, structuredClone(repository));
-      merges.push({ number, ms: it.now(), changed: changed.map(({ app, stage }) => `${app} ${stage}`) });
-    } else Object.assign(repository, before);
-    const [pauseMs, isRest] = [dice.pick(pausesMs), act % 4 === 0];
-    const faultMs = dice.between(0, pauseMs);
-    await watch(it, { truths, contents, pauseMs: faultMs });
-    story.push(
-      `${changed.length > 0 ? `#${merges.length} ` : ""}${text}; ${faultMs} ms; ${await beginFault(it, dice, outages)}; ${pauseMs} ms${isRest ? "; rest" : ""}`,
-    );
-    await watch(it, { truths, contents, pauseMs: pauseMs - faultMs + (isRest ? restMs : 0) });
-    const findings = isRest ? await judge() : [];
-    if (findings.length > 0) return { story, findings, events: eventsOf(it) };
-  }
-  // `judgeApps` knows no alert of the Job, so only the law of agreement judges the rest at which that is open.
-  for (const [title, text, findingsOf] of seed % 3 === 0
-    ? ([
-        ["typo", "a: [\n", agreement],
-        ["mend", "{}\n", judge],
-      ] as const)
-    : []) {
-    const { number, sha } = await it.merge(title, { [`apps/${typoApp}/fleet.yaml`]: text }, 0);
-    contents.set(sha, structuredClone(repository));
-    merges.push({ number, ms: it.now(), changed: Object.keys(stages).map((stage) => `${typoApp} ${stage}`) });
-    await watch(it, { truths, contents, pauseMs: dice.pick(pausesMs) });
-    const acts = [changeCluster(it, dice, repository), changeCluster(it, dice, repository), await beginFault(it, dice, outages)];
-    story.push(`#${number} ${title}; ${acts.join("; ")}; rest`);
+  const playing = { it, dice, repository, outages, story, merges, truths, contents };
+  const afterRest = async (findingsOf: typeof agreement) => {
+    story.push("rest");
     await watch(it, { truths, contents, pauseMs: restMs });
-    const findings = await findingsOf();
-    if (findings.length > 0) return { story, findings, events: eventsOf(it) };
+    return { story, findings: await findingsOf(), events: eventsOf(it) };
+  };
+  for (let act = 1; act <= 12; act += 1) {
+    await playAct(playing, { act, isMerge: dice.chance(0.6) });
+    const judged = act % 4 === 0 ? await afterRest(judge) : undefined;
+    if (judged?.findings.length) return judged;
   }
-  return { story, findings: [], events: eventsOf(it) };
+  if (seed % 2 === 1) return { story, findings: [], events: eventsOf(it) };
+  const mergesBefore = merges.length;
+  await setFleetYaml(playing, "a: [\n");
+  for (let act = 13; act <= 17; act += 1) await playAct(playing, { act, isMerge: act % 2 === 1 });
+  // `judgeApps` knows no alert of the Job, so only the law of agreement judges the rest at which that is open.
+  const blocked = await afterRest(agreement);
+  if (blocked.findings.length > 0) return blocked;
+  // The changes that were held up reach the clusters with the repair.
+  merges.push(...merges.slice(mergesBefore).map((held) => ({ ...held, ms: it.now() })));
+  await setFleetYaml(playing, "{}\n");
+  return await afterRest(judge);
+}
+
+interface Playing {
+  readonly it: OnCall;
+  readonly dice: Dice;
+  readonly repository: Repository;
+  readonly outages: ReturnType<typeof withOutages>;
+  readonly story: string[];
+  readonly merges: Merge[];
+  readonly truths: readonly AppTruth[];
+  /** By commit. */
+  readonly contents: Map<string, Repository>;
+}
+
+async function playAct(playing: Playing, { act, isMerge }: { act: number; isMerge: boolean }): Promise<void> {
+  const { it, dice, repository, merges, truths, contents } = playing;
+  const before = structuredClone(repository);
+  const text = isMerge ? changeRepository(repository, dice, act + 1) : changeCluster(it, dice, repository);
+  const changed = truths.filter(({ app, stage }) => contentOf(before, app, stage) !== contentOf(repository, app, stage));
+  if (changed.length > 0) {
+    const { number, sha } = await it.merge(text, filesOf(repository), 0);
+    contents.set(sha, structuredClone(repository));
+    merges.push({ number, ms: it.now(), changed: changed.map(({ app, stage }) => `${app} ${stage}`) });
+  } else Object.assign(repository, before);
+  await pauseWithFault(playing, changed.length > 0 ? `#${it.merges.length} ${text}` : text);
+}
+
+async function setFleetYaml(playing: Playing, text: string): Promise<void> {
+  const { it, repository, merges, contents } = playing;
+  const { number, sha } = await it.merge("Rules", { [`apps/${typoApp}/fleet.yaml`]: text }, 0);
+  contents.set(sha, structuredClone(repository));
+  merges.push({ number, ms: it.now(), changed: Object.keys(stages).map((stage) => `${typoApp} ${stage}`) });
+  await pauseWithFault(playing, `#${number} fleet.yaml is ${text.trim()}`);
+}
+
+async function pauseWithFault({ it, dice, outages, story, truths, contents }: Playing, text: string): Promise<void> {
+  const pauseMs = dice.pick(pausesMs);
+  const faultMs = dice.between(0, pauseMs);
+  await watch(it, { truths, contents, pauseMs: faultMs });
+  story.push(`${text}; ${faultMs} ms; ${await beginFault(it, dice, outages)}; ${pauseMs} ms`);
+  await watch(it, { truths, contents, pauseMs: pauseMs - faultMs });
 }
 
 /** Lets time pass, and notes every few seconds what the clusters really run. */
