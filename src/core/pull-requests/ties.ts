@@ -5,7 +5,7 @@ import { differenceOf, isTouched } from "../rollout/bundle-difference.ts";
 import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../rollout/rollout.ts";
 import { isPartlyApplied, mayBeOnTarget } from "../rollout/target-bundles.ts";
 import { authorsOf } from "./authors.ts";
-import { foldersAround, placesAmong } from "./bundle-folders.ts";
+import { configuredFolders, foldersAround, placesAmong } from "./bundle-folders.ts";
 import { type Entry, type Ledger, type SeenBundle, hasLeft, withEntries } from "./ledger.ts";
 import type { Stages } from "./stage-files.ts";
 import { foldersNamedIn, unwrittenBundlesOf } from "./unwritten-bundles.ts";
@@ -126,9 +126,12 @@ function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<
   const { rollout, stages, jobError, targetBundles, before, revised } = comparison;
   const { byName } = targetBundles;
   const earlier = new Set(entries.flatMap((it) => (it.cameWith === rollout.key.commit ? [] : (it.bundles ?? []))));
-  // A sick bundle keeps the new ids of an older change, which never ran. Those say nothing of these entries.
+  // A sick bundle keeps the new ids of an older change, which never ran. Those count only beside a changed fleet.yaml, whose
+  // `dependsOn` no digest covers.
+  const isConfigured = entries.some((it) => it.files === undefined || configuredFolders(it).length > 0);
   const commits = new Set([rollout.key.commit, ...entries.map((it) => it.cameWith)]);
-  const hasNewIds = (it: TargetBundle) => (it.isChanged && commits.has(it.changedBy)) || earlier.has(it.facts.name);
+  const hasNewIds = (it: TargetBundle) =>
+    (it.isChanged && (isConfigured || commits.has(it.changedBy))) || earlier.has(it.facts.name);
   const changed = [
     ...revised.filter((it) => hasChanged(it, before.get(it.facts.name), hasNewIds(it))).map((it) => it.facts.name),
     ...[...before.keys()].filter((it) => !byName.has(it)),
