@@ -142,8 +142,8 @@ export class DemoWorld {
   bearsOut(sha: string, description: string, change = ""): boolean {
     const [, named = ""] = description.split("offline: ");
     const isLeftOut = (name: string) => named.includes(name) && !this.fleet.isOnline(name);
-    // A success that says that its change was replaced claims only that the apps run.
-    const needsLines = !description.startsWith("Replaced by ");
+    // A success that says that its lines were replaced or changed since claims only that the apps run.
+    const needsLines = !/^Replaced by |; changed since by /.test(description);
     return demoNames.clusters.every((name) => isLeftOut(name) || this.#runs(name, sha, { change, needsLines }));
   }
 

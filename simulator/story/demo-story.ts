@@ -230,8 +230,8 @@ function rollback(known: Known): readonly StoryStep[] {
           expectStatus(known.newest, "success", /3\/3 clusters/),
           expectStatus(known.slow, "success", /3\/3 clusters/),
           // The first quick commit has changed its prices.
-          ...[sha, headSha].map((it) => expectStatus(it, "success", /^Replaced by .* 3\/3 clusters/)),
-          expectComment(number, /was replaced .*; web 2\.4\.1 is deployed/),
+          ...[sha, headSha].map((it) => expectStatus(it, "success", /deployed to 3\/3 clusters; changed since by /)),
+          expectComment(number, /web was deployed .*; changed since by /),
           expectFleetShows(known.newest),
         ];
       },

@@ -119,7 +119,7 @@ describe("a change that was seen running", () => {
     await it.merge("Three", release("pay", 3), deploysMs);
     expect(await it.toldTo(1)).toEqual([
       "✅ pay was deployed to c1 and c2; changed since by #2",
-      "success: pay deployed to 2/2 clusters",
+      "success: pay deployed to 2/2 clusters; changed since by #2",
     ]);
   });
 });

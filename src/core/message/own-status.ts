@@ -44,10 +44,11 @@ function departureStatus({ commit, departure, ready, total }: EntryState): OwnSt
 
 /** `cart 1.2.0 deployed to 3/3 clusters`. */
 function successText(entry: Entry): string {
-  const { word, by, ready, total, offline, sharedWith } = entry.state;
+  const { word, by, ready, total, offline, sharedWith, changedSince } = entry.state;
+  const since = changedSince === undefined ? "" : `; changed since by ${changedSince}`;
   const clusters = { offline: offline?.count ?? 0, offlineNames: offline?.names ?? [] };
   const start = word === "changed" ? `Replaced${by === undefined ? "" : ` by ${namesText(by)}`}; ` : "";
-  const end = ` deployed to ${ready}/${total} clusters${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}`;
+  const end = ` deployed to ${ready}/${total} clusters${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
   const apps = appsText(entry, { commit: entry.state.commit, max: limits.statusDescriptionMax - lengthOf(start + end) });
   return apps === "" ? start + (start === "" ? `D${end.slice(2)}` : end.trimStart()) : start + apps + end;
 }

@@ -143,7 +143,7 @@ export interface EntryState extends Moment {
   readonly wasDeployed?: true | undefined;
   /** Only with "changed": set if none of the lines that it added is left. */
   readonly isSuperseded?: true | undefined;
-  /** The landing that took lines from it after it ran. Only a comment shows this. */
+  /** The landing that took lines from it after it ran. A status has it only after a rollback. */
   readonly changedSince?: string | undefined;
   /** Only in a comment: other bundles that were failing when it ran. */
   readonly failingBeside?: { readonly count: number; readonly names: readonly string[] } | undefined;

@@ -56,7 +56,8 @@ function bundlesToName(entry: Entry, rollout: Rollout): readonly string[] {
 const failedAppsMax = 20;
 
 function naming(entry: Entry, { bundles, before }: { bundles: readonly string[]; before: Ledger }, sources: Sources): Entry {
-  const { word, changedSince } = entry.state;
+  const { word, changedSince, wasDeployed } = entry.state;
+  const isEdited = changedSince !== undefined || (wasDeployed === true && entry.content !== "whole");
   const ownChanges = withRunningImages(entry, sources);
   const changes = ownChanges ?? rolloutChanges(sources);
   const formerNameOf = (bundle: string) => formerName(bundle, { entry, before });
@@ -65,7 +66,7 @@ function naming(entry: Entry, { bundles, before }: { bundles: readonly string[];
     sources,
   );
   // A change that was replaced names the version that is deployed instead.
-  const hasLaterVersion = word !== "changed" && (changedSince !== undefined || isOvertaken(entry, sources));
+  const hasLaterVersion = word !== "changed" && (isEdited || isOvertaken(entry, sources));
   const apps = hasLaterVersion ? withOwnVersions(current, entry) : current;
   return isSameValue([apps, ownChanges], [entry.apps, entry.changes])
     ? entry
