@@ -1,3 +1,4 @@
+import { afterSend } from "./delivery/sending/after-send.ts";
 import { judgeWithMore, relabelledDueMs, relabelledRow, takeRelabelled } from "./judging/await-more.ts";
 import { type DeliveryInput, dueMs as deliveryDueMs, dueEffects, take as takeDelivery } from "./delivery/step.ts";
 import { takeWorkloadAnswer } from "./judging/explain-judgements.ts";
@@ -131,8 +132,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       state.checksAllForOrphans = true;
       return [];
     case "sent":
-      touchAfter(state, input);
-      return takeDelivery(state.delivery, input, now);
+      return takeSent(state, input, now);
     case "saveConflicted":
       return takeConflict(state, input, now);
     case "answered":
@@ -160,6 +160,13 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
     default:
       return takeDelivery(state.delivery, input, now);
   }
+}
+
+function takeSent(state: CoreState, input: Extract<CoreInput, { kind: "sent" }>, now: number): CoreEffect[] {
+  touchAfter(state, input);
+  const effects = takeDelivery(state.delivery, input, now);
+  afterSend(state.delivery, effects, now);
+  return effects;
 }
 
 /** Another process may have stored streams whose GitRepo or rule is gone, or whose bundle or cluster was never reported here. */

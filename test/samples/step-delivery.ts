@@ -1,8 +1,11 @@
+import { afterSend } from "../../src/core/delivery/sending/after-send.ts";
 import type { DeliveryEffect } from "../../src/core/delivery/stream/effect.ts";
 import type { DeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { type DeliveryInput, dueEffects, take } from "../../src/core/delivery/step.ts";
 
 /** Runs only core/delivery, as core/step.ts does for a batch: applies an optional input and returns the due effects. */
 export function step(state: DeliveryState, input: DeliveryInput | null, now: number): DeliveryEffect[] {
-  return [...(input === null ? [] : take(state, input, now)), ...dueEffects(state, now)];
+  const effects = input === null ? [] : take(state, input, now);
+  afterSend(state, effects, now);
+  return [...effects, ...dueEffects(state, now)];
 }

@@ -1,3 +1,4 @@
+import { resume } from "../delivery/stream/resume.ts";
 import { asksForApps, holdsApps } from "../delivery/stream/told-apps.ts";
 import { endApps } from "../news/apps/app-removal.ts";
 import { holdingRule } from "../news/apps/held-apps.ts";
@@ -9,7 +10,7 @@ import type { Knowledge } from "../delivery/deciding/knowledge.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
 import { reportFailureGone, reportBundleGone } from "../news/failure-gone.ts";
 import { takeRule } from "../news/news.ts";
-import { setFinalRule, orphan, resume } from "../delivery/deciding/orphan.ts";
+import { setFinalRule, orphan } from "../delivery/deciding/orphan.ts";
 import { withdrawWaiting } from "../delivery/stream/queue.ts";
 import { asksToFollow, isAboutRollouts, isFollowed } from "../delivery/stream/followed.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";

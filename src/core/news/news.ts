@@ -1,9 +1,9 @@
+import { resume } from "../delivery/stream/resume.ts";
 import type { Message } from "../message/message.ts";
 import { asksFor } from "../message/asks-for.ts";
 import { receivedBy, assumeReceived, forgetPositions } from "../delivery/stream/received.ts";
 import type { Rule } from "../notification/rule.ts";
 import { type DeliveryEffect, noteUnsent } from "../delivery/stream/effect.ts";
-import { resume } from "../delivery/deciding/orphan.ts";
 import { partGroup } from "../delivery/stream/part.ts";
 import { enqueue } from "../delivery/stream/queue.ts";
 import { endWithoutReport } from "../delivery/deciding/running-unreported.ts";

@@ -1,6 +1,6 @@
 import type { DeliveryDocument } from "../delivery/stream/delivery-document.ts";
 import type { Note } from "../delivery/stream/effect.ts";
-import { resume } from "../delivery/deciding/orphan.ts";
+import { resume } from "../delivery/stream/resume.ts";
 import { type DeliveryState, closeStream, receiveStream, streamsNamed, recheckOrphan } from "../delivery/stream/state.ts";
 import { restoreStream } from "../delivery/storage/stored-stream.ts";
 import { type StreamState, isLater } from "../delivery/stream/stream.ts";

@@ -1,11 +1,12 @@
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";
 import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
+import { resume } from "../stream/resume.ts";
 import { withoutShownStates } from "../stream/shown-states.ts";
 import { recordApps } from "../stream/told-apps.ts";
 import { handMarksToLeftover } from "./leftovers.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { hasMarkPlaceChanged, resume } from "./orphan.ts";
+import { hasMarkPlaceChanged } from "./orphan.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import { mayBePending } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";

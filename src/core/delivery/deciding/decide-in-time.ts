@@ -3,7 +3,8 @@ import type { Unknown } from "../../git/relation.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";
 import { receivedBy } from "../stream/received.ts";
 import { type Deciding, type Decision, decide } from "./decide.ts";
-import type { Knowledge, KnowledgeWithDeadline } from "./knowledge.ts";
+import type { KnowledgeWithDeadline } from "./git-deadline.ts";
+import type { Knowledge } from "./knowledge.ts";
 
 /** An outcome is at most a minute late. The rest of that minute is for learning the order, storing and sending. */
 const detailsAwaitedMs = 45_000;

@@ -20,12 +20,10 @@ import { type DeliveryState, closeStream, markUnsaved } from "../stream/state.ts
 import { isLeftover } from "../stream/leftover-identity.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
-import { type Orphaned, beginOrphanhood, endOrphanhood } from "../stream/orphanhood.ts";
-import { postponeGivingUp } from "../stream/front.ts";
+import { type Orphaned, beginOrphanhood } from "../stream/orphanhood.ts";
 import { stopAwaitingDetails, stopAwaitingGit, noteConditionError, awaitGit } from "../stream/obstacles.ts";
 import { finishByRule } from "../stream/attachment.ts";
-import { recordJournal } from "../stream/observed.ts";
-import { withAllRemoved, withoutBundles } from "./change/since-last-run.ts";
+import { withAllRemoved } from "./change/since-last-run.ts";
 import { withPagesOf } from "../../message/commit-urls.ts";
 import { isRemovalRow } from "../stream/rows.ts";
 
@@ -122,15 +120,6 @@ function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readon
 /** True while an orphan needs an answer about git history before it can close its marks or comment rows. */
 export function awaitsGitToClose({ orphanedFor, awaitsGitSinceMs }: StreamState): boolean {
   return orphanedFor !== "" && awaitsGitSinceMs !== Infinity;
-}
-
-/** Ends the stream's time as an orphan. */
-export function resume(state: DeliveryState, stream: StreamState, now: number): void {
-  if (stream.orphanedFor === "") return;
-  endOrphanhood(stream);
-  recordJournal(stream, withoutBundles(stream.journal));
-  postponeGivingUp(stream, now);
-  markUnsaved(state, stream, { isUrgent: false, now });
 }
 
 /** True if the rule's destination type or mark name differs from the one that the stream used last. */

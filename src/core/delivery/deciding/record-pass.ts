@@ -1,12 +1,12 @@
 import { noteFailing } from "../stream/received.ts";
 import type { Decided } from "./carry-out.ts";
 import { failingAfter } from "./change/failure-focus.ts";
-import { type Decision } from "./decide.ts";
-import { type KnowledgeWithDeadline } from "./knowledge.ts";
+import type { Decision } from "./decide.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type Journal, isQuietStep, withOutcomeLeftOut } from "../stream/journal.ts";
 import { type DeliveryState, flushMsOf, markUnsaved } from "../stream/state.ts";
 import { attemptOf } from "../stream/receiver-position.ts";
+import type { KnowledgeWithDeadline } from "./git-deadline.ts";
 import { withTip } from "./tip.ts";
 import { noteReady } from "./running-unreported.ts";
 import type { Draft } from "./pass.ts";

@@ -1,5 +1,3 @@
-import { areOnOneHost } from "../../destination/account.ts";
-import { traitsOf } from "../../destination/traits.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { boardLink } from "../../message/board-link.ts";
 import { byName } from "../../message/comment.ts";
@@ -9,14 +7,12 @@ import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
 import { type Entry, impactOf } from "../../pull-requests/ledger.ts";
 import { isAskedFor, showsProgress } from "../deciding/change/pull-request-news.ts";
 import { isPreview, sourceNameIn } from "../stream/followed.ts";
+import { sharesComment } from "../stream/shares-comment.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { rowWithWord, withOwnChange } from "./own-row.ts";
 import { headlineOf, keptHeadline, rowOf } from "./rollout-row.ts";
 import { isRemovalRow } from "../stream/rows.ts";
-
-/** These orphans get no row: they have no deployment to show, or another shard reports it. A muted stream keeps its row. */
-const gone: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>(["moved", "unreported", "vacant"]);
 
 /**
  * The rows of one pull request's comment, sorted by GitRepo and target: this message's row, and one from the ledger of each
@@ -69,26 +65,6 @@ function withLink(row: CommentRow, { rule, identity }: StreamState): CommentRow 
   const commit = sourceNameIn(identity.subject) === undefined ? row.commit : "";
   const link = boardLink(rule ?? {}, { ...row, commit });
   return link === "" ? row : { ...row, link };
-}
-
-/**
- * True if another stream of the repository writes to the same comments. Previews have a comment of their own.
- * A tenant's override can send a destination to another server, or give it another text. That comment shares no rows with this one.
- */
-export function sharesComment(other: StreamState, stream: StreamState): boolean {
-  const { notification, destination, subject } = stream.identity;
-  return (
-    other !== stream &&
-    traitsOf(other.destinationType).keepsRow &&
-    (isPreview(subject) ? other.identity.subject === subject : !isPreview(other.identity.subject)) &&
-    (!gone.has(other.orphanedFor) || (other.orphanedFor === "vacant" && isRemovalRow(other.row))) &&
-    areOnOneHost([other.account, stream.account]) &&
-    (notification.kind === "Notification" || other.owner === stream.owner) &&
-    other.identity.destination === destination &&
-    other.identity.notification.name === notification.name &&
-    other.identity.notification.namespace === notification.namespace &&
-    other.identity.notification.kind === notification.kind
-  );
 }
 
 /** After a rollback, the row of the commit that runs now. */

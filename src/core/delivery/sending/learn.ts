@@ -1,31 +1,20 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
-import { shownAs } from "../deciding/own-statuses.ts";
 import type { DeliveryEffect, Note, Send } from "../stream/effect.ts";
-import { withShownStates } from "../stream/shown-states.ts";
-import { rowOf } from "./rollout-row.ts";
-import { changeAccount } from "../deciding/leftovers.ts";
-import { orphan } from "../deciding/orphan.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Outcome, ParkCode } from "../stream/outcome.ts";
-import { dropFront, giveUp, shiftFront, noteTextOutdated } from "../stream/queue.ts";
+import { dropFront, giveUp, shiftFront } from "../stream/queue.ts";
 import { reportOthersAgain, reportAgain } from "./report-again.ts";
-import type { SeenCommit } from "../stream/journal.ts";
-import { meansDeployed } from "../stream/event-meaning.ts";
 import { acknowledge } from "../stream/received.ts";
 import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../stream/state.ts";
-import { isLeftover } from "../stream/leftover-identity.ts";
 import { becomeParked, awaitRetry } from "../stream/front.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
-import { recordJournal } from "../stream/observed.ts";
-import { acknowledgeRow } from "../stream/rows.ts";
 import { acknowledgeThread } from "../stream/thread.ts";
-import { isRemoval } from "../../message/is-removal.ts";
 
 /**
- * Applies the outcome of a try to its stream. After a failure the GitRepo is also judged again (`touchAfter` in core/step.ts),
- * which under `latest` withdraws a message that is no longer true.
+ * Applies the outcome of a send to its stream, and returns a note of what happened. `afterSend` reads that note. After a failure the
+ * GitRepo is also judged again (`touchAfter` in core/step.ts), which under `latest` withdraws a message that is no longer true.
  */
 export function learn(
   state: DeliveryState,
@@ -70,9 +59,7 @@ function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSen
     const notBeforeMs = now + parkedMsOf(outcome.code, stream.front.parkings);
     becomeParked(stream, { parkedFor: outcome.code, parkedCommit: positionOf(send.message).commit, notBeforeMs }, reason);
     dropLeft(stream, send.message);
-    if (isLeftover(stream.identity)) changeAccount(state, stream, now);
-    // The refusal may show that there is nothing to close.
-    if (stream.orphanedFor === "unreported") orphan(state, { stream, reason: "unreported" }, now);
+
     return { kind: "parked", ...send, code: outcome.code, reason };
   }
   awaitRetry(stream, outcome, now);
@@ -101,36 +88,11 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
   // This comes first, while the stream still has the error that the Delivery shows.
   markUnsavedInTime(state, stream, now);
   acknowledge(stream, message);
-  const position = positionOf(message);
-  recordJournal(stream, withShownStates(stream.journal, shownAfter(message)));
-  if (traitsOf(stream.destinationType).keepsRow)
-    acknowledgeRow(stream, rowOf(message), { isDeployed: meansDeployed(position.event) });
+
   if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")
     reportOthersAgain(state, { stream, closed: message.fates.filter(({ fate }) => fate !== "gone") }, now);
   if (stream.front.isClosed) reportAgain(state, stream, now);
   shiftFront(stream, message, now);
-  if (stream.isTextOutdated && stream.queue.length === 0) {
-    noteTextOutdated(stream, false);
-    state.toJudge.add(stream.gitRepoUid);
-  }
-  // A word that came while the message was on its way is still to be told.
-  if (stream.queue.length === 0 && stream.ledger.version > (message.ledgerVersion ?? Infinity))
-    state.toJudge.add(stream.gitRepoUid);
-  // The stream ends after a removal. One that holds apps may end now, and other news about them may have waited.
-  if (isRemoval(message.rollout) || (message.appNews !== undefined && stream.queue.length === 0))
-    state.toJudge.add(stream.gitRepoUid);
-  // The next message was made before this one arrived, so it may repeat fates that are settled now.
-  if (stream.queue.some((it) => it.fates.length > 0)) state.toJudge.add(stream.gitRepoUid);
-}
-
-function shownAfter(message: Message): ReadonlyMap<string, SeenCommit["shows"]> {
-  const shows = new Map<string, SeenCommit["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
-  if (message.event === "GitRepoRolledBack") shows.set(message.commit, "rolledBack");
-  if (message.event === "GitRepoWaiting") shows.set(message.commit, "waiting");
-  else if (message.event !== "GitRepoRemoved")
-    shows.set(positionOf(message).commit, message.event === "GitRepoDeploying" ? "pending" : "ended");
-  for (const it of message.own?.commits ?? []) shows.set(it.commit, shownAs(it));
-  return shows;
 }
 
 /** Drops a failed message that was in flight when the stream became an orphan. Only closing messages are retried (orphan.ts). */

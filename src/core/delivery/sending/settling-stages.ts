@@ -3,9 +3,9 @@ import { concernedBy } from "../../message/pull-request-view.ts";
 import { isGreen } from "../../pull-requests/ledger.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { deferUntil } from "../stream/front.ts";
+import { sharesComment } from "../stream/shares-comment.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { sharesComment } from "./comment-rows.ts";
 
 const waitMaxMs = 30_000;
 

@@ -56,11 +56,6 @@ export function withAllRemoved(message: Message, { runs, lastRun }: Journal): Me
   return { ...message, rollout: { ...message.rollout, changes } };
 }
 
-/** For a stream that has not followed its GitRepo for a while, and so may have missed changes. The next success is its new baseline. */
-export function withoutBundles(journal: Journal): Journal {
-  return journal.lastRun === undefined ? journal : { ...journal, lastRun: { previous: journal.lastRun.previous } };
-}
-
 /** A GitRepo that is new, or has deployed nothing, begins with no bundles. What any other ran before is not known. */
 function firstSeen(journal: Journal, { gitRepo, bundles, startedMs, targetBundles }: Rollout): LastRun {
   const isEmpty = (bundles === 0 && !gitRepo.hasDeployments) || startedMs - gitRepo.creationMs <= limits.newGitRepoMs;

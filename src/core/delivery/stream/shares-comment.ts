@@ -1,0 +1,28 @@
+import { areOnOneHost } from "../../destination/account.ts";
+import { traitsOf } from "../../destination/traits.ts";
+import { isPreview } from "./followed.ts";
+import { isRemovalRow } from "./rows.ts";
+import type { StreamState } from "./stream.ts";
+
+/** These orphans get no row: they have no deployment to show, or another shard reports it. A muted stream keeps its row. */
+const gone: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>(["moved", "unreported", "vacant"]);
+
+/**
+ * True if another stream of the repository writes to the same comments. Previews have a comment of their own.
+ * A tenant's override can send a destination to another server, or give it another text. That comment shares no rows with this one.
+ */
+export function sharesComment(other: StreamState, stream: StreamState): boolean {
+  const { notification, destination, subject } = stream.identity;
+  return (
+    other !== stream &&
+    traitsOf(other.destinationType).keepsRow &&
+    (isPreview(subject) ? other.identity.subject === subject : !isPreview(other.identity.subject)) &&
+    (!gone.has(other.orphanedFor) || (other.orphanedFor === "vacant" && isRemovalRow(other.row))) &&
+    areOnOneHost([other.account, stream.account]) &&
+    (notification.kind === "Notification" || other.owner === stream.owner) &&
+    other.identity.destination === destination &&
+    other.identity.notification.name === notification.name &&
+    other.identity.notification.namespace === notification.namespace &&
+    other.identity.notification.kind === notification.kind
+  );
+}
