@@ -18,8 +18,7 @@ const coreFolders = [
   "shards",
   "workloads",
   "state",
-  "follow",
-  "news",
+  "reports",
   "applying",
   "judging",
 ];
@@ -27,7 +26,19 @@ const coreFolders = [
 /** The order within the largest folders. No other folder can stand between two of their parts. */
 const innerRooms: Readonly<Record<string, readonly string[]>> = {
   notification: ["conditions", "presets", "rule.ts", "schema", "resolving"],
-  delivery: ["stream", "deciding", "storage", "sending", "step.ts"],
+  delivery: ["stream", "storage", "sending", "step.ts"],
+  reports: [
+    "pass.ts",
+    "git-deadline.ts",
+    "waiting.ts",
+    "changes",
+    "commits",
+    "comments",
+    "origins",
+    "events",
+    "apps",
+    "after-send.ts",
+  ],
 };
 
 export const coreRooms = coreFolders.flatMap((folder) => innerRooms[folder]?.map((it) => `${folder}/${it}`) ?? [folder]);

@@ -16,7 +16,7 @@ function isOwnChange({ type, id, parent }) {
 /** Returns the rule's visitors for the file at `path`, which is no test. */
 export function checkStreamGroups(context, path) {
   if (!path.startsWith("src/") || path === "src/core/delivery/stream/change.ts") return {};
-  const knowsStreams = /^src\/(engine\/|core\/(delivery\/|news\/|shards\/|state\/|[^/]+$))/.test(path);
+  const knowsStreams = /^src\/(engine\/|core\/(delivery\/|reports\/|shards\/|state\/|[^/]+$))/.test(path);
   return {
     Identifier(node) {
       if (node.name !== "changeStream" || node.parent.local?.name === node.name) return;

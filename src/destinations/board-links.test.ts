@@ -3,7 +3,7 @@ import { attemptOf, destinationUnderTest, neverAborted } from "../../test/github
 import { gitRepo, notification } from "../../test/notifications/make-notification.ts";
 import { sampleCommitStatus } from "../../test/samples/commit-status.ts";
 import { readAddress } from "../commands/board/address.ts";
-import { commentRows } from "../core/delivery/sending/comment-rows.ts";
+import { commentRows } from "../core/reports/comments/comment-rows.ts";
 import { changeStream } from "../core/delivery/stream/change.ts";
 import { newDeliveryState, openStream } from "../core/delivery/stream/state.ts";
 import { boardLink } from "../core/message/board-link.ts";

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { rowOf } from "../../src/core/delivery/sending/rollout-row.ts";
+import { rowOf } from "../../src/core/reports/comments/rollout-row.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { pullRequestComment } from "../../src/destinations/pull-request-comment.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";

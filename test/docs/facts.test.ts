@@ -11,7 +11,7 @@ import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
 import { retryMaxMs } from "../../src/core/delivery/stream/front.ts";
 import { unknownHostInFlightMax, breakerFailures } from "../../src/core/delivery/stream/endpoint.ts";
 import { shutdownMs } from "../../src/engine/engine.ts";
-import { orphanKeptMs } from "../../src/core/delivery/deciding/orphan.ts";
+import { orphanKeptMs } from "../../src/core/reports/commits/orphan.ts";
 import { savesInFlightMax } from "../../src/core/delivery/storage/storage.ts";
 import { templateStepsMax, templateOutputMax } from "../../src/core/template/evaluate-limits.ts";
 import { leaseDurationMs } from "../../src/kubernetes/lease.ts";

@@ -1,7 +1,7 @@
 import { withoutLandings } from "../samples/landings.ts";
-import { consider } from "../../src/core/delivery/deciding/consider.ts";
+import { consider } from "../../src/core/reports/commits/consider.ts";
 import type { DeliveryEffect } from "../../src/core/delivery/stream/effect.ts";
-import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
+import type { Knowledge } from "../../src/core/state/knowledge.ts";
 import { newDeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { step } from "../samples/step-delivery.ts";
 import type { DeliveryInput } from "../../src/core/delivery/step.ts";

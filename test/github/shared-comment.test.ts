@@ -1,7 +1,7 @@
 import { tableRows } from "../../simulator/world/comment-table.ts";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { commentRows } from "../../src/core/delivery/sending/comment-rows.ts";
-import { rowOf } from "../../src/core/delivery/sending/rollout-row.ts";
+import { commentRows } from "../../src/core/reports/comments/comment-rows.ts";
+import { rowOf } from "../../src/core/reports/comments/rollout-row.ts";
 import { emptyLedger } from "../../src/core/pull-requests/ledger.ts";
 import { sampleEntry } from "../samples/landings.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../../src/core/delivery/stream/state.ts";

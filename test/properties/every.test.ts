@@ -1,7 +1,7 @@
 import { listing } from "../samples/landings.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
+import type { Knowledge } from "../../src/core/state/knowledge.ts";
 import { KnownCommits } from "../../src/core/git/known-commits.ts";
 import type { CommitNode } from "../../src/core/git/relation.ts";
 import type { Message } from "../../src/core/message/message.ts";

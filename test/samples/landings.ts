@@ -1,4 +1,4 @@
-import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
+import type { Knowledge } from "../../src/core/state/knowledge.ts";
 import { type Landing, changedFileOf } from "../../src/core/git/landing.ts";
 import type { PullRequest } from "../../src/core/git/relation.ts";
 import type { Entry, EntryState } from "../../src/core/pull-requests/ledger.ts";

@@ -1,4 +1,4 @@
-import { afterSend } from "../../src/core/delivery/sending/after-send.ts";
+import { afterSend } from "../../src/core/reports/after-send.ts";
 import type { DeliveryEffect } from "../../src/core/delivery/stream/effect.ts";
 import type { DeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { type DeliveryInput, dueEffects, take } from "../../src/core/delivery/step.ts";

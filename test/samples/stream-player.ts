@@ -1,10 +1,10 @@
 import { withoutLandings } from "./landings.ts";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
-import { consider } from "../../src/core/delivery/deciding/consider.ts";
+import { consider } from "../../src/core/reports/commits/consider.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
-import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
-import { setFinalRule, orphan } from "../../src/core/delivery/deciding/orphan.ts";
+import type { Knowledge } from "../../src/core/state/knowledge.ts";
+import { setFinalRule, orphan } from "../../src/core/reports/commits/orphan.ts";
 import { newDeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { step } from "./step-delivery.ts";
 import type { DeliveryInput } from "../../src/core/delivery/step.ts";

@@ -1,8 +1,8 @@
 import { withoutLandings } from "../samples/landings.ts";
-import { consider } from "../../src/core/delivery/deciding/consider.ts";
+import { consider } from "../../src/core/reports/commits/consider.ts";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import type { DeliveryEffect, Send } from "../../src/core/delivery/stream/effect.ts";
-import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
+import type { Knowledge } from "../../src/core/state/knowledge.ts";
 import { type DeliveryState, newDeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { step } from "../samples/step-delivery.ts";
 import { type DeliveryInput, dueMs } from "../../src/core/delivery/step.ts";

@@ -23,7 +23,7 @@ const refused: readonly Sample[] = [
   // A room knows only those before it.
   ["src/core/fleet", importing("../delivery/step.ts"), "core/fleet may not know core/delivery"],
   ["src/core/message", importing("../../engine/engine.ts"), "core/ imports nothing from engine/"],
-  ["src/core/delivery/deciding", 'import "../sending/learn.ts";', "deciding may not know core/delivery/sending"],
+  ["src/core/delivery/sending", 'import "../../reports/pass.ts";', "sending may not know core/reports"],
   ["src/hosts/gitea", 'import "../github/failure.ts";', "hosts/gitea may not know hosts/github"],
   ["src/destinations", 'import "../hosts/index.ts";', "destinations/ may not know hosts/"],
   ["src/destinations", 'import "@octokit/rest";', "use ports/git-host.ts"],
@@ -31,7 +31,7 @@ const refused: readonly Sample[] = [
   ["src/core/notification/schema", 'import "../resolving/resolve.ts";', "schema may not know"],
   ["src/core/notification/resolving", 'import "../../state/core-state.ts";', "resolving may not know core/state"],
   ["src/core/notification/applying", 'import "../../state/core-state.ts";', "is in no room of the core"],
-  ["src/core/news", 'import "../step.ts";', "core/news may not know core/step.ts"],
+  ["src/core/state", 'import "../step.ts";', "core/state may not know core/step.ts"],
   ["src/core/attic", 'import "../step.ts";', "is in no room of the core"],
   ["src/engine", importing("../commands/run.ts"), "nothing imports commands/"],
   ["src/engine", importing("../../simulator/world/git.ts"), "import simulator/"],

@@ -11,7 +11,7 @@ const makers = /^core\/(?:app|fleet|rollout|workloads)\//;
 test.each([
   ["a bundle's verdict", /\.alone\b|[{,] alone[,: ]|bundle\??\.failed\b/, []],
   ["the stage in an app's name", /\bcertainlyParted\(|\bstageInPaths\(/, ["core/message/app-words.ts"]],
-  ["a bundle's name", /\bshortNaming\(/, ["core/delivery/deciding/change/report-bundles.ts"]],
+  ["a bundle's name", /\bshortNaming\(/, ["core/reports/changes/report-bundles.ts"]],
   ["an app's version", /\bleadingVersionOf\(/, []],
 ])("no output works out %s by itself", (_, pattern, readersOfStoredNames) => {
   const having = sources.filter((it) => pattern.test(readFileSync(join(cwd, it), "utf8")));

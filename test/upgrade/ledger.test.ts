@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { followLedger } from "../../src/core/delivery/deciding/change/follow-ledger.ts";
-import { hasNews } from "../../src/core/delivery/deciding/change/pull-request-news.ts";
+import { followLedger } from "../../src/core/reports/changes/follow-ledger.ts";
+import { hasNews } from "../../src/core/reports/changes/pull-request-news.ts";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import { observe, seenCommitsMax } from "../../src/core/delivery/stream/journal.ts";
 import { concernedBy } from "../../src/core/message/pull-request-view.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { readRecording } from "../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
-import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
+import type { Knowledge } from "../../src/core/state/knowledge.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";

@@ -5,7 +5,7 @@ import { followedBranch } from "../../core/fleet/followed-branch.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { parseRepository } from "../../core/git/parse-repository.ts";
 import { isoTime } from "../../core/message/event-document.ts";
-import { shouldFollowBranch } from "../../core/news/branch-watch.ts";
+import { shouldFollowBranch } from "../../core/reports/events/branch-watch.ts";
 import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import { oneLine } from "../../core/template/one-line.ts";

@@ -1,4 +1,4 @@
-import { appsOfMessage } from "../../core/delivery/deciding/change/name-apps.ts";
+import { appsOfMessage } from "../../core/reports/changes/name-apps.ts";
 import { pullRequestsIn } from "../../core/git/landing.ts";
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
 import { emptyLedger } from "../../core/pull-requests/ledger.ts";
@@ -12,7 +12,7 @@ import type { Rollout } from "../../core/rollout/rollout.ts";
 import type { RepositoryHost } from "../../ports/ports.ts";
 import type { LiveEvent } from "./live-events.ts";
 import { streamKeyOf } from "./trial.ts";
-import { withChanges, withLastRun } from "../../core/delivery/deciding/change/since-last-run.ts";
+import { withChanges, withLastRun } from "../../core/reports/changes/since-last-run.ts";
 import { emptyJournal, observe, seenCommitsMax } from "../../core/delivery/stream/journal.ts";
 import { withPagesOf } from "../../core/message/commit-urls.ts";
 

@@ -1,4 +1,4 @@
-import { rowOf } from "../../core/delivery/sending/rollout-row.ts";
+import { rowOf } from "../../core/reports/comments/rollout-row.ts";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
 import { applyTo } from "../../hosts/index.ts";

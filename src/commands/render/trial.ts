@@ -1,6 +1,6 @@
 import { appPrefix } from "../../core/delivery/stream/told-apps.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
-import { behindIdentity, bundleIdentity, clusterIdentity, gitRepoIdentity } from "../../core/news/news-identity.ts";
+import { behindIdentity, bundleIdentity, clusterIdentity, gitRepoIdentity } from "../../core/reports/events/news-identity.ts";
 import { streamKey, identityOf } from "../../core/delivery/stream/stream.ts";
 import type { Answer } from "../../core/notification/conditions/condition.ts";
 import { eventDocument } from "../../core/message/event-document.ts";

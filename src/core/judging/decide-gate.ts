@@ -1,5 +1,5 @@
-import { considerGate } from "../delivery/deciding/consider-gate.ts";
-import type { consider } from "../delivery/deciding/consider.ts";
+import { considerGate } from "../reports/commits/consider-gate.ts";
+import type { consider } from "../reports/commits/consider.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import { type WatchedSpan, sightOf } from "../gate/sight.ts";
 import type { Judgement } from "../rollout/judge.ts";

@@ -1,10 +1,10 @@
 import type { CoreEffect } from "../state/core-effect.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { consider } from "../delivery/deciding/consider.ts";
-import type { Knowledge } from "../delivery/deciding/knowledge.ts";
+import { consider } from "../reports/commits/consider.ts";
+import type { Knowledge } from "../state/knowledge.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
 import { type StreamState, streamKey } from "../delivery/stream/stream.ts";
-import { withdraw } from "../delivery/deciding/withdraw.ts";
+import { withdraw } from "../delivery/stream/withdraw.ts";
 import type { RelationOrUnknown } from "../git/relation.ts";
 import { nameOf } from "../notification/resolving/context-conflicts.ts";
 import { limits } from "../limits.ts";

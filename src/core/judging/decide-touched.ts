@@ -1,7 +1,7 @@
 import type { CoreEffect } from "../state/core-effect.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { decideGitRepo } from "./decide-git-repo.ts";
-import { withdraw } from "../delivery/deciding/withdraw.ts";
+import { withdraw } from "../delivery/stream/withdraw.ts";
 import { decideGroup } from "./decide-group.ts";
 import { isGroupUid } from "../group/repository-group.ts";
 

@@ -1,4 +1,4 @@
-import { awaitsGitToClose } from "../delivery/deciding/orphan.ts";
+import { awaitsGitToClose } from "../reports/commits/orphan.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import type { Inquiry } from "../git/inquiry.ts";
 import { repositoryKey } from "../git/parse-repository.ts";

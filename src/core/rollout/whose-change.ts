@@ -3,7 +3,7 @@ import type { Failure } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 
 // What Fleet's ids show of a change, and no more. bundle-difference.ts takes that to say whether a bundle was touched, and
-// core/delivery/deciding/change says what it means for a commit and its pull requests.
+// core/reports/changes says what it means for a commit and its pull requests.
 
 /** Whose change a target's clusters get with a rollout: the commit's own, an earlier commit's, or none. */
 export type WhoseChange = "own" | "inherited" | "none";

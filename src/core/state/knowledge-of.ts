@@ -1,4 +1,4 @@
-import type { Knowledge } from "../delivery/deciding/knowledge.ts";
+import type { Knowledge } from "./knowledge.ts";
 import { asksForOriginals } from "../delivery/stream/followed.ts";
 import { traitsOf } from "../destination/traits.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";

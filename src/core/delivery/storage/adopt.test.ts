@@ -7,10 +7,10 @@ import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
-import { consider } from "../deciding/consider.ts";
+import { consider } from "../../reports/commits/consider.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
-import type { Knowledge } from "../deciding/knowledge.ts";
+import type { Knowledge } from "../../state/knowledge.ts";
 import { newDeliveryState } from "../stream/state.ts";
 import { type DeliveryInput, dueMs } from "../step.ts";
 

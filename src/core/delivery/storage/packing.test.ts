@@ -5,7 +5,7 @@ import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/sampl
 import { step } from "../../../../test/samples/step-delivery.ts";
 import { limits } from "../../limits.ts";
 import { deliveryBytesMax } from "../stream/part.ts";
-import { consider } from "../deciding/consider.ts";
+import { consider } from "../../reports/commits/consider.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { type DeliveryState, newDeliveryState } from "../stream/state.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
 import { savesInFlightMax } from "./storage.ts";
-import { consider } from "../deciding/consider.ts";
+import { consider } from "../../reports/commits/consider.ts";
 import { dueMs } from "../step.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { newDeliveryState } from "../stream/state.ts";

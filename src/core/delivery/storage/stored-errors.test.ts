@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleMessage } from "../../message/sample-message.ts";
-import { rowOf } from "../sending/rollout-row.ts";
+import { rowOf } from "../../reports/comments/rollout-row.ts";
 import { newStream } from "../stream/stream.ts";
 import { hasUnreadError } from "./stored-errors.ts";
 import { restoreStream, storeStream } from "./stored-stream.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { urlOf } from "../../fleet/raw-value.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
-import { rowOf } from "../sending/rollout-row.ts";
+import { rowOf } from "../../reports/comments/rollout-row.ts";
 import { restoreStream, storeStream } from "./stored-stream.ts";
 import { newStream } from "../stream/stream.ts";
 

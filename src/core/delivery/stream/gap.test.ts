@@ -4,7 +4,7 @@ import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
-import type { Knowledge } from "../deciding/knowledge.ts";
+import type { Knowledge } from "../../state/knowledge.ts";
 
 const names = Array.from({ length: 90 }, (_, index) => `c${String(index).padStart(2, "0")}`);
 

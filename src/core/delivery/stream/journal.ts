@@ -5,7 +5,7 @@ import { looksSettled } from "./event-meaning.ts";
 import { attemptOf } from "./receiver-position.ts";
 import type { LastRun } from "./last-run.ts";
 
-/** The commits that Fleet was seen to deploy, and the state that each shows. deciding/fates.ts derives fates from this. */
+/** The commits that Fleet was seen to deploy, and the state that each shows. reports/commits/fates.ts derives fates from this. */
 export interface Journal {
   /** Oldest first, each commit once: a commit that returns moves to the end. The last is Fleet's current commit. */
   readonly turns: readonly SeenCommit[];
@@ -17,7 +17,7 @@ export interface Journal {
   readonly readyMs: number;
   /** The start of the first rollout since the last outcome. A newer commit does not end a wait. Absent after an outcome. */
   readonly openSinceMs?: number | undefined;
-  /** The order of commits that git does not order (deciding/with-visits.ts). Absent in an earlier version's data. */
+  /** The order of commits that git does not order (reports/commits/with-visits.ts). Absent in an earlier version's data. */
   readonly visits?: readonly Visit[] | undefined;
   /** Absent in an earlier version's data. */
   readonly lastRun?: LastRun | undefined;
@@ -39,7 +39,7 @@ export interface SeenCommit {
   readonly isRecovery?: true | undefined;
   /** Set if the rule did not ask for the commit's outcome. The stream goes on as if it had been sent. */
   readonly isLeftOut?: true | undefined;
-  /** Set on one commit at most: no earlier turn descends from it (deciding/tip.ts). A commit that returns loses it. */
+  /** Set on one commit at most: no earlier turn descends from it (reports/commits/tip.ts). A commit that returns loses it. */
   readonly isTip?: true | undefined;
 }
 

@@ -1,7 +1,7 @@
 import type { Changes } from "../../rollout/bundle-changes.ts";
 import type { BundleFacts } from "../../rollout/rollout.ts";
 
-/** What a journal keeps about the commit that `runs`, to say what it changed and what the next one changes (deciding/change/since-last-run.ts). */
+/** What a journal keeps about the commit that `runs`, to say what it changed and what the next one changes (reports/changes/since-last-run.ts). */
 export interface LastRun {
   /** The commit that ran before it; "" if none is known. */
   readonly previous: string;

@@ -47,7 +47,7 @@ export interface DeliveryState {
    */
   readonly toJudge: Set<string>;
   /**
-   * The first `when` error of core/news per destination and namespace, since the last change of a Notification. It is kept here
+   * The first `when` error of core/reports/events per destination and namespace, since the last change of a Notification. It is kept here
    * because the event may have no stream, and may never be evaluated again.
    */
   readonly undecided: Map<string, { readonly identity: StreamIdentity; readonly conditionError: string }>;

@@ -22,7 +22,7 @@ export interface StreamIdentity {
   readonly gitRepoName: string;
   /** "" for the unnamed target. */
   readonly target: string;
-  /** "" for rollouts. Else the GitRepo itself, apps, a bundle on a cluster or a cluster (core/news), or a leftover's place. */
+  /** "" for rollouts. Else the GitRepo itself, apps, a bundle on a cluster or a cluster (core/reports/events), or a leftover's place. */
   readonly subject: string;
 }
 
@@ -48,7 +48,7 @@ export function isUnhurried({ destinationType, rolloutMemory, lastError, heldBac
 export function isMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphanedFor" | "rule" | "queue">): boolean {
   if (orphanedFor === "muted" || orphanedFor === "suspended") return true;
   const isLeft = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
-  // The end of a failure or of a living message is still sent for a target that is gone (core/news/failure-gone.ts).
+  // The end of a failure or of a living message is still sent for a target that is gone (core/reports/events/failure-gone.ts).
   const { event, endsFailure, endsRollout } = queue.at(-1) ?? {};
   return isLeft && event !== "AppRemoved" && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
 }

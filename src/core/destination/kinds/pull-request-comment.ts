@@ -14,7 +14,7 @@ export interface PullRequestCommentConfig {
   readonly body: string;
   /** See core/message/announcement.ts. */
   readonly announceFailures?: boolean | undefined;
-  /** For these three see core/follow/concerned.ts. */
+  /** For these three see core/reports/origins/concerned.ts. */
   readonly cherryPicks?: boolean | undefined;
   readonly previews?: boolean | undefined;
   readonly sources?: Readonly<Record<string, string>> | undefined;

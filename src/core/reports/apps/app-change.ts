@@ -1,0 +1,148 @@
+import { slowFromMs } from "../waiting.ts";
+import { type ToldApp, isUnsettled } from "../../delivery/stream/told-apps.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { type Entry, hasLeft, idOf } from "../../pull-requests/ledger.ts";
+import { differenceOf } from "../../rollout/bundle-difference.ts";
+import { changesWithChild } from "../../rollout/parent-bundle.ts";
+import type { TargetBundle } from "../../rollout/rollout.ts";
+import { readStamp } from "../../rollout/stamp.ts";
+import type { AppEvent } from "../../template/event-types.ts";
+import { alertStepOf, changeOfAlert, refreshedFailure } from "./alert-change.ts";
+import type { AppChange, AppPass } from "./app-pass.ts";
+import { type Subject, changeTo, differenceSince, hasNewContent, isOnlyForced, stampOf, subjectOf } from "./subject.ts";
+import { endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
+
+/*
+ * | what happens                                     | what follows                            | where                           |
+ * |--------------------------------------------------|-----------------------------------------|---------------------------------|
+ * | new content runs                                 | AppDeployed or AppRolledBack            | `successOfApp`                  |
+ * | an app is edited by hand, and still runs         | AppFailed with the harm "edited"        | alert-change.ts: open           |
+ * | an app is down, or lacks a resource              | AppFailed with the harm "down"          | alert-change.ts: open, escalate |
+ * | a fix fails too, or many more clusters fail      | AppFailed again                         | alert-change.ts: keep           |
+ * | a failure is out of sight, as behind a fix       | nothing; its alert stays open           | app/alert.ts                    |
+ * | a failing app is seen well, or only edited       | its alert ends                          | alert-change.ts: end, ease      |
+ * | an app of a shared alert is well, and then fails | an alert of its own                     | `isStillExpected` there         |
+ * | Pods show a fault before the grace period ends   | AppWarning, once                        | warning-change.ts               |
+ * | new content is on its way                        | AppDeploying, and AppWaiting if slow    | `progressOfApp`                 |
+ * | the failure of Fleet's Job begins or ends        | an alert of the GitRepo, and of no app  | git-repo-failure.ts             |
+ */
+
+/** What has happened to an app that is on the target; undefined if nothing has. One pass tells one thing, the first of this list. */
+export function changeOfApp(bundle: TargetBundle, pass: AppPass): AppChange | undefined {
+  const subject = subjectOf(bundle, pass);
+  if (subject.isNew && !pass.isAdmitted) return undefined;
+  const alert = alertStepOf(subject, pass);
+  return (
+    successOfApp(subject, { endsAlert: alert.step === "end" }, pass) ??
+    changeOfAlert(subject, alert, pass) ??
+    warningOfApp(subject, pass) ??
+    endOfWarning(subject, pass) ??
+    progressOfApp(subject, pass)
+  );
+}
+
+/** The changes that may soon come for an app which has none yet. */
+export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly AppChange[] {
+  if (bundle.phase === "ready") return [];
+  const subject = subjectOf(bundle, pass);
+  const { told, isNew } = subject;
+  const hasSymptom = bundle.clusters().some((it) => it.symptom !== undefined);
+  const isTroubled = isNew ? bundle.trouble !== undefined : hasSymptom;
+  const likely: readonly (readonly [AppEvent, boolean])[] = [
+    [deployedEvent(pass), isNew && !isTroubled],
+    ["AppRecovered", told?.failure !== undefined],
+    ["AppFailed", told?.failure === undefined && isTroubled],
+    ["AppWarning", hasSymptom && mayWarn(subject, pass)],
+  ];
+  return likely.flatMap(([event, isLikely]) => (isLikely ? { ...changeTo(event, subject, pass), timing: "expected" } : []));
+}
+
+const ownEvents = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", "AppRemoved"]);
+
+/**
+ * True if the app only changes along with another: as the bundle of its parent folder, or by options that Fleet has set by itself.
+ * Trouble, its end and a new version are always its own news.
+ */
+export function isEcho(change: AppChange, pass: AppPass): boolean {
+  const { event, before, after } = change;
+  const { byName } = pass.targetBundles;
+  const bundle = byName.get(after.identity.bundle);
+  if (bundle === undefined || ownEvents.has(event) || (before && isUnsettled(before.record))) return false;
+  const followsOther = changesWithChild(bundle, byName) || hasOptionsFromFleet(change, bundle, pass);
+  return followsOther && isSameValue(before?.record.ran?.versions, bundle.facts.versions);
+}
+
+/** Fleet marks the resources that a bundle takes over from a removed one, and drops that mark with the next commit. */
+function hasOptionsFromFleet({ event, before, entries }: AppChange, bundle: TargetBundle, { stream, rollout }: AppPass): boolean {
+  const ran = before?.record.ran;
+  if (event !== "AppDeployed" || entries.length > 0 || ran === undefined || bundle.values !== undefined) return false;
+  const isOfThisRollout = (it: Entry) => it.commit === rollout.key.commit && it.state.ms >= rollout.startedMs;
+  return differenceOf(ran, bundle.facts) === "options" && stream.ledger.entries.some(isOfThisRollout);
+}
+
+/** The record of an app that has no news, if it needs an update; otherwise undefined. */
+export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | undefined {
+  const { facts, phase, record } = bundle;
+  const told = pass.held.byBundle.get(facts.name)?.record;
+  if (told === undefined || told.isGone === true) return undefined;
+  const { ran, failure, warning, underWay } = told;
+  // The digest of a bundle that was found in trouble, or in the middle of a commit, shows only later.
+  const isCurrent =
+    (phase === "ready" && !hasNewContent(bundle, ran)) ||
+    (ran?.revision === facts.revision && ran.digest === undefined) ||
+    (facts.digest !== undefined && isOnlyForced({ bundle, told }, pass));
+  const isAtRest = isCurrent && phase === "ready" && failure === undefined && underWay === undefined;
+  const fields = {
+    ...(isCurrent && { identity: pass.identityOf(record), ran: facts }),
+    ...(isAtRest && { landings: presentLandings(pass.entriesOf(facts.name)) }),
+    ...(failure && { failure: refreshedFailure(subjectOf(bundle, pass), failure, pass) }),
+    ...(warning?.stamp === "" && { warning: { ...warning, stamp: stampOf(bundle) } }),
+  };
+  const isSame = Object.entries(fields).every(([name, value]) => isSameValue(value, told[name as keyof ToldApp]));
+  return isSame ? undefined : { ...told, ...fields };
+}
+
+/** A landing that a rollback has taken away is news again when it returns. */
+function presentLandings(entries: readonly Entry[]): readonly string[] {
+  return entries.filter((it) => !hasLeft(it)).map(idOf);
+}
+
+function deployedEvent({ stream }: AppPass): AppEvent {
+  return stream.apps?.rolledBackFrom ? "AppRolledBack" : "AppDeployed";
+}
+
+/** The news of an app that is ready: its new content runs, its alert ends, or both. */
+function successOfApp(subject: Subject, { endsAlert }: { endsAlert: boolean }, pass: AppPass): AppChange | undefined {
+  const { bundle, health, told, isNew } = subject;
+  if (health.kind !== "ready" || !(isNew || endsAlert || told?.underWay !== undefined)) return undefined;
+  // A rollback ends a failure with the content that ran before, which is not new.
+  const isTakenBack = deployedEvent(pass) === "AppRolledBack" && differenceSince(told?.failure?.stamp ?? "", bundle) !== "none";
+  const event = endsAlert && !isNew && !isTakenBack ? "AppRecovered" : deployedEvent(pass);
+  const change = changeTo(event, subject, pass);
+  const entries = pass.entriesOf(bundle.facts.name);
+  const ended = { underWay: undefined, warning: undefined, ...(endsAlert && { failure: undefined }) };
+  const after = { ...change.after, ran: bundle.facts, landings: presentLandings(entries), ...ended };
+  const left = entries.filter((it) => it.leftWith === pass.stream.apps?.rolledBackFrom);
+  return { ...change, after, ...(event === "AppRolledBack" && { entries: left, changedBy: "" }) };
+}
+
+/** Only a rule that asks for these events has them recorded. */
+function progressOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
+  const { bundle, health, told, isNew } = subject;
+  if (!isNew || health.kind === "failed") return undefined;
+  const { targetBundles, alarm } = pass;
+  const { events } = pass.held.rule;
+  const { revision: stamp, digest } = bundle.facts;
+  const isCertainChange = targetBundles.isWritten && (digest !== undefined || bundle.record.digests === undefined);
+  if (!isCertainChange || (told?.failure && (pass.isForced || readStamp(told.failure.stamp).revision === stamp)))
+    return undefined;
+  const verdict = health.ofCommit;
+  const said = told?.underWay?.stamp === stamp ? told.underWay.cause : undefined;
+  const isSlow = events.has("AppWaiting") && verdict?.phase === "deploying" && alarm.passed(slowFromMs(verdict));
+  const cause = (events.has("AppWaiting") && verdict?.causeId) || said || (isSlow ? "slow" : "");
+  const event = cause === "" ? "AppDeploying" : "AppWaiting";
+  if (cause === said || !events.has(event)) return undefined;
+  const change = changeTo(event, subject, pass);
+  const timing = event === "AppDeploying" && !targetBundles.isComplete ? "early" : "due";
+  return { ...change, after: { ...change.after, underWay: { stamp, cause } }, timing, verdict };
+}

@@ -1,0 +1,93 @@
+import { hasLeftTarget } from "../../app/alert.ts";
+import type { AppIdentity } from "../../app/apps-on.ts";
+import { closingMessage, orphan } from "../commits/orphan.ts";
+import { finishByRule } from "../../delivery/stream/attachment.ts";
+import type { DeliveryState } from "../../delivery/stream/state.ts";
+import type { StreamState } from "../../delivery/stream/stream.ts";
+import { asksForApps, holdsApps, recordApps } from "../../delivery/stream/told-apps.ts";
+import { sourceKindOf } from "../../fleet/helm-op.ts";
+import { movedOutText } from "../../message/app-words.ts";
+import { composeNews } from "../../message/compose-news.ts";
+import type { Rule } from "../../notification/rule.ts";
+import { moveOutOf } from "../../pull-requests/bundle-folders.ts";
+import { hasLeft, idOf, type Entry } from "../../pull-requests/ledger.ts";
+import type { AppChange, AppPass } from "./app-pass.ts";
+import { batchesOf } from "./batches.ts";
+import { type Held, heldApps, holdingRule } from "./held-apps.ts";
+import { tell } from "./tell.ts";
+
+/** The change of an app that is no longer on the target; undefined if it is there, or Fleet is still taking it away. */
+export function removalOfApp(before: Held, pass: AppPass): AppChange | undefined {
+  const { rollout, targetBundles, isAdmitted } = pass;
+  const { identity, ran, isGone, landings } = before.record;
+  const { byName, isSettled } = targetBundles;
+  if (isGone === true || identity.bundle === "" || !isAdmitted || !hasLeftTarget(identity.bundle, rollout)) return undefined;
+  const bundle = byName.get(identity.bundle);
+  // Without a new revision, the app's clusters have left the target. After a move of its folder, it runs as another bundle.
+  const isMoved = () =>
+    [...byName.values()].some((it) => it.isOnTarget && it.isChanged && isSameApp(pass.identityOf(it.record), identity));
+  const isLeft = bundle === undefined ? isMoved() : bundle.facts.revision === ran?.revision;
+  const moveIn = (entry: Entry) => moveOutOf(entry, { gitRepo: rollout.gitRepo.name, bundle: identity.bundle });
+  // If Fleet's Job fails for the move, no landing is tied to any bundle.
+  const moving = pass.stream.ledger.entries.filter((it) => moveIn(it) !== undefined);
+  const entries = [...pass.entriesOf(identity.bundle), ...moving]
+    .filter((it) => !landings.includes(idOf(it)) && !hasLeft(it))
+    .slice(-1);
+  const [move] = isLeft ? [] : entries.map(moveIn);
+  const change = removalOf(before, { isUninstalled: !isLeft });
+  return {
+    ...change,
+    cause: `${change.cause} ${entries.map(idOf).join()}`,
+    timing: rollout.phase === "deploying" && !isSettled ? "early" : "due",
+    entries: isLeft ? [] : entries,
+    details: { ...change.details, remark: move && movedOutText(move, rollout.gitRepo.name) },
+  };
+}
+
+function isSameApp(one: AppIdentity, other: AppIdentity): boolean {
+  return one.name === other.name && one.namespace === other.namespace && one.stage === other.stage;
+}
+
+function removalOf(before: Held, { isUninstalled }: { readonly isUninstalled: boolean }): AppChange {
+  const { identity, serial, ran } = before.record;
+  const removal = !isUninstalled ? "unreported" : ran?.keepsResources === true ? "unmanaged" : "uninstalled";
+  const after = { identity, serial: serial + 1, landings: [], isGone: true } as const;
+  return { event: "AppRemoved", before, after, cause: removal, timing: "due", entries: [], changedBy: "", details: { removal } };
+}
+
+interface Ending {
+  readonly stream: StreamState;
+  readonly rule: Rule | null;
+  readonly reason: "removed" | "vacant" | "unreported";
+}
+
+/**
+ * Ends what was told of the apps of a GitRepo or target that is gone, so that no alert stays open. `stream` is the GitRepo's own, or
+ * one that holds apps. Calling this again is harmless.
+ */
+export function endApps(state: DeliveryState, { stream, rule, reason }: Ending, now: number): void {
+  if (rule === null || !asksForApps(rule) || !(stream.identity.subject === "" || holdsApps(stream.identity))) return;
+  const held = heldApps(state, { rule, identity: stream.identity });
+  if (held.own?.apps === undefined && held.holders.length === 0) return;
+  const remark =
+    reason === "removed"
+      ? `The ${sourceKindOf(stream.identity.gitRepoName)} was deleted`
+      : "The stage is gone, or has no clusters for it";
+  const changes = [...held.byBundle.values()]
+    .filter((it) => it.record.isGone !== true)
+    .map((it) => removalOf(it, { isUninstalled: reason === "removed" }))
+    .map((it) => ({ ...it, details: { ...it.details, remark } }));
+  const closing = closingMessage(held.own ?? stream, { fates: [], pullRequests: [] }, now);
+  const {
+    gitRepo,
+    target,
+    rollout: { key },
+  } = closing;
+  const base = composeNews({ event: "AppRemoved", target, gitRepo, key, startedMs: now, failure: "" }, now);
+  for (const batch of batchesOf(changes)) tell(held, { batch, base }, now);
+  if (held.own?.apps !== undefined) recordApps(held.own, undefined);
+  for (const holder of heldApps(state, held).holders) {
+    finishByRule(holder, holdingRule(rule));
+    orphan(state, { stream: holder, reason }, now);
+  }
+}

@@ -1,0 +1,160 @@
+import { appsOn } from "../../app/apps-on.ts";
+import { findingChanges } from "../../app/changes.ts";
+import { healthOf } from "../../app/health.ts";
+import { isNewGitRepo } from "../commits/decide.ts";
+import { withGitDeadline } from "../git-deadline.ts";
+import type { Knowledge } from "../../state/knowledge.ts";
+import type { Pass } from "../pass.ts";
+import { orderOf } from "../commits/step-back.ts";
+import { followGitRepo } from "../../delivery/stream/attachment.ts";
+import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
+import { assumeTold } from "../../delivery/stream/received.ts";
+import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
+import { identityOf, streamKey } from "../../delivery/stream/stream.ts";
+import { asksForApps, asksOnlyForApps, noApps, noteAppWaits, putApps, recordApps } from "../../delivery/stream/told-apps.ts";
+import { admit } from "../../git/admit.ts";
+import { composeNews } from "../../message/compose-news.ts";
+import type { Message } from "../../message/message.ts";
+import type { Rule } from "../../notification/rule.ts";
+import { idOf } from "../../pull-requests/ledger.ts";
+import { Alarm } from "../../rollout/alarm.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
+import { mayBeOnTarget } from "../../rollout/target-bundles.ts";
+import { takeRule } from "../events/news.ts";
+import { changeOfApp, expectedOfApp, isEcho, refreshedRecord } from "./app-change.ts";
+import { lacksLandings } from "./app-message.ts";
+import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
+import { removalOfApp } from "./app-removal.ts";
+import { Gathering, batchesOf } from "./batches.ts";
+import { changeOfGitRepo } from "./git-repo-failure.ts";
+import { heldApps, holdingRule, keep, release } from "./held-apps.ts";
+import { isNewsTo, tell, unheard } from "./tell.ts";
+
+/*
+ * The events about apps. Each pass compares the verdict on every bundle with the record of what the receiver knows:
+ *
+ * 1. app-change.ts, app-removal.ts and git-repo-failure.ts find what has happened to each app. alert-change.ts has the table for alerts.
+ * 2. batches.ts joins the changes of one cause, and lets them wait a moment for each other.
+ * 3. tell.ts asks the rule, chooses the stream, and queues the message together with the new records.
+ *
+ * The GitRepo's own stream has followed the commits before, so the order and the ledger cost no further question.
+ */
+
+interface Reported {
+  readonly rule: Rule;
+  readonly rollout: Rollout;
+  readonly knowledge: Knowledge;
+}
+
+/** Call this after `consider` has shown the rollout to the GitRepo's own stream. Costs O(the target's bundles). */
+export function reportApps(
+  state: DeliveryState,
+  reported: Reported,
+  now: number,
+): { wakeAtMs: number; effects: DeliveryEffect[] } {
+  const { rule, rollout, knowledge } = reported;
+  const { targetBundles, gitRepo } = rollout;
+  const identity = identityOf(rule, gitRepo, "");
+  const stream = state.streams.get(streamKey(identity));
+  if (stream?.apps !== undefined && !asksForApps(rule)) recordApps(stream, undefined);
+  if (stream?.repo !== gitRepo.repo || targetBundles === undefined || !asksForApps(rule))
+    return { wakeAtMs: Infinity, effects: [] };
+  const held = heldApps(state, { rule, identity });
+  for (const holder of held.holders) {
+    if (holder.gitRepoUid !== gitRepo.uid) followGitRepo(holder, gitRepo);
+    takeRule(state, { stream: holder, rule: holdingRule(rule) }, now);
+  }
+  const alarm = new Alarm(now);
+  const gathering = new Gathering(stream, alarm);
+  const isFirstSight = stream.apps === undefined;
+  const isAdmitted = admitCommit({ ...reported, stream }, { gathering, alarm });
+  const finding = {
+    identityOf: appsOn(rollout, stream.ledger).identityOf,
+    entriesOf: findingChanges(stream.ledger, targetBundles),
+  };
+  const isForced = isAdmitted && stream.apps?.forceSyncGeneration !== rollout.key.forceSyncGeneration;
+  const pass: AppPass = { held, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, isForced, ...finding };
+  if (isFirstSight) beginRecords(pass);
+  const effects = tellChanges(pass, gathering);
+  release(heldApps(state, held), alarm);
+  noteAppWaits(stream, gathering.waits);
+  // The ledger may forget its landings only once no news waits for them.
+  const version = gathering.waits.size === 0 ? stream.ledger.version : stream.toldVersion;
+  const isBehind = stream.acknowledged?.commit !== rollout.key.commit || stream.toldVersion !== version;
+  if (isAdmitted && isBehind && asksOnlyForApps(rule)) assumeTold(stream, { commit: rollout.key.commit, version });
+  return { wakeAtMs: alarm.nextMs, effects };
+}
+
+/** Moves the stream's apps to Fleet's commit, unless that may be out of order (core/git/admit.ts). Returns true if they are there. */
+function admitCommit(
+  { stream, rule, rollout, knowledge }: Reported & Pass,
+  { gathering, alarm }: { gathering: Gathering; alarm: Alarm },
+): boolean {
+  const { apps = noApps, guessed, journal } = stream;
+  const { commit, forceSyncGeneration } = rollout.key;
+  if (commit === "" || commit === apps.commit) return commit !== "";
+  const awaitsGitSinceMs = Math.min(stream.awaitsGitSinceMs, stream.appWaits?.get("order") ?? Infinity);
+  const known = withGitDeadline(knowledge, { stream: { guessed, awaitsGitSinceMs }, rule }, alarm.now);
+  const relation = orderOf({ rule, rollout, journal }, known);
+  const seen = apps.commit === "" ? [] : [{ epoch: 0, commit: apps.commit }];
+  const admission = admit({ seen, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
+  if (admission.kind === "awaitGit") {
+    gathering.sinceMs("order");
+    alarm.passed(known.deadlineMs);
+  }
+  if (admission.kind !== "admit") return false;
+  recordApps(stream, {
+    ...apps,
+    commit,
+    forceSyncGeneration,
+    rolledBackFrom: admission.relation === "behind" ? apps.commit : "",
+  });
+  return true;
+}
+
+/** What runs at first sight is no news, unless the GitRepo is new. A failure is, and so is a change that is still on its way. */
+function beginRecords({ held, stream, rollout, targetBundles, alarm: { now }, identityOf, entriesOf }: AppPass): void {
+  const found = isNewGitRepo(rollout, held.rule, now) ? [] : [...targetBundles.byName.values()];
+  const records = found.flatMap((bundle) => {
+    const { facts, record, isOnTarget, isChanged, isApplied } = bundle;
+    const before = held.byBundle.get(facts.name);
+    const isUnderWay = isChanged && !isApplied && healthOf(bundle, rollout).kind !== "failed";
+    if (!isOnTarget || isUnderWay || (before !== undefined && before.record.isGone !== true)) return [];
+    return nextRecord(before, { identity: identityOf(record), ran: facts, landings: entriesOf(facts.name).map(idOf) });
+  });
+  putApps(stream, []);
+  keep(held, { records, into: stream }, now);
+  // After a restart without the records, the apps of a new GitRepo would look old.
+  markUnsaved(held.state, stream, { isUrgent: true, now });
+}
+
+function tellChanges(pass: AppPass, gathering: Gathering): DeliveryEffect[] {
+  const { held, targetBundles, alarm } = pass;
+  const bundles = [...targetBundles.byName.values()].filter(mayBeOnTarget);
+  keep(held, { records: bundles.flatMap((it) => refreshedRecord(it, pass) ?? []) }, alarm.now);
+  const ofBundles = new Map(bundles.map((it) => [it, changeOfApp(it, pass)]));
+  const removals = [...held.byBundle.values()].map((it) => removalOfApp(it, pass));
+  const found = [...ofBundles.values(), ...removals, changeOfGitRepo(pass)].filter((it) => it !== undefined);
+  const isNews = (it: AppChange) => isNewsTo(held.rule, it) && !isEcho(it, pass);
+  const { news = [], others = [] } = Object.groupBy(found, (it) => (isNews(it) ? "news" : "others"));
+  keep(held, { records: others.flatMap(unheard) }, alarm.now);
+  if (news.length === 0) return [];
+  const expected = bundles.flatMap((it) => (ofBundles.get(it) === undefined ? expectedOfApp(it, pass) : []));
+  const base = baseMessage(pass);
+  return batchesOf([...news, ...expected.filter(isNews)]).flatMap((batch) => {
+    if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) })) return [];
+    // The commit that a message names is stored with it, for the order after a restart.
+    markUnsaved(held.state, pass.stream, { isUrgent: false, now: alarm.now });
+    return tell(held, { batch, base, pass }, alarm.now);
+  });
+}
+
+function baseMessage({ stream, rollout, alarm }: AppPass): Message {
+  const { commit, rolledBackFrom } = stream.apps ?? noApps;
+  const { gitRepo, target, key, startedMs } = rollout;
+  const message = composeNews(
+    { event: "AppDeployed", target, gitRepo, key: { ...key, commit }, startedMs, failure: "" },
+    alarm.now,
+  );
+  return rolledBackFrom === "" ? message : { ...message, rolledBackFrom, previousCommit: rolledBackFrom, relation: "behind" };
+}

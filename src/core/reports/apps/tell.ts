@@ -1,0 +1,199 @@
+import { followGitRepo, followRule } from "../../delivery/stream/attachment.ts";
+import { type DeliveryEffect, noteUnsent } from "../../delivery/stream/effect.ts";
+import { enqueue, withdrawLast } from "../../delivery/stream/queue.ts";
+import { openStream } from "../../delivery/stream/state.ts";
+import type { StreamState } from "../../delivery/stream/stream.ts";
+import { endThreadOfFailure } from "../../delivery/stream/thread.ts";
+import { type ToldApp, appPrefix, holdsApps, isUnsettled } from "../../delivery/stream/told-apps.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { limits } from "../../limits.ts";
+import { appData, filteredOf } from "../../message/app-news.ts";
+import { asksFor, mayAskFor } from "../../message/asks-for.ts";
+import { withPagesOf } from "../../message/commit-urls.ts";
+import { templateContext, eventDocument } from "../../message/event-document.ts";
+import type { Message } from "../../message/message.ts";
+import { listNames } from "../../message/names.ts";
+import type { Rule } from "../../notification/rule.ts";
+import { isUnderWayEvent } from "../../template/event-types.ts";
+import { renderField } from "../../template/render-field.ts";
+import { TemplateError } from "../../template/template-problem.ts";
+import { noteUndecided } from "../events/news.ts";
+import { alertKeysOf, isEscalated } from "./alert-keys.ts";
+import { type Sources, appMessage } from "./app-message.ts";
+import { type AppChange, endsOwnFailure, harmIn } from "./app-pass.ts";
+import { type Batch, isMass } from "./batches.ts";
+import { type HeldApps, holdingRule, keep, unsettledIn } from "./held-apps.ts";
+import { templatesReading } from "./templates-reading.ts";
+
+interface Telling extends Sources {
+  readonly batch: Batch;
+}
+
+/** Queues the messages of a batch that the rule asks for, and records all its changes. */
+export function tell(held: HeldApps, telling: Telling, now: number): DeliveryEffect[] {
+  const { batch } = telling;
+  const effects: DeliveryEffect[] = [];
+  const { asked = [], unasked = [] } = Object.groupBy(batch.changes, (change) => {
+    const message = isNewsTo(held.rule, change) && needsAsking(held.rule, change) ? appMessage([change], telling) : undefined;
+    const answer = message && asksFor(held.rule, { ...message, ...(endsOwnFailure(change) && { endsFailure: true }) });
+    if (message && answer?.kind === "error")
+      effects.push(...noteUndecided(held.state, { ...held, message, error: answer.error }));
+    return isNewsTo(held.rule, change) && (answer?.kind ?? "yes") === "yes" ? "asked" : "unasked";
+  });
+  keep(held, { records: unasked.flatMap(unheard) }, now);
+  for (const alike of byRoute(asked, held.rule, telling)) {
+    const opensAlerts = batch.event === "AppFailed" && alike.every((it) => it.isUpdate !== true);
+    const isShared = !opensAlerts || isMass({ changes: alike, expected: batch.expected }) || awaitingAlert(held, alike);
+    for (const changes of isShared ? [alike] : alike.map((it) => [it]))
+      effects.push(...send(held, { ...telling, batch: { ...batch, changes } }, now));
+  }
+  return effects;
+}
+
+/** False if the rule refuses the change whatever its message says, so that it need not wait for anything. */
+export function isNewsTo(rule: Rule, change: AppChange): boolean {
+  const { event, before, after, details } = change;
+  if (before !== undefined && isUnsettled(before.record)) return true;
+  // An app that never ran here, or that is only reported elsewhere now, leaves without a word.
+  if (event === "AppRemoved" && (before?.record.ran === undefined || details?.removal === "unreported")) return false;
+  const harm = harmIn(change);
+  const known = { ...filteredOf(after.identity, rule), endsFailure: endsOwnFailure(change), ...(harm && { harm }) };
+  return mayAskFor(rule, { type: event, ...known });
+}
+
+/** `when` has let the beginning through. It is not asked about the app again, or a changed filter would leave an alert open. */
+function needsAsking({ when }: Rule, { event, before }: AppChange): boolean {
+  return (
+    when !== null && ((event === "AppFailed" && before?.record.failure === undefined) || !(before && isUnsettled(before.record)))
+  );
+}
+
+/** The record of a change that the rule does not ask for, if it needs one. */
+export function unheard({ event, before, after }: AppChange): readonly ToldApp[] {
+  if (event === "AppWarning") return [];
+  if (after.underWay !== undefined && after.underWay !== before?.record.underWay) return [];
+  if (after.failure === undefined) return [after];
+  return before?.record.failure === undefined ? [{ ...after, failure: { ...after.failure, isUnheard: true } }] : [];
+}
+
+/** A template can choose a channel by `app`. Apps share a message only if its templates make the same of each. */
+function byRoute(changes: readonly AppChange[], { config }: Rule, sources: Sources): readonly (readonly AppChange[])[] {
+  const templates = templatesReading("app", config);
+  if (changes.length < 2 || templates.length === 0) return changes.length === 0 ? [] : [changes];
+  const context = templateContext(appMessage(changes.slice(0, 1), sources), "");
+  const routeOf = ({ after }: AppChange) => {
+    const { app } = appData({ listed: [after.identity] });
+    try {
+      return templates
+        .map((source) => renderField(config, { source, contentType: "text/plain", context: { ...context, app } }))
+        .join("\n");
+    } catch (error) {
+      // The message is parked with this error when it is sent.
+      if (error instanceof TemplateError) return "";
+      throw error;
+    }
+  };
+  return [...Map.groupBy(changes, routeOf).values()];
+}
+
+/** The open alert that was told to expect all these failures. */
+function awaitingAlert(held: HeldApps, changes: readonly AppChange[]): StreamState | undefined {
+  const expects = ({ failure }: ToldApp) =>
+    changes.every(
+      (it) => it.event === "AppFailed" && failure?.cause === it.cause && failure.expected?.includes(it.after.identity.bundle),
+    );
+  return held.holders.find((it) => unsettledIn(held, it).some(expects));
+}
+
+/** The stream whose alert or message these changes continue, or else one of their own. */
+function streamFor(held: HeldApps, batch: Batch): StreamState {
+  const { event, holder, changes } = batch;
+  const [{ before, after, isUpdate = false }] = changes as [AppChange];
+  const isOfOpenAlert = before?.record.failure !== undefined && (event !== "AppFailed" || isUpdate);
+  const continues = holder && (unsettledIn(held, holder).length === changes.length || event === "AppWaiting" || isOfOpenAlert);
+  const known = continues ? holder : awaitingAlert(held, changes);
+  if (known !== undefined) return known;
+  const isAlone = changes.length === 1 && !(event === "AppFailed" && isMass(batch));
+  const { bundle } = after.identity;
+  return openStream(held.state, { ...held.identity, subject: appPrefix + (isAlone ? bundle : `${bundle}+${after.serial}`) });
+}
+
+function send(held: HeldApps, telling: Telling, now: number): DeliveryEffect[] {
+  const { state, rule } = held;
+  const { batch, base } = telling;
+  const stream = streamFor(held, batch);
+  followGitRepo(stream, base.gitRepo);
+  followRule(stream, holdingRule(rule));
+  // An app's messages keep their order, so another stream must have sent its last one first.
+  if (
+    batch.changes.some(
+      ({ before }) => before && before.stream !== stream && holdsApps(before.stream.identity) && before.stream.queue.length > 0,
+    )
+  )
+    return [];
+  const escalated = isEscalated(held, stream, batch.changes);
+  keep(held, { records: recordsOf(batch, escalated), into: stream }, now);
+  const message = messageIn(held, { ...telling, stream });
+  if (message?.appNews === undefined) return [];
+  const { appNews, endsFailure = false } = message;
+  state.active.add(stream);
+  return alertKeysOf(stream, { isEscalated: escalated, endsFailure }).flatMap((alertKey) => {
+    const keyed = { ...message, appNews: { ...appNews, alertKey } };
+    const { superseded, news } = rule.order === "latest" ? superseding(stream, keyed) : { superseded: 0, news: keyed };
+    const { overflowed } = enqueue(stream, holdingRule(rule), news);
+    return [...noteUnsent("superseded", stream.key, superseded), ...noteUnsent("fellOff", stream.key, overflowed)];
+  });
+}
+
+/** The records of the batch's apps, with what only their alert as a whole knows. */
+function recordsOf(batch: Batch, escalated: boolean): readonly ToldApp[] {
+  const expected = batch.event === "AppFailed" && isMass(batch) ? batch.expected.map((it) => it.after.identity.bundle) : [];
+  return batch.changes.map(({ after }, index) => {
+    const ofAlert = { ...(escalated && { isEscalated: true as const }), ...(index === 0 && expected.length > 0 && { expected }) };
+    return after.failure === undefined ? after : { ...after, failure: { ...after.failure, ...ofAlert } };
+  });
+}
+
+/** The stream has the batch's records already. null if the rule does not ask for this end of an alert or a message. */
+function messageIn(held: HeldApps, { batch, stream, ...sources }: Telling & { readonly stream: StreamState }): Message | null {
+  const { rule } = held;
+  const failing = unsettledIn(held, stream).flatMap((it) => (it.failure === undefined ? [] : it.identity.name));
+  const hasEnded = batch.changes.some(endsOwnFailure);
+  const endsFailure = hasEnded && failing.length === 0;
+  const remark = hasEnded && !endsFailure ? { remark: `Still failing: ${listNames(failing, failing.length)}` } : {};
+  const changes = batch.changes.map((it) => ({ ...it, details: { ...remark, ...it.details } }));
+  const message = { ...withPagesOf(rule, appMessage(changes, sources)), ...(endsFailure && { endsFailure }) };
+  // A receiver that asks for recoveries also hears of one that a new version brings.
+  const isFix = hasEnded && (batch.event === "AppDeployed" || batch.event === "AppRolledBack");
+  const { rollout } = eventDocument(message);
+  const event = [batch.event, ...(isFix ? (["AppRecovered"] as const) : [])].find((type) =>
+    endsFailure && rule.alwaysEndsAlerts === true ? rule.events.has(type) : mayAskFor(rule, { type, endsFailure, rollout }),
+  );
+  if (event === undefined && endsFailure) endThreadOfFailure(stream);
+  return event === undefined ? null : { ...message, event };
+}
+
+/**
+ * Under `order: latest` a message replaces the waiting ones about the same apps, and takes over what they would have ended or listed.
+ * A success stays before other news: it was true, and nothing else would name its pull requests. A failure stays until its end.
+ */
+function superseding(stream: StreamState, message: Message): { readonly superseded: number; readonly news: Message } {
+  const last = stream.queue.at(-1);
+  const bundlesOf = ({ appNews }: Message) => [appNews?.alertKey, appNews?.count, appNews?.listed.map((it) => it.bundle)];
+  const isSuccess = ({ event }: Message) => event === "AppDeployed" || event === "AppRolledBack";
+  const isCovered =
+    last !== undefined && isSameValue(bundlesOf(last), bundlesOf(message)) && (!isSuccess(last) || last.event === message.event);
+  const endsFailure = last?.endsFailure === true && message.event !== "AppFailed";
+  // A pager must close the alert of an edit before an outage can call somebody under the same key, and the other way round.
+  const isOtherAlert =
+    last?.endsFailure === true && message.event === "AppFailed" && last.appNews?.harm !== message.appNews?.harm;
+  const leavesAlertOpen = last?.event === "AppFailed" && message.event !== "AppFailed" && message.endsFailure !== true;
+  const mustStay = isOtherAlert || leavesAlertOpen || (endsFailure && isUnderWayEvent(message.event));
+  if (!isCovered || mustStay || !withdrawLast(stream)) return { superseded: 0, news: message };
+  const missed = isSuccess(last)
+    ? last.pullRequests.filter((it) => message.pullRequests.every(({ number }) => number !== it.number))
+    : [];
+  const pullRequests = [...missed, ...message.pullRequests].slice(-limits.pullRequestsMax);
+  const { superseded, news } = superseding(stream, { ...message, pullRequests, ...(endsFailure && { endsFailure }) });
+  return { superseded: superseded + 1, news };
+}

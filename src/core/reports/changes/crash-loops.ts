@@ -1,0 +1,43 @@
+import { findingChanges } from "../../app/changes.ts";
+import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
+import { isSoonAfterSuccess } from "../../pull-requests/failures.ts";
+import { type Entry, type Ledger, hasLeft, isGreen, likeliestOf, withEntries } from "../../pull-requests/ledger.ts";
+import { said } from "../../pull-requests/words.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
+import { causeLine } from "./own-cause.ts";
+
+// A crash loop reaches its deadline only after many minutes, because its Pods are ready between the crashes. Until then, the comment
+// of the change that brought those Pods has a warning in place of its success.
+
+export function withCrashLoops(ledger: Ledger, { targetBundles }: Rollout, now: number): Ledger {
+  if (targetBundles === undefined) return ledger;
+  const looping = [...targetBundles.byName].flatMap(([bundle, it]) => {
+    const pods = crashLoopOf(it);
+    return pods === undefined ? [] : { bundle, fault: pods.fault, text: causeLine(pods.text) };
+  });
+  if (looping.length === 0 && ledger.entries.every((it) => it.state.crash === undefined)) return ledger;
+  const entriesOf = findingChanges(ledger, targetBundles);
+  const lastChangeOf = (bundle: string) => likeliestOf(entriesOf(bundle).filter((it) => !hasLeft(it)));
+  const withCrash = (entry: Entry, crash: Entry["state"]["crash"]) => said(entry, { ...entry.state, crash }, ledger.version + 1);
+  return withEntries(ledger, (entry) => {
+    const { crash } = entry.state;
+    if (crash === undefined) {
+      const own = isSoonAfterSuccess(entry, now) ? looping.find((it) => lastChangeOf(it.bundle).includes(entry)) : undefined;
+      return own === undefined ? entry : withCrash(entry, own);
+    }
+    // A change that was replaced never stopped crashing, so its comment keeps what was wrong.
+    const isReplaced = lastChangeOf(crash.bundle).some((it) => it.cameWith !== entry.cameWith && isGreen(it.state));
+    if (isReplaced) return { ...withCrash(entry, undefined), cause: { text: crash.text } };
+    return endMsOf(entry, { targetBundles }) <= now ? withCrash(entry, undefined) : entry;
+  });
+}
+
+/** The times at which the ledger's warnings end, unless their Pods crash again. */
+export function crashLoopEndsMs({ entries }: Ledger, rollout: Rollout): readonly number[] {
+  return entries.flatMap((it) => (it.state.crash === undefined ? [] : endMsOf(it, rollout)));
+}
+
+function endMsOf({ state }: Entry, { targetBundles }: Pick<Rollout, "targetBundles">): number {
+  const bundle = targetBundles?.byName.get(state.crash?.bundle ?? "");
+  return bundle === undefined ? 0 : crashLoopEndMs(bundle);
+}

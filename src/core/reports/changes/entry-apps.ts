@@ -1,0 +1,161 @@
+import { type FailedApp, failedApps } from "../../app/health.ts";
+import type { AppName } from "../../fleet/record.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { withoutVersion } from "../../message/app-words.ts";
+import { bundlesWithFiles } from "../../pull-requests/bundle-folders.ts";
+import { type Entry, type Ledger, hasLeft, isOpen, sharesBundle, withEntries } from "../../pull-requests/ledger.ts";
+import { unreadableBundlesOf, unwrittenBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
+import { said } from "../../pull-requests/words.ts";
+import type { BundleChange, Changes } from "../../rollout/bundle-changes.ts";
+import type { NamedApp, NamedApps } from "../../rollout/named-apps.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
+import { withConfirmedImages } from "../../rollout/running-images.ts";
+import { isPartlyApplied } from "../../rollout/target-bundles.ts";
+import type { Draft } from "../pass.ts";
+import { failingBundles, namedAppsOf } from "./name-apps.ts";
+import { troubledBundleOf } from "./own-cause.ts";
+import { rolloutChanges } from "./since-last-run.ts";
+
+type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
+
+/** Notes the apps of each pull request until it has its outcome, and of each push if `namesPushes`. `before` is the ledger before this pass. */
+export function withApps(before: Ledger, sources: Sources & { readonly now: number }, namesPushes = false): Ledger {
+  const { ledger, rollout } = sources;
+  return withEntries(ledger, (entry) => {
+    const { state, version, number } = entry;
+    const isNow = isOpen(state) || (version > before.version && state.commit === rollout.key.commit);
+    if (!isNow || (number === 0 && !namesPushes) || entry.impact === "none" || hasLeft(entry)) return entry;
+    // What undoes a change can bring back an app that it removed, or remove one that it added.
+    if (entry.content === "undone" && state.word !== "changed" && entry.apps !== undefined) return entry;
+    // An upgrade must not write the status of a failure again, only because an app has another name now.
+    if (state.word !== "open" && version <= before.version && isFromEarlierVersion(entry.apps)) return entry;
+    const former = before.entries.find((it) => it.commit === entry.commit && it.number === number);
+    const hasFailedBefore = state.word === "failed" && former?.state.word === "failed" && version <= before.version;
+    if (hasFailedBefore && entry.apps !== undefined) return withFurtherApps(entry, before, sources);
+    // Fleet's Job for a later commit hides the versions for a moment.
+    if (isOpen(state) && entry.apps !== undefined && entry.folders === undefined && rollout.targetBundles?.isWritten === false)
+      return entry;
+    return naming(entry, { bundles: bundlesToName(entry, rollout), before }, sources);
+  });
+}
+
+/** Of a change in trouble, only the apps that have the trouble are named. */
+function bundlesToName(entry: Entry, rollout: Rollout): readonly string[] {
+  const { word, jobError, by } = entry.state;
+  if (word === "failed" && jobError !== undefined) return unreadableBundlesOf(entry, rollout);
+  const own = ownBundles(entry, rollout);
+  const unwritten = jobError === undefined ? undefined : unwrittenBundlesOf(entry, { rollout, error: jobError });
+  if (unwritten?.length && isPartlyApplied(rollout)) return unwritten;
+  const faulty = word === "open" && entry.cause?.podFault !== undefined ? troubledBundleOf(entry, rollout) : undefined;
+  const isFailing = word === "failed" || (word === "heldUp" && by === undefined);
+  const troubled = isFailing ? [failingBundles(rollout), failedApps(rollout).map((it) => it.name)] : [[faulty?.facts.name]];
+  return troubled.map((some) => own.filter((it) => some.includes(it))).find((it) => it.length > 0) ?? own;
+}
+
+/** A comment lists this many of the apps that have failed. */
+const failedAppsMax = 20;
+
+function naming(entry: Entry, { bundles, before }: { bundles: readonly string[]; before: Ledger }, sources: Sources): Entry {
+  const { word, changedSince, wasDeployed } = entry.state;
+  const isEdited = changedSince !== undefined || (wasDeployed === true && entry.content !== "whole");
+  const ownChanges = withRunningImages(entry, sources);
+  const changes = ownChanges ?? rolloutChanges(sources);
+  const formerNameOf = (bundle: string) => formerName(bundle, { entry, before });
+  const current = namedAppsOf(
+    { bundles, changes, formerNameOf, listedMax: word === "failed" ? failedAppsMax : undefined },
+    sources,
+  );
+  // A change that was replaced names the version that is deployed instead.
+  const hasLaterVersion = word !== "changed" && (isEdited || isOvertaken(entry, sources));
+  const apps = hasLaterVersion ? withOwnVersions(current, entry) : current;
+  return isSameValue([apps, ownChanges], [entry.apps, entry.changes])
+    ? entry
+    : { ...entry, apps, ...(ownChanges && { changes: ownChanges }) };
+}
+
+/** The apps of one change fail within seconds of each other. Those after the first are told together, after this time. */
+const furtherAppsMs = 15_000;
+
+export function furtherAppsDueMs({ entries }: Ledger): readonly number[] {
+  return entries.flatMap(({ state, bundles = [] }) =>
+    state.word === "failed" && bundles.length > 1 ? state.ms + furtherAppsMs : [],
+  );
+}
+
+/** A failed entry keeps every app that has failed for it, also one that is mended since. A further one is news. */
+function withFurtherApps(entry: Entry, before: Ledger, sources: Sources & { readonly now: number }): Entry {
+  const { rollout, ledger, now } = sources;
+  const { state, apps } = entry;
+  const named = apps?.listed.flatMap((it) => it.bundle || []) ?? [];
+  const failing = failedApps(rollout)
+    .filter((it) => hasBroken(entry, it, ledger))
+    .map((it) => it.name);
+  const mayGrow = now >= state.ms + furtherAppsMs;
+  const next = naming(entry, { bundles: [...new Set([...named, ...(mayGrow ? failing : [])])], before }, sources);
+  const growth = countOf(next.apps) - countOf(apps);
+  if (growth > 0) return said(next, { ...state, ms: now }, ledger.version + 1);
+  return growth === 0 && state.commit === rollout.key.commit ? next : entry;
+}
+
+function countOf(apps: NamedApps | undefined): number {
+  return (apps?.listed.length ?? 0) + (apps?.more ?? 0);
+}
+
+/** True if the app fails with the entry's change as its last, and that change has not run well there before. */
+function hasBroken(entry: Entry, { name, bundle, during }: FailedApp, { entries }: Ledger): boolean {
+  const lastChange = entries.findLast((it) => it.bundles?.includes(name) === true && !hasLeft(it));
+  const isLast = entry.bundles?.includes(name) === true && lastChange?.cameWith === entry.cameWith;
+  return isLast && during === "thisCommit" && bundle.changedBy !== "";
+}
+
+function isFromEarlierVersion(apps: NamedApps | undefined): boolean {
+  return apps?.listed.every((it) => it.bundle === undefined) === true;
+}
+
+/** The ledger forgets a removed bundle before the removal has its outcome. The entry has the name by then. */
+function formerName(bundle: string, { entry, before }: { entry: Entry; before: Ledger }): AppName | undefined {
+  const app = before.bundles?.find((it) => it.name === bundle)?.app ?? entry.apps?.listed.find((it) => it.bundle === bundle);
+  return app && { name: app.name, ...(app.stage && { stage: app.stage }) };
+}
+
+/** True if a later commit has changed one of the entry's bundles again. */
+function isOvertaken(entry: Entry, { ledger: { entries }, rollout }: Sources): boolean {
+  const isLater = (it: Entry) => it.cameWith !== entry.cameWith && it.impact === "own" && !hasLeft(it);
+  const later = entry.cameWith === rollout.key.commit ? [] : entries.slice(entries.indexOf(entry)).filter(isLater);
+  return later.some((it) => sharesBundle(it, entry));
+}
+
+/**
+ * An outcome names a version only if the entry had that before it was overtaken. Until then the entry keeps its own versions, under
+ * the commit that had them, to compare them.
+ */
+function withOwnVersions(current: NamedApps, { apps, state, cameWith }: Entry): NamedApps {
+  const isSame = (one: NamedApp, other: NamedApp) =>
+    one.bundle === undefined ? one.name === other.name : one.bundle === other.bundle;
+  const ownOf = (app: NamedApp): NamedApp =>
+    apps?.listed.find((it) => isSame(it, app)) ?? withoutVersion({ ...app, isRemoved: undefined });
+  const isOwn = (app: NamedApp) => app.version === ownOf(app).version;
+  if (current.listed.every(isOwn)) return current;
+  if (isOpen(state)) return { ...current, commit: cameWith, listed: current.listed.map((it) => (isOwn(it) ? it : ownOf(it))) };
+  return { ...current, listed: current.listed.map((it) => (isOwn(it) || it.isRemoved ? it : withoutVersion(it))) };
+}
+
+/** Until its ties are final, they may have the bundles of a later commit that its Job has cloned. Its files tell them apart. */
+function ownBundles(entry: Entry, rollout: Rollout): readonly string[] {
+  const { bundles, folders } = entry;
+  const withFiles = folders === undefined && bundles !== undefined ? [] : (bundlesWithFiles(entry, rollout) ?? []);
+  return [bundles?.filter((it) => withFiles.includes(it))].find((it) => it?.length) ?? bundles ?? withFiles;
+}
+
+/** An entry's changes can be final before its Pods are ready. The rollout's are its own if the commit before it has run. */
+function withRunningImages({ changes, cameWith }: Entry, sources: Sources): Changes | undefined {
+  const { rollout, journal } = sources;
+  const corrected = (own: BundleChange): BundleChange => {
+    const facts = rollout.targetBundles?.byName.get(own.name)?.facts;
+    if (facts?.running === undefined) return own;
+    const isSole = cameWith === rollout.key.commit && journal.turns.at(-2)?.outcome === "ran";
+    const { added = [], changed = [] } = (isSole ? rolloutChanges(sources) : undefined) ?? {};
+    return [...added, ...changed].find((it) => it.name === own.name) ?? withConfirmedImages(own, facts);
+  };
+  return changes && { ...changes, added: changes.added.map(corrected), changed: changes.changed.map(corrected) };
+}

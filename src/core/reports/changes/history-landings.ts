@@ -1,0 +1,86 @@
+import { commitUrls } from "../../message/commit-urls.ts";
+import { reportedText } from "../../message/compose.ts";
+import type { ForHistory, HistoryLandings } from "../../message/for-history.ts";
+import type { Message } from "../../message/message.ts";
+import { mayConcern } from "../../pull-requests/folders.ts";
+import { type Entry, changesNoBundle, hasLeft, impactOf, isCertain, isOpen, mayHaveChanged } from "../../pull-requests/ledger.ts";
+import type { Knowledge } from "../../state/knowledge.ts";
+import type { Draft } from "../pass.ts";
+import { namedPullRequests, newsIn, withoutState } from "./pull-request-news.ts";
+import { reportBundles } from "./report-bundles.ts";
+
+/** A push whose text is not in memory, as after a restart, costs a question. Older ones go without their title. */
+const askedPushesMax = 10;
+
+/** What a history reads from the ledger beside the message's pull requests. null: an answer is missing. */
+export function historyLandings(
+  draft: Draft,
+  message: Message,
+  knowledge: Knowledge,
+): (HistoryLandings & Pick<ForHistory, "bundles">) | null {
+  const { ledger, rollout, journal } = draft;
+  const { listed, others } = newsIn(draft);
+  const news = [...listed, ...others];
+  // After a gap, Fleet's ids show what all the unlisted commits did together. Only a landing's files say what it did itself.
+  const touches = (entry: Entry) => (hasGap(draft) ? mayConcern(entry.place) : mayHaveChanged(entry) && !changesNoBundle(entry));
+  // The history keeps the last change of the rollout that a commit without a change continues.
+  const isQuiet = journal.turns.at(-1)?.change === "none" && !message.rollout.changed && !hasGap(draft);
+  const last = isQuiet ? undefined : lastChangeIn(draft);
+  const ofBundles = entriesForBundles(draft);
+  const pushed = [...new Set([...ofBundles, ...news, ...(last ? [last] : [])])].filter((it) => it.number === 0);
+  const untitled = pushed.filter((it) => touches(it) && knowledge.commitText?.(it.commit) === null).slice(-askedPushesMax);
+  const isAwaited = untitled.map((it) => knowledge.landings("", it.commit)).includes("unknownYet");
+  const lastPullRequests = namedPullRequests(last ? [last] : [], knowledge);
+  const tied = namedPullRequests(ofBundles, knowledge);
+  if (isAwaited || lastPullRequests === null || tied === null) return null;
+  const asPush = ({ commit, impact, state }: Entry) => {
+    const { firstLine: title, author } = reportedText(knowledge.commitText?.(commit) ?? { firstLine: "", author: "" });
+    const url = commitUrls({ ...message, commit }).commitUrl;
+    return { number: 0, mergeCommit: commit, headSha: commit, title, url, author, impact: impactOf({ impact, state }), state };
+  };
+  const merges = news.flatMap(({ number, commit }) => {
+    const mergedMs = knowledge.commitText?.(commit)?.mergedMs;
+    return number === 0 || mergedMs === undefined ? [] : [[commit, mergedMs] as const];
+  });
+  const own = ledger.entries.filter((it) => it.commit === rollout.key.commit);
+  const landings = ofBundles.map((entry) => ({
+    ...(tied.find((it) => it.number === entry.number) ?? asPush(entry)),
+    state: entry.state,
+    bundles: entry.bundles,
+    isShared: !isCertain(entry) || undefined,
+  }));
+  return {
+    bundles: reportBundles(draft, landings),
+    pushes: news.filter((it) => it.number === 0).map(asPush),
+    lastChange: last && withoutState(lastPullRequests[0] ?? asPush(last)),
+    mergedMs: Object.fromEntries(merges),
+    isCommitIdle: (own.length > 0 && !own.some(touches)) || undefined,
+  };
+}
+
+/** A change that has failed and lost lines waits only for its word. No bundle may list it as running meanwhile. */
+function entriesForBundles({ ledger, received, rollout }: Draft): readonly Entry[] {
+  if (rollout.bundles < 2) return [];
+  return ledger.entries.filter((it) => {
+    const { state, version, content } = it;
+    if (!mayHaveChanged(it) || changesNoBundle(it)) return false;
+    if (isOpen(state)) return !hasLeft(it) && (content === "whole" || (content === "partial" && state.hasFailed !== true));
+    return version > received.toldVersion || state.commit === rollout.key.commit;
+  });
+}
+
+/** True if the ledger has passed commits that it could not list, or has just begun. */
+export function hasGap({ ledger, received }: Pick<Draft, "ledger" | "received">): boolean {
+  return (ledger.gapVersion ?? 0) > received.toldVersion;
+}
+
+/** Among landings that came together, one in the GitRepo's own folders explains the change best. */
+function lastChangeIn(draft: Draft): Entry | undefined {
+  const { ledger, rollout } = draft;
+  if (ledger.commit !== rollout.key.commit) return undefined;
+  const present = ledger.entries.filter((it) => !hasLeft(it) && it.copiedAs === undefined);
+  if (hasGap(draft)) return present.findLast((it) => it.commit === ledger.commit && it.place === "inside");
+  const changing = present.filter((it) => mayHaveChanged(it) && !changesNoBundle(it));
+  const newest = changing.at(-1);
+  return changing.findLast((it) => it.cameWith === newest?.cameWith && it.place === "inside") ?? newest;
+}

@@ -1,0 +1,165 @@
+import { verdictsApart } from "../../app/health.ts";
+import { isShown } from "../../app/versions-on.ts";
+import { traitsOf } from "../../destination/traits.ts";
+import { isOfSameRef, withReturns } from "../../git/visits.ts";
+import { limits } from "../../limits.ts";
+import { changesSince } from "../../message/changes.ts";
+import { failureCells } from "../../message/comment-row.ts";
+import { reportedRollout } from "../../message/compose.ts";
+import { cutToCause } from "../../message/cut-to-cause.ts";
+import { errorLine } from "../../message/error-text.ts";
+import { withFailedJob, withoutFailedJob } from "../../pull-requests/failed-job.ts";
+import { type Trouble, withCulprits, withHeldUp } from "../../pull-requests/failures.ts";
+import type { Departure, Ledger, Moment } from "../../pull-requests/ledger.ts";
+import type { Stages } from "../../pull-requests/stage-files.ts";
+import { type Tying, withCutFolders, withTies } from "../../pull-requests/ties.ts";
+import { withTrouble } from "../../pull-requests/trouble.ts";
+import type { FailedJob } from "../../pull-requests/unwritten-bundles.ts";
+import { tagsAfterSuccess } from "../../pull-requests/value-tags.ts";
+import { type Success, afterSuccess, momentOf, whileUnderWay, withLaterEdits } from "../../pull-requests/words.ts";
+import type { Failure, Rollout, TargetBundles } from "../../rollout/rollout.ts";
+import { isPartlyApplied } from "../../rollout/target-bundles.ts";
+import type { Journal } from "../../delivery/stream/journal.ts";
+import type { Knowledge } from "../../state/knowledge.ts";
+import type { Pass } from "../pass.ts";
+import { unappliedCommits } from "./unapplied.ts";
+import { followsBundles, numberPrefixOf } from "./pull-request-news.ts";
+import { withValueTags } from "./versions.ts";
+
+export interface Following extends Pass {
+  /** Includes the rollout. */
+  readonly journal: Journal;
+  readonly knowledge: Knowledge;
+  readonly now: number;
+}
+
+/** Gives the words that follow from the rollout of Fleet's current commit. null: an answer is missing. */
+export function judgeEntries(arrived: Ledger, following: Following): Ledger | null {
+  const { rule, rollout, now } = following;
+  const { targetBundles } = rollout;
+  const moment = momentOf(rollout.clusters, { commit: rollout.key.commit, ms: now });
+  const describe: Tying["describe"] = (names, bundles) => {
+    const now = names.flatMap((it) => targetBundles?.byName.get(it) ?? []);
+    const changes = changesSince({ bundles, touched: names }, new Map(now.map((it) => [it.facts.name, it])));
+    return withValueTags(changes, { rollout, ledger: arrived });
+  };
+  const job = failedJobOf(rollout);
+  const underWay = whileUnderWay(arrived, moment);
+  const released = targetBundles?.isWritten === true ? withoutFailedJob(underWay, moment, job) : underWay;
+  const tied = withTies(withCutFolders(released, rollout), {
+    rollout,
+    stages: stagesOf(following),
+    jobError: job?.error,
+    describe: traitsOf(rule.config.type).keepsRow ? describe : undefined,
+  });
+  const ran = withSuccesses(withTags(tied, rollout), moment, following);
+  if (ran === null || rollout.phase === "ready") return ran;
+  const held = withFailures(ran, job, following);
+  return targetBundles?.isWritten === true ? withTrouble(held, targetBundles, numberPrefixOf(rule)) : held;
+}
+
+/** Each entry that is held up stores the error. */
+const jobErrorMax = 500;
+
+function failedJobOf(rollout: Rollout): FailedJob | undefined {
+  const { failure } = rollout;
+  return failure?.kind === "job" ? { rollout, error: cutToCause(errorLine(failure.message), jobErrorMax) } : undefined;
+}
+
+function stagesOf({ rule, rollout: { target, gitRepo } }: Following): Stages {
+  const others = rule.targets.targets.map((it) => it.name).filter((it) => it !== target && it !== "");
+  return { own: target || (gitRepo.app?.stage ?? ""), others };
+}
+
+/** Finds who has failed, and then who is held up. */
+function withFailures(ledger: Ledger, job: FailedJob | undefined, following: Following): Ledger {
+  const { rule, rollout } = following;
+  const { failure } = rollout;
+  const [isByBundle, numberPrefix] = [followsBundles(rule), numberPrefixOf(rule)];
+  const ofBundles = failure !== null || isByBundle ? bundleTroubles(following) : [];
+  if (failure === null) return withCulprits(ledger, ofBundles, numberPrefix);
+  const ofWhole = asTrouble({ ...rollout, failure }, following);
+  const blocked = job === undefined ? ledger : withFailedJob(ledger, { ...job, trouble: ofWhole }, numberPrefix);
+  const blamed = withCulprits(blocked, ofBundles.length > 0 || job !== undefined ? ofBundles : [ofWhole], numberPrefix);
+  const isPartial = isByBundle && isPartlyApplied(rollout);
+  return withHeldUp(blamed, { ofWhole, ofBundles: isByBundle ? ofBundles : [], isPartial }, numberPrefix);
+}
+
+/** A GitRepo whose bundle stays sick has no success. The tags of its other bundles go on all the same. */
+function withTags(ledger: Ledger, rollout: Rollout): Ledger {
+  const { phase, failure, bundles, targetBundles } = rollout;
+  const isBesideFailure = failure?.standingSinceMs !== undefined && bundles > 1 && targetBundles?.isSettled === true;
+  // The diffs for a bundle that the Job has skipped are still needed when Fleet writes it.
+  const tags =
+    phase === "ready" || (isBesideFailure && rollout.applied && isShown(rollout))
+      ? tagsAfterSuccess(ledger.tags, rollout)
+      : ledger.tags;
+  return tags === ledger.tags ? ledger : { ...ledger, tags };
+}
+
+/** An entry has its success as soon as its own bundles have theirs. The next commit may come before that of the whole GitRepo. */
+function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Ledger | null {
+  const { rule, rollout } = following;
+  const { phase, targetBundles } = rollout;
+  const isByBundle = followsBundles(rule);
+  const part = phase !== "ready" && isByBundle && targetBundles?.isSettled === true ? runningPart(targetBundles) : undefined;
+  if (phase !== "ready" && part === undefined) return ledger;
+  const departures = departuresTo(moment.commit, ledger, following);
+  if (departures === null) return null;
+  const success = { ...moment, ...part, targetBundles, isByBundle, departureFrom: (from: string) => departures.get(from) };
+  const ran = afterSuccess(ledger, success, numberPrefixOf(rule));
+  return isByBundle && traitsOf(rule.config.type).keepsRow ? withLaterEdits(ran, part?.hasSettled, numberPrefixOf(rule)) : ran;
+}
+
+function runningPart({ byName, leaving }: TargetBundles): Pick<Success, "hasSettled" | "failingBeside"> {
+  const runs = (name: string) => !leaving.has(name) && (byName.get(name)?.phase ?? "ready") === "ready";
+  const failing = [...byName].flatMap(([name, it]) => (it.phase === "failed" && !it.isSkipped ? name : [])).sort();
+  return {
+    hasSettled: ({ impact, folders, bundles }) => impact === "own" && folders === undefined && bundles?.every(runs) === true,
+    failingBeside:
+      failing.length === 0 ? undefined : { count: failing.length, names: failing.slice(0, limits.namesInDescriptionMax) },
+  };
+}
+
+/** Empty for a GitRepo of one bundle, and for a failed Job that has written none. */
+function bundleTroubles(following: Following): readonly Trouble[] {
+  const { rule, rollout } = following;
+  return verdictsApart(rollout).flatMap(({ bundle: { facts, isChanged }, verdict }) => {
+    if (verdict.failure === null) return [];
+    const failure = traitsOf(rule.config.type).keepsRow
+      ? { ...failureCells({ ...reportedRollout(verdict), remedies: verdict.remedies }), isDrift: verdict.failure.isOnlyModified }
+      : undefined;
+    return {
+      ...asTrouble({ ...verdict, failure: verdict.failure }, following),
+      bundle: { name: facts.name, isChanged, failure },
+    };
+  });
+}
+
+function asTrouble(rollout: Rollout & { readonly failure: Failure }, { journal, now }: Following): Trouble {
+  const { key, failure, former, clusters } = rollout;
+  const { standingSinceMs, causeCommit, hasOpenChange = false } = failure;
+  return {
+    ...momentOf(clusters, { commit: key.commit, ms: now }),
+    standingSinceMs,
+    causeCommit,
+    hasOpenChange,
+    // If every cluster runs the commit before, that may count as deployed in a moment.
+    onlyOf: unappliedCommits(journal, rollout) ?? (former?.hasSettled === false ? new Set([key.commit]) : undefined),
+    failedNames: clusters.failedNames,
+  };
+}
+
+/** How Fleet came from each commit whose landings it has left. null: an answer is missing. */
+function departuresTo(commit: string, { entries }: Ledger, { journal, knowledge }: Following): Map<string, Departure> | null {
+  const order = withReturns(knowledge.relation, journal.visits);
+  const departures = new Map<string, Departure>();
+  for (const { leftWith: from, state } of entries) {
+    if (from === undefined || state.word === "rolledBack") continue;
+    const relation = order(from, commit);
+    if (relation === "unknownYet") return null;
+    const otherwise = isOfSameRef(journal.visits, from, commit) ? "rewrite" : "switch";
+    departures.set(from, { from, how: relation === "behind" ? "rollback" : otherwise });
+  }
+  return departures;
+}

@@ -1,0 +1,93 @@
+import { appsOn } from "../../app/apps-on.ts";
+import { changesOfAny } from "../../app/changes.ts";
+import { type FailedApp, verdictsApart } from "../../app/health.ts";
+import { namedApps } from "../../app/named-apps.ts";
+import { versionsByBundle } from "../../app/versions-on.ts";
+import type { AppName } from "../../fleet/record.ts";
+import type { Message } from "../../message/message.ts";
+import { changesNoBundle, isOpen } from "../../pull-requests/ledger.ts";
+import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
+import type { Changes } from "../../rollout/bundle-changes.ts";
+import type { NamedApps } from "../../rollout/named-apps.ts";
+import type { BundleFacts, Rollout } from "../../rollout/rollout.ts";
+import type { Draft } from "../pass.ts";
+import { versionsOf } from "./versions.ts";
+
+type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
+
+/** The apps that a message is about: those that fail, or else those that its rollout changes. */
+export function appsOfMessage({ rollout: { changes } }: Message, sources: Sources & Pick<Draft, "focus">): NamedApps {
+  const { rollout, ledger, focus } = sources;
+  if (focus !== undefined && focus.named.length > 0) return failingApps(focus.named, { changes, sources });
+  if (rollout.failure !== null && !rollout.applied) return unappliedApps(sources);
+  const failing = rollout.phase === "failed" ? failingBundles(rollout) : [];
+  const { bundles, count } = failing.length > 0 ? { bundles: failing, count: failing.length } : changedBundles(rollout, changes);
+  const isPart = rollout.bundles > 1 && bundles.length > 0 && bundles.length === count;
+  const counts = isPart ? rollout.targetBundles?.countsOf(bundles) : undefined;
+  const arrived = ledger.entries.filter(
+    (it) => it.impact === "own" && (isOpen(it.state) || it.state.commit === rollout.key.commit),
+  );
+  return {
+    ...namedAppsOf({ bundles, count, changes }, sources),
+    ...(counts && { counts: { ready: counts.ready, total: counts.total } }),
+    ...(arrived.length > 0 && arrived.every(changesNoBundle) && { isUnchanged: true }),
+  };
+}
+
+/** Fleet's ids show only the changes of earlier commits then. The files of the landings that failed name the apps. */
+function unappliedApps(sources: Sources): NamedApps {
+  const { rollout, ledger } = sources;
+  const failed = ledger.entries.filter(({ state }) => state.word === "failed" && state.commit === rollout.key.commit);
+  const bundles = [...new Set(failed.flatMap((it) => unreadableBundlesOf(it, rollout)))];
+  return namedAppsOf({ bundles, changes: undefined }, sources);
+}
+
+function failingApps(
+  named: readonly FailedApp[],
+  { changes, sources }: { changes: Changes | undefined; sources: Sources },
+): NamedApps {
+  const { rollout, ledger } = sources;
+  const bundles = named.map((it) => it.name);
+  const own = named.length === 1 ? named[0]?.verdict.clusters : undefined;
+  const { ready, total } = own ?? rollout.targetBundles?.countsOf(bundles) ?? rollout.clusters;
+  const tied = changesOfAny(ledger, bundles).filter((it) => it.number !== 0);
+  const isOfCommit = named.some((it) => it.bundle.changedBy === rollout.key.commit);
+  return {
+    ...namedAppsOf({ bundles, changes }, sources),
+    counts: { ready, total, ...(own && { failed: own.failed }) },
+    landings: [...tied.map((it) => it.number), ...(isOfCommit ? [0] : [])],
+  };
+}
+
+/** Fleet's ids show the first changes before `changes` are known. */
+function changedBundles({ targetBundles }: Rollout, changes: Changes | undefined): { bundles: readonly string[]; count: number } {
+  if (changes === undefined) {
+    const bundles = [...(targetBundles?.byName ?? [])].flatMap(([name, it]) => (it.isChanged ? name : []));
+    return { bundles, count: bundles.length };
+  }
+  const { added, changed, removed, addedCount, changedCount, removedCount } = changes;
+  return { bundles: [...added, ...changed, ...removed].map((it) => it.name), count: addedCount + changedCount + removedCount };
+}
+
+/** A failure of this commit goes before an older one. */
+export function failingBundles(rollout: Rollout): readonly string[] {
+  const failing = verdictsApart(rollout).filter((it) => it.verdict.phase === "failed");
+  const fresh = failing.filter((it) => it.verdict.failure?.standingSinceMs === undefined);
+  return (fresh.length > 0 ? fresh : failing).map((it) => it.bundle.facts.name);
+}
+
+interface Named {
+  readonly bundles: readonly string[];
+  /** The number of all bundles, if the list is cut. */
+  readonly count?: number;
+  readonly listedMax?: number | undefined;
+  readonly changes: Changes | undefined;
+  readonly formerNameOf?: (bundle: string) => AppName | undefined;
+}
+
+export function namedAppsOf({ bundles, count = bundles.length, ...named }: Named, sources: Sources): NamedApps {
+  const { rollout, ledger } = sources;
+  const ofBundle = versionsByBundle(sources);
+  const versions = (facts?: BundleFacts) => (facts ? ofBundle(facts) : (versionsOf(sources) ?? []));
+  return namedApps({ rollout, apps: appsOn(rollout, ledger), bundles, count, ...named, versionsOf: versions });
+}

@@ -1,0 +1,70 @@
+import { healthOf } from "../../app/health.ts";
+import { splitHint } from "../../fleet/errors/read-error.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { reportedRollout } from "../../message/compose.ts";
+import { cutToCause } from "../../message/cut-to-cause.ts";
+import { failureSentence } from "../../message/failure-sentence.ts";
+import type { MessageRollout } from "../../message/message.ts";
+import { progress } from "../../message/progress.ts";
+import { type Entry, type Ledger, type OwnCause, hasLeft, isOpen, withEntries } from "../../pull-requests/ledger.ts";
+import type { Rollout, TargetBundle } from "../../rollout/rollout.ts";
+import { oneLine } from "../../template/one-line.ts";
+import { withoutRestarts } from "../../rollout/pod-cause-text.ts";
+
+const causeMax = 240;
+
+/** Notes on each open entry what is wrong with its own change. The text stays, so that a comment keeps it after a correction. */
+export function withOwnCauses(ledger: Ledger, rollout: Rollout): Ledger {
+  // While Fleet applies a commit, and just after a start, a cause can be missing although nothing has changed.
+  const isShown = rollout.awaitsCause !== true && rollout.targetBundles?.isComplete === true;
+  return withEntries(ledger, (entry) => {
+    if (!isOpen(entry.state) || hasLeft(entry)) return entry;
+    const found = causeNow(entry, rollout, isShown);
+    // Once a later change has overwritten some of its lines, another cause may be that change's.
+    const isOwn = entry.content === "whole" || found?.text === entry.cause?.text;
+    const kept = entry.cause && (isShown ? { text: entry.cause.text } : entry.cause);
+    const cause = (isOwn && found) || kept;
+    return isSameValue(cause, entry.cause) ? entry : { ...entry, cause };
+  });
+}
+
+function causeNow(entry: Entry, rollout: Rollout, isShown: boolean): OwnCause | undefined {
+  const { word, commit, failure } = entry.state;
+  const bundle = isShown ? troubledBundleOf(entry, rollout) : undefined;
+  const { pods } = bundle?.trouble ?? {};
+  if (pods !== undefined) return { text: causeLine(pods.text), podFault: pods.fault };
+  const verdict = reportedRollout((bundle && healthOf(bundle, rollout).ofCommit) ?? rollout);
+  const hasFailedNow =
+    word === "failed" && commit === rollout.key.commit && failure === undefined && rollout.awaitsCause !== true;
+  if (bundle === undefined && !(hasFailedNow && verdict.failure !== null)) return undefined;
+  const text = (verdict.failure === null ? progress(verdict) : failureSentence(verdict)).reason;
+  return text ? { text: causeLine(text) } : undefined;
+}
+
+/** The entry's bundle that is in trouble now. A fault of Pods tells the most. */
+export function troubledBundleOf({ troubled = [] }: Entry, { targetBundles }: Rollout): TargetBundle | undefined {
+  const bundles = troubled.flatMap((it) => targetBundles?.byName.get(it.name) ?? []).filter((it) => it.trouble !== undefined);
+  return bundles.find((it) => it.trouble?.pods !== undefined) ?? bundles[0];
+}
+
+/** A crashing Pod restarts for ever, and each count would be another write. */
+export function causeLine(text: string): string {
+  return cutToCause(withoutRestarts(oneLine(splitHint(text)[0])), causeMax);
+}
+
+/** The verdict on the entry's bundles: on the first that fails or waits, or else their counts. */
+export function verdictOn({ bundles, state, apps }: Entry, rollout: Rollout): MessageRollout {
+  const { targetBundles } = rollout;
+  if (bundles === undefined || state.jobError !== undefined || targetBundles?.isWritten !== true) return reportedRollout(rollout);
+  // The cause should be that of an app which the text names.
+  const isNamed = (name: string) => apps?.listed.some((it) => it.bundle === name) === true;
+  const verdicts = bundles
+    .toSorted((one, other) => Number(isNamed(other)) - Number(isNamed(one)))
+    .flatMap((it) => targetBundles.byName.get(it) ?? [])
+    .flatMap((it) => healthOf(it, rollout).ofCommit ?? []);
+  const troubled = verdicts.find((it) => it.failure !== null) ?? verdicts.find((it) => it.causeId !== undefined) ?? verdicts[0];
+  const clusters = targetBundles.countsOf(bundles);
+  return reportedRollout(
+    troubled ?? { ...rollout, applied: true, failure: null, waitingFor: [], ...(clusters.total > 0 && { clusters }) },
+  );
+}

@@ -1,0 +1,31 @@
+import type { Fate } from "../../message/message.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
+import { type Journal, unmarkedSeenCommitsMax } from "../../delivery/stream/journal.ts";
+import type { Draft } from "../pass.ts";
+
+/**
+ * The commits since the one that Fleet's Bundles still have, if Fleet has not applied its current commit. Only these can be why it
+ * cannot. undefined if it has applied the commit, or if the journal does not show which ones it had applied before.
+ */
+export function unappliedCommits({ turns }: Journal, { applied, targetBundles, key }: Rollout): ReadonlySet<string> | undefined {
+  if (applied || targetBundles === undefined) return undefined;
+  // A Job that fails halfway has labelled some Bundles, so the oldest label counts.
+  const labels = new Set([...targetBundles.byName.values()].map((it) => it.record.commit ?? key.commit));
+  const last = turns.findIndex((it) => labels.has(it.commit));
+  if (last === -1 && (labels.size === 0 || turns.length < unmarkedSeenCommitsMax)) return undefined;
+  return new Set([...turns.slice(last + 1).map((it) => it.commit), key.commit]);
+}
+
+/** An earlier commit that has no outcome yet goes on waiting. It does not share the failure of one that Fleet could not apply. */
+export function withoutBlameForUnapplied(
+  fates: readonly Fate[],
+  { journal, rollout }: Pick<Draft, "journal" | "rollout">,
+): readonly Fate[] {
+  const unapplied = fates.length > 0 ? unappliedCommits(journal, rollout) : undefined;
+  if (unapplied === undefined || rollout.key.commit === journal.runs) return fates;
+  return fates.flatMap((it) => {
+    if (it.fate !== "failed" || it.hasFailed === true || unapplied.has(it.commit)) return it;
+    const { shows } = journal.turns.find((turn) => turn.commit === it.commit) ?? {};
+    return shows === "waiting" || shows === "crowdedOut" ? [] : { commit: it.commit, fate: "waiting" };
+  });
+}

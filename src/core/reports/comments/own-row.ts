@@ -1,0 +1,177 @@
+import { limits } from "../../limits.ts";
+import { overwrittenText } from "../../message/bundle-waits.ts";
+import type { CommentRow } from "../../message/comment-row.ts";
+import { gitRepoName, waitOf, waitingOpening } from "../../message/comment-words.ts";
+import type { NamedPullRequest } from "../../message/message.ts";
+import { shortSha } from "../../message/names.ts";
+import { offlineText } from "../../message/progress.ts";
+import { namesText } from "../../message/pull-request-view.ts";
+import { writeSentence } from "../../message/sentence.ts";
+import { moveOutOf } from "../../pull-requests/bundle-folders.ts";
+import {
+  type Entry,
+  type EntryState,
+  type Ledger,
+  type Moment,
+  hasLeft,
+  impactOf,
+  isHeldUpByJob,
+  isOpen,
+  isReplacedByTroubled,
+  sharesBundle,
+} from "../../pull-requests/ledger.ts";
+import type { BundleFacts } from "../../rollout/rollout.ts";
+import type { StreamState } from "../../delivery/stream/stream.ts";
+
+// A stream's row is about its newest commit. These functions make it say the word of one pull request.
+
+type Told = Pick<NamedPullRequest, "impact"> & { readonly state: EntryState };
+
+/** `latest` is the stream's newest row. null if that has not shown the rollout which the pull request waits for. */
+export function rowWithWord(told: Told, latest: CommentRow, deployedRow: CommentRow | null): CommentRow | null {
+  const { state } = told;
+  const { word, commit } = state;
+  const words = { changed: impactOf(told) === "own", sharedWith: namesText(state.sharedWith), by: namesText(state.by) };
+  if (latest.state === "removed") return latest;
+  if (isHeldUpByJob(told))
+    return { ...rowAt(state, latest), ...words, state: "failed", ready: 0, failureMessage: state.jobError ?? "" };
+  if (!isOpen(state) || state.failure !== undefined) {
+    const { owners, changes } = [latest, deployedRow].find((it) => (it?.rolledBackTo || it?.commit) === commit) ?? {};
+    return { ...closedRow(state, latest), ...words, owners, changes };
+  }
+  if (latest.state === "inProgress") {
+    // If that commit fails too, this pull request is left alone. Its row must stay true then.
+    const overtaken = word === "open" ? undefined : `${shortSha(commit)} failed; Fleet went on to another commit`;
+    return { ...latest, changed: words.changed, headline: latest.headline ?? overtaken };
+  }
+  if (latest.state !== "failed") return null;
+  // The failure is another change's. Without a row, the comment would turn green for the other stages.
+  if (word === "open") return { ...rowAt(state, latest), state: "inProgress", ready: 0, changed: words.changed };
+  return {
+    ...latest,
+    ...words,
+    headline: word === "failed" ? undefined : (latest.headline ?? "Held up by another change's failure"),
+  };
+}
+
+function rowAt({ commit, ready, total, offline, ms: updatedMs }: Moment, { gitRepo, target }: CommentRow) {
+  const counts = { ready, total, offline: offline?.count ?? 0, failed: 0, failedNames: [] };
+  return { gitRepo, target, commit, rolledBackTo: "", ...counts, failureMessage: "", changed: true, updatedMs };
+}
+
+/** An outcome is a past fact, and keeps the commit, the counts and the time that it had. */
+function closedRow(state: EntryState, latest: CommentRow): CommentRow {
+  const { word, commit, isUnderWay, departure, failure, isSuperseded, changedSince, failingBeside, crash } = state;
+  const { count: offline = 0, names: offlineNames = [] } = state.offline ?? {};
+  const row = rowAt(state, latest);
+  if (failure !== undefined)
+    return { ...row, state: "failed", ...failure, ...(word === "heldUp" && { headline: "Failing since before this commit" }) };
+  if (departure !== undefined) {
+    const left = { ...row, commit: departure.from, rolledBackTo: commit };
+    if (departure.how === "rollback") return { ...left, state: "rolledBack" };
+    return { ...left, state: "rewritten", ...(departure.how === "switch" && { isSwitched: true }) };
+  }
+  if (word === "reverted" || word === "unconfirmed") return { ...row, state: word, isUnderWay };
+  if (crash !== undefined)
+    return { ...row, state: "inProgress", ready: 0, podFault: crash.fault, headline: waitingOpening + crash.text, hasRun: true };
+  if (word === "changed") return { ...row, state: "replaced", remarks: { isSuperseded } };
+  return {
+    ...row,
+    state: "deployed",
+    remarks: { changedSince, failingBeside },
+    ...(offline > 0 && { headline: `Deployed${offlineText({ clusters: { offline, offlineNames } })}` }),
+  };
+}
+
+/** Keeps `changes` only for an owner, and sets `isAlarming`. */
+export function withOwnChange(whole: CommentRow, stream: StreamState, number: number): CommentRow {
+  const { rule, ledger } = stream;
+  const entry = ledger.entries.find((it) => it.number === number);
+  const { changes, ...row } = withOwnBundles(
+    withOwnCause(withOwnWait(withNames(whole, stream), stream, entry), entry),
+    ledger,
+    number,
+  );
+  const { state, isDrift, owners = [] } = row;
+  if (!owners.includes(number) || entry?.state.word === "heldUp") return row;
+  const isAnnounced = rule !== null && "announceFailures" in rule.config && rule.config.announceFailures === true;
+  const isAlarming = isAnnounced && (state === "rolledBack" || (state === "failed" && isDrift !== true));
+  const isBrought = state === "deployed" || state === "inProgress" || state === "failed";
+  return withMovesOut({ ...row, ...(changes && isBrought && { changes }), ...(isAlarming && { isAlarming }) }, entry);
+}
+
+/** A row's texts name Bundles. The stream knows what their apps are called, also for one that is gone. */
+function withNames(row: CommentRow, { app, ledger, journal }: StreamState): CommentRow {
+  const nameIn = (known: readonly BundleFacts[] | undefined, bundle: string) =>
+    known?.find((it) => it.name === bundle)?.app?.name;
+  return {
+    ...row,
+    whole: app,
+    appNameOf: (bundle) => nameIn(ledger.bundles, bundle) ?? nameIn(journal.lastRun?.bundles, bundle),
+  };
+}
+
+/** The stream's row says what Fleet's commit waits for. That may be another app, or the change that has replaced this one. */
+function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, entry: Entry | undefined): CommentRow {
+  if (entry === undefined || row.state !== "inProgress") return row;
+  const { bundles, cameWith } = entry;
+  const { wait, word, ready, total } = entry.state;
+  const isWaiting = waitOf(row) !== undefined;
+  const saying = (text: string) => ({ ...row, headline: waitingOpening + text, workloadUrl: undefined });
+  if (isWaiting && word === "open" && isReplacedByTroubled(entry, ledger)) return saying(overwrittenText);
+  const ofBundle = isWaiting ? bundleWaits?.find((it) => bundles?.includes(it.bundle)) : undefined;
+  const counts = wait && bundles && { ready, total };
+  if (ofBundle !== undefined) return { ...row, ...counts, headline: ofBundle.headline, workloadUrl: ofBundle.workloadUrl };
+  const isOwn = isWaiting && (bundles === undefined || row.commit === cameWith);
+  return wait === undefined || isOwn ? row : { ...saying(writeSentence(wait, limits.summaryMax)), ready, total };
+}
+
+/** The stream's row may be about a later commit, or about another bundle. The entry knows what was wrong with its own change. */
+function withOwnCause(row: CommentRow, entry: Entry | undefined): CommentRow {
+  if (entry?.cause === undefined) return row;
+  const { text, podFault } = entry.cause;
+  const { word, commit, ready, total, jobError } = entry.state;
+  if (row.state === "inProgress") return podFault === undefined ? row : { ...row, podFault, headline: waitingOpening + text };
+  if (row.state !== "failed") return { ...row, formerCause: text };
+  const isOfUnappliedCommit = word === "failed" && jobError === undefined && row.failed === 0 && row.commit !== commit;
+  return isOfUnappliedCommit ? { ...row, commit, ready, total, failed: total - ready, failureMessage: text } : row;
+}
+
+/** Among several bundles, a pull request is shown what happened to its own, and not all that the rollout did. */
+function withOwnBundles(whole: CommentRow, { entries }: Ledger, number: number): CommentRow {
+  const entry = entries.find((it) => it.number === number);
+  const remedies = whole.remedies?.filter((it) => entry?.bundles?.includes(it.bundle) !== false);
+  const row = { ...whole, ...(entry?.apps && { apps: entry.apps }), ...(remedies && { remedies }) };
+  if (entry?.bundles === undefined || hasLeft(entry)) return row;
+  if (entry.state.word === "heldUp" || (row.state === "failed" && entry.state.failure === undefined))
+    return { ...row, changes: undefined };
+  const together = entries.filter(
+    (it) => it === entry || (it.cameWith === entry.cameWith && it.impact === "own" && sharesBundle(it, entry)),
+  );
+  // The versions with which it came may never have run, if it ran only with a later change of its bundles.
+  const isOvertaken = entries
+    .slice(entries.indexOf(entry))
+    .some(
+      (it) =>
+        it.cameWith !== entry.cameWith &&
+        it.impact === "own" &&
+        it.state.commit === entry.state.commit &&
+        sharesBundle(it, entry),
+    );
+  return { ...row, owners: together.map((it) => it.number), changes: isOvertaken ? undefined : entry.changes };
+}
+
+/** A move out of `paths` looks harmless in a diff. The row says that it has uninstalled the app, in place of a success. */
+function withMovesOut(row: CommentRow, entry: Entry | undefined): CommentRow {
+  const { removed = [], added = [] } = entry?.changes ?? {};
+  if (entry?.movedOut === undefined || row.state !== "deployed") return row;
+  const gitRepo = gitRepoName(row);
+  const gone = removed.flatMap(({ name: bundle, app = { name: bundle }, keepsResources }) => {
+    const move = moveOutOf(entry, { gitRepo, bundle });
+    const runsOn = keepsResources === true || added.some((it) => it.app?.name === app.name);
+    return move === undefined || runsOn ? [] : { app: { ...app, bundle }, move };
+  });
+  if (gone[0] === undefined) return row;
+  const apps = { ...row.apps, commit: row.commit, listed: gone.map((it) => it.app), more: undefined };
+  return { ...row, state: "removed", headline: "Uninstalled", apps, moves: gone.map((it) => it.move) };
+}

@@ -1,0 +1,104 @@
+import type { RelationOf } from "../../git/relation.ts";
+import { isOfSameRef, withReturns } from "../../git/visits.ts";
+import { limits } from "../../limits.ts";
+import type { Fate } from "../../message/message.ts";
+import type { Knowledge } from "../../state/knowledge.ts";
+import { unsettledTurns } from "./tip.ts";
+import { type Journal, type SeenCommit, hasRun, isOpen, isWithoutSuccess, showsSuccess } from "../../delivery/stream/journal.ts";
+
+interface Found {
+  readonly isReady: boolean;
+  readonly revision: number | undefined;
+  readonly fates: readonly Fate[];
+}
+
+/** A cache, because every change of an object judges its rollout again. Valid until the journal or the git knowledge changes. */
+const found = new WeakMap<Journal, Found>();
+
+/**
+ * Returns the changed fates of all commits except Fleet's current one. Without `isReady` (the running commit is tried again, or
+ * fails for a moment), "deployed" and "rolledBack" have to wait.
+ */
+export function fatesToReport(
+  journal: Journal,
+  { isReady }: { readonly isReady: boolean },
+  { relation, revision }: Pick<Knowledge, "relation" | "revision">,
+): readonly Fate[] {
+  const known = found.get(journal);
+  if (revision !== undefined && known?.isReady === isReady && known.revision === revision) return known.fates;
+  const others = journal.turns.slice(0, -1);
+  const crowded = new Set(others.filter(isOpen).slice(0, -limits.replacedMax));
+  const fates = unsettledTurns(journal, relation).flatMap((turn): readonly Fate[] => {
+    if (turn.shows === "" && (!hasRun(turn) || (turn.isLeftOut === true && turn.change === "none"))) return [];
+    const dueFate = fateOf(turn, journal, relation);
+    // A further attempt at the running commit can wait for days. A pending commit then says what it waits for.
+    const ownFate = !isReady && dueFate === "deployed" && isOpen(turn) ? "waiting" : dueFate;
+    const fate = ownFate === "waiting" && crowded.has(turn) ? "crowdedOut" : ownFate;
+    // An unknown fate is reported later, and does not delay the fates of other commits.
+    if (fate === null || fate === "unknownYet" || fate === turn.shows) return [];
+    const isSuccess = fate === "deployed" || fate === "ran";
+    if (!isReady && (fate === "deployed" || fate === "rolledBack")) return [];
+    // A commit without a mark gets one only if it is rolled back. A success is not repeated.
+    if (turn.shows === "" ? fate !== "rolledBack" : isSuccess && showsSuccess(turn)) return [];
+    // The mark may show another commit's outcome, if only a part of a message arrived. A commit's own failure stays.
+    const isUnhealthy = fate === "failed" && journal.turns.at(-1)?.outcome === "ill";
+    const mayShowOpposite = (isSuccess || isUnhealthy) && turn.outcome !== "failed";
+    const isRevised = fate !== "rolledBack" && turn.shows !== "ended" && (mayShowOpposite || !isOpen(turn));
+    // After a crash this mark cannot be told from the commit's own failure, so it may stay for ever.
+    const hasFailed = fate === "failed" && turn.outcome === "failed";
+    return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
+  });
+  found.set(journal, { isReady, revision, fates });
+  return fates;
+}
+
+/**
+ * The fate of a replaced commit. It depends on the running commit and on Fleet's current commit. null: the mark stays as it is.
+ * Of two diverged commits, the one that ran before the other came is the older one.
+ *
+ * | the commit                                                    | its fate                           |
+ * |---------------------------------------------------------------|------------------------------------|
+ * | shows that its lines did not run (`withEvidence`)             | unchanged                          |
+ * | shows its own failure, and is in the running commit           | unchanged                          |
+ * | is in the running commit, which is also the current one       | deployed with it                   |
+ * | came in with the running commit, which has failed since       | failed with it                     |
+ * | is in the running commit                                      | deployed before the current commit |
+ * | is newer than the running commit, which was deployed after it | rolled back                        |
+ * | shows an outcome                                              | unchanged                          |
+ * | is pending, ran itself, and was not rolled back               | deployed before the current commit |
+ * | is pending, and a force-push removed it                       | rewritten (error)                  |
+ * | is pending, and another branch or pin does not contain it     | switched (error)                   |
+ * | is pending, and the current commit is still deploying         | waiting (pending)                  |
+ * | is pending, and cannot be compared with the current commit    | unrelated (error)                  |
+ * | is pending, and Fleet went back to a commit that failed       | left behind (failure)              |
+ * | is pending, and is in the current commit, which failed        | failed with it                     |
+ */
+export function fateOf(
+  turn: SeenCommit,
+  { turns, runs, visits }: Journal,
+  inGit: RelationOf,
+): Fate["fate"] | null | "unknownYet" {
+  const now = turns.at(-1);
+  if (now === undefined || isWithoutSuccess(turn)) return null;
+  const relation = withReturns(inGit, visits);
+  // Ask for both relations at once, because an answer may take minutes.
+  const toNow = relation(turn.commit, now.commit);
+  const toRuns = runs === "" ? "diverged" : relation(turn.commit, runs);
+  if (toNow === "unknownYet" || toRuns === "unknownYet") return "unknownYet";
+  const isRunning = now.commit === runs && now.outcome === "ran";
+  if (toRuns === "same" || toRuns === "ahead") {
+    if (turn.outcome === "failed" && turn.shows === "ended") return null;
+    if (isRunning) return "deployed";
+    // Commits that came in with the running commit share its failure.
+    const ranBefore = turns.findLastIndex((it) => it !== now && hasRun(it));
+    return now.commit !== runs || turns.indexOf(turn) <= ranBefore ? "ran" : "failed";
+  }
+  if (isRunning && toRuns === "behind") return "rolledBack";
+  if (!isOpen(turn)) return null;
+  // A commit that was rolled back may show that already, and must not turn green before it runs again.
+  if (hasRun(turn) && toRuns !== "behind") return "ran";
+  if (toNow === "diverged") return isOfSameRef(visits, turn.commit, now.commit) ? "rewritten" : "switched";
+  if (now.outcome === "open") return "waiting";
+  if (toNow === "unknownEver") return "unrelated";
+  return toNow === "behind" ? "leftBehind" : "failed";
+}

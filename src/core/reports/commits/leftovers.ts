@@ -1,0 +1,51 @@
+import { emptyLedger } from "../../pull-requests/ledger.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
+import { type HostAccount, accountKey, areOnOneHost } from "../../destination/account.ts";
+import { orphan } from "./orphan.ts";
+import { withdrawWaiting, dropQueue } from "../../delivery/stream/queue.ts";
+import { type DeliveryState, addStream, closeStream } from "../../delivery/stream/state.ts";
+import { leftoverOf, writerOf } from "../../delivery/stream/leftover-identity.ts";
+import { becomeQueued } from "../../delivery/stream/front.ts";
+import { type StreamState, streamKey } from "../../delivery/stream/stream.ts";
+import { recordJournal } from "../../delivery/stream/observed.ts";
+import { closePositions } from "../../delivery/stream/received.ts";
+import { replaceAccount } from "../../delivery/stream/attachment.ts";
+
+/**
+ * Hands the pending marks to a leftover, because the stream writes to another place from now on. The leftover closes them like
+ * any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in flight.
+ */
+export function handMarksToLeftover(state: DeliveryState, stream: StreamState, now: number): void {
+  const part = state.partOf.get(stream.key);
+  if (part === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
+  const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;
+  const identity = leftoverOf(stream.identity, place);
+  const left: StreamState = { ...stream, identity, key: streamKey(identity), rolloutMemory: "", ledger: emptyLedger };
+  const former = state.streams.get(left.key);
+  if (former !== undefined) {
+    const own = new Set(left.journal.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
+    const others = former.journal.turns.filter((it) => !own.has(it.commit));
+    recordJournal(left, { ...left.journal, turns: [...others, ...left.journal.turns.filter((it) => own.has(it.commit))] });
+    // A muted stream may have queued a message that closes only its own marks. `orphan` makes a new one for both streams.
+    withdrawWaiting(left);
+    closeStream(state, former, now);
+  }
+  // Use the same part, so that one write stores both streams.
+  addStream(state, left, part);
+  orphan(state, { stream: left, reason: "unreported" }, now);
+  closePositions(stream);
+  dropQueue(stream);
+}
+
+/** Retries a refused leftover (its token may be replaced) with the destination's current account, if on the same server. */
+export function changeAccount(state: DeliveryState, left: StreamState, now: number): void {
+  const heir = state.streams.get(writerOf(left.key));
+  if (heir === undefined || isSame(heir.account, left.account) || !areOnOneHost([heir.account, left.account])) return;
+  replaceAccount(left, heir.account);
+  orphan(state, { stream: left, reason: "unreported" }, now);
+  becomeQueued(left, now);
+}
+
+function isSame(one: HostAccount | null, other: HostAccount | null): boolean {
+  return one === null || other === null ? one === other : accountKey(one) === accountKey(other);
+}

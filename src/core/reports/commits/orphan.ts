@@ -1,0 +1,253 @@
+import { limits } from "../../limits.ts";
+import type { PullRequest } from "../../git/relation.ts";
+import { composeNews } from "../../message/compose-news.ts";
+import type { Fate, Message } from "../../message/message.ts";
+import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
+import { type HostAccount, areOnOneHost } from "../../destination/account.ts";
+import { closingConfig, isOnHost, isHostKind } from "../../destination/kinds.ts";
+import { type Rule, marksByApp } from "../../notification/rule.ts";
+import { undivided } from "../../notification/resolving/target-set.ts";
+import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
+import { fateOf } from "./fates.ts";
+import type { Knowledge } from "../../state/knowledge.ts";
+import { forgetRefusedMarks } from "./refused-marks.ts";
+import { traitsOf } from "../../destination/traits.ts";
+import { hasLeft, isGreen, isOpen, mayHaveChanged } from "../../pull-requests/ledger.ts";
+import { isAskedFor, namedPullRequests } from "../changes/pull-request-news.ts";
+import { withdrawWaiting, appendUnnumbered } from "../../delivery/stream/queue.ts";
+import { mayBePending, showsSuccess } from "../../delivery/stream/journal.ts";
+import { type DeliveryState, closeStream, markUnsaved } from "../../delivery/stream/state.ts";
+import { isLeftover } from "../../delivery/stream/leftover-identity.ts";
+import type { StreamState } from "../../delivery/stream/stream.ts";
+import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
+import { type Orphaned, beginOrphanhood } from "../../delivery/stream/orphanhood.ts";
+import { stopAwaitingDetails, stopAwaitingGit, noteConditionError, awaitGit } from "../../delivery/stream/obstacles.ts";
+import { finishByRule } from "../../delivery/stream/attachment.ts";
+import { withAllRemoved } from "../changes/since-last-run.ts";
+import { withPagesOf } from "../../message/commit-urls.ts";
+import { isRemovalRow } from "../../delivery/stream/rows.ts";
+
+/** The streams of a deleted Notification are kept this long, under its name. */
+export const orphanKeptMs = 86_400_000;
+
+/**
+ * Makes the stream an orphan, and closes its pending marks ("No longer reported", "GitRepo deleted before this commit
+ * was deployed"), so that no commit stays pending for ever. A moved stream closes nothing: another shard continues it. Calling
+ * this again is harmless, and is needed while `awaitsGitToClose` is true.
+ */
+export function orphan(state: DeliveryState, { stream, reason, knowledge = nothingKnown }: Left, now: number): void {
+  // If the stream resumes, its wait for git history starts again.
+  stopAwaitingGit(stream);
+  stopAwaitingDetails(stream);
+  if (stream.orphanedFor !== reason) {
+    beginOrphanhood(stream, reason, now);
+    noteConditionError(stream, "");
+    // The GitRepo's new shard waits for this write.
+    markUnsaved(state, stream, { isUrgent: reason === "moved", now });
+  }
+  const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
+  if (reason === "moved" || !(marksCommits || keepsRow)) return;
+  if (marksCommits && (stream.rule === null || hasMarkPlaceChanged(stream, stream.rule)))
+    finishByRule(stream, closingRule(stream, accountFor(stream)));
+  if (marksCommits && reason === "unreported" && forgetRefusedMarks(stream)) markUnsaved(state, stream, { isUrgent: false, now });
+  else if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
+  if (marksCommits) withdrawWaiting(stream);
+  const fates = marksCommits ? closingFates({ stream, reason, knowledge }) : [];
+  const pullRequests = keepsRow ? leftPullRequests({ stream, reason, knowledge }) : [];
+  if (fates === null || pullRequests === null) {
+    awaitGit(stream, now);
+    return;
+  }
+  if (fates.length === 0 && pullRequests.length === 0) return;
+  appendUnnumbered(stream, closingMessage(stream, { fates, pullRequests }, now));
+  state.active.add(stream);
+}
+
+interface Left {
+  readonly stream: StreamState;
+  readonly reason: Orphaned;
+  /** Used only if the GitRepo, or its last cluster, is gone. */
+  readonly knowledge?: Knowledge;
+}
+
+const nothingKnown: Knowledge = {
+  relation: () => "unknownEver",
+  landings: () => "unknownEver",
+  pullRequest: () => "unknownEver",
+};
+
+/** True if the GitRepo no longer deploys anything to the target. */
+function isGone(reason: Orphaned | ""): boolean {
+  return reason === "removed" || reason === "vacant";
+}
+
+/** The fates that close the marks; null: not known yet. A deleted GitRepo's commit that ran, even in a newer one, says so. */
+function closingFates({ stream, reason, knowledge }: Required<Left>): readonly Fate[] | null {
+  const { journal, destinationType } = stream;
+  const open = mayBePending(journal);
+  const isLeft = isGone(reason) && traitsOf(destinationType).showsEnvironment;
+  const active = isLeft ? journal.turns.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
+  const fates = open.map(({ commit, ...turn }): { commit: string; fate: Fate["fate"] | "unknownYet" } => {
+    if (reason !== "removed") return { commit, fate: "unreported" };
+    const fate = fateOf({ commit, ...turn }, journal, knowledge.relation);
+    if (fate === "unknownYet") return { commit, fate };
+    const hasRun = fate === "deployed" || fate === "ran";
+    return { commit, fate: !hasRun ? "removed" : isLeft ? "gone" : "ran" };
+  });
+  // A status by app may be pending on a commit that Fleet skipped, which the journal does not have.
+  const skipped = stream.rule !== null && marksByApp(stream.rule) ? stream.ledger.entries : [];
+  for (const { commit, state } of skipped)
+    if (state.word === "open" && journal.turns.every((it) => it.commit !== commit))
+      fates.push({ commit, fate: reason === "removed" ? "removed" : "unreported" });
+  const known = fates.filter((it): it is Fate => it.fate !== "unknownYet");
+  return known.length < fates.length ? null : [...active.map(({ commit }): Fate => ({ commit, fate: "gone" })), ...known];
+}
+
+/** The pull requests of the last reported commit, whose comments still say deployed or in progress. null: not known yet. */
+function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readonly PullRequest[] | null {
+  const { acknowledged, row, rule, ledger } = stream;
+  if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
+  // The pull request that emptied the target was told, and the earlier ones keep their rows.
+  if (isRemovalRow(row)) return [];
+  if (row.previewOf !== undefined) return [row.previewOf];
+  const shown = ledger.entries.filter((it) => {
+    if (hasLeft(it) || it.isLeftOut === true || !isAskedFor(it, rule)) return false;
+    return isOpen(it.state) ? mayHaveChanged(it) : isGreen(it.state) && it.state.commit === acknowledged.commit;
+  });
+  return namedPullRequests(shown, knowledge)?.map(({ state: _state, ...it }) => it) ?? null;
+}
+
+/** True while an orphan needs an answer about git history before it can close its marks or comment rows. */
+export function awaitsGitToClose({ orphanedFor, awaitsGitSinceMs }: StreamState): boolean {
+  return orphanedFor !== "" && awaitsGitSinceMs !== Infinity;
+}
+
+/** True if the rule's destination type or mark name differs from the one that the stream used last. */
+export function hasMarkPlaceChanged({ identity, destinationType, markName }: StreamState, rule: Rule): boolean {
+  const gitRepo = { namespace: identity.gitRepoNamespace, name: identity.gitRepoName, branch: "", revision: "" };
+  return destinationType !== rule.config.type || (markName !== "" && markName !== markNameOf(rule, gitRepo));
+}
+
+/**
+ * Sets the rule for the last messages about a deleted GitRepo. Messages decided before the deletion may still be sent. But under
+ * `latest` they are withdrawn if the stream missed the end (it was muted, or no process ran): they may be outdated.
+ */
+export function setFinalRule(rule: Rule | null, stream: StreamState): void {
+  const sendsFinalMessage = stream.orphanedFor === "removed" || (stream.orphanedFor === "" && stream.rule !== null);
+  finishByRule(stream, rule);
+  if (!sendsFinalMessage && rule?.order === "latest") withdrawWaiting(stream);
+}
+
+/**
+ * Forgets leftovers and the streams of removed GitRepos once nothing is pending, and other orphans after a day. Messages that
+ * cannot be delivered for three days are given up, with a note. A stream stays while `isInAnotherShard`: its GitRepo may return.
+ * A commit closed as deleted is remembered for a day, so that its status is updated if a recreated GitRepo deploys it.
+ */
+export function sweepOrphans(
+  state: DeliveryState,
+  isInAnotherShard: (stream: StreamState) => boolean,
+  now: number,
+): DeliveryEffect[] {
+  const effects: DeliveryEffect[] = [];
+  const { changed, ends } = state.orphans;
+  for (const stream of ends.due(now)) changed.add(stream);
+  for (const stream of changed) {
+    changed.delete(stream);
+    const endMs = stream.orphanedFor === "moved" && isInAnotherShard(stream) ? Infinity : endMsOf(stream);
+    if (endMs > now) {
+      ends.replace(stream, endMs);
+      continue;
+    }
+    if (isStillReporting(stream)) effects.push(...abandon(stream));
+    closeStream(state, stream, now);
+  }
+  return effects;
+}
+
+/** The time from which the stream can be forgotten; Infinity if it must change first. */
+function endMsOf(stream: StreamState): number {
+  if (stream.orphanedFor === "" || isKept(stream) || stream.front.phase === "sending") return Infinity;
+  const isDone = isLeftover(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isFullyReported(stream);
+  const keptUntilMs = isDone ? 0 : stream.orphanedMs + (isStillReporting(stream) ? limits.giveUpMs : orphanKeptMs);
+  // A recreated stream starts numbering at the current second (`nextSequence`), and must not reuse a number.
+  return Math.max(keptUntilMs, (stream.sequence + 1) * 1_000);
+}
+
+/** True if the GitRepo and the rule still exist, which bounds such streams. They may resume; learn.ts gives up old messages. */
+function isKept({ orphanedFor, identity }: StreamState): boolean {
+  return orphanedFor === "muted" || orphanedFor === "suspended" || (orphanedFor === "vacant" && identity.subject === "");
+}
+
+/** An empty queue is not enough: after a restart, pending marks are known before their closing message is queued. */
+function isClosed(stream: StreamState): boolean {
+  return stream.queue.length === 0 && mayBePending(stream.journal).length === 0;
+}
+
+/** True if the orphan still tries to send its last messages or to close marks. Other orphans only keep their queue. */
+function isStillReporting(stream: StreamState): boolean {
+  const { queue, orphanedFor, destinationType } = stream;
+  const sendsFinalMessage = orphanedFor === "removed" || orphanedFor === "vacant";
+  return (
+    (queue.length > 0 || awaitsGitToClose(stream)) &&
+    (sendsFinalMessage || (orphanedFor === "unreported" && traitsOf(destinationType).marksCommits))
+  );
+}
+
+function abandon({ key, rule, queue, destinationType, lastError: reason }: StreamState): DeliveryEffect[] {
+  // The messages of a suspended rule were not tried, so they do not count as abandoned.
+  if (rule === null || (rule.suspended && !traitsOf(destinationType).marksCommits)) return [];
+  return queue.map((message) => ({ kind: "note", note: { kind: "abandoned", stream: key, message, rule, reason } }));
+}
+
+function isFullyReported(stream: StreamState): boolean {
+  const { queue, acknowledged, destinationType } = stream;
+  const { marksCommits, keepsRow } = traitsOf(destinationType);
+  const hasClosed = acknowledged?.event === "GitRepoRemoved" && (marksCommits || keepsRow);
+  return queue.length === 0 && !hasClosed && !awaitsGitToClose(stream);
+}
+
+/** Prefers the destination's current account, if it is on the same server: a replaced token would be refused. */
+function accountFor({ rule, account }: StreamState): HostAccount | null {
+  const isReplaced = rule !== null && isOnHost(rule.config) && areOnOneHost([rule.account, account]);
+  return isReplaced ? rule.account : account;
+}
+
+/** A minimal rule for closing marks. The real rule may be gone after a restart, or may write to another place now. */
+function closingRule(
+  { identity: { notification, destination, target }, destinationType, markName }: StreamState,
+  account: HostAccount | null,
+): Rule {
+  if (!isHostKind(destinationType)) throw new Error(`"${destinationType}" marks no commits to close`);
+  const standards = {
+    timing: { settleMs: 0, errorGraceMs: 0, notReadyDeadlineMs: 0, maxHoldMs: 0 },
+    modified: "failure",
+  } as const;
+  return {
+    notification,
+    generation: 0,
+    creationMs: 0,
+    destination,
+    target,
+    targets: undivided(standards),
+    events: new Set(["GitRepoRemoved"]),
+    when: null,
+    unchanged: "report",
+    order: "latest",
+    ...standards,
+    suspended: false,
+    config: closingConfig(destinationType, markName),
+    account,
+  };
+}
+
+/** The last message of an orphan. It leaves the receiver at the commit that it has. */
+export function closingMessage(stream: StreamState, moved: Pick<Message, "fates" | "pullRequests">, now: number): Message {
+  const { commit = "", epoch = 0, rolledBackFrom = "" } = possiblePositions(stream).at(-1) ?? {};
+  const { gitRepoNamespace: namespace, gitRepoName: name, target } = stream.identity;
+  const gitRepo = { uid: stream.gitRepoUid, namespace, name, repo: stream.repo, branch: "", revision: "", app: stream.app };
+  const key = { gitRepoUid: gitRepo.uid, commit, generation: 0, forceSyncGeneration: 0 };
+  const message = composeNews({ event: "GitRepoRemoved", target, gitRepo, key, startedMs: 0, failure: "" }, now);
+  const told = withPagesOf(stream.rule, isGone(stream.orphanedFor) ? withAllRemoved(message, stream.journal) : message);
+  // Keep `rolledBackFrom`: an unfinished rollback must still be reported if the stream resumes.
+  return { ...told, epoch, previousCommit: commit, rolledBackFrom, ...moved };
+}

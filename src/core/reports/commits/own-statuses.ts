@@ -1,0 +1,120 @@
+import type { Fate, OwnStatus, OwnStatuses } from "../../message/message.ts";
+import { ownStatusOf } from "../../message/own-status.ts";
+import { marksByApp } from "../../notification/rule.ts";
+import { mayConcern } from "../../pull-requests/folders.ts";
+import { isPartlyApplied } from "../../rollout/target-bundles.ts";
+import { isOpen as isOpenTurn, type SeenCommit } from "../../delivery/stream/journal.ts";
+import { type Entry, changesNoBundle, hasLeft, hasWord, isOpen, mayHaveChanged, narrowed } from "../../pull-requests/ledger.ts";
+import { verdictOn } from "../changes/own-cause.ts";
+import { isAskedFor } from "../changes/pull-request-news.ts";
+import type { Draft } from "../pass.ts";
+// With `scope: apps`, a stream still follows the whole GitRepo: that gives the order, and the messages. But what a message writes on
+// a commit comes from the commit's entry in the ledger. Only a commit of which the ledger knows nothing gets the whole's outcome.
+
+type Sources = Pick<Draft, "rule" | "rollout" | "journal" | "ledger">;
+
+/** What a commit shows of its own apps; undefined if it gets the outcome of the whole GitRepo. */
+function statusOn(commit: string, sources: Sources): OwnStatus | undefined {
+  const { rollout, journal, ledger } = sources;
+  // A pinned commit is a release, and stands for all that came with it.
+  const isOfIt = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && it.cameWith === commit);
+  const entries = ledger.entries.filter((it) => isOfIt(it) && it.copiedAs === undefined);
+  const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
+  if (isUnapplied && entries.every((it) => it.state.jobError === undefined)) return undefined;
+  if (entries.some((it) => hasLeft(it) && it.state.word !== "rolledBack")) return undefined;
+  const turn = journal.turns.find((it) => it.commit === commit);
+  const changing = entries.filter((it) => !isIdle(it));
+  if (changing.length === 0) return entries.length === 0 && turn?.change === "some" ? undefined : idleStatus(commit, sources);
+  // A release that has the unreadable change is not held up by it.
+  const statuses = narrowed(changing, ({ state }) => state.word === "failed" && state.jobError !== undefined).map((it) =>
+    ownStatusOf(it, { verdict: verdictOn(it, rollout), isCurrent: commit === rollout.key.commit }),
+  );
+  return worstFirst.flatMap((state) => statuses.findLast((it) => it.state === state) ?? [])[0];
+}
+
+const worstFirst = ["failure", "error", "pending", "success"] as const;
+
+/** True if the landing has changed no app of the target, or its files say that it will not. */
+function isIdle(entry: Entry): boolean {
+  if (entry.state.word === "rolledBack") return false;
+  return entry.state.word === "unchanged" || !mayHaveChanged(entry) || changesNoBundle(entry);
+}
+
+function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources): OwnStatus {
+  const turn = journal.turns.find((it) => it.commit === commit);
+  const entries = ledger.entries.filter((it) => it.commit === commit);
+  const isKnownOf = (it: Entry) => !isOpen(it.state) || it.impact === "none" || (it.impact === "own" && it.folders === undefined);
+  const isKnown = entries.length === 0 ? turn?.change === "none" : entries.every(isKnownOf);
+  // Until Fleet's commit is confirmed, its ids may be those of another.
+  const isSettled = commit !== rollout.key.commit || rollout.targetBundles?.isSettled === true;
+  const showsOutcome = turn !== undefined && turn.shows !== "" && turn.shows !== "ended" && !isOpenTurn(turn);
+  const over = rule.unchanged === "skip" && !showsOutcome ? "pending" : "unlessSuccess";
+  if (isKnown && (isSettled || entries.some((it) => !isOpen(it.state))))
+    return { state: "success", description: "No changes", over };
+  return { state: "pending", description: "Waiting for Fleet to apply this commit", over };
+}
+
+/** What the journal notes of a commit that has got this status. */
+export function shownAs({ state, isRolledBack }: OwnStatus): SeenCommit["shows"] {
+  return isRolledBack === true ? "rolledBack" : state === "pending" ? "pending" : "ended";
+}
+
+/** True if Fleet's commit has an outcome of its own, and does not show it yet. */
+export function isOwnOutcomeDue(sources: Sources): boolean {
+  const turn = marksByApp(sources.rule) && !sources.rollout.confirming ? sources.journal.turns.at(-1) : undefined;
+  if (turn === undefined || !(isOpenTurn(turn) || (turn.shows === "" && sources.rule.unchanged !== "skip"))) return false;
+  return (statusOn(turn.commit, sources)?.state ?? "pending") !== "pending";
+}
+
+/** Keeps a fate only as the sign that its commit needs a write. No commit shares the outcome of other apps. */
+export function fatesByApp(fates: readonly Fate[], sources: Sources): readonly Fate[] {
+  if (!marksByApp(sources.rule)) return fates;
+  return fates.filter(({ commit, fate }) => {
+    if (fate === "rolledBack") return true;
+    const { shows } = sources.journal.turns.find((it) => it.commit === commit) ?? {};
+    const own = statusOn(commit, sources);
+    // The ledger may have forgotten a commit that has its outcome.
+    return own === undefined ? shows !== "ended" : shows !== shownAs(own);
+  });
+}
+
+/** The value of `Message.own`. */
+export function ownStatuses(draft: Draft): OwnStatuses | undefined {
+  const { rule, rollout, journal, ledger, received, fates } = draft;
+  if (!marksByApp(rule)) return undefined;
+  const isAsked = (it: Entry) => isAskedFor(it, rule) || mayConcern(it.place);
+  const news = ledger.entries.filter((it) => it.version > received.toldVersion && it.state.word !== "open" && isAsked(it));
+  const waiting = ledger.entries.filter((it) => it.state.word === "open" && !isIdle(it) && !hasLeft(it));
+  const slow = new Set(waiting.filter((it) => it.version > received.toldVersion && hasWord(it)).map((it) => it.commit));
+  const marked = new Set(journal.turns.filter(isOpenTurn).map((it) => it.commit));
+  const due = new Set([
+    ...news.map((it) => it.commit),
+    ...slow,
+    ...waiting.map((it) => it.commit).filter((it) => marked.has(it)),
+    ...fates.flatMap((it) => (it.fate === "rolledBack" ? [] : it.commit)),
+    rollout.key.commit,
+  ]);
+  const order = new Set([...ledger.entries.map((it) => it.commit), ...due]);
+  const all = [...order].flatMap((commit) => {
+    const status = due.has(commit) || waiting.some((it) => it.commit === commit) ? statusOn(commit, draft) : undefined;
+    if (status === undefined) return [];
+    // An earlier commit keeps its pending text, unless its own apps have news.
+    const keepsText =
+      status.state === "pending" && status.over !== "pending" && commit !== rollout.key.commit && !slow.has(commit);
+    return [{ ...status, commit, ...(keepsText && { over: "unlessPending" as const }) }];
+  });
+  // A commit that Fleet skipped needs a pending status only once a later commit has an outcome, which `wait` would take for its own.
+  const lastOutcome = all.findLastIndex((it) => it.state !== "pending" && it.over !== "pending");
+  return { commits: all.filter((it, index) => due.has(it.commit) || index < lastOutcome), heads: headStatuses(news, draft) };
+}
+
+function headStatuses(news: readonly Entry[], { rule, rollout }: Sources): OwnStatuses["heads"] {
+  const noChanges = { state: "success", description: "No changes", over: "unlessSuccess" } as const;
+  const told = news.filter((it) => it.number !== 0 && (rule.unchanged !== "skip" || !isIdle(it)));
+  return new Map(
+    told.map((it) => [
+      it.number,
+      isIdle(it) ? noChanges : ownStatusOf(it, { verdict: verdictOn(it, rollout), isCurrent: false }),
+    ]),
+  );
+}

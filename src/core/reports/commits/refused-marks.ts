@@ -1,0 +1,21 @@
+import { mayBePending } from "../../delivery/stream/journal.ts";
+import { recordJournal } from "../../delivery/stream/observed.ts";
+import type { ParkCode } from "../../delivery/stream/outcome.ts";
+import { withShownStates } from "../../delivery/stream/shown-states.ts";
+import type { StreamState } from "../../delivery/stream/stream.ts";
+
+/** The repository is missing or closed to us. The other codes are faults of the account, which say nothing about the repository. */
+const refusals: ReadonlySet<string> = new Set<ParkCode>(["NotFound", "Gone", "NotInstalled", "NotOnGitHub", "Refused"]);
+
+/**
+ * Forgets the marks that were only intended, if the repository refuses the stream: there is nothing to close. A mark that the host
+ * has acknowledged stays. Returns true if any was forgotten.
+ */
+export function forgetRefusedMarks(stream: StreamState): boolean {
+  const { front, journal } = stream;
+  if (front.phase !== "parked" || !refusals.has(front.parkedFor)) return false;
+  const intended = mayBePending(journal).filter((it) => it.shows === "unknown");
+  if (intended.length === 0) return false;
+  recordJournal(stream, withShownStates(journal, new Map(intended.map(({ commit }) => [commit, ""]))));
+  return true;
+}

@@ -1,0 +1,95 @@
+import { closingMessage } from "../commits/orphan.ts";
+import { meansUnsettled } from "../../delivery/stream/event-meaning.ts";
+import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
+import { composeNews } from "../../message/compose-news.ts";
+import { isLivingMessage } from "../../message/webhook-thread.ts";
+import { enqueue } from "../../delivery/stream/queue.ts";
+import { receivedBy } from "../../delivery/stream/received.ts";
+import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
+import type { StreamState } from "../../delivery/stream/stream.ts";
+import { asksFor, mayAskFor } from "../../message/asks-for.ts";
+import type { Rule } from "../../notification/rule.ts";
+import { isOnHost } from "../../destination/kinds.ts";
+import { finishByRule } from "../../delivery/stream/attachment.ts";
+import { isHistory } from "../../notification/resolving/context-conflicts.ts";
+import { bundlePrefix } from "./news-identity.ts";
+import { lastTold, reportNews } from "./news.ts";
+
+interface Gone {
+  readonly stream: StreamState;
+  readonly rule: Rule | null;
+  readonly isDeleted?: boolean;
+  /** Only the Notification's targets have changed. */
+  readonly isStillDeployed?: boolean;
+}
+
+/**
+ * Ends the failure or the living message of a GitRepo or target that is gone, so that no alert stays open and no message says
+ * "deploying" for ever. The message goes into the rollout's own stream, where it cannot overtake what it ends. A history is told of a
+ * removal whatever came before, and of nothing else. Calling this again is harmless.
+ */
+export function reportFailureGone(
+  state: DeliveryState,
+  { stream, rule, isDeleted = false, isStillDeployed = false }: Gone,
+  now: number,
+): void {
+  if (rule === null || isOnHost(rule.config) || stream.identity.subject !== "") return;
+  if (isStillDeployed && isHistory(rule)) return;
+  const last = stream.queue.at(-1);
+  const { hasOpenFailure, acknowledged } = receivedBy(stream, rule);
+  const isOpenHistory = isHistory(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";
+  const isEnding = last?.event === "GitRepoRemoved";
+  const endsFailure =
+    hasOpenFailure || isOpenHistory || last?.rollout.phase === "failed" || (isEnding && last.endsFailure === true);
+  const gone = isDeleted ? "gitRepo" : "target";
+  const endsRollout = showsRollout(stream, rule) ? gone : last?.endsRollout;
+  // `when` has let the failure through. It is not asked about the GitRepo again, whose labels are gone with it.
+  if (!(endsFailure || isEnding || endsRollout) || !mayAskFor(rule, { type: "GitRepoRemoved", endsFailure })) return;
+  const message = closingMessage(stream, { fates: [], pullRequests: [] }, now);
+  // A receiver that hears of every deletion gets this one from `reportRemoved`, and must not get it twice.
+  const isOfWhole = isDeleted && !isHistory(rule) && rule.target === "" && endsRollout === undefined;
+  if (isOfWhole && asksFor(rule, message).kind === "yes") return;
+  finishByRule(stream, rule);
+  state.active.add(stream);
+  const { kind } = enqueue(stream, rule, {
+    ...message,
+    ...(endsFailure && { endsFailure }),
+    ...(endsRollout && { endsRollout }),
+  });
+  if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
+}
+
+/** True if the stream's living message says, or is about to say, that a commit is on its way. */
+export function showsRollout(stream: StreamState, rule: Rule): boolean {
+  const last = stream.queue.at(-1) ?? possiblePositions(stream).at(-1);
+  return isLivingMessage(rule.config) && last !== undefined && meansUnsettled(last.event);
+}
+
+/** Ends the failure or drift of a bundle that has left its cluster; undefined if there is none, or the rule does not ask for its end. */
+export function reportBundleGone(
+  state: DeliveryState,
+  { stream, rule }: { stream: StreamState; rule: Rule },
+  now: number,
+): ReturnType<typeof reportNews> | undefined {
+  const { identity, gitRepoUid: uid, repo, app, shownCluster } = stream;
+  const told = lastTold(stream);
+  const isOwed = told?.event === "BundleRemoved" || receivedBy(stream, rule).hasOpenFailure;
+  if (!isOwed || !mayAskFor(rule, { type: "BundleRemoved", endsFailure: true })) return undefined;
+  const { gitRepoNamespace: namespace, gitRepoName: name, target, subject } = identity;
+  const [bundleName = "", clusterNamespace = "", clusterName = ""] = subject.slice(bundlePrefix.length).split("/");
+  const message = composeNews(
+    {
+      event: "BundleRemoved",
+      target,
+      gitRepo: { uid, namespace, name, repo, branch: "", revision: "", app },
+      key: { gitRepoUid: uid, commit: told?.commit ?? "", generation: 0, forceSyncGeneration: 0 },
+      startedMs: now,
+      cluster: { namespace: clusterNamespace, name: shownCluster ?? clusterName },
+      bundle: { namespace, name: bundleName },
+      failure: "",
+    },
+    now,
+  );
+  // `when` has let the failure through. It is not asked about the GitRepo again, whose labels may be gone with it.
+  return reportNews(state, { identity, rule: { ...rule, when: null }, message, isQuiet: true }, now);
+}

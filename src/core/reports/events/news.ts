@@ -1,0 +1,142 @@
+import { resume } from "../../delivery/stream/resume.ts";
+import type { Message } from "../../message/message.ts";
+import { asksFor } from "../../message/asks-for.ts";
+import { receivedBy, assumeReceived, forgetPositions } from "../../delivery/stream/received.ts";
+import type { Rule } from "../../notification/rule.ts";
+import { type DeliveryEffect, noteUnsent } from "../../delivery/stream/effect.ts";
+import { partGroup } from "../../delivery/stream/part.ts";
+import { enqueue } from "../../delivery/stream/queue.ts";
+import { endWithoutReport } from "../commits/running-unreported.ts";
+import { type DeliveryState, closeStream, openStream, markUnsaved } from "../../delivery/stream/state.ts";
+import { type StreamIdentity, type StreamState, streamKey } from "../../delivery/stream/stream.ts";
+import { type ReceiverPosition, positionAfter, possiblePositions } from "../../delivery/stream/receiver-position.ts";
+import { withdraw } from "../../delivery/stream/withdraw.ts";
+import { followGitRepo, followRule } from "../../delivery/stream/attachment.ts";
+import { withPagesOf } from "../../message/commit-urls.ts";
+
+/**
+ * A report about a subject other than a rollout: a GitRepo that came or went, one bundle on one cluster, or one cluster. There
+ * may be 50,000 subjects, so a stream exists only while needed. It is **opened** by the first message, and **kept** while the
+ * last reported state is not quiet (`isQuiet`: deployed, online). It is **closed** once the quiet state is reported, or is
+ * reached and the rule does not ask for it.
+ */
+interface News {
+  readonly identity: StreamIdentity;
+  readonly rule: Rule;
+  /** The current state; null if it is uncertain, and then nothing changes. */
+  readonly message: Message | null;
+  /** True for the normal state, which a receiver assumes without any message. */
+  readonly isQuiet: boolean;
+}
+
+/** News whose state is certain. */
+interface CertainNews extends Pick<News, "identity" | "rule"> {
+  readonly message: Message;
+}
+
+/** Passes a subject's current state to its stream. `isOpen`: the stream still has a message to send or a state to remember. */
+export function reportNews(state: DeliveryState, news: News, now: number): { isOpen: boolean; effects: DeliveryEffect[] } {
+  const { identity, rule, isQuiet } = news;
+  const known = state.streams.get(streamKey(identity));
+  if (known !== undefined) takeRule(state, { stream: known, rule }, now);
+  if (news.message === null) return { isOpen: known !== undefined, effects: [] };
+  const endsFailure = isQuiet && known !== undefined && receivedBy(known, rule).hasOpenFailure;
+  const message: Message = { ...withPagesOf(rule, news.message), ...(endsFailure && { endsFailure }) };
+  if (known !== undefined && known.gitRepoUid !== message.gitRepo.uid) forgetFormer(known, message);
+  if (known !== undefined && isReported(known, { rule, message })) return settle(state, { stream: known, rule, isQuiet }, now);
+  const answer = asksFor(rule, message);
+  if (answer.kind !== "yes") {
+    const undecided = answer.kind === "error" ? noteUndecided(state, { identity, rule, message, error: answer.error }) : [];
+    if (known === undefined) return { isOpen: false, effects: undecided };
+    if (isQuiet && endWithoutReport(known, rule, message.event)) markUnsaved(state, known, { isUrgent: false, now });
+    const { isOpen, effects } = settle(state, { stream: known, rule, isQuiet }, now);
+    return { isOpen, effects: [...undecided, ...effects] };
+  }
+  const stream = known ?? begin(state, { identity, rule, message }, now);
+  const { kind, superseded, overflowed } = enqueue(stream, rule, message);
+  if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
+  state.active.add(stream);
+  return { isOpen: true, effects: noteUnsent(overflowed > 0 ? "fellOff" : "superseded", stream.key, superseded + overflowed) };
+}
+
+/** Like `reportNews`. But if the rule asks only for the end of a state, the state is remembered, so that its end is news. */
+export function reportOrRemember(state: DeliveryState, news: News, now: number): DeliveryEffect[] {
+  const { identity, rule, message, isQuiet } = news;
+  if (state.streams.has(streamKey(identity))) return reportNews(state, news, now).effects;
+  if (message === null || isQuiet) return [];
+  if (asksFor(rule, message).kind !== "no") return reportNews(state, news, now).effects;
+  rememberNews(state, { identity, rule, message }, now);
+  return [];
+}
+
+/** Records an error of `when`. One for each destination and namespace is enough to show the user the problem. */
+export function noteUndecided(
+  state: DeliveryState,
+  { identity, rule, message, error }: CertainNews & { error: string },
+): DeliveryEffect[] {
+  const key = partGroup({ ...identity, namespace: identity.gitRepoNamespace, shard: state.shard });
+  if (state.undecided.has(key)) return [];
+  state.undecided.set(key, { identity, conditionError: error });
+  return [{ kind: "note", note: { kind: "undecided", stream: streamKey(identity), message, rule, reason: error } }];
+}
+
+/** Records a state that is not quiet without sending it, so that its end is news. */
+export function rememberNews(state: DeliveryState, { identity, rule, message }: CertainNews, now: number): void {
+  const stream = begin(state, { identity, rule, message }, now);
+  assumeReceived(stream, message);
+  markUnsaved(state, stream, { isUrgent: false, now });
+}
+
+function begin(state: DeliveryState, { identity, rule, message }: CertainNews, now: number): StreamState {
+  const stream = openStream(state, identity);
+  followGitRepo(stream, message.gitRepo);
+  takeRule(state, { stream, rule }, now);
+  return stream;
+}
+
+/** Gives the stream its current rule, and resumes it if it was an orphan. */
+export function takeRule(state: DeliveryState, { stream, rule }: { stream: StreamState; rule: Rule }, now: number): void {
+  followRule(stream, rule);
+  resume(state, stream, now);
+}
+
+/** Forgets the receiver's positions: they concern a former GitRepo of this name, whose deletion was missed. */
+function forgetFormer(stream: StreamState, { gitRepo }: Message): void {
+  followGitRepo(stream, gitRepo);
+  forgetPositions(stream);
+}
+
+/**
+ * True if the receiver has this news, or will get it from messages that cannot be withdrawn. Without an acknowledgement it may
+ * have nothing: a message that is being stored or sent is only possible, and would be lost if it left the queue.
+ */
+function isReported(stream: StreamState, { rule, message }: { rule: Rule; message: Message }): boolean {
+  const isSameNews = (it: Pick<ReceiverPosition, "event" | "commit">) =>
+    it.event === message.event && it.commit === message.commit;
+  const last = stream.queue.at(-1);
+  const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isSameNews(positionAfter(last));
+  // Under `latest` an equal waiting message stays: the acknowledged position may be of a former GitRepo of that name.
+  if (last !== undefined && (isQueued || rule.order === "every")) return isQueued && rule.order === "every";
+  return (
+    stream.acknowledged !== null &&
+    (rule.order === "every" ? possiblePositions(stream).slice(-1) : possiblePositions(stream)).every(isSameNews)
+  );
+}
+
+/** Withdraws messages that are no longer true, and closes the stream if nothing is left to send or to remember. */
+function settle(
+  state: DeliveryState,
+  { stream, rule, isQuiet }: { stream: StreamState; rule: Rule; isQuiet: boolean },
+  now: number,
+): { isOpen: boolean; effects: DeliveryEffect[] } {
+  const effects = withdraw(state, { stream, rule }, now);
+  const isOpen = stream.queue.length > 0 || !isQuiet;
+  if (!isOpen) closeStream(state, stream, now);
+  return { isOpen, effects };
+}
+
+/** The last news that the receiver has, may have, or is about to get; null if there is none. */
+export function lastTold(stream: StreamState): ReceiverPosition | null {
+  const last = stream.queue.at(-1);
+  return last === undefined ? (possiblePositions(stream).at(-1) ?? null) : positionAfter(last);
+}

@@ -1,0 +1,37 @@
+import { isOnHost } from "../destination/kinds.ts";
+import type { Rule } from "../notification/rule.ts";
+import type { StreamState } from "../delivery/stream/stream.ts";
+import type { Knowledge } from "../state/knowledge.ts";
+
+export interface KnowledgeWithDeadline extends Knowledge {
+  /** When the wait for the order ends, if it has begun or begins now. */
+  readonly deadlineMs: number;
+  /** True once a missing comparison was replaced by a guess, because the deadline had passed. */
+  readonly hasGuessed: boolean;
+  /** The next value of `Obstacles.guessed`. */
+  readonly guessed: StreamState["guessed"];
+}
+
+/** A later commit in the same outage is held only for as long as one question takes, in case that the host is back. */
+const holdAgainMs = 15_000;
+
+/** After `maxHold`, a webhook stops waiting, and uses the order that Fleet showed (docs/reference/guarantees-in-detail.md#order). */
+export function withGitDeadline(
+  knowledge: Knowledge,
+  { stream: { guessed, awaitsGitSinceMs }, rule }: { stream: Pick<StreamState, "guessed" | "awaitsGitSinceMs">; rule: Rule },
+  now: number,
+): KnowledgeWithDeadline {
+  const isSameOutage = guessed !== undefined && knowledge.relation(guessed.base, guessed.head) === "unknownYet";
+  const holdMs = isOnHost(rule.config) ? Infinity : Math.min(rule.timing.maxHoldMs, isSameOutage ? holdAgainMs : Infinity);
+  const deadlineMs = Math.min(awaitsGitSinceMs, now) + holdMs;
+  const known = { ...knowledge, deadlineMs, hasGuessed: false, guessed: isSameOutage ? guessed : undefined };
+  if (now - awaitsGitSinceMs < holdMs) return known;
+  known.relation = (base, head) => {
+    const relation = knowledge.relation(base, head);
+    if (relation !== "unknownYet") return relation;
+    known.hasGuessed = true;
+    known.guessed ??= { base, head };
+    return "unknownEver";
+  };
+  return known;
+}

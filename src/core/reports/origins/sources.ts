@@ -1,0 +1,124 @@
+import { isDeliveredOrLeftOut } from "../../delivery/stream/journal.ts";
+import type { StreamState } from "../../delivery/stream/stream.ts";
+import type { BundleRecord } from "../../fleet/record.ts";
+import { sourceLabelPrefix } from "../../fleet/source-labels.ts";
+import { isFullSha } from "../../git/copies.ts";
+import { parseRepository, repositoryKey } from "../../git/parse-repository.ts";
+import { printable } from "../../fields/found.ts";
+import { proposeGrant } from "../../notification/resolving/repository-policy.ts";
+import { adopted } from "../../rollout/blame.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
+import type { CoreState } from "../../state/core-state.ts";
+import { knownGitOf } from "../../state/known-git-of.ts";
+import { knowledgeOf } from "../../state/knowledge-of.ts";
+import { type Concern, type FollowingRule, asChange } from "./concern.ts";
+import { type Source, sourceSubject, sourcesOf } from "../../delivery/stream/followed.ts";
+
+interface Application extends FollowingRule {
+  readonly source: Source;
+  /** The target's bundles that have the source's label. */
+  readonly bundles: readonly BundleRecord[];
+}
+
+/** The applications that the target's bundles name by a label. A label gives only a commit: the Notification gives the repository. */
+export function sourceConcerns(state: CoreState, following: FollowingRule, now: number): readonly Concern[] {
+  const sources = sourcesOf(following.rule);
+  if (sources.length === 0) return [];
+  const all = bundlesOfTarget(following);
+  const named = new Set(following.rules.flatMap(sourcesOf).map(labelOf));
+  const unnamed = all.flatMap((it) => Object.keys(it.sourceLabels ?? {})).filter((it) => !named.has(it));
+  for (const label of unnamed)
+    complain(
+      state,
+      { ...following, label },
+      "no entry of pullRequestComment.sources has this name. Add one, or correct the label.",
+    );
+  return sources.flatMap((source) => {
+    const bundles = all.filter((it) => it.sourceLabels?.[labelOf(source)] !== undefined);
+    const isUsed = bundles.length > 0 || following.streams.has(sourceSubject(source));
+    return isUsed ? [concernOf(state, { ...following, source, bundles }, now)] : [];
+  });
+}
+
+function concernOf(state: CoreState, application: Application, now: number): Concern {
+  const { rule, rollout, source, bundles, streams } = application;
+  const { uid, namespace } = rollout.gitRepo;
+  const [subject, label] = [sourceSubject(source), labelOf(source)];
+  const hold = (problem = ""): Concern => {
+    if (problem !== "") complain(state, { ...application, label }, problem);
+    return { subject, kind: "hold" };
+  };
+  const host = parseRepository(rollout.gitRepo.repo)?.host;
+  const repo = `https://${host}/${source.repository}`;
+  const repository = host === undefined ? null : parseRepository(repo);
+  if (repository === null) return hold(`${source.repository} is no repository on the host of the GitRepo.`);
+  if (!state.repositoryPolicy({ namespace, repo }))
+    return hold(
+      `namespace ${namespace} may not report to ${source.repository}. ` +
+        proposeGrant({ namespace, repository: source.repository, only: "comments" }),
+    );
+  state.references.add(uid, { rule, repository: repositoryKey(repository) });
+  const knowledge = knowledgeOf(state, { repo, branch: "", namespace, rule }, now);
+  const [commit, other] = [...new Set(bundles.map((it) => it.sourceLabels?.[label]?.toLowerCase() ?? ""))].sort();
+  if (commit === undefined) return rollout.phase === "ready" ? { subject, kind: "vacant", knowledge } : hold();
+  if (!isFullSha(commit)) return hold(`${printable(commit)} is not a full commit SHA. Write all 40 digits.`);
+  if (other !== undefined && new Set(bundles.map((it) => it.commit)).size === 1)
+    return hold(`its bundles name both "${commit}" and ${printable(other)}. Give each version a source name of its own.`);
+  // An unknown commit must not reach the stream: the next range of pull requests would begin there.
+  const { isFound, problem } = knownGitOf(state, { namespace, repo, rule }).findCommit({ repository, commit }, now);
+  if (!isFound)
+    return hold(
+      problem && `${commit} cannot be read in ${source.repository}: ${problem}. Check the label, and the account's access.`,
+    );
+  // Until Fleet has written the bundles, their labels are those of an earlier commit.
+  if (!rollout.applied || bundles.some((it) => it.commit !== rollout.key.commit)) return hold();
+  if (isAboutOthers(application, { commit, stream: streams.get(subject) })) return hold();
+  return { subject, kind: "report", rollout: ofApplication(application, { repo, commit }), knowledge };
+}
+
+/** True if the application's commit has had its outcome, and the rollout waits or fails for some other change. */
+function isAboutOthers(
+  application: Application,
+  { commit, stream }: { commit: string; stream: StreamState | undefined },
+): boolean {
+  const turn = stream?.journal.turns.at(-1);
+  return (
+    turn?.commit === commit && isDeliveredOrLeftOut(turn) && application.rollout.phase !== "ready" && !failsItself(application)
+  );
+}
+
+function failsItself({ rollout, bundles }: Application): boolean {
+  return rollout.failure?.clusters.some(({ bundle }) => bundles.some((it) => it.name === bundle)) === true;
+}
+
+/** The rollout, as if the GitRepo followed the application's repository. No commit of the configuration is left in it. */
+function ofApplication(application: Application, { repo, commit }: { repo: string; commit: string }): Rollout {
+  const { targetBundles: _targetBundles, ...rollout } = application.rollout;
+  const key = { ...rollout.key, commit, generation: 0, forceSyncGeneration: 0 };
+  const moved = { ...rollout, gitRepo: { ...rollout.gitRepo, repo }, key };
+  if (rollout.failure === null) return asChange(moved);
+  const { standingSinceMs } = rollout.failure;
+  const { causeCommit: _, ...failure } = adopted(rollout.failure);
+  // "Before this commit" means the configuration's commit. It holds for the application only if that commit is the bump.
+  const isStanding = standingSinceMs !== undefined && rollout.changed && !failsItself(application);
+  return asChange({ ...moved, failure: isStanding ? { ...failure, standingSinceMs } : failure });
+}
+
+/** The labelled bundles that go to a cluster of the rule's target. */
+function bundlesOfTarget({ rule, division: { view, claimOn } }: FollowingRule): readonly BundleRecord[] {
+  const labelled = [...view.bundles.values()].filter((it) => it.sourceLabels !== undefined && !it.deleting);
+  if (labelled.length === 0) return [];
+  const deployed = new Set<string>();
+  for (const it of view.bundleDeployments.values())
+    if (!deployed.has(it.bundleName) && !it.deleting && claimOn(it)?.target === rule.target) deployed.add(it.bundleName);
+  return labelled.filter((it) => deployed.has(it.name));
+}
+
+function labelOf({ name }: Source): string {
+  return sourceLabelPrefix + name;
+}
+
+function complain({ references }: CoreState, { rule, rollout, label }: FollowingRule & { label: string }, why: string): void {
+  const { uid, namespace, name } = rollout.gitRepo;
+  references.add(uid, { rule, problem: `Label ${label} in GitRepo ${namespace}/${name} is not followed: ${why}` });
+}

@@ -1,0 +1,51 @@
+import type { FailedApp } from "../app/health.ts";
+import type { Ledger } from "../pull-requests/ledger.ts";
+import type { Admitted } from "../git/admit.ts";
+import type { GateTime } from "../message/for-history.ts";
+import type { Fate } from "../message/message.ts";
+import type { EventType, Rule } from "../notification/rule.ts";
+import type { ClusterVerdict } from "../rollout/count-clusters.ts";
+import type { Rollout } from "../rollout/rollout.ts";
+import type { Journal } from "../delivery/stream/journal.ts";
+import type { Received } from "../delivery/stream/received.ts";
+import type { StreamState } from "../delivery/stream/stream.ts";
+
+/** The subject of one call of `consider`: a stream, the rule that it follows now, and its current rollout. */
+export interface Pass {
+  readonly stream: StreamState;
+  readonly rule: Rule;
+  readonly rollout: Rollout;
+}
+
+/** An event that was chosen for a stream, with all that its message is made from. */
+export interface Draft extends Pass {
+  readonly received: Received;
+  readonly admission: Admitted;
+  readonly event: EventType;
+  readonly rolledBackFrom: string;
+  /** The stream's journal, including this rollout. */
+  readonly journal: Journal;
+  /** The stream's ledger, as far as it has followed the journal. */
+  readonly ledger: Ledger;
+  /** The new states of other commits. */
+  readonly fates: readonly Fate[];
+  /** True if the event was already reported, and only its text or another commit's fate may have changed. */
+  readonly isRestated: boolean;
+  readonly focus?: FailureFocus | undefined;
+  /** Set if the message goes without its pull requests. `ledger` is empty then. */
+  readonly pullRequestsPending?: true;
+  /** Only for a history: the gate of its target. */
+  readonly gate?: GateTime | undefined;
+  /** Only a history asks for the clusters of its target. */
+  readonly eachCluster?: (() => readonly ClusterVerdict[]) | undefined;
+}
+
+/** The bundles that a webhook's message about a failing GitRepo names. Its cause, links and mentions are theirs. */
+export interface FailureFocus {
+  /** The first is the one whose cause is quoted. Empty if the failure is that of the whole GitRepo. */
+  readonly named: readonly FailedApp[];
+  /** True if the receiver knows that the GitRepo fails, but not that these do. */
+  readonly isFurther: boolean;
+  /** See `Received.failing`. */
+  readonly failing: readonly string[];
+}

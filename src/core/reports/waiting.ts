@@ -1,0 +1,60 @@
+import { traitsOf } from "../destination/traits.ts";
+import { limits } from "../limits.ts";
+import { mayAskFor } from "../message/asks-for.ts";
+import { isLivingMessage } from "../message/webhook-thread.ts";
+import type { Rule } from "../notification/rule.ts";
+import { missingDependencyMs, slowStartMs, causeAgeMs } from "../rollout/bundle-trouble.ts";
+import { reasonCodes, isMissingDependency } from "../rollout/reason-codes.ts";
+import type { Reason, Rollout } from "../rollout/rollout.ts";
+import { looksSettled } from "../delivery/stream/event-meaning.ts";
+import type { Draft } from "./pass.ts";
+
+type Waiting = Pick<Draft, "rule" | "rollout" | "journal">;
+
+/** By this time after `notReadyDeadline`, a rollout that was only slow or broken has its outcome. */
+const longAfterDeadlineMs = 300_000;
+
+/** The times from which a rollout without an outcome is reported as waiting; Infinity if it is not. */
+export interface WaitingTimes {
+  /** The rollout is slow, for a known cause. To a text that is not edited in place the event is an alarm, so it needs a fault of Pods. */
+  readonly slowMs: number;
+  /** The rollout has outlasted every deadline. */
+  readonly longMs: number;
+}
+
+export function waitingTimes({ rule, rollout, journal }: Waiting): WaitingTimes {
+  const isWaiting = journal.turns.at(-1)?.outcome === "open" && !rollout.confirming && !looksSettled(rollout);
+  if (!isWaiting || traitsOf(rule.config.type).marksCommits || !mayAskFor(rule, { type: "GitRepoWaiting" }))
+    return { slowMs: Infinity, longMs: Infinity };
+  const longMs = (journal.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + longAfterDeadlineMs;
+  return {
+    slowMs: rollout.causeId !== undefined ? rollout.startedMs : isEditedInPlace(rule) ? slowFromMs(rollout) : Infinity,
+    // A commit that joins a long wait first gets time to reach the other clusters.
+    longMs: Math.max(longMs, rollout.startedMs + limits.pendingUpdateMs),
+  };
+}
+
+/** A bundle that depends on one which does not exist is no slow start, and is told sooner. */
+export function slowFromMs(rollout: Rollout): number {
+  const { startedMs, waitingFor } = rollout;
+  if (waitingFor.slice(0, 1).some(isMissingDependency)) return Math.max(startedMs, causeSinceMs(rollout)) + missingDependencyMs;
+  return Math.max(startedMs + slowStartMs, causeSinceMs(rollout) + causeAgeMs);
+}
+
+export function isEditedInPlace({ config }: Rule): boolean {
+  return traitsOf(config.type).keepsRow || isLivingMessage(config);
+}
+
+/** Since when the rollout's most important reason has held up a change; Infinity if that reason explains nothing. */
+function causeSinceMs({ waitingFor, changed, applied }: Rollout): number {
+  const [first] = waitingFor;
+  if (first === undefined || !changed || !(applied || first.code === "NotAccepted") || !isCause(first)) return Infinity;
+  return Math.min(...waitingFor.filter((it) => it.code === first.code).map((it) => it.sinceMs));
+}
+
+/** False for the work of Fleet and its agents, and for the turns of a rolloutStrategy. These only say that the rollout goes on. */
+function isCause({ code, message }: Reason): boolean {
+  const { work } = reasonCodes[code];
+  if (work === "agent") return code === "Offline" || (code === "WaitApplied" && message !== "");
+  return work === "person" || work === "settings" || work === "release";
+}

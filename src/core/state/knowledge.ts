@@ -1,0 +1,25 @@
+import type { LandedText, PullRequest, RelationOf, Unknown } from "../git/relation.ts";
+import type { Landing, Landings } from "../git/landing.ts";
+import type { Layout } from "../pull-requests/folders.ts";
+
+/** The known git history of the repository. Reading an unknown fact records a question (core/git/known-git.ts). */
+export interface Knowledge {
+  readonly relation: RelationOf;
+  /** The landings of base..head; with the base "", of head alone. */
+  landings(base: string, head: string): Landings | Unknown;
+  /** True while the host refuses to list landings until a person gives access. No message waits for that. */
+  readonly refusesLandings?: () => boolean;
+  pullRequest(number: number): PullRequest | Unknown;
+  /** The pull request's landing that has this commit, if the host named it only after it had called the commit a push. */
+  readonly lateLanding?: (commit: string, options: { readonly isRecent: boolean }) => Landing | null;
+  /** null if the text is not known. Records no question. */
+  readonly commitText?: (commit: string) => LandedText | null;
+  /** Absent if the stream is about the whole repository. */
+  readonly layout?: Layout | undefined;
+  /** Set for the stream of a preview: the one pull request that all its messages are for. */
+  readonly preview?: PullRequest;
+  /** Grows with each answer about relations. While it is unchanged, so are the results of `relation`. Absent if not tracked. */
+  readonly revision?: number;
+  /** True if Signalman's own account may not or cannot read the repository, so that "unknownEver" may be every answer. */
+  readonly isElsewhere?: boolean;
+}
