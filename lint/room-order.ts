@@ -5,6 +5,8 @@ const coreFolders = [
   "rollout",
   "git",
   "pull-requests",
+  "text",
+  "event-schema",
   "template",
   "app",
   "fields",
@@ -12,15 +14,15 @@ const coreFolders = [
   "notification",
   "message",
   "gate",
-  "rollout-history",
+  "history",
   "delivery",
   "group",
   "shards",
   "workloads",
   "state",
   "reports",
-  "applying",
-  "judging",
+  "active-rules",
+  "reconcile",
 ];
 
 /** The order within the largest folders. No other folder can stand between two of their parts. */

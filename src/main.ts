@@ -1,7 +1,7 @@
 import { overview } from "./settings/settings-help.ts";
 import { type Subcommand, subcommands } from "./settings/subcommands.ts";
 import { stopOnSignals } from "./stop-on-signals.ts";
-import { nearest } from "./core/template/suggest.ts";
+import { nearest } from "./core/text/suggest.ts";
 import { version } from "./telemetry/version.ts";
 import type { Command, Invocation } from "./commands/invocation.ts";
 

@@ -6,7 +6,7 @@ import {
   eventDataSchema,
   statusContextSchema,
   templateContextSchema,
-} from "../../src/core/template/event-data.ts";
+} from "../../src/core/event-schema/event-data.ts";
 import { fieldRows } from "./field-rows.ts";
 import { shownJson } from "./shown-json.ts";
 import { tableRow } from "./table-row.ts";
@@ -36,7 +36,7 @@ export function eventReference(): string {
   ].join("\n\n");
 }
 
-const introduction = `<!-- Made by \`npm run generate\` from src/core/template/event-data.ts. Do not edit. -->
+const introduction = `<!-- Made by \`npm run generate\` from src/core/event-schema/event-data.ts. Do not edit. -->
 # Events
 
 These fields are \`data\` in the body of \`format: event\` and \`format: cloudevents\`. Templates use the same names

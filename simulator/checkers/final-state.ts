@@ -20,7 +20,7 @@ export function finalStates(world: ObservedWorld, by: ObservedNotification = wor
 }
 
 /**
- * The final states of each target that has clusters, or of the unnamed target if no cluster is known (core/judging/occupancy.ts). A
+ * The final states of each target that has clusters, or of the unnamed target if no cluster is known (core/reconcile/occupancy.ts). A
  * target that appears with the commit already deployed counts as first sight.
  */
 export function finalStatesOfTargets(world: SimulatedWorld): readonly FinalState[] {

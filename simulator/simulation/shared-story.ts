@@ -1,4 +1,4 @@
-import { eventTypes } from "../../src/core/template/event-types.ts";
+import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import type { RepositoryGrant } from "../../src/core/notification/resolving/repository-policy.ts";
 import type { SecretReference } from "../../src/core/notification/rule.ts";

@@ -1,5 +1,5 @@
 import type { HostAccount } from "../core/destination/account.ts";
-import type { PastRollout, RolloutHistory } from "../core/rollout-history/rollout-history.ts";
+import type { PastRollout, RolloutHistory } from "../core/history/rollout-history.ts";
 import type { DestinationIo } from "../destinations/destination.ts";
 import type { HttpRequest } from "../http/request.ts";
 import { maskedSecret } from "../secrets/masked-secret.ts";
@@ -7,7 +7,7 @@ import type { SlotMemories } from "../engine/slot-memories.ts";
 import { shownHeaders } from "../hosts/github/assumed-github.ts";
 import { assumedSite } from "./assumed-site.ts";
 import type { AssumedHosts } from "../hosts/assumed-hosts.ts";
-import { type KeptHistory, historyName } from "../core/rollout-history/kept-history.ts";
+import { type KeptHistory, historyName } from "../core/history/kept-history.ts";
 import { resourcePath } from "../kubernetes/resource-path.ts";
 import { resources } from "../kubernetes/resources.ts";
 import { toHistoryObject } from "../kubernetes/rollout-history-object.ts";

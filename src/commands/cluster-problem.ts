@@ -1,4 +1,4 @@
-import { oneLine } from "../core/template/one-line.ts";
+import { oneLine } from "../core/text/one-line.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { MissingGitRepoError } from "./missing-git-repo-error.ts";
 

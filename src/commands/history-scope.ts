@@ -1,4 +1,4 @@
-import { oneLine } from "../core/template/one-line.ts";
+import { oneLine } from "../core/text/one-line.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
 import type { Settings } from "../settings/settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";

@@ -1,6 +1,6 @@
 import { listNames } from "../core/message/names.ts";
-import { hasEnded } from "../core/rollout-history/questions/apps.ts";
-import type { RolloutHistory } from "../core/rollout-history/rollout-history.ts";
+import { hasEnded } from "../core/history/questions/apps.ts";
+import type { RolloutHistory } from "../core/history/rollout-history.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { leaseRenewedMs } from "../kubernetes/read-present.ts";

@@ -1,5 +1,5 @@
 import { objectNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
-import { nearest } from "../core/template/suggest.ts";
+import { nearest } from "../core/text/suggest.ts";
 
 export interface GitRepoName {
   readonly namespace: string;

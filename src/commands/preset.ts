@@ -1,7 +1,7 @@
 import { stringify } from "yaml";
 import { type PresetName, presetNames, presets } from "../core/notification/presets/presets.ts";
 import { apiVersion } from "../core/notification/schema/schema.ts";
-import { nearest } from "../core/template/suggest.ts";
+import { nearest } from "../core/text/suggest.ts";
 import { command } from "./command.ts";
 
 /**

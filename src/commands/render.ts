@@ -1,4 +1,4 @@
-import { oneLine } from "../core/template/one-line.ts";
+import { oneLine } from "../core/text/one-line.ts";
 import type { Settings } from "../settings/settings.ts";
 import type { ShownRequest } from "./assumed-io.ts";
 import { codeOf, renderTrial } from "./render/render-trial.ts";

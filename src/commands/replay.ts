@@ -1,4 +1,4 @@
-import { oneLine } from "../core/template/one-line.ts";
+import { oneLine } from "../core/text/one-line.ts";
 import { readNotifications } from "./check/read-notifications.ts";
 import { withAssumedSecrets } from "./replay/assumed-secrets.ts";
 import { readCommits, readRecording } from "./replay/recording.ts";

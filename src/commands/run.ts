@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { oneLine } from "../core/template/one-line.ts";
+import { oneLine } from "../core/text/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { createLog, type Log } from "../telemetry/log.ts";
 import { version } from "../telemetry/version.ts";

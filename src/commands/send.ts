@@ -1,5 +1,5 @@
-import { isAppEvent } from "../core/template/event-types.ts";
-import { oneLine } from "../core/template/one-line.ts";
+import { isAppEvent } from "../core/event-schema/event-types.ts";
+import { oneLine } from "../core/text/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import type { Settings } from "../settings/settings.ts";
 import { isLiveEvent } from "./render/live-events.ts";

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { formatDuration } from "../core/fields/duration.ts";
-import { oneLine } from "../core/template/one-line.ts";
+import { oneLine } from "../core/text/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { ownSite } from "../core/destination/hosts/github-site.ts";
 import { convertManifest, type RegisteredApp } from "../hosts/github/convert-manifest.ts";

@@ -1,8 +1,8 @@
-import { type App, presentAppsOf } from "../core/rollout-history/questions/apps.ts";
-import { bundleAppsOf } from "../core/rollout-history/questions/bundle-apps.ts";
-import { clusterNamesOf, contentsOf } from "../core/rollout-history/questions/on-cluster.ts";
-import type { RolloutHistory } from "../core/rollout-history/rollout-history.ts";
-import { nearest } from "../core/template/suggest.ts";
+import { type App, presentAppsOf } from "../core/history/questions/apps.ts";
+import { bundleAppsOf } from "../core/history/questions/bundle-apps.ts";
+import { clusterNamesOf, contentsOf } from "../core/history/questions/on-cluster.ts";
+import type { RolloutHistory } from "../core/history/rollout-history.ts";
+import { nearest } from "../core/text/suggest.ts";
 import { appsAnswer, clusterAnswer } from "./status/apps-answer.ts";
 import { changeAnswer } from "./status/change-answer.ts";
 import { type Found, type Question, answerFromHistory } from "./terminal/answer-from-history.ts";

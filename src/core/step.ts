@@ -1,7 +1,7 @@
 import { afterSend } from "./reports/after-send.ts";
-import { judgeWithMore, relabelledDueMs, relabelledRow, takeRelabelled } from "./judging/await-more.ts";
+import { judgeWithMore, relabelledDueMs, relabelledRow, takeRelabelled } from "./reconcile/await-more.ts";
 import { type DeliveryInput, dueMs as deliveryDueMs, dueEffects, take as takeDelivery } from "./delivery/step.ts";
-import { takeWorkloadAnswer } from "./judging/explain-judgements.ts";
+import { takeWorkloadAnswer } from "./reconcile/explain-judgements.ts";
 import { isOfCluster, reportClusters, touchClusters } from "./reports/events/cluster-news.ts";
 import type { Note } from "./delivery/stream/effect.ts";
 import { isRefused } from "./delivery/storage/reported-failure.ts";
@@ -25,8 +25,8 @@ import { noteIdlePoll } from "./rollout/track.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { takeOpenBundles } from "./reports/events/bundle-news.ts";
 import type { WatchedSpan } from "./gate/sight.ts";
-import { takeWatched } from "./judging/decide-gate.ts";
-import { decideTouched } from "./judging/decide-touched.ts";
+import { takeWatched } from "./reconcile/decide-gate.ts";
+import { decideTouched } from "./reconcile/decide-touched.ts";
 import {
   type NotificationChange,
   changeNotification,
@@ -35,10 +35,10 @@ import {
   reportNotifications,
   warnOfAbandoned,
   warnOfOtherWriters,
-} from "./applying/notifications.ts";
-import { noteAnswer } from "./applying/held-back.ts";
-import { takePush, touchGitRepos, touchRepository } from "./judging/wake-git-readers.ts";
-import { orphanStreams } from "./applying/orphan-streams.ts";
+} from "./active-rules/notifications.ts";
+import { noteAnswer } from "./active-rules/held-back.ts";
+import { takePush, touchGitRepos, touchRepository } from "./reconcile/wake-git-readers.ts";
+import { orphanStreams } from "./active-rules/orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
 import type { WorkloadAnswer, WorkloadRead } from "./workloads/workload-reads.ts";
 

@@ -3,7 +3,7 @@ import { bundleDeployment, cluster, notification, type Rollout, shaOf } from "..
 import { CorePlayer } from "../../test/samples/core-player.ts";
 import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
 import type { Outcome } from "./delivery/stream/outcome.ts";
-import { decidedObjectsMax, objectsInDecision } from "./judging/decide-touched.ts";
+import { decidedObjectsMax, objectsInDecision } from "./reconcile/decide-touched.ts";
 import { type CoreInput, dueMs } from "./step.ts";
 
 const delivered: Outcome = { kind: "delivered" };

@@ -9,7 +9,7 @@ import {
 import type { Message } from "../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
 import type { CommitStatusConfig } from "../core/notification/rule.ts";
-import { lengthOf } from "../core/template/cut.ts";
+import { lengthOf } from "../core/text/cut.ts";
 import { commitStatus } from "./commit-status.ts";
 
 let under: DestinationUnderTest;

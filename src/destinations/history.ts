@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { HistoryConfig } from "../core/destination/kinds/history-config.ts";
-import { historyAfter } from "../core/rollout-history/history-after.ts";
-import { type HistoryPlace, historyName } from "../core/rollout-history/kept-history.ts";
+import { historyAfter } from "../core/history/history-after.ts";
+import { type HistoryPlace, historyName } from "../core/history/kept-history.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import type { Destination } from "./destination.ts";
 

@@ -3,7 +3,7 @@ import type { InquiryAnswer } from "../core/git/inquiry-answer.ts";
 import type { Inquiry } from "../core/git/inquiry.ts";
 import type { CoreEffect } from "../core/state/core-effect.ts";
 import type { CoreState } from "../core/state/core-state.ts";
-import { accountsFor } from "../core/applying/git-accounts.ts";
+import { accountsFor } from "../core/active-rules/git-accounts.ts";
 import { type CoreInput, rowsFor } from "../core/step.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { Send } from "../core/delivery/stream/effect.ts";

@@ -1,7 +1,7 @@
 import type { CoreEffect } from "../core/state/core-effect.ts";
 import type { CoreState } from "../core/state/core-state.ts";
 import { reportedFailureOf } from "../core/delivery/storage/reported-failure.ts";
-import { holdCauses, owesReport } from "../core/applying/held-back.ts";
+import { holdCauses, owesReport } from "../core/active-rules/held-back.ts";
 import { type CoreInput, dueMs, step } from "../core/step.ts";
 import type { Actor } from "./actor.ts";
 import type { Clock } from "../clock/clock.ts";

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import type { KubeConfig } from "@kubernetes/client-node/dist/config.js";
 import { Agent, type Dispatcher } from "undici";
 import type { Clock } from "../clock/clock.ts";
-import { nearest } from "../core/template/suggest.ts";
+import { nearest } from "../core/text/suggest.ts";
 import { KubernetesError, messageOf } from "./kubernetes-error.ts";
 import { readKubeconfig } from "./read-kubeconfig.ts";
 

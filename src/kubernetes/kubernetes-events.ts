@@ -1,7 +1,7 @@
 import { objectNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
 import { forgetOldest } from "../core/git/forget-oldest.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
-import { oneLine } from "../core/template/one-line.ts";
+import { oneLine } from "../core/text/one-line.ts";
 import type { Clock } from "../clock/clock.ts";
 import { withoutSecrets } from "../secrets/without-secrets.ts";
 import type { KubernetesClient } from "./client.ts";

@@ -4,7 +4,7 @@ import { forgetOldest } from "../core/git/forget-oldest.ts";
 import type { NotificationReport } from "../core/state/core-effect.ts";
 import { limits } from "../core/limits.ts";
 import { formatProblem } from "../core/notification/schema/problem.ts";
-import { oneLine } from "../core/template/one-line.ts";
+import { oneLine } from "../core/text/one-line.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
 import type { Clock } from "../clock/clock.ts";
 import { withoutSecrets } from "../secrets/without-secrets.ts";

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { sampleCommit, samplePastRollout, samplePullRequest } from "../../test/samples/rollout-history.ts";
-import type { PastRollout } from "../core/rollout-history/rollout-history.ts";
+import type { PastRollout } from "../core/history/rollout-history.ts";
 import { packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 
 const images = [{ name: "acme/db", before: "1", after: "2" }];

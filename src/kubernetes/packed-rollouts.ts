@@ -8,7 +8,7 @@ import {
   type PastPush,
   type PastRollout,
   outcomes,
-} from "../core/rollout-history/rollout-history.ts";
+} from "../core/history/rollout-history.ts";
 import type { BundleChange, Changes } from "../core/rollout/bundle-changes.ts";
 import { type Row, count, gunzipped, optional, refuse, row, text } from "./packed-cells.ts";
 import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
@@ -19,7 +19,7 @@ import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
  * its row, or among the rare fields, so that an earlier version can still read the rest.
  */
 
-/** Far above what Signalman writes (core/rollout-history/bounded.ts). A small text must not unpack to any size. */
+/** Far above what Signalman writes (core/history/bounded.ts). A small text must not unpack to any size. */
 const unpackedBytesMax = 4_194_304;
 
 export function packRollouts(rollouts: readonly PastRollout[]): string {

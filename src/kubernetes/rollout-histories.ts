@@ -1,5 +1,5 @@
-import { shownHistory } from "../core/rollout-history/kept-history.ts";
-import type { RolloutHistory } from "../core/rollout-history/rollout-history.ts";
+import { shownHistory } from "../core/history/kept-history.ts";
+import type { RolloutHistory } from "../core/history/rollout-history.ts";
 import type { KubernetesClient } from "./client.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { listEach } from "./list-each.ts";

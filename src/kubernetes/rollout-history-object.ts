@@ -1,6 +1,6 @@
 import { rereadSentence } from "../core/message/former-errors.ts";
 import { shortSha } from "../core/message/names.ts";
-import { type KeptHistory, historyName, shownHistory } from "../core/rollout-history/kept-history.ts";
+import { type KeptHistory, historyName, shownHistory } from "../core/history/kept-history.ts";
 import { type KubernetesObject, isoSecond } from "./kubernetes-object.ts";
 import { type Unpacked, packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 import { rolloutHistorySpecSchema } from "./rollout-history-schema.ts";

@@ -9,7 +9,7 @@ import {
   type RunningCommit,
   type TakenAway,
   currentStates,
-} from "../core/rollout-history/rollout-history.ts";
+} from "../core/history/rollout-history.ts";
 
 const text = z.string();
 /** Bounded, because no date can be made of a greater number. */
@@ -44,7 +44,7 @@ export const bundleNamesSchema = z.object({
 /** The fields of a history that stand in the object's metadata, or that only readers add. */
 type NotInSpec = "namespace" | "isGranted" | "lease" | "whole" | "unreadyCause" | "isSkipped";
 
-/** The spec of a RolloutHistory. The fields are those of core/rollout-history/rollout-history.ts. */
+/** The spec of a RolloutHistory. The fields are those of core/history/rollout-history.ts. */
 export const rolloutHistorySpecSchema = z
   .object({
     gitRepo: text.describe("The GitRepo's name."),

@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startMs, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
 import { sampleHistory, sampleHistoryObject } from "../../test/samples/rollout-history.ts";
-import { endedHistoryKeptMs } from "../core/rollout-history/bounded.ts";
-import type { KeptHistory } from "../core/rollout-history/kept-history.ts";
-import type { RolloutHistory } from "../core/rollout-history/rollout-history.ts";
+import { endedHistoryKeptMs } from "../core/history/bounded.ts";
+import type { KeptHistory } from "../core/history/kept-history.ts";
+import type { RolloutHistory } from "../core/history/rollout-history.ts";
 import { listRolloutHistories } from "./rollout-histories.ts";
 import { KubernetesHistoryStore } from "./rollout-history-store.ts";
 

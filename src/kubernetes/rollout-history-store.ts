@@ -1,5 +1,5 @@
-import { endedHistoryKeptMs } from "../core/rollout-history/bounded.ts";
-import { type HistoryPlace, type KeptHistory, historyName } from "../core/rollout-history/kept-history.ts";
+import { endedHistoryKeptMs } from "../core/history/bounded.ts";
+import { type HistoryPlace, type KeptHistory, historyName } from "../core/history/kept-history.ts";
 import type { HistoryStore } from "../ports/ports.ts";
 import type { KubernetesClient } from "./client.ts";
 import { hasStatus, nullIfNotFound } from "./kubernetes-error.ts";

@@ -2,7 +2,7 @@ import type { DeliveryDocument } from "../core/delivery/stream/delivery-document
 import type { HostAccount } from "../core/destination/account.ts";
 import type { InquiryAnswer } from "../core/git/inquiry-answer.ts";
 import type { Repository } from "../core/git/relation.ts";
-import type { HistoryPlace, KeptHistory } from "../core/rollout-history/kept-history.ts";
+import type { HistoryPlace, KeptHistory } from "../core/history/kept-history.ts";
 
 /** The answer of a git host (or of a recording's history) to one kind of question, or why there is none. */
 export type HostAnswer<Kind extends InquiryAnswer["kind"]> = Extract<

@@ -1,6 +1,6 @@
 import { isVersion } from "../core/fleet/helm-op.ts";
-import { pullRequestAt } from "../core/rollout-history/questions/change.ts";
-import type { AskedChange } from "../core/rollout-history/questions/find-changes.ts";
+import { pullRequestAt } from "../core/history/questions/change.ts";
+import type { AskedChange } from "../core/history/questions/find-changes.ts";
 
 /** `12`, `#12`, GitLab's `!12`, `acme/shop#12`, or the address of its page, with or without `https://`. */
 export function parsePullRequest(typed: string): AskedChange | null {

@@ -2,7 +2,7 @@ import { formatDuration, parseDuration } from "../core/fields/duration.ts";
 import { parseSourceName } from "../core/fleet/helm-op.ts";
 import { parseRepository } from "../core/git/parse-repository.ts";
 import type { RepositoryGrant } from "../core/notification/resolving/repository-policy.ts";
-import { nearest } from "../core/template/suggest.ts";
+import { nearest } from "../core/text/suggest.ts";
 import { type HostName, hostNames } from "../core/destination/host-names.ts";
 
 /** Parsers of setting values. Each throws an Error whose message completes a sentence such as `PORT "x" …`. */

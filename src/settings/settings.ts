@@ -1,5 +1,5 @@
 import { parseArgs, type ParseArgsOptionDescriptor } from "node:util";
-import { nearest } from "../core/template/suggest.ts";
+import { nearest } from "../core/text/suggest.ts";
 import type { Setting } from "./setting.ts";
 import type { SettingProblem } from "./setting-problem.ts";
 import { type SettingName, type Settings, settingsTable } from "./settings-table.ts";

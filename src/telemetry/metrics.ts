@@ -1,6 +1,6 @@
 import type { Counter, Gauge, Histogram, Registry } from "prom-client";
 import { hostEvents } from "../core/destination/event-types.ts";
-import { eventTypes } from "../core/template/event-types.ts";
+import { eventTypes } from "../core/event-schema/event-types.ts";
 import { hostKindNames } from "../core/destination/kinds.ts";
 import { type MetricDefinition, metricDefinitions } from "./metric-definitions.ts";
 import { version } from "./version.ts";

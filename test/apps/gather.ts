@@ -2,8 +2,8 @@ import { type FleetTree, outcomesOf, releaseOn } from "../../simulator/world/fle
 import { bundleName, inPaths } from "../../simulator/world/fleet-model.ts";
 import type { LiveContent } from "../../simulator/world/live-contents.ts";
 import { viewAt } from "../../src/commands/board/view-at.ts";
-import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
-import { nothingPresent } from "../../src/core/rollout-history/questions/present.ts";
+import { appsOf } from "../../src/core/history/questions/apps.ts";
+import { nothingPresent } from "../../src/core/history/questions/present.ts";
 import type { Estate, EstateGitRepo } from "../bundles/estate.ts";
 import type { LoggedEvent, Outputs, Place, Reported, Trouble, TrueApp } from "./agreement-data.ts";
 

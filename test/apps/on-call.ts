@@ -1,5 +1,5 @@
 import type { HttpRequest, HttpResponse } from "../../src/http/request.ts";
-import { failingAppsIn } from "../../src/core/judging/failing-apps.ts";
+import { failingAppsIn } from "../../src/core/reconcile/failing-apps.ts";
 import { SlackWorld } from "../../simulator/world/slack.ts";
 import { bundles, type EstateOptions, startEstate } from "../bundles/estate.ts";
 import { copiedSpec, type RecipeSpec, recipeSpec } from "../samples/recipe.ts";

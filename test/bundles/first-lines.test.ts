@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { verdictOf } from "../../simulator/world/comment-table.ts";
-import type { Brief } from "../../src/core/template/brief-data.ts";
+import type { Brief } from "../../src/core/event-schema/brief-data.ts";
 import { bundles, type Estate, startEstate } from "./estate.ts";
 
 const files = bundles({ "apps/shop": "acme/shop:2.4.0", "apps/pay": "acme/pay:1" });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { viewAt } from "../../src/commands/board/view-at.ts";
 import type { Answer } from "../../src/commands/terminal/view.ts";
-import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
-import { nothingPresent } from "../../src/core/rollout-history/questions/present.ts";
+import { appsOf } from "../../src/core/history/questions/apps.ts";
+import { nothingPresent } from "../../src/core/history/questions/present.ts";
 import { columnsOf } from "../samples/ask-history.ts";
 import { bundles, startEstate } from "./estate.ts";
 

@@ -1,5 +1,5 @@
 import { workload } from "../../simulator/world/fleet-tree-of-files.ts";
-import type { Brief } from "../../src/core/template/brief-data.ts";
+import type { Brief } from "../../src/core/event-schema/brief-data.ts";
 import { everyCluster } from "../workloads/downstream.ts";
 import { type Estate, type EstateOptions, startEstate } from "./estate.ts";
 

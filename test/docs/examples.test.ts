@@ -3,7 +3,7 @@ import { parseAllDocuments } from "yaml";
 import { check } from "../../src/commands/check.ts";
 import { templateContext } from "../../src/core/message/event-document.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
-import { eventTypes } from "../../src/core/template/event-types.ts";
+import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import { parseNotification } from "../../src/core/notification/schema/parse-notification.ts";
 import { apiVersion } from "../../src/core/notification/schema/schema.ts";
 import type { WrittenDestination } from "../../src/core/notification/schema/written-destination.ts";

@@ -21,7 +21,7 @@ import { gitHubWritesNeedHourly } from "../../src/hosts/github/rate-limits.ts";
 import { timingDefaults, webhookTimeoutDefaultMs } from "../../src/core/notification/resolving/defaults.ts";
 import { defaultEvents } from "../../src/core/notification/schema/destination-events.ts";
 import { hostEvents } from "../../src/core/destination/event-types.ts";
-import { eventTypes } from "../../src/core/template/event-types.ts";
+import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import { formatDuration } from "../../src/core/fields/duration.ts";
 import { hosts } from "../../src/core/destination/hosts.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { check } from "../../src/commands/check.ts";
 import { render } from "../../src/commands/render.ts";
-import { eventTypes } from "../../src/core/template/event-types.ts";
+import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
 

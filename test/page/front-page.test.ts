@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { startSampleBoard, writeHistories } from "../samples/board.ts";
 import { commonLayout } from "../samples/common-layout.ts";
 import { oneCluster, threeStages } from "../samples/large-layouts.ts";

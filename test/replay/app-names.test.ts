@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
-import { bundleAppsOf } from "../../src/core/rollout-history/questions/bundle-apps.ts";
+import { appsOf } from "../../src/core/history/questions/apps.ts";
+import { bundleAppsOf } from "../../src/core/history/questions/bundle-apps.ts";
 import { besideGitea } from "./beside-gitea.ts";
 
 test("outside: an app keeps its name when it is the last and when its folder moves, and has no version in between", async () => {

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { parse } from "yaml";
 import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording, type Replay } from "../../src/commands/replay/replay-recording.ts";
-import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
 import { withFiles } from "./with-files.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
-import type { EventData } from "../../src/core/template/event-data.ts";
+import type { EventData } from "../../src/core/event-schema/event-data.ts";
 import { type BesideGitea, besideGitea } from "./beside-gitea.ts";
 import { recordingsFolder, replayed } from "./replayed.ts";
 

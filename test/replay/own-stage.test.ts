@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
-import type { EventData } from "../../src/core/template/event-data.ts";
+import type { EventData } from "../../src/core/event-schema/event-data.ts";
 import { recordingsFolder } from "./replayed.ts";
 
 test("platform: a change of one stage's overlay, and its revert, belong to that stage", async () => {

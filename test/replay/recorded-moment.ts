@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { nameOf, objectOf } from "../../src/core/fleet/raw-value.ts";
-import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
 
 const gitea = { apiUrl: "https://gitea.example.com/api/v1", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
-import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
 
 const recordings = ["05-apply-fails-then-fix", "07-revision-older-then-back", "09-two-quick-commits", "60-webhooks-out-of-order"];

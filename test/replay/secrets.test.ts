@@ -12,7 +12,7 @@ import { MemoryDeliveryStore } from "../../src/commands/replay/memory-delivery-s
 import { recordedCommit } from "../../src/commands/replay/recorded-commits.ts";
 import { type Recording, readRecording } from "../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
-import { eventTypes } from "../../src/core/template/event-types.ts";
+import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import { project } from "../../src/core/fleet/project.ts";
 import { isPermanent } from "../../src/core/rollout/is-permanent.ts";
 import { safeText } from "../../src/core/fleet/errors/read-error.ts";

@@ -1,4 +1,4 @@
-import { historyName, type KeptHistory } from "../../src/core/rollout-history/kept-history.ts";
+import { historyName, type KeptHistory } from "../../src/core/history/kept-history.ts";
 import { fromHistoryObject, toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../src/ports/ports.ts";
 import { askHistory } from "../samples/ask-history.ts";

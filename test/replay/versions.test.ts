@@ -5,10 +5,10 @@ import { stripObject } from "../../src/commands/record/strip-object.ts";
 import { type RecordedChange, readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { type RawObject, objectOf } from "../../src/core/fleet/raw-value.ts";
-import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
-import { lackingIn } from "../../src/core/rollout-history/questions/lacking.ts";
-import { versionText } from "../../src/core/rollout-history/recognised.ts";
-import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import { appsOf } from "../../src/core/history/questions/apps.ts";
+import { lackingIn } from "../../src/core/history/questions/lacking.ts";
+import { versionText } from "../../src/core/history/recognised.ts";
+import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
 
 /** The recordings have no contents, so the tests add what the Pods showed. */

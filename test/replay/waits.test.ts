@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { EventData } from "../../src/core/template/event-data.ts";
+import type { EventData } from "../../src/core/event-schema/event-data.ts";
 import { type BesideGitea, besideGitea } from "./beside-gitea.ts";
 
 const statusesOf = ({ requests }: BesideGitea, commit: string) =>

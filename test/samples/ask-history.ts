@@ -2,8 +2,8 @@ import { historyQuestion } from "../../src/commands/history.ts";
 import { statusQuestion } from "../../src/commands/status.ts";
 import { foundOf } from "../../src/commands/terminal/answer-from-history.ts";
 import type { Answer, View } from "../../src/commands/terminal/view.ts";
-import { type Present, nothingPresent } from "../../src/core/rollout-history/questions/present.ts";
-import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import { type Present, nothingPresent } from "../../src/core/history/questions/present.ts";
+import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import type { Settings } from "../../src/settings/settings.ts";
 
 export interface Asked {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import type { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { type Board, startBoard } from "../../src/commands/board/start-board.ts";
-import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { Settings } from "../../src/settings/settings.ts";
 import { sampleFleetCounts } from "./busy-weeks.ts";

@@ -1,7 +1,7 @@
 import { shortNaming } from "../../src/core/app/folder.ts";
 import { bundleNameOf } from "../../src/core/fleet/bundle-name.ts";
 import type { BundleNames } from "../../src/core/message/bundles-report.ts";
-import type { BundleHistory, RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import type { BundleHistory, RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { sampleHistory, samplePastRollout } from "./rollout-history.ts";
 
 export interface SampleBundle extends Partial<BundleNames> {

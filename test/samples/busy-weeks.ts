@@ -1,6 +1,6 @@
-import { gitRepoOf } from "../../src/core/rollout-history/questions/apps.ts";
-import type { Present } from "../../src/core/rollout-history/questions/present.ts";
-import type { PastRollout, RolloutHistory, RolloutOutcome, Version } from "../../src/core/rollout-history/rollout-history.ts";
+import { gitRepoOf } from "../../src/core/history/questions/apps.ts";
+import type { Present } from "../../src/core/history/questions/present.ts";
+import type { PastRollout, RolloutHistory, RolloutOutcome, Version } from "../../src/core/history/rollout-history.ts";
 import { sampleCommit, sampleHistory, samplePastRollout, samplePullRequest } from "./rollout-history.ts";
 
 const minuteMs = 60_000;

@@ -1,4 +1,4 @@
-import type { BundleHistory, RolloutHistory, Version } from "../../src/core/rollout-history/rollout-history.ts";
+import type { BundleHistory, RolloutHistory, Version } from "../../src/core/history/rollout-history.ts";
 import { busyWeeks, type Plan } from "./busy-weeks.ts";
 
 const newestChanges: Readonly<Record<string, string>> = {

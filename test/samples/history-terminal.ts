@@ -7,7 +7,7 @@ import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import type { Command } from "../../src/commands/invocation.ts";
-import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { runCommand } from "../docs/run-command.ts";
 import { sampleHistoryObject } from "./rollout-history.ts";
 import { stagedNowMs } from "./staged-histories.ts";

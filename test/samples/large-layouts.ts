@@ -1,4 +1,4 @@
-import type { BundleHistory, PastRollout, RolloutHistory, Version } from "../../src/core/rollout-history/rollout-history.ts";
+import type { BundleHistory, PastRollout, RolloutHistory, Version } from "../../src/core/history/rollout-history.ts";
 import { sampleCommit, sampleHistory, samplePastRollout } from "./rollout-history.ts";
 
 const hourMs = 3_600_000;

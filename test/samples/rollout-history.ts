@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import type { PastPullRequest, PastRollout, RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import type { PastPullRequest, PastRollout, RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 
 export const firstRolloutMs = Date.UTC(2026, 10, 2, 9);

@@ -1,4 +1,4 @@
-import type { PastRollout, RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import type { PastRollout, RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { firstRolloutMs, sampleHistory, samplePastRollout, samplePullRequest } from "./rollout-history.ts";
 
 /** Half an hour after the last rollout of `stagedHistories` began: 2026-11-02 22:30 UTC. */

@@ -1,10 +1,10 @@
 import type { Seams } from "../../simulator/simulation/seams.ts";
-import { historyName } from "../../src/core/rollout-history/kept-history.ts";
-import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
-import { findChanges } from "../../src/core/rollout-history/questions/find-changes.ts";
-import { lackingIn } from "../../src/core/rollout-history/questions/lacking.ts";
-import { whereaboutsIn } from "../../src/core/rollout-history/questions/whereabouts.ts";
-import type { PastRollout, RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import { historyName } from "../../src/core/history/kept-history.ts";
+import { appsOf } from "../../src/core/history/questions/apps.ts";
+import { findChanges } from "../../src/core/history/questions/find-changes.ts";
+import { lackingIn } from "../../src/core/history/questions/lacking.ts";
+import { whereaboutsIn } from "../../src/core/history/questions/whereabouts.ts";
+import type { PastRollout, RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { fromHistoryObject, toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../src/ports/ports.ts";
 

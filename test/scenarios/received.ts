@@ -3,7 +3,7 @@ import { toldEvent, whoseStream } from "../../simulator/checkers/told-event.ts";
 import type { Entry, Hook, Status } from "../../simulator/simulation/ledger.ts";
 import { receivers } from "../../simulator/simulation/simulated-notification.ts";
 import { startMs } from "../../simulator/simulation/simulated-world.ts";
-import type { EventData } from "../../src/core/template/event-data.ts";
+import type { EventData } from "../../src/core/event-schema/event-data.ts";
 import type { Places } from "./places.ts";
 
 /** The short names that a scenario uses for the objects in its world. */

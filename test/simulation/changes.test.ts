@@ -3,7 +3,7 @@ import { toldEvent } from "../../simulator/checkers/told-event.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import { receivers } from "../../simulator/simulation/simulated-notification.ts";
 import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
-import type { EventData } from "../../src/core/template/event-data.ts";
+import type { EventData } from "../../src/core/event-schema/event-data.ts";
 
 /** Each success of a world that names its changes, beside the difference between the two commits' trees. */
 function changesIn({ ledger, repositories }: SimulatedWorld) {

@@ -8,7 +8,7 @@ import { play } from "../../simulator/simulation/play.ts";
 import { noSeams } from "../../simulator/simulation/seams.ts";
 import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
 import { hostEvents } from "../../src/core/destination/event-types.ts";
-import { eventTypes } from "../../src/core/template/event-types.ts";
+import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import type { WrittenDestination } from "../../src/core/notification/schema/written-destination.ts";
 
 /** Few worlds have a failure that lasts until it is reported and then ends. Only those put a filter to the test. */

@@ -30,7 +30,7 @@ const refused: readonly Sample[] = [
   ["src/engine", 'export const f = (it?: { type: string }) => it?.type !== "webhook";', "ask `traitsOf`"],
   ["src/core/notification/schema", 'import "../resolving/resolve.ts";', "schema may not know"],
   ["src/core/notification/resolving", 'import "../../state/core-state.ts";', "resolving may not know core/state"],
-  ["src/core/notification/applying", 'import "../../state/core-state.ts";', "is in no room of the core"],
+  ["src/core/notification/attic", 'import "../../state/core-state.ts";', "is in no room of the core"],
   ["src/core/state", 'import "../step.ts";', "core/state may not know core/step.ts"],
   ["src/core/attic", 'import "../step.ts";', "is in no room of the core"],
   ["src/engine", importing("../commands/run.ts"), "nothing imports commands/"],

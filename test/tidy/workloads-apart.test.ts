@@ -9,7 +9,7 @@ test("only the wiring knows the room that reads workloads: no verdict, ledger, g
     "commands/explain/read-workloads.ts",
     "commands/replay/replay-recording.ts",
     "commands/run/term.ts",
-    "core/judging/explain-judgements.ts",
+    "core/reconcile/explain-judgements.ts",
     "core/state/core-effect.ts",
     "core/state/core-state.ts",
     "core/step.ts",

@@ -1,4 +1,4 @@
-import type { KeptHistory } from "../../src/core/rollout-history/kept-history.ts";
+import type { KeptHistory } from "../../src/core/history/kept-history.ts";
 import { apps, failsMs, type OnCall, shipped, startOnCall } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
 import { everyCluster } from "../workloads/downstream.ts";

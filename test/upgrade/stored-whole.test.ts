@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
-import type { KeptHistory } from "../../src/core/rollout-history/kept-history.ts";
-import { appEvents } from "../../src/core/template/event-types.ts";
+import type { KeptHistory } from "../../src/core/history/kept-history.ts";
+import { appEvents } from "../../src/core/event-schema/event-types.ts";
 import { fromHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 
 const folder = join(import.meta.dirname, "stored");

@@ -8,7 +8,7 @@ import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.
 import { MemoryDeliveryStore } from "../../src/commands/replay/memory-delivery-store.ts";
 import { restoreStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
-import { type KeptHistory, historyName } from "../../src/core/rollout-history/kept-history.ts";
+import { type KeptHistory, historyName } from "../../src/core/history/kept-history.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../src/ports/ports.ts";

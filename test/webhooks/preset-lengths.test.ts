@@ -9,7 +9,7 @@ import { webhookBody } from "../../src/core/message/webhook-body.ts";
 import { followUpBody } from "../../src/core/message/webhook-follow-up.ts";
 import { type PresetName, presetNames } from "../../src/core/notification/presets/presets.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
-import { appEvents } from "../../src/core/template/event-types.ts";
+import { appEvents } from "../../src/core/event-schema/event-types.ts";
 import { recipe } from "../samples/recipe.ts";
 
 /** Slack refuses a longer `text` in an edit. Users report that it refuses blocks of about 13,000 characters. */

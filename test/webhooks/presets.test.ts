@@ -10,7 +10,7 @@ import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { presetNames } from "../../src/core/notification/presets/presets.ts";
 import { resolveRules } from "../../src/core/notification/resolving/resolve.ts";
 import type { Rule, WebhookConfig } from "../../src/core/notification/rule.ts";
-import { eventTypes } from "../../src/core/template/event-types.ts";
+import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import { root } from "../docs/markdown.ts";
 import { runCommand } from "../docs/run-command.ts";
 import { gitRepo, notification } from "../notifications/make-notification.ts";

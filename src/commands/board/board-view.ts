@@ -1,12 +1,12 @@
 import { appVersionOf } from "../../core/app/version.ts";
 import { objectNameOf } from "../../core/fleet/helm-op.ts";
 import { listNames } from "../../core/message/names.ts";
-import { type App, gitRepoOf, inTroubleOrder, type Stage, withStages } from "../../core/rollout-history/questions/apps.ts";
-import { hasUnwellBundle } from "../../core/rollout-history/questions/bundle-apps.ts";
-import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
-import { originsOf } from "../../core/rollout-history/questions/origins.ts";
-import type { Present } from "../../core/rollout-history/questions/present.ts";
-import { versionText } from "../../core/rollout-history/recognised.ts";
+import { type App, gitRepoOf, inTroubleOrder, type Stage, withStages } from "../../core/history/questions/apps.ts";
+import { hasUnwellBundle } from "../../core/history/questions/bundle-apps.ts";
+import { clusterNamesOf, contentsOf } from "../../core/history/questions/on-cluster.ts";
+import { originsOf } from "../../core/history/questions/origins.ts";
+import type { Present } from "../../core/history/questions/present.ts";
+import { versionText } from "../../core/history/recognised.ts";
 import { type Address, searchWordsOf } from "./address.ts";
 import { changedTodayMs, isAsFirstSeen } from "./own-changes.ts";
 import { appAddressOf, leftOutOf, stageNow, stagesNow } from "./stages-now.ts";

@@ -1,6 +1,6 @@
 import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { tryList } from "../../kubernetes/list-each.ts";
 import type { Reflector, ReflectorProblem } from "../../kubernetes/reflector.ts";

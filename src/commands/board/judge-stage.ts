@@ -1,6 +1,6 @@
 import type { Clock } from "../../clock/clock.ts";
 import { traitsOf } from "../../core/destination/traits.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { explanationByCluster } from "../explain/explanation-by-cluster.ts";
 import { rulesInForce } from "../explain/rules-in-force.ts";

@@ -1,4 +1,4 @@
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { clusterProblem } from "../cluster-problem.ts";
 import type { JudgeOptions } from "./judge-stage.ts";
 import type { ClustersAnswer } from "./views.ts";

@@ -1,7 +1,7 @@
 import { pause } from "../../clock/pause.ts";
-import type { Present } from "../../core/rollout-history/questions/present.ts";
-import { type Sightings, withSettling } from "../../core/rollout-history/questions/settling.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { Present } from "../../core/history/questions/present.ts";
+import { type Sightings, withSettling } from "../../core/history/questions/settling.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { listFleetCounts } from "../../kubernetes/read-present.ts";
 import { type Writers, writersOf } from "../history-writers.ts";
 import type { Reader } from "./followed-histories.ts";

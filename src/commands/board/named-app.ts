@@ -1,6 +1,6 @@
 import { objectNameOf, parseSourceName } from "../../core/fleet/helm-op.ts";
-import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
-import { nearest } from "../../core/template/suggest.ts";
+import { type App, gitRepoOf, type Stage } from "../../core/history/questions/apps.ts";
+import { nearest } from "../../core/text/suggest.ts";
 import type { Address } from "./address.ts";
 import { appAddressOf } from "./stages-now.ts";
 import type { NothingView } from "./views.ts";

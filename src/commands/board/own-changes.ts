@@ -1,5 +1,5 @@
-import type { App } from "../../core/rollout-history/questions/apps.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { App } from "../../core/history/questions/apps.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 
 const hourMs = 3_600_000;
 

@@ -1,6 +1,6 @@
 import { shortSha } from "../../core/message/names.ts";
-import type { App, Stage } from "../../core/rollout-history/questions/apps.ts";
-import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { App, Stage } from "../../core/history/questions/apps.ts";
+import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import type { Address } from "./address.ts";
 import { addressOf, appAddressOf, stageNow } from "./stages-now.ts";
 import type { NothingView, RolloutView } from "./views.ts";

@@ -1,9 +1,9 @@
-import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
-import { lackingIn } from "../../core/rollout-history/questions/lacking.ts";
-import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
-import { fewClustersOf } from "../../core/rollout-history/questions/stage-names.ts";
-import { titleOf } from "../../core/rollout-history/recognised.ts";
-import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { type App, gitRepoOf, type Stage } from "../../core/history/questions/apps.ts";
+import { lackingIn } from "../../core/history/questions/lacking.ts";
+import { remarkOn, withOwnVersions } from "../../core/history/questions/on-cluster.ts";
+import { fewClustersOf } from "../../core/history/questions/stage-names.ts";
+import { titleOf } from "../../core/history/recognised.ts";
+import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import type { Address } from "./address.ts";
 import { troubledCommitOf } from "./own-changes.ts";
 import type { StageNow } from "./views.ts";

@@ -1,5 +1,5 @@
 import { systemClock } from "../../clock/system-clock.ts";
-import { gitRepoOf, presentAppsOf } from "../../core/rollout-history/questions/apps.ts";
+import { gitRepoOf, presentAppsOf } from "../../core/history/questions/apps.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { Connections } from "../connections.ts";
 import { noHistory, shownNamespace } from "../history-scope.ts";

@@ -1,6 +1,6 @@
 import { namedLikeApp } from "../../core/app/version.ts";
-import { shortName } from "../../core/rollout-history/recognised.ts";
-import type { Recognised, Version } from "../../core/rollout-history/rollout-history.ts";
+import { shortName } from "../../core/history/recognised.ts";
+import type { Recognised, Version } from "../../core/history/rollout-history.ts";
 
 /**
  * Orders versions for a place that has room for few. First come those that differ among `others`, then the pin, then what is named

@@ -9,12 +9,12 @@ import {
   samplePastRollout as rollout,
   samplePullRequest,
 } from "../../../test/samples/rollout-history.ts";
-import { appsOf } from "../../core/rollout-history/questions/apps.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { appsOf } from "../../core/history/questions/apps.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { type Address, queryOf, readAddress } from "./address.ts";
 import { viewAt } from "./view-at.ts";
 import type { AppView, BoardView } from "./views.ts";
-import { nothingPresent } from "../../core/rollout-history/questions/present.ts";
+import { nothingPresent } from "../../core/history/questions/present.ts";
 
 const hourMs = 3_600_000;
 const app = "fleet-default/shop";

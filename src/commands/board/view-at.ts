@@ -1,10 +1,10 @@
 import { repositoryKeyOf } from "../../core/git/parse-repository.ts";
-import type { App } from "../../core/rollout-history/questions/apps.ts";
-import { bundleAppsOf } from "../../core/rollout-history/questions/bundle-apps.ts";
-import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
-import type { Present } from "../../core/rollout-history/questions/present.ts";
-import { numberText, plainTitle, shownOutcome } from "../../core/rollout-history/recognised.ts";
-import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { App } from "../../core/history/questions/apps.ts";
+import { bundleAppsOf } from "../../core/history/questions/bundle-apps.ts";
+import { figuresOf } from "../../core/history/questions/figures.ts";
+import type { Present } from "../../core/history/questions/present.ts";
+import { numberText, plainTitle, shownOutcome } from "../../core/history/recognised.ts";
+import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import { type Address, periods } from "./address.ts";
 import { boardView } from "./board-view.ts";
 import { appsAt, choiceAmong, noApp } from "./named-app.ts";

@@ -1,7 +1,7 @@
 import type { AppVersion } from "../../core/app/version.ts";
-import type { Stage, StageState } from "../../core/rollout-history/questions/apps.ts";
-import type { Figures } from "../../core/rollout-history/questions/figures.ts";
-import type { Lacking } from "../../core/rollout-history/questions/lacking.ts";
+import type { Stage, StageState } from "../../core/history/questions/apps.ts";
+import type { Figures } from "../../core/history/questions/figures.ts";
+import type { Lacking } from "../../core/history/questions/lacking.ts";
 import type {
   CurrentCommit,
   PastFailure,
@@ -9,7 +9,7 @@ import type {
   RolloutHistory,
   RolloutOutcome,
   RunningCommit,
-} from "../../core/rollout-history/rollout-history.ts";
+} from "../../core/history/rollout-history.ts";
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
 import type { Writers } from "../history-writers.ts";
 import type { Address } from "./address.ts";

@@ -9,7 +9,7 @@ import type { ProblemCode } from "../../core/fields/problem-codes.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import type { NotificationIdentity, Problem } from "../../core/notification/rule.ts";
 import { apiGroup } from "../../core/notification/schema/schema.ts";
-import { nearest } from "../../core/template/suggest.ts";
+import { nearest } from "../../core/text/suggest.ts";
 import { ambiguousWords } from "./ambiguous-words.ts";
 import { type PlacedDocument, type Position, positionAt, positionOf } from "./position.ts";
 import type { Source } from "./source.ts";

@@ -1,4 +1,4 @@
-import { oneLine } from "../../core/template/one-line.ts";
+import { oneLine } from "../../core/text/one-line.ts";
 import { type CheckedNotification, checkSource } from "./check-source.ts";
 import { checkTogether } from "./check-together.ts";
 import { formatFindings } from "./format-findings.ts";

@@ -1,5 +1,5 @@
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
-import { oneLine } from "../../core/template/one-line.ts";
+import { oneLine } from "../../core/text/one-line.ts";
 import { withoutSecrets } from "../../secrets/without-secrets.ts";
 
 export interface HeldBackReport {

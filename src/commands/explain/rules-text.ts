@@ -3,8 +3,8 @@ import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { formatPath, formatProblem } from "../../core/notification/schema/problem.ts";
 import type { Origin, Rule } from "../../core/notification/rule.ts";
 import type { TracedField, TracedRule } from "../../core/notification/resolving/trace-rule.ts";
-import { cut } from "../../core/template/cut.ts";
-import { oneLine } from "../../core/template/one-line.ts";
+import { cut } from "../../core/text/cut.ts";
+import { oneLine } from "../../core/text/one-line.ts";
 import type { ExplainedRules } from "./explain-rules.ts";
 
 /** The maximum width of a value. Longer values are cut; the Notification has them in full. */

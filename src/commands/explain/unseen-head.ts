@@ -8,7 +8,7 @@ import { isoTime } from "../../core/message/event-document.ts";
 import { shouldFollowBranch } from "../../core/reports/events/branch-watch.ts";
 import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import type { Rule } from "../../core/notification/rule.ts";
-import { oneLine } from "../../core/template/one-line.ts";
+import { oneLine } from "../../core/text/one-line.ts";
 import type { LiveGitRepo } from "../live-cluster.ts";
 import { duration } from "./duration.ts";
 import type { Call } from "../command.ts";

@@ -1,7 +1,7 @@
 import { shortSha } from "../../core/message/names.ts";
-import { appsOf } from "../../core/rollout-history/questions/apps.ts";
-import { type PastStage, ranAt } from "../../core/rollout-history/questions/ran-at.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { appsOf } from "../../core/history/questions/apps.ts";
+import { type PastStage, ranAt } from "../../core/history/questions/ran-at.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText, versionCell } from "../terminal/view.ts";
 import { changeOf, rolloutJson } from "./rollouts-answer.ts";

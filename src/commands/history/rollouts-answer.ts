@@ -1,8 +1,8 @@
 import { shortSha } from "../../core/message/names.ts";
-import { gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
-import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
-import { numberText, plainTitle, shownOutcome } from "../../core/rollout-history/recognised.ts";
-import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { gitRepoOf } from "../../core/history/questions/apps.ts";
+import { figuresOf } from "../../core/history/questions/figures.ts";
+import { numberText, plainTitle, shownOutcome } from "../../core/history/recognised.ts";
+import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, line, table } from "../terminal/table.ts";
 import { type Answer, type View, authorText, placeJson, timeJson, timeText, versionCell } from "../terminal/view.ts";

@@ -1,6 +1,6 @@
-import { appsOf, gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
-import { bundleAppsOf, bundlesIn } from "../../core/rollout-history/questions/bundle-apps.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { appsOf, gitRepoOf } from "../../core/history/questions/apps.ts";
+import { bundleAppsOf, bundlesIn } from "../../core/history/questions/bundle-apps.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import type { Found } from "../terminal/answer-from-history.ts";
 import type { Row } from "../terminal/table.ts";
 import type { View } from "../terminal/view.ts";

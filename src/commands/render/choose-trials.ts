@@ -1,5 +1,5 @@
 import { eventDocument } from "../../core/message/event-document.ts";
-import { nearest } from "../../core/template/suggest.ts";
+import { nearest } from "../../core/text/suggest.ts";
 import type { Settings } from "../../settings/settings.ts";
 import type { Trial } from "./trial.ts";
 

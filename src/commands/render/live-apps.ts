@@ -7,7 +7,7 @@ import type { RepositoryPolicy } from "../../core/notification/resolving/reposit
 import type { Rule } from "../../core/notification/rule.ts";
 import type { Rollout } from "../../core/rollout/rollout.ts";
 import { pastIn, toNameOf } from "../../core/state/app-names.ts";
-import type { AppEvent } from "../../core/template/event-types.ts";
+import type { AppEvent } from "../../core/event-schema/event-types.ts";
 import type { LiveCluster, LiveGitRepo } from "../live-cluster.ts";
 import { streamKeyOf, type Trial } from "./trial.ts";
 

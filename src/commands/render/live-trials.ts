@@ -4,7 +4,7 @@ import { knownPolicy } from "../../core/notification/resolving/repository-policy
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { Rollout, RolloutPhase } from "../../core/rollout/rollout.ts";
 import { systemClock } from "../../clock/system-clock.ts";
-import { type AppEvent, isAppEvent } from "../../core/template/event-types.ts";
+import { type AppEvent, isAppEvent } from "../../core/event-schema/event-types.ts";
 import { GitReader } from "../../hosts/git-reader.ts";
 import { clusterUid } from "../../kubernetes/cluster-uid.ts";
 import { Installation } from "../../kubernetes/installation.ts";

@@ -1,8 +1,8 @@
 import { healthyForMsOf } from "../../core/gate/gate-times.ts";
 import { withWebhookId } from "../../core/delivery/stream/webhook-id.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
-import { isAppEvent } from "../../core/template/event-types.ts";
-import { oneLine } from "../../core/template/one-line.ts";
+import { isAppEvent } from "../../core/event-schema/event-types.ts";
+import { oneLine } from "../../core/text/one-line.ts";
 import type { Instance } from "../../destinations/destination.ts";
 import type { Settings } from "../../settings/settings.ts";
 import type { Subcommand } from "../../settings/subcommands.ts";

@@ -1,4 +1,4 @@
-import type { FailingApps } from "../../core/judging/failing-apps.ts";
+import type { FailingApps } from "../../core/reconcile/failing-apps.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 
 /** Prometheus gives every series the label `namespace` of Signalman's Pod, so the namespaces here have longer names. */

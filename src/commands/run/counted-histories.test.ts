@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleHistory, samplePastRollout } from "../../../test/samples/rollout-history.ts";
-import type { KeptHistory } from "../../core/rollout-history/kept-history.ts";
-import type { PastRollout } from "../../core/rollout-history/rollout-history.ts";
+import type { KeptHistory } from "../../core/history/kept-history.ts";
+import type { PastRollout } from "../../core/history/rollout-history.ts";
 import type { HistoryStore } from "../../ports/ports.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import { countedHistories } from "./counted-histories.ts";

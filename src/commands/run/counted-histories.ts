@@ -1,4 +1,4 @@
-import { outcomes, type PastRollout } from "../../core/rollout-history/rollout-history.ts";
+import { outcomes, type PastRollout } from "../../core/history/rollout-history.ts";
 import type { HistoryStore } from "../../ports/ports.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 

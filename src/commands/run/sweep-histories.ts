@@ -2,7 +2,7 @@ import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
 import { traitsOf } from "../../core/destination/traits.ts";
-import { historyName } from "../../core/rollout-history/kept-history.ts";
+import { historyName } from "../../core/history/kept-history.ts";
 import type { CoreState } from "../../core/state/core-state.ts";
 import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
 import type { KubernetesHistoryStore } from "../../kubernetes/rollout-history-store.ts";

@@ -38,7 +38,7 @@ import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 import { watchMetrics } from "../../kubernetes/watch-metrics.ts";
 import { destinationIo } from "../destination-io.ts";
-import { failingAppsIn } from "../../core/judging/failing-apps.ts";
+import { failingAppsIn } from "../../core/reconcile/failing-apps.ts";
 import { setAppMetrics } from "./app-metrics.ts";
 import { countedHistories } from "./counted-histories.ts";
 import { Reporter } from "./reporter.ts";

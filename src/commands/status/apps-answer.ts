@@ -1,11 +1,11 @@
 import { shortSha } from "../../core/message/names.ts";
-import { type App, type Stage, gitRepoOf, hasEnded } from "../../core/rollout-history/questions/apps.ts";
-import type { Change } from "../../core/rollout-history/questions/change.ts";
-import { type Lacking, lackingIn } from "../../core/rollout-history/questions/lacking.ts";
-import { remarkOn, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
-import { originsOf } from "../../core/rollout-history/questions/origins.ts";
-import { numberText, plainTitle, titleOf, versionText } from "../../core/rollout-history/recognised.ts";
-import type { RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
+import { type App, type Stage, gitRepoOf, hasEnded } from "../../core/history/questions/apps.ts";
+import type { Change } from "../../core/history/questions/change.ts";
+import { type Lacking, lackingIn } from "../../core/history/questions/lacking.ts";
+import { remarkOn, withOwnVersions } from "../../core/history/questions/on-cluster.ts";
+import { originsOf } from "../../core/history/questions/origins.ts";
+import { numberText, plainTitle, titleOf, versionText } from "../../core/history/recognised.ts";
+import type { RolloutHistory, RunningCommit } from "../../core/history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, indented, line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, authorText, versionCell, versionsText } from "../terminal/view.ts";

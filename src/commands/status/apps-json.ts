@@ -1,9 +1,9 @@
-import { type App, type Stage, worstOf } from "../../core/rollout-history/questions/apps.ts";
-import type { Change } from "../../core/rollout-history/questions/change.ts";
-import { type Lacking, lackingIn } from "../../core/rollout-history/questions/lacking.ts";
-import { versionGroupsOf, withOwnVersions } from "../../core/rollout-history/questions/on-cluster.ts";
-import { titleOf } from "../../core/rollout-history/recognised.ts";
-import type { RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
+import { type App, type Stage, worstOf } from "../../core/history/questions/apps.ts";
+import type { Change } from "../../core/history/questions/change.ts";
+import { type Lacking, lackingIn } from "../../core/history/questions/lacking.ts";
+import { versionGroupsOf, withOwnVersions } from "../../core/history/questions/on-cluster.ts";
+import { titleOf } from "../../core/history/recognised.ts";
+import type { RolloutHistory, RunningCommit } from "../../core/history/rollout-history.ts";
 import { placeJson, timeJson } from "../terminal/view.ts";
 
 export interface Apps {

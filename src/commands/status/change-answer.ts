@@ -1,11 +1,11 @@
 import { shortSha } from "../../core/message/names.ts";
-import type { App, Stage } from "../../core/rollout-history/questions/apps.ts";
-import { bundlesIn } from "../../core/rollout-history/questions/bundle-apps.ts";
-import type { Change } from "../../core/rollout-history/questions/change.ts";
-import { type AskedChange, appsOfChange, findChanges } from "../../core/rollout-history/questions/find-changes.ts";
-import { type PresenceState, presenceIn } from "../../core/rollout-history/questions/presence.ts";
-import { type Whereabouts, whereaboutsIn } from "../../core/rollout-history/questions/whereabouts.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { App, Stage } from "../../core/history/questions/apps.ts";
+import { bundlesIn } from "../../core/history/questions/bundle-apps.ts";
+import type { Change } from "../../core/history/questions/change.ts";
+import { type AskedChange, appsOfChange, findChanges } from "../../core/history/questions/find-changes.ts";
+import { type PresenceState, presenceIn } from "../../core/history/questions/presence.ts";
+import { type Whereabouts, whereaboutsIn } from "../../core/history/questions/whereabouts.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
 import { changeName, stageCellsAmong } from "./apps-answer.ts";

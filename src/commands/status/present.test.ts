@@ -3,7 +3,7 @@ import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { historyTerminal } from "../../../test/samples/history-terminal.ts";
 import { sampleCommit, sampleHistory, samplePastRollout } from "../../../test/samples/rollout-history.ts";
 import { stagedNowMs } from "../../../test/samples/staged-histories.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { history } from "../history.ts";
 import { status } from "../status.ts";
 

@@ -1,4 +1,4 @@
-import { oneLine } from "../../core/template/one-line.ts";
+import { oneLine } from "../../core/text/one-line.ts";
 import { columnWidths, gap, isElastic, minorColumns, nameColumns, textColumns, wrappedColumn } from "./column-widths.ts";
 import { cutEnd, cutNames, widthOf, wrap } from "./width.ts";
 

@@ -1,9 +1,9 @@
 import { appVersionOf } from "../../core/app/version.ts";
 import { objectNameOf } from "../../core/fleet/helm-op.ts";
 import { valuesRemark } from "../../core/fleet/values-remark.ts";
-import { versionText } from "../../core/rollout-history/recognised.ts";
-import type { Recognised, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
-import { cut } from "../../core/template/cut.ts";
+import { versionText } from "../../core/history/recognised.ts";
+import type { Recognised, RolloutHistory } from "../../core/history/rollout-history.ts";
+import { cut } from "../../core/text/cut.ts";
 import { duration } from "../explain/duration.ts";
 
 /** How an answer is shown. */

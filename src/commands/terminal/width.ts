@@ -1,4 +1,4 @@
-import { ellipsis } from "../../core/template/cut.ts";
+import { ellipsis } from "../../core/text/cut.ts";
 
 const segmenter = new Intl.Segmenter();
 const narrow = /^[ -~…]*$/;

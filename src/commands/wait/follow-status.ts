@@ -1,7 +1,7 @@
 import { limits } from "../../core/limits.ts";
 import { listNames, shortSha } from "../../core/message/names.ts";
 import { formatDuration } from "../../core/fields/duration.ts";
-import { nearest } from "../../core/template/suggest.ts";
+import { nearest } from "../../core/text/suggest.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
 import type { Look, StatusPlace } from "./status-reader.ts";

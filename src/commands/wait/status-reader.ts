@@ -1,5 +1,5 @@
 import { isPassedText } from "../../core/gate/passed-text.ts";
-import { oneLine } from "../../core/template/one-line.ts";
+import { oneLine } from "../../core/text/one-line.ts";
 import { shortSha } from "../../core/message/names.ts";
 import { SuccessorReader, type Successors } from "./successors.ts";
 import type { HostFailure, HostedRepository } from "../../ports/git-host.ts";

@@ -5,8 +5,8 @@ import type { Ledger } from "../pull-requests/ledger.ts";
 import { type BundleTags, tagsOn } from "../pull-requests/value-tags.ts";
 import type { BundleFacts, Rollout } from "../rollout/rollout.ts";
 import { bestVersions, runningImages } from "../rollout/running-images.ts";
-import { cut } from "../template/cut.ts";
-import { oneLine } from "../template/one-line.ts";
+import { cut } from "../text/cut.ts";
+import { oneLine } from "../text/one-line.ts";
 
 // Versions come from the workloads if those were read. Else they come from the Bundles, and for Helm values from the ledger's diffs.
 

@@ -1,4 +1,4 @@
-import type { EventType } from "../template/event-types.ts";
+import type { EventType } from "../event-schema/event-types.ts";
 
 /** The events that a mark on a commit shows. Events after a commit was deployed do not rewrite its mark. */
 export const markEvents = [

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { followedBranch } from "../fleet/followed-branch.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import type { EventType } from "../template/event-types.ts";
+import type { EventType } from "../event-schema/event-types.ts";
 import type { DestinationTraits } from "./destination-traits.ts";
 
 /** One kind of destination on a git host: its fields in a Notification, its defaults and its behaviour. */

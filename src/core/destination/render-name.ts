@@ -1,6 +1,6 @@
-import type { StreamData } from "../template/event-data.ts";
+import type { StreamData } from "../event-schema/event-data.ts";
 import { isTemplate } from "../template/is-template.ts";
-import { oneLineName } from "../template/one-line.ts";
+import { oneLineName } from "../text/one-line.ts";
 import { renderField } from "../template/render-field.ts";
 import { TemplateError } from "../template/template-problem.ts";
 import type { CommitPlace } from "./kind.ts";

@@ -3,7 +3,7 @@ import { followedBranch } from "../fleet/followed-branch.ts";
 import { parseRepository, repositoryKey } from "../git/parse-repository.ts";
 import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
-import { cut } from "../template/cut.ts";
+import { cut } from "../text/cut.ts";
 
 /** All GitRepos of a namespace that follow one branch of one repository, reported as one (`group: repository`). */
 export interface RepositoryGroup {

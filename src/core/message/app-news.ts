@@ -4,8 +4,8 @@ import { stageOn } from "../app/stage.ts";
 import { shortHash } from "../fleet/short-hash.ts";
 import type { CommitText } from "../git/relation.ts";
 import type { PodFault } from "../rollout/rollout.ts";
-import type { AppData } from "../template/app-data.ts";
-import type { SeenData } from "../template/event-data.ts";
+import type { AppData } from "../event-schema/app-data.ts";
+import type { SeenData } from "../event-schema/event-data.ts";
 import { openRecord } from "../template/open-record.ts";
 
 /** The apps that a message lists. They take a third of the room that a queue has. */

@@ -5,8 +5,8 @@ import { limits } from "../limits.ts";
 import type { MovedFolder } from "../pull-requests/folders.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
 import type { PodFault } from "../rollout/rollout.ts";
-import { cut } from "../template/cut.ts";
-import { oneLine } from "../template/one-line.ts";
+import { cut } from "../text/cut.ts";
+import { oneLine } from "../text/one-line.ts";
 
 // The words for apps and stages that the first lines of a comment and of a chat message share. All are plain text.
 

@@ -1,6 +1,6 @@
 import type { Answer } from "../notification/conditions/condition.ts";
 import type { Rule } from "../notification/rule.ts";
-import type { SeenData } from "../template/event-data.ts";
+import type { SeenData } from "../event-schema/event-data.ts";
 import { eventDocument } from "./event-document.ts";
 import type { Message } from "./message.ts";
 

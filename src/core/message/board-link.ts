@@ -1,5 +1,5 @@
 import type { Rule } from "../notification/rule.ts";
-import { linkTarget } from "../template/escape-markdown.ts";
+import { linkTarget } from "../text/escape-markdown.ts";
 
 interface Place {
   /** `namespace/name`. */

@@ -1,9 +1,9 @@
 import { valuesRemark } from "../fleet/values-remark.ts";
 import type { PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
-import type { Brief } from "../template/brief-data.ts";
-import { linkTarget } from "../template/escape-markdown.ts";
-import { oneLine } from "../template/one-line.ts";
+import type { Brief } from "../event-schema/brief-data.ts";
+import { linkTarget } from "../text/escape-markdown.ts";
+import { oneLine } from "../text/one-line.ts";
 import type { AppNews } from "./app-news.ts";
 import { type AppsInStage, versionText } from "./app-words.ts";
 import { commitUrls } from "./commit-urls.ts";

@@ -6,8 +6,8 @@ import type { BeforeAndAfter, BundleChange, Changes } from "../rollout/bundle-ch
 import { isTouched } from "../rollout/bundle-difference.ts";
 import type { BundleFacts, TargetBundle } from "../rollout/rollout.ts";
 import { versionsReadOn } from "../rollout/running-images.ts";
-import { cut } from "../template/cut.ts";
-import { oneLine } from "../template/one-line.ts";
+import { cut } from "../text/cut.ts";
+import { oneLine } from "../text/one-line.ts";
 
 const listedBundlesMax = 10;
 export const imagesMax = 3;

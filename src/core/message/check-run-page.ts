@@ -1,5 +1,5 @@
 import type { ClusterCounts } from "../rollout/rollout.ts";
-import { escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
+import { escapeMarkdown, fencedBlock } from "../text/escape-markdown.ts";
 import { nameText } from "./comment-words.ts";
 import { errorBlock } from "./error-text.ts";
 import type { Message } from "./message.ts";

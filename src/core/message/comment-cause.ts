@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 import { remedyAdvice, remedyPlace } from "../rollout/remedies.ts";
-import { escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
+import { escapeMarkdown, fencedBlock } from "../text/escape-markdown.ts";
 import { readCause, writeCause } from "../rollout/pod-cause-text.ts";
 import { causeAbout } from "./app-cause.ts";
 import { clustersText, enumerated, movedOutText } from "./app-words.ts";

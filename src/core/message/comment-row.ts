@@ -5,7 +5,7 @@ import type { EntryState, OwnFailure } from "../pull-requests/ledger.ts";
 import type { Changes } from "../rollout/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
 import type { Failure, Remedy, PodFault } from "../rollout/rollout.ts";
-import type { CommentData } from "../template/event-data.ts";
+import type { CommentData } from "../event-schema/event-data.ts";
 import { withoutVersion } from "./app-words.ts";
 import type { MessageRollout } from "./message.ts";
 import { listNames } from "./names.ts";

@@ -1,8 +1,8 @@
 import { limits } from "../limits.ts";
 import type { NamedApp } from "../rollout/named-apps.ts";
 import { podFaults } from "../rollout/rollout.ts";
-import { cut } from "../template/cut.ts";
-import { escapeMarkdown } from "../template/escape-markdown.ts";
+import { cut } from "../text/cut.ts";
+import { escapeMarkdown } from "../text/escape-markdown.ts";
 import {
   type AppsInStage,
   type Statement,

@@ -1,8 +1,8 @@
 import { appOfGitRepo } from "../app/name.ts";
 import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
 import type { NamedApp } from "../rollout/named-apps.ts";
-import { cut } from "../template/cut.ts";
-import { escapeMarkdown } from "../template/escape-markdown.ts";
+import { cut } from "../text/cut.ts";
+import { escapeMarkdown } from "../text/escape-markdown.ts";
 import { type AppsInStage, appText, appsInStage, clustersText, enumerated, podFaultWords } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { sharedWithText } from "./pull-request-view.ts";

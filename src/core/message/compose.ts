@@ -3,8 +3,8 @@ import type { CommitText, PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { EventType } from "../notification/rule.ts";
 import type { Rollout } from "../rollout/rollout.ts";
-import { cut } from "../template/cut.ts";
-import { oneLine } from "../template/one-line.ts";
+import { cut } from "../text/cut.ts";
+import { oneLine } from "../text/one-line.ts";
 import { shortenError } from "./error-text.ts";
 import type { Fate, Message, MessageGitRepo, MessageRollout } from "./message.ts";
 

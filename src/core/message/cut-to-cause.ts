@@ -1,4 +1,4 @@
-import { cut, ellipsis, lengthOf } from "../template/cut.ts";
+import { cut, ellipsis, lengthOf } from "../text/cut.ts";
 import { isPodCause } from "../rollout/pod-cause-text.ts";
 import { betweenErrors } from "./joined-errors.ts";
 

@@ -1,7 +1,7 @@
 import { splitHint } from "../fleet/errors/read-error.ts";
 import { limits } from "../limits.ts";
-import { cut } from "../template/cut.ts";
-import { oneLine, printable } from "../template/one-line.ts";
+import { cut } from "../text/cut.ts";
+import { oneLine, printable } from "../text/one-line.ts";
 import { isPodCause } from "../rollout/pod-cause-text.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { betweenErrors, joinedErrors } from "./joined-errors.ts";

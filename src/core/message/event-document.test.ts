@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { eventTypes } from "../notification/rule.ts";
-import { eventDataSchema, templateContextSchema } from "../template/event-data.ts";
+import { eventDataSchema, templateContextSchema } from "../event-schema/event-data.ts";
 import { eventBody, eventDocument, sentDocument, templateContext, reportedRelation } from "./event-document.ts";
 import { sampleMessage } from "./sample-message.ts";
 import { renderTemplate } from "../template/evaluate.ts";

@@ -3,7 +3,7 @@ import { stageOn } from "../app/stage.ts";
 import { parseRepository, projectOf } from "../git/parse-repository.ts";
 import type { BundleChange, Changes } from "../rollout/bundle-changes.ts";
 import { openRecord } from "../template/open-record.ts";
-import type { EventData, SeenData, TemplateContext } from "../template/event-data.ts";
+import type { EventData, SeenData, TemplateContext } from "../event-schema/event-data.ts";
 import { renderField } from "../template/render-field.ts";
 import { appData } from "./app-news.ts";
 import { briefOf } from "./brief.ts";
@@ -14,7 +14,7 @@ import { streamName } from "./stream-name.ts";
 import { summary } from "./summary.ts";
 import { commitUrls } from "./commit-urls.ts";
 
-/** The data that templates and CEL read (core/template/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
+/** The data that templates and CEL read (core/event-schema/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
 export function eventDocument(message: Message, installation = message.installation ?? ""): SeenData {
   const sent = sentDocument(message);
   const { repo, annotations = {} } = message.gitRepo;

@@ -1,6 +1,6 @@
-import type { Brief } from "../template/brief-data.ts";
-import { cut } from "../template/cut.ts";
-import { escapeMarkdown } from "../template/escape-markdown.ts";
+import type { Brief } from "../event-schema/brief-data.ts";
+import { cut } from "../text/cut.ts";
+import { escapeMarkdown } from "../text/escape-markdown.ts";
 import { listNames } from "./names.ts";
 
 // A brief fits the strictest receiver, so no template needs to cut it. Lengths count after Markdown's escaping, which makes a text

@@ -1,4 +1,4 @@
-import { oneLine } from "../template/one-line.ts";
+import { oneLine } from "../text/one-line.ts";
 
 // From version 0.17, Fleet's Job goes on after a bundle that it cannot read or write, and joins the errors with line ends.
 

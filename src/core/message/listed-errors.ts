@@ -1,5 +1,5 @@
 import { beforeNextField } from "../fleet/errors/known-forms.ts";
-import { oneLine } from "../template/one-line.ts";
+import { oneLine } from "../text/one-line.ts";
 import { betweenErrors } from "./joined-errors.ts";
 
 const { raw } = String;

@@ -1,4 +1,4 @@
-import type { TemplateContext } from "../template/event-data.ts";
+import type { TemplateContext } from "../event-schema/event-data.ts";
 import type { Message } from "./message.ts";
 import { ownPullRequests } from "./pull-request-view.ts";
 

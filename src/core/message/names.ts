@@ -1,7 +1,7 @@
 import { isVersion } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
-import { cut } from "../template/cut.ts";
-import { oneLine } from "../template/one-line.ts";
+import { cut } from "../text/cut.ts";
+import { oneLine } from "../text/one-line.ts";
 
 /** `c1, c2, c3 and 2 more`: at most `shown` names, then the number of the others. `count` may exceed `names.length`. */
 export function listNames(names: readonly string[], count: number, shown: number = limits.namesInDescriptionMax): string {

@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 import { isOpen, type Entry, type EntryState, isGreen } from "../pull-requests/ledger.ts";
-import { cut, lengthOf } from "../template/cut.ts";
+import { cut, lengthOf } from "../text/cut.ts";
 import { sentenceAbout } from "./app-cause.ts";
 import { appText, enumerated, withoutVersion } from "./app-words.ts";
 import { failureSentence } from "./failure-sentence.ts";

@@ -3,7 +3,7 @@ import type { Reason } from "../rollout/rollout.ts";
 import { isPodCause } from "../rollout/pod-cause-text.ts";
 import type { MessageRollout } from "./message.ts";
 import { limits } from "../limits.ts";
-import { oneLine } from "../template/one-line.ts";
+import { oneLine } from "../text/one-line.ts";
 import { bundleErrorLine, dependenciesIn, errorLine } from "./error-text.ts";
 import { dayMinute, listNames } from "./names.ts";
 import type { Sentence } from "./sentence.ts";

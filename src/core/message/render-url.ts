@@ -1,4 +1,4 @@
-import type { TemplateContext } from "../template/event-data.ts";
+import type { TemplateContext } from "../event-schema/event-data.ts";
 import { isTemplate } from "../template/is-template.ts";
 import { TemplateError } from "../template/template-problem.ts";
 import { renderField } from "../template/render-field.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { lengthOf } from "../template/cut.ts";
+import { lengthOf } from "../text/cut.ts";
 import type { ReasonCode } from "../rollout/reason-codes.ts";
 import type { Reason } from "../rollout/rollout.ts";
 import type { Fate } from "./message.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { eventTypes } from "../notification/rule.ts";
-import { lengthOf } from "../template/cut.ts";
+import { lengthOf } from "../text/cut.ts";
 import { sampleMessage } from "./sample-message.ts";
 import { summary } from "./summary.ts";
 

@@ -1,9 +1,9 @@
 import { followedBranch } from "../fleet/followed-branch.ts";
 import { rewordForHelmOp, sourceKindOf } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
-import { cut } from "../template/cut.ts";
-import { isAppEvent } from "../template/event-types.ts";
-import { oneLine } from "../template/one-line.ts";
+import { cut } from "../text/cut.ts";
+import { isAppEvent } from "../event-schema/event-types.ts";
+import { oneLine } from "../text/one-line.ts";
 import { errorLine } from "./error-text.ts";
 import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message } from "./message.ts";

@@ -1,6 +1,6 @@
 import { appOfGitRepo } from "../app/name.ts";
 import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
-import { cut } from "../template/cut.ts";
+import { cut } from "../text/cut.ts";
 import { sentenceAbout } from "./app-cause.ts";
 import {
   type AppsInStage,

@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
-import { cut } from "../template/cut.ts";
+import { cut } from "../text/cut.ts";
 import { isTemplate } from "../template/is-template.ts";
 import { templateContext } from "./event-document.ts";
 import type { Message } from "./message.ts";

@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import type { FollowUp, WebhookConfig } from "../destination/kinds/webhook-config.ts";
 import type { DestinationConfig } from "../notification/rule.ts";
-import { isUnderWayEvent } from "../template/event-types.ts";
+import { isUnderWayEvent } from "../event-schema/event-types.ts";
 import type { Message } from "./message.ts";
 
 /** The values of `webhook.remember`, by name. They come from a receiver, and are untrusted. */

@@ -1,4 +1,4 @@
-import { linkTarget } from "../template/escape-markdown.ts";
+import { linkTarget } from "../text/escape-markdown.ts";
 
 export const workloadLinkTitle = "Open the workload in Rancher";
 

@@ -2,12 +2,12 @@ import type { DestinationConfig } from "../destination/kinds.ts";
 import type { LabelSelector } from "../fleet/label-selector.ts";
 import type { Condition } from "./conditions/condition.ts";
 import type { HostAccount } from "../destination/account.ts";
-import type { EventType } from "../template/event-types.ts";
+import type { EventType } from "../event-schema/event-types.ts";
 import type { Timing } from "../rollout/rollout.ts";
 import type { JudgingSettings } from "../rollout/scope.ts";
 import type { Pages } from "../destination/pages.ts";
 
-export { eventTypes, type EventType } from "../template/event-types.ts";
+export { eventTypes, type EventType } from "../event-schema/event-types.ts";
 export type { Timing } from "../rollout/rollout.ts";
 export type { CommitStatusConfig } from "../destination/kinds/commit-status.ts";
 export type { PullRequestCommentConfig } from "../destination/kinds/pull-request-comment.ts";

@@ -53,7 +53,7 @@ export function judge({ view, memory, ...standards }: Subject & JudgingSettings,
  * - **ready** when the settle time is over, also after a failure.
  * - **failed** if a problem will not fix itself or has outlasted its grace (find-failure.ts).
  *
- * Bundles and groups get their phases from it too. Only a target without clusters is overruled later (judging/occupancy.ts).
+ * Bundles and groups get their phases from it too. Only a target without clusters is overruled later (reconcile/occupancy.ts).
  */
 export function judgeTargets(division: Division, now: number): ReadonlyMap<string, Judgement> {
   const onlyBundle = dividingByBundle(division);

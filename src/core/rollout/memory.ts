@@ -33,7 +33,7 @@ interface Fields {
   key: RolloutKey | null;
   /** The last commit that Fleet applied before this rollout, and the earliest time since when it may run; null if there is none. */
   former: { readonly commit: string; readonly sinceMs: number } | null;
-  /** The last commit whose repository was known; null before the first check (core/judging/foreign-commit.ts). */
+  /** The last commit whose repository was known; null before the first check (core/reconcile/foreign-commit.ts). */
   shown: ShownCommit | null;
   /** The GitRepo's branch and revision, which are known from nowhere else once it is deleted. */
   followed: { readonly branch: string; readonly revision: string };
@@ -96,7 +96,7 @@ interface Fields {
   /** The version of the view's change log that was seen; -1: all objects must be read. */
   version: number;
   trackedMs: number;
-  /** The series of the gauge of failing apps, serialized by judging/failing-apps.ts and opaque here; "" if there are none. */
+  /** The series of the gauge of failing apps, serialized by reconcile/failing-apps.ts and opaque here; "" if there are none. */
   failingApps: string;
 }
 

@@ -73,7 +73,7 @@ export interface CoreState {
   readonly repositoryGroups: RepositoryGroups;
   /** When a GitRepo was judged last, by uid. */
   readonly decided: Map<string, number>;
-  /** By uid: when each row of new labels that no verdict has seen will have been quiet for long enough (judging/await-more.ts). */
+  /** By uid: when each row of new labels that no verdict has seen will have been quiet for long enough (reconcile/await-more.ts). */
   readonly relabelled: Map<string, Wakes>;
   isSynced: boolean;
   /** False if HelmOps cannot be read here: then it is unknown which of them are deleted. */
@@ -88,7 +88,7 @@ export interface CoreState {
   readonly waits: Waits;
 }
 
-/** What core/applying/held-back.ts remembers of the reports that wait. */
+/** What core/active-rules/held-back.ts remembers of the reports that wait. */
 interface Waits {
   /** By stream key. */
   sinceMs: Map<string, number>;

@@ -4,13 +4,13 @@ import { aKind, callComplaint, resultOf } from "./check-call.ts";
 import { jsonTrial } from "./json-trial.ts";
 import { parseTemplate } from "./parse-template.ts";
 import { contextShape, fieldNames, fieldOf, fullNames, type ValueShape, streamShape } from "./shape.ts";
-import { nearest } from "./suggest.ts";
+import { nearest } from "../text/suggest.ts";
 import type { ConditionNode, ContextNode, Expression, OutputNode, PathExpression, TextPosition, Template } from "./syntax.ts";
 import type { TemplateProblem, TemplateProblemCode } from "./template-problem.ts";
 
 /**
  * Finds all problems of a template, in line order; empty if it is valid. An unknown helper, or a field that is not in `shape`, is
- * a problem with a suggested name. `shape` is by default the documented context (core/template/event-data.ts).
+ * a problem with a suggested name. `shape` is by default the documented context (core/event-schema/event-data.ts).
  */
 export function checkTemplate(
   source: string,

@@ -1,4 +1,4 @@
-import { escapeMarkdown } from "./escape-markdown.ts";
+import { escapeMarkdown } from "../text/escape-markdown.ts";
 import type { TemplateProblemCode } from "./template-problem.ts";
 
 /** GitHub's Markdown (RFC 7764). Inserted values are escaped, so they stay plain text. */

@@ -1,9 +1,9 @@
 import { hash } from "node:crypto";
 import { isVersion } from "../fleet/helm-op.ts";
 import type { Escaping } from "./escaping.ts";
-import { escapeDiscord, escapeMarkdown, escapeSlack } from "./escape-markdown.ts";
+import { escapeDiscord, escapeMarkdown, escapeSlack } from "../text/escape-markdown.ts";
 import { limits } from "../limits.ts";
-import { cut } from "./cut.ts";
+import { cut } from "../text/cut.ts";
 import { plainJson, tooDeep } from "./plain-json.ts";
 import type { HelperName } from "./syntax.ts";
 

@@ -1,7 +1,7 @@
 import { parse, parser, parseWithoutProcessing } from "handlebars/dist/cjs/handlebars/compiler/base.js";
 import { limits } from "../limits.ts";
 import { maskClosingBraces, unusedCharacter } from "./closing-braces.ts";
-import { oneLine } from "./one-line.ts";
+import { oneLine } from "../text/one-line.ts";
 import { type ParsedTemplate, readTree } from "./read-tree.ts";
 import { type TextPosition, positionAt, type Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";

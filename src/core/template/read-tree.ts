@@ -1,4 +1,4 @@
-import { nearest } from "./suggest.ts";
+import { nearest } from "../text/suggest.ts";
 import {
   blockNames,
   type BlockName,

@@ -1,5 +1,11 @@
 import { z } from "zod";
-import { commentDataSchema, seenDataSchema, statusContextSchema, streamDataSchema, templateContextSchema } from "./event-data.ts";
+import {
+  commentDataSchema,
+  seenDataSchema,
+  statusContextSchema,
+  streamDataSchema,
+  templateContextSchema,
+} from "../event-schema/event-data.ts";
 
 /** The static type of a value, with enough detail to check the field names that follow it. */
 export type ValueShape =
@@ -17,7 +23,7 @@ interface JsonSchema {
   readonly anyOf?: readonly JsonSchema[];
 }
 
-/** The data for templates (core/template/event-data.ts). */
+/** The data for templates (core/event-schema/event-data.ts). */
 export const contextShape: ValueShape = shapeOf(z.toJSONSchema(templateContextSchema) as JsonSchema);
 
 /** The data for conditions. */

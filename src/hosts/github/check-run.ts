@@ -5,7 +5,7 @@ import { templateContext } from "../../core/message/event-document.ts";
 import { renderUrl } from "../../core/message/render-url.ts";
 import { checkRunPage } from "../../core/message/check-run-page.ts";
 import { ownStatusOn } from "../../core/message/status-description.ts";
-import { escapeMarkdown } from "../../core/template/escape-markdown.ts";
+import { escapeMarkdown } from "../../core/text/escape-markdown.ts";
 import type { CheckRunConfig } from "../../core/destination/kinds/check-run.ts";
 import { placeName } from "../../core/destination/kinds.ts";
 import { pagedList } from "./whole-list.ts";

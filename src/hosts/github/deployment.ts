@@ -8,8 +8,8 @@ import { renderUrl } from "../../core/message/render-url.ts";
 import { renderField } from "../../core/template/render-field.ts";
 import { plainContext } from "../../core/destination/kind.ts";
 import type { DeploymentConfig } from "../../core/destination/kinds/deployment.ts";
-import { cut } from "../../core/template/cut.ts";
-import { oneLineName } from "../../core/template/one-line.ts";
+import { cut } from "../../core/text/cut.ts";
+import { oneLineName } from "../../core/text/one-line.ts";
 import type { Worth } from "../../ports/git-host.ts";
 import { pagedList, wholeList } from "./whole-list.ts";
 import {

@@ -2,8 +2,8 @@ import type { Probot } from "probot";
 import { parseRepository } from "../../core/git/parse-repository.ts";
 import type { CommitNode, Repository } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
-import { cut } from "../../core/template/cut.ts";
-import { oneLine } from "../../core/template/one-line.ts";
+import { cut } from "../../core/text/cut.ts";
+import { oneLine } from "../../core/text/one-line.ts";
 import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 

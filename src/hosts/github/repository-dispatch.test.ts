@@ -5,7 +5,7 @@ import {
   neverAborted,
   type DestinationUnderTest,
 } from "../../../test/github/destination-under-test.ts";
-import { eventTypes } from "../../core/template/event-types.ts";
+import { eventTypes } from "../../core/event-schema/event-types.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { repositoryDispatch } from "./repository-dispatch.ts";
 

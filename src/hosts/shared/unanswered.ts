@@ -1,6 +1,6 @@
 import { limits } from "../../core/limits.ts";
-import { cut } from "../../core/template/cut.ts";
-import { oneLine } from "../../core/template/one-line.ts";
+import { cut } from "../../core/text/cut.ts";
+import { oneLine } from "../../core/text/one-line.ts";
 import { SecretMissingError } from "../../secrets/secret-missing-error.ts";
 import { UnusableSecretError } from "../../secrets/unusable-secret-error.ts";
 import { EgressRefusedError } from "../../http/egress.ts";

@@ -1,5 +1,5 @@
 import { shortSha } from "../../../core/message/names.ts";
-import { numberText, plainTitle, versionText } from "../../../core/rollout-history/recognised.ts";
+import { numberText, plainTitle, versionText } from "../../../core/history/recognised.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import type { StageNow } from "../views.ts";

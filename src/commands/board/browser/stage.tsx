@@ -1,6 +1,6 @@
 import { shortSha } from "../../../core/message/names.ts";
-import { numberText, plainTitle, versionText } from "../../../core/rollout-history/recognised.ts";
-import type { Recognised } from "../../../core/rollout-history/rollout-history.ts";
+import { numberText, plainTitle, versionText } from "../../../core/history/recognised.ts";
+import type { Recognised } from "../../../core/history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import type { StageNow } from "../views.ts";

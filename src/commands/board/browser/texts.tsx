@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { valuesRemark } from "../../../core/fleet/values-remark.ts";
 import { shortSha } from "../../../core/message/names.ts";
-import { versionText } from "../../../core/rollout-history/recognised.ts";
-import type { Recognised, Version } from "../../../core/rollout-history/rollout-history.ts";
+import { versionText } from "../../../core/history/recognised.ts";
+import type { Recognised, Version } from "../../../core/history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 
 const dayAndTime = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit" });

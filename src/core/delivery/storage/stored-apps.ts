@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { type BundleFacts, podFaults } from "../../rollout/rollout.ts";
-import { harms } from "../../template/app-data.ts";
+import { harms } from "../../event-schema/app-data.ts";
 import type { ToldApp, ToldApps, ToldFailure } from "../stream/told-apps.ts";
 import { deflated, inflated } from "./deflated.ts";
 import { bundleFacts, packBundles } from "./stored-bundles.ts";

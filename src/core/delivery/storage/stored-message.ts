@@ -5,7 +5,7 @@ import { type ForHistory, type GateTime, storedPartOf } from "../../message/for-
 import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { type EntryState, words } from "../../pull-requests/ledger.ts";
 import type { BundleChange, Changes } from "../../rollout/bundle-changes.ts";
-import { eventTypes } from "../../template/event-types.ts";
+import { eventTypes } from "../../event-schema/event-types.ts";
 import {
   type ClusterCounts,
   type Failure,

@@ -4,7 +4,7 @@ import type { AppName } from "../../fleet/record.ts";
 import { type AppNews, removals } from "../../message/app-news.ts";
 import type { NamedApp, NamedApps } from "../../rollout/named-apps.ts";
 import { podFaults } from "../../rollout/rollout.ts";
-import { harms } from "../../template/app-data.ts";
+import { harms } from "../../event-schema/app-data.ts";
 import type { Shape } from "./shape.ts";
 
 const [text, number] = [z.string(), z.number()];

@@ -12,7 +12,7 @@ export interface Obstacles {
   readonly guessed?: { readonly base: string; readonly head: string } | undefined;
   /** The time since when pull requests or other details are missing, through all later commits; Infinity if none is missing. */
   readonly awaitsDetailsSinceMs: number;
-  /** Set while a report is overdue (core/applying/held-back.ts). It is stored, so that `explain` can show it. */
+  /** Set while a report is overdue (core/active-rules/held-back.ts). It is stored, so that `explain` can show it. */
   readonly heldBack: { readonly cause: string; readonly reason: string; readonly sinceMs: number } | undefined;
 }
 

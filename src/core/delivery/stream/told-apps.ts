@@ -3,7 +3,7 @@ import type { AppIdentity } from "../../app/apps-on.ts";
 import { hostEvents } from "../../destination/event-types.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { BundleFacts, PodFault } from "../../rollout/rollout.ts";
-import { appEvents } from "../../template/event-types.ts";
+import { appEvents } from "../../event-schema/event-types.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /*

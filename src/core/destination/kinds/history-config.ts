@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { EventType } from "../../template/event-types.ts";
+import type { EventType } from "../../event-schema/event-types.ts";
 import { hostEvents } from "../event-types.ts";
 
 /** The destination that keeps the rollouts of each GitRepo and target in a RolloutHistory. */

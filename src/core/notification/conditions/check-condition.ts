@@ -1,5 +1,5 @@
 import { eventShape, fieldNames, fieldOf, fullNames, type ValueShape } from "../../template/shape.ts";
-import { nearest } from "../../template/suggest.ts";
+import { nearest } from "../../text/suggest.ts";
 import { type TextPosition, positionAt } from "../../template/syntax.ts";
 import { aKind, operandComplaint } from "./check-operands.ts";
 import { hasFunction, parseCondition } from "./condition.ts";

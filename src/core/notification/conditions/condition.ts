@@ -14,7 +14,7 @@ export type Answer = { readonly kind: "yes" | "no" } | { readonly kind: "error";
 /** An expression that is true or false (`when` of a destination), compiled. */
 export interface Condition {
   readonly source: string;
-  /** Evaluates it on an event (core/template/event-data.ts) or other data, in at most `conditionStepsMax` steps. */
+  /** Evaluates it on an event (core/event-schema/event-data.ts) or other data, in at most `conditionStepsMax` steps. */
   ask(event: object): Answer;
 }
 

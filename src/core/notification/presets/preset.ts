@@ -1,5 +1,5 @@
 import type { FollowUp, FollowUpRequest } from "../../destination/kinds/webhook-config.ts";
-import type { AppEvent } from "../../template/event-types.ts";
+import type { AppEvent } from "../../event-schema/event-types.ts";
 
 /**
  * A preset holds the fields that a user would otherwise write for one service. `withPreset` fills them in, and the result is an

@@ -76,7 +76,7 @@ interface Level extends Completed {
  * 12. A host's destination makes no rule if the GitRepo's namespace may not report to its repository (`settlePolicy`). It makes
  *     none for a HelmOp either, because a chart has no commit (`canReport`).
  * 13. If two commit statuses or check runs have the same name on the GitRepo's host, the younger makes no rule
- *     (`settleContexts`). core/applying/context-owners.ts does the same between the GitRepos of one repository.
+ *     (`settleContexts`). core/active-rules/context-owners.ts does the same between the GitRepos of one repository.
  * 14. Events of a cluster follow the rules of its namespace, whichever GitRepos a Notification selects there (`clusterRulesOf`).
  * 15. An invalid Notification suspends, in its namespace, the rules of the ClusterNotification of the same name. The override
  *     might have muted them or changed their address.

@@ -1,5 +1,5 @@
 import { oneOf, printable } from "../../fields/found.ts";
-import { nearest } from "../../template/suggest.ts";
+import { nearest } from "../../text/suggest.ts";
 import { comparedTexts } from "../conditions/compared-texts.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
 import type { Notification } from "../schema/notification.ts";

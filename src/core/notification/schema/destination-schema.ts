@@ -4,7 +4,7 @@ import { conditionComplaint } from "../conditions/condition-complaint.ts";
 import { presetNames, presets } from "../presets/presets.ts";
 import { foreignEvents } from "./destination-events.ts";
 import { hostEvents } from "../../destination/event-types.ts";
-import { eventTypes } from "../../template/event-types.ts";
+import { eventTypes } from "../../event-schema/event-types.ts";
 import { formerEventsNames } from "./former-events.ts";
 import { hostSchema, accountCel } from "../../destination/host-schema.ts";
 import { historySchema } from "../../destination/kinds/history-config.ts";

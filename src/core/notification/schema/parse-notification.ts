@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { nearest } from "../../template/suggest.ts";
+import { nearest } from "../../text/suggest.ts";
 import type { Notification } from "./notification.ts";
 import { toProblems } from "./problem.ts";
 import { found } from "../../fields/found.ts";

@@ -1,6 +1,6 @@
 import { oneOf } from "../../fields/found.ts";
 import type { Complaint } from "../../fields/shared-schemas.ts";
-import { isAppEvent } from "../../template/event-types.ts";
+import { isAppEvent } from "../../event-schema/event-types.ts";
 import type { Preset } from "../presets/preset.ts";
 import { presetNames, presets } from "../presets/presets.ts";
 import type { WrittenWebhook } from "./webhook-schema.ts";

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { nearest } from "../../template/suggest.ts";
+import { nearest } from "../../text/suggest.ts";
 import { limits } from "../../limits.ts";
 import { formerEventsNames } from "./former-events.ts";
 import { isDurationText } from "../../fields/duration-schema.ts";

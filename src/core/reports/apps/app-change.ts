@@ -6,7 +6,7 @@ import { differenceOf } from "../../rollout/bundle-difference.ts";
 import { changesWithChild } from "../../rollout/parent-bundle.ts";
 import type { TargetBundle } from "../../rollout/rollout.ts";
 import { readStamp } from "../../rollout/stamp.ts";
-import type { AppEvent } from "../../template/event-types.ts";
+import type { AppEvent } from "../../event-schema/event-types.ts";
 import { alertStepOf, changeOfAlert, refreshedFailure } from "./alert-change.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { type Subject, changeTo, differenceSince, hasNewContent, isOnlyForced, stampOf, subjectOf } from "./subject.ts";

@@ -6,7 +6,7 @@ import type { AppNews } from "../../message/app-news.ts";
 import type { Entry } from "../../pull-requests/ledger.ts";
 import type { Alarm } from "../../rollout/alarm.ts";
 import type { Rollout, TargetBundles } from "../../rollout/rollout.ts";
-import type { AppEvent } from "../../template/event-types.ts";
+import type { AppEvent } from "../../event-schema/event-types.ts";
 import type { Held, HeldApps } from "./held-apps.ts";
 
 /** One look at a GitRepo's apps in one target, for one rule. */

@@ -5,7 +5,7 @@ import { type Entry, hasLeft, idOf } from "../../pull-requests/ledger.ts";
 import { differenceOf, differenceOfStamps } from "../../rollout/bundle-difference.ts";
 import type { BundleFacts, TargetBundle } from "../../rollout/rollout.ts";
 import { readDigest, writeStamp } from "../../rollout/stamp.ts";
-import type { AppEvent } from "../../template/event-types.ts";
+import type { AppEvent } from "../../event-schema/event-types.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import type { Held } from "./held-apps.ts";
 

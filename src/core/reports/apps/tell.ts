@@ -14,7 +14,7 @@ import { templateContext, eventDocument } from "../../message/event-document.ts"
 import type { Message } from "../../message/message.ts";
 import { listNames } from "../../message/names.ts";
 import type { Rule } from "../../notification/rule.ts";
-import { isUnderWayEvent } from "../../template/event-types.ts";
+import { isUnderWayEvent } from "../../event-schema/event-types.ts";
 import { renderField } from "../../template/render-field.ts";
 import { TemplateError } from "../../template/template-problem.ts";
 import { noteUndecided } from "../events/news.ts";

@@ -8,7 +8,7 @@ import type { MessageRollout } from "../../message/message.ts";
 import { progress } from "../../message/progress.ts";
 import { type Entry, type Ledger, type OwnCause, hasLeft, isOpen, withEntries } from "../../pull-requests/ledger.ts";
 import type { Rollout, TargetBundle } from "../../rollout/rollout.ts";
-import { oneLine } from "../../template/one-line.ts";
+import { oneLine } from "../../text/one-line.ts";
 import { withoutRestarts } from "../../rollout/pod-cause-text.ts";
 
 const causeMax = 240;

@@ -8,7 +8,7 @@ import { type PlacedCluster, placedClusters, placementTexts } from "../../messag
 import { concernedBy } from "../../message/pull-request-view.ts";
 import type { EventType } from "../../notification/rule.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";
-import { cut } from "../../template/cut.ts";
+import { cut } from "../../text/cut.ts";
 import { showsSuccess } from "../../delivery/stream/journal.ts";
 import { hasGap, historyLandings } from "../changes/history-landings.ts";
 import { bundlesText, causesText } from "../changes/report-bundles.ts";

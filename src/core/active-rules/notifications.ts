@@ -11,7 +11,7 @@ import { findHeldBack, owesReport } from "./held-back.ts";
 import { isOfGroup } from "../group/repository-group.ts";
 import { limits } from "../limits.ts";
 import { listNames, shortSha } from "../message/names.ts";
-import { cut } from "../template/cut.ts";
+import { cut } from "../text/cut.ts";
 import { parseNotification } from "../notification/schema/parse-notification.ts";
 import { readStages } from "../notification/schema/read-stages.ts";
 import type { Notification, NotificationProblem } from "../notification/schema/notification.ts";

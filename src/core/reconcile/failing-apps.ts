@@ -10,7 +10,7 @@ import { Alarm } from "../rollout/alarm.ts";
 import type { Judgement } from "../rollout/judge.ts";
 import { type RolloutMemory, noteFailingApps } from "../rollout/memory.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { harms } from "../template/app-data.ts";
+import { harms } from "../event-schema/app-data.ts";
 
 // The gauge of failing apps belongs to no destination, so no filter, typo or suspension can hide an app from it. Its alerts are
 // stored with the GitRepo's memory, so that the next Lease holder goes on with them.
