@@ -2,7 +2,7 @@
 const coreFolders = [
   "limits.ts",
   "fleet",
-  "rollout",
+  "verdict",
   "git",
   "pull-requests",
   "text",

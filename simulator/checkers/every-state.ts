@@ -192,7 +192,7 @@ function fellIllUntold({ marksCommits, told }: Listener, { commit, ranBefore }: 
 
 function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...wanted }: Wanted & SeenSpan): readonly State[] {
   const { gitRepo, by } = listener;
-  // Two later polls confirm a step back if GitHub does not (core/rollout/is-wanted.ts).
+  // Two later polls confirm a step back if GitHub does not (core/verdict/is-wanted.ts).
   const confirmedMs = isForward(world, gitRepo, { ...wanted, sha: commit }) ? 0 : 2 * pollMaxMs(world);
   const spells = world.truth.spells({ gitRepo: gitRepo.name, tree: repositoryWith(gitRepo, commit).commit(commit).tree });
   return spells.flatMap((spell): State[] => {

@@ -4,7 +4,7 @@ import type { BundleDeploymentRecord, FleetChange, FleetRecord, GitRepoRecord } 
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import { isOfGroup } from "../../src/core/group/repository-group.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
-import { isSha } from "../../src/core/rollout/is-confirmed.ts";
+import { isSha } from "../../src/core/verdict/ready-rule/is-confirmed.ts";
 import { HttpError } from "../../src/http/http-error.ts";
 import { everySabotages } from "./every-sabotages.ts";
 import { gateSabotages } from "./gate-sabotages.ts";

@@ -2,9 +2,9 @@ import type { SeenCommit } from "../core/delivery/stream/journal.ts";
 import { streamKey } from "../core/delivery/stream/stream.ts";
 import { limits } from "../core/limits.ts";
 import type { Rule } from "../core/notification/rule.ts";
-import { type Judgement, judgeTargets } from "../core/rollout/judge.ts";
-import type { Rollout } from "../core/rollout/rollout.ts";
-import type { Division } from "../core/rollout/scope.ts";
+import { type Judgement, judgeTargets } from "../core/verdict/judge.ts";
+import type { Rollout } from "../core/verdict/rollout.ts";
+import type { Division } from "../core/verdict/scope.ts";
 import { ClusterClaims } from "../core/state/cluster-claims.ts";
 import type { LiveCluster, LiveGitRepo } from "./live-cluster.ts";
 

@@ -125,7 +125,7 @@ export const limits = {
   /** The length of a wrong value as quoted in an error. */
   foundTextMax: 60,
 
-  // -- core/fleet, core/rollout
+  // -- core/fleet, core/verdict
   /** A failed Job is a failure after this: Fleet replaces a Job whose commit has moved within 5 s (fleet-facts §1.1, step 3). */
   jobFailedMs: 5_000,
   /** The shortest grace for an error of a bundle or cluster: harmless errors were seen to last 7.3 s (fleet-facts §1.6). */

@@ -9,7 +9,7 @@ import {
   type PastRollout,
   outcomes,
 } from "../core/history/rollout-history.ts";
-import type { BundleChange, Changes } from "../core/rollout/bundle-changes.ts";
+import type { BundleChange, Changes } from "../core/verdict/bundles/bundle-changes.ts";
 import { type Row, count, gunzipped, optional, refuse, row, text } from "./packed-cells.ts";
 import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { failedApps } from "../../src/core/app/health.ts";
 import { timingDefaults } from "../../src/core/notification/resolving/defaults.ts";
-import { judge } from "../../src/core/rollout/judge.ts";
+import { judge } from "../../src/core/verdict/judge.ts";
 import { bundles } from "../bundles/estate.ts";
 import { columnsOf } from "../samples/ask-history.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";

@@ -4,7 +4,7 @@ import type { Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { webhookBody } from "../../src/core/message/webhook-body.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
-import type { Damage, Origin } from "../../src/core/rollout/failure-states.ts";
+import type { Damage, Origin } from "../../src/core/verdict/failures/failure-states.ts";
 import { recipe } from "../samples/recipe.ts";
 import { json, ThreadUnderTest } from "../webhooks/thread-under-test.ts";
 

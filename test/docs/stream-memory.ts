@@ -7,7 +7,7 @@ import { step } from "../samples/step-delivery.ts";
 import type { DeliveryInput } from "../../src/core/delivery/step.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 import type { ReceiverPosition } from "../../src/core/delivery/stream/receiver-position.ts";
-import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";
+import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
 import { sampleRollout, sampleRule } from "../samples/rollout.ts";
 
 /** Each commit is a letter, and descends from the letters before it. */

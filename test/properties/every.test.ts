@@ -5,7 +5,7 @@ import type { Knowledge } from "../../src/core/state/knowledge.ts";
 import { KnownCommits } from "../../src/core/git/known-commits.ts";
 import type { CommitNode } from "../../src/core/git/relation.ts";
 import type { Message } from "../../src/core/message/message.ts";
-import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";
+import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
 import { sampleRollout, sampleRule } from "../samples/rollout.ts";
 import { streamPlayer } from "../samples/stream-player.ts";
 import { randomHistories } from "./random-history.ts";

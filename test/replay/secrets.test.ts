@@ -14,7 +14,7 @@ import { type Recording, readRecording } from "../../src/commands/replay/recordi
 import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import { project } from "../../src/core/fleet/project.ts";
-import { isPermanent } from "../../src/core/rollout/is-permanent.ts";
+import { isPermanent } from "../../src/core/verdict/failures/is-permanent.ts";
 import { safeText } from "../../src/core/fleet/errors/read-error.ts";
 import { dumpingErrors, quotingErrors } from "../samples/fleet-errors.ts";
 import { recordingsFolder } from "./replayed.ts";

@@ -1,5 +1,5 @@
 import type { CommentRow } from "../../src/core/message/comment-row.ts";
-import type { NamedApp } from "../../src/core/rollout/named-apps.ts";
+import type { NamedApp } from "../../src/core/verdict/bundles/named-apps.ts";
 import { sampleRow } from "./comment-row.ts";
 
 const { commit } = sampleRow();

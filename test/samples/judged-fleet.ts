@@ -2,11 +2,11 @@ import { bundle, bundleDeployment, cluster, gitRepo, job, shaOf } from "../../be
 import { Inventory } from "../../src/core/fleet/inventory.ts";
 import type { BundleDeploymentRecord, FleetRecord } from "../../src/core/fleet/record.ts";
 import { timingDefaults } from "../../src/core/notification/resolving/defaults.ts";
-import { judge } from "../../src/core/rollout/judge.ts";
-import type { Rollout } from "../../src/core/rollout/rollout.ts";
-import type { JudgingSettings } from "../../src/core/rollout/scope.ts";
-import { restoreMemory, storeMemory } from "../../src/core/rollout/stored-memory.ts";
-import { answerBranchHead, newMemory, track } from "../../src/core/rollout/track.ts";
+import { judge } from "../../src/core/verdict/judge.ts";
+import type { Rollout } from "../../src/core/verdict/rollout.ts";
+import type { JudgingSettings } from "../../src/core/verdict/scope.ts";
+import { restoreMemory, storeMemory } from "../../src/core/verdict/tracking/stored-memory.ts";
+import { answerBranchHead, newMemory, track } from "../../src/core/verdict/tracking/track.ts";
 import { put } from "./rollout-inputs.ts";
 import { errorOf } from "./fleet-errors.ts";
 

@@ -2,7 +2,7 @@ import type { GitRepoRecord } from "../../src/core/fleet/record.ts";
 import { hostKinds } from "../../src/core/destination/kinds.ts";
 import type { DestinationConfig, EventType, Rule } from "../../src/core/notification/rule.ts";
 import { undivided } from "../../src/core/notification/resolving/target-set.ts";
-import type { ClusterCounts, Rollout, RolloutPhase } from "../../src/core/rollout/rollout.ts";
+import type { ClusterCounts, Rollout, RolloutPhase } from "../../src/core/verdict/rollout.ts";
 import { sampleCommitStatus } from "./commit-status.ts";
 import { sampleWebhook } from "./webhook.ts";
 import { historyEvents } from "../../src/core/destination/kinds/history-config.ts";

@@ -9,7 +9,7 @@ import { newDeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { step } from "./step-delivery.ts";
 import type { DeliveryInput } from "../../src/core/delivery/step.ts";
 import type { DestinationConfig, Rule } from "../../src/core/notification/rule.ts";
-import type { Rollout } from "../../src/core/rollout/rollout.ts";
+import type { Rollout } from "../../src/core/verdict/rollout.ts";
 import { sampleRule } from "./rollout.ts";
 
 /** Knowledge of a history in which every commit descends from the one before. */

@@ -5,7 +5,7 @@ import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.
 import { verdictsOf } from "../../src/commands/explain/verdicts.ts";
 import { LiveCluster } from "../../src/commands/live-cluster.ts";
 import { Inventory } from "../../src/core/fleet/inventory.ts";
-import { judgeTargets } from "../../src/core/rollout/judge.ts";
+import { judgeTargets } from "../../src/core/verdict/judge.ts";
 
 /** The objects that exist now, without the memory of Jobs that are gone. */
 function listed(watched: Inventory): Inventory {

@@ -9,7 +9,7 @@ import { type DeliveryInput, dueMs } from "../../src/core/delivery/step.ts";
 import { KnownCommits } from "../../src/core/git/known-commits.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import type { Rule } from "../../src/core/notification/rule.ts";
-import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";
+import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
 import { sampleRollout } from "../samples/rollout.ts";
 
 /** A fault of one effect. `lost`: it took effect, but its answer did not arrive. */

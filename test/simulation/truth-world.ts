@@ -8,9 +8,9 @@ import { seededRandom } from "../../simulator/world/seeded-random.ts";
 import { Inventory } from "../../src/core/fleet/inventory.ts";
 import { project } from "../../src/core/fleet/project.ts";
 import type { RecordChange, FleetKind } from "../../src/core/fleet/record.ts";
-import { judge, type Judgement } from "../../src/core/rollout/judge.ts";
-import type { ReadyRule } from "../../src/core/rollout/ready-rule.ts";
-import { answerBranchHead, newMemory, track, type RolloutMemory } from "../../src/core/rollout/track.ts";
+import { judge, type Judgement } from "../../src/core/verdict/judge.ts";
+import type { ReadyRule } from "../../src/core/verdict/ready-rule/ready-rule.ts";
+import { answerBranchHead, newMemory, track, type RolloutMemory } from "../../src/core/verdict/tracking/track.ts";
 import { gitRepoName, TruthStory } from "./truth-story.ts";
 
 export interface TruthWorldOptions {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { readyRule } from "../../src/core/rollout/ready-rule.ts";
+import { readyRule } from "../../src/core/verdict/ready-rule/ready-rule.ts";
 import { playTruthStory, type TruthReport, type TruthWorldOptions } from "./truth-world.ts";
 
 /** 1,500 stories of each of the first four kinds gave the same result (2026-11-23). */

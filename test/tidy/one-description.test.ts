@@ -6,7 +6,7 @@ const cwd = join(import.meta.dirname, "../../src");
 const sources = globSync("{core,commands}/**/*.{ts,tsx}", { cwd }).filter((it) => !it.endsWith(".test.ts"));
 
 /** The judge makes the verdicts on bundles, and `core/workloads` adds their Pods' causes. */
-const makers = /^core\/(?:app|fleet|rollout|workloads)\//;
+const makers = /^core\/(?:app|fleet|verdict|workloads)\//;
 
 test.each([
   ["a bundle's verdict", /\.alone\b|[{,] alone[,: ]|bundle\??\.failed\b/, []],

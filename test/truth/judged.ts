@@ -4,10 +4,10 @@ import { readRecording } from "../../src/commands/replay/recording.ts";
 import { Inventory } from "../../src/core/fleet/inventory.ts";
 import { project } from "../../src/core/fleet/project.ts";
 import type { RecordChange } from "../../src/core/fleet/record.ts";
-import { judge } from "../../src/core/rollout/judge.ts";
-import type { ReadyRule } from "../../src/core/rollout/ready-rule.ts";
-import type { Rollout } from "../../src/core/rollout/rollout.ts";
-import { newMemory, track } from "../../src/core/rollout/track.ts";
+import { judge } from "../../src/core/verdict/judge.ts";
+import type { ReadyRule } from "../../src/core/verdict/ready-rule/ready-rule.ts";
+import type { Rollout } from "../../src/core/verdict/rollout.ts";
+import { newMemory, track } from "../../src/core/verdict/tracking/track.ts";
 import { RecordedTruth } from "../replay/recorded-truth.ts";
 
 const folder = resolve(import.meta.dirname, "../recordings");

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { type ReadyRule, readyRule } from "../../src/core/rollout/ready-rule.ts";
+import { type ReadyRule, readyRule } from "../../src/core/verdict/ready-rule/ready-rule.ts";
 import { falseSuccesses, falseWords, type Judgeable, judged, readJudgeables } from "./judged.ts";
 
 const settleMs = 15_000;

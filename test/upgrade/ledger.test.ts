@@ -6,7 +6,7 @@ import { hasNews } from "../../src/core/reports/changes/pull-request-news.ts";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import { observe, seenCommitsMax } from "../../src/core/delivery/stream/journal.ts";
 import { concernedBy } from "../../src/core/message/pull-request-view.ts";
-import type { Rollout } from "../../src/core/rollout/rollout.ts";
+import type { Rollout } from "../../src/core/verdict/rollout.ts";
 import { listing } from "../samples/landings.ts";
 import { sampleRollout, sampleRule } from "../samples/rollout.ts";
 

@@ -5,7 +5,7 @@ import { openCommits } from "../../src/core/delivery/stream/journal.ts";
 import type { FormerFields } from "../../src/core/delivery/storage/stored-journal.ts";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
-import { restoreMemory } from "../../src/core/rollout/stored-memory.ts";
+import { restoreMemory } from "../../src/core/verdict/tracking/stored-memory.ts";
 
 const folder = join(import.meta.dirname, "stored");
 const files = readdirSync(folder).filter((it) => it.endsWith(".jsonl"));

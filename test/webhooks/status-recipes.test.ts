@@ -8,7 +8,7 @@ import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
 import type { Rule } from "../../src/core/notification/rule.ts";
-import type { Rollout, RolloutPhase } from "../../src/core/rollout/rollout.ts";
+import type { Rollout, RolloutPhase } from "../../src/core/verdict/rollout.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { webhook } from "../../src/destinations/webhook.ts";
 import { recipe } from "../samples/recipe.ts";

@@ -3,7 +3,7 @@ import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
 import type { Rule } from "../../src/core/notification/rule.ts";
 import type { WrittenWebhook } from "../../src/core/notification/schema/webhook-schema.ts";
-import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";
+import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { webhook } from "../../src/destinations/webhook.ts";
 import type { HttpRequest, HttpResponse } from "../../src/http/request.ts";

@@ -1,7 +1,7 @@
 import { errorLine } from "../../core/message/error-text.ts";
-import type { ClusterVerdict } from "../../core/rollout/count-clusters.ts";
-import { remedyAdvice, remedyPlace } from "../../core/rollout/remedies.ts";
-import type { Reason, Remedy } from "../../core/rollout/rollout.ts";
+import type { ClusterVerdict } from "../../core/verdict/clusters/count-clusters.ts";
+import { remedyAdvice, remedyPlace } from "../../core/verdict/failures/remedies.ts";
+import type { Reason, Remedy } from "../../core/verdict/rollout.ts";
 import { countsOf, type Explained, isInFailure, reasonLine, unreadable, verdict } from "./explanation.ts";
 import type { Verdict } from "./verdicts.ts";
 

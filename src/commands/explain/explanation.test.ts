@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { sampleRollout } from "../../../test/samples/rollout.ts";
 import { project } from "../../core/fleet/project.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
-import type { ReasonCode } from "../../core/rollout/reason-codes.ts";
-import type { Reason } from "../../core/rollout/rollout.ts";
+import type { ReasonCode } from "../../core/verdict/reasons/reason-codes.ts";
+import type { Reason } from "../../core/verdict/rollout.ts";
 import { explanation } from "./explanation.ts";
 
 const commit = "4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f";

@@ -1,10 +1,10 @@
 import { rewordForHelmOp } from "../../core/fleet/helm-op.ts";
 import { errorLine } from "../../core/message/error-text.ts";
 import { isoTime } from "../../core/message/event-document.ts";
-import { reasonCodes } from "../../core/rollout/reason-codes.ts";
-import { reasonSentence } from "../../core/rollout/reason-sentence.ts";
-import { remedyAdvice, remedyPlace } from "../../core/rollout/remedies.ts";
-import type { Reason, Rollout } from "../../core/rollout/rollout.ts";
+import { reasonCodes } from "../../core/verdict/reasons/reason-codes.ts";
+import { reasonSentence } from "../../core/verdict/reasons/reason-sentence.ts";
+import { remedyAdvice, remedyPlace } from "../../core/verdict/failures/remedies.ts";
+import type { Reason, Rollout } from "../../core/verdict/rollout.ts";
 import { duration } from "./duration.ts";
 import type { Verdict } from "./verdicts.ts";
 

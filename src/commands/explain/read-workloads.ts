@@ -1,7 +1,7 @@
 import { systemClock } from "../../clock/system-clock.ts";
 import type { GitRepoView } from "../../core/fleet/inventory.ts";
-import { Alarm } from "../../core/rollout/alarm.ts";
-import { slowStartMs } from "../../core/rollout/bundle-trouble.ts";
+import { Alarm } from "../../core/verdict/alarm.ts";
+import { slowStartMs } from "../../core/verdict/bundles/bundle-trouble.ts";
 import type { WorkloadAccess } from "../../core/workloads/access.ts";
 import { withWorkloads } from "../../core/workloads/with-workloads.ts";
 import {

@@ -1,8 +1,8 @@
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { timingDefaults } from "../../core/notification/resolving/defaults.ts";
 import type { Rule } from "../../core/notification/rule.ts";
-import { judge, type Judgement } from "../../core/rollout/judge.ts";
-import type { Rollout } from "../../core/rollout/rollout.ts";
+import { judge, type Judgement } from "../../core/verdict/judge.ts";
+import type { Rollout } from "../../core/verdict/rollout.ts";
 import { liveJudgement, type Snapshot, storedOutcome } from "../live-rollout.ts";
 
 /** The verdict on the clusters of one target. */

@@ -5,7 +5,7 @@ import { reportedGitRepo } from "../../core/message/compose.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import type { RepositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import type { Rule } from "../../core/notification/rule.ts";
-import type { Rollout } from "../../core/rollout/rollout.ts";
+import type { Rollout } from "../../core/verdict/rollout.ts";
 import { pastIn, toNameOf } from "../../core/state/app-names.ts";
 import type { AppEvent } from "../../core/event-schema/event-types.ts";
 import type { LiveCluster, LiveGitRepo } from "../live-cluster.ts";

@@ -1,5 +1,5 @@
 import type { EventType } from "../../core/notification/rule.ts";
-import type { RolloutPhase } from "../../core/rollout/rollout.ts";
+import type { RolloutPhase } from "../../core/verdict/rollout.ts";
 
 /**
  * The events that follow from a GitRepo's current state, each with the rollout phase that it requires (null: any phase).

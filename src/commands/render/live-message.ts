@@ -8,7 +8,7 @@ import { composeNews } from "../../core/message/compose-news.ts";
 import { compose, type MessageContent } from "../../core/message/compose.ts";
 import type { Message } from "../../core/message/message.ts";
 import type { Rule } from "../../core/notification/rule.ts";
-import type { Rollout } from "../../core/rollout/rollout.ts";
+import type { Rollout } from "../../core/verdict/rollout.ts";
 import type { RepositoryHost } from "../../ports/ports.ts";
 import type { LiveEvent } from "./live-events.ts";
 import { streamKeyOf } from "./trial.ts";

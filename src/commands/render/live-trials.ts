@@ -2,7 +2,7 @@ import type { Notification } from "../../core/notification/schema/notification.t
 import type { Rule } from "../../core/notification/rule.ts";
 import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
-import type { Rollout, RolloutPhase } from "../../core/rollout/rollout.ts";
+import type { Rollout, RolloutPhase } from "../../core/verdict/rollout.ts";
 import { systemClock } from "../../clock/system-clock.ts";
 import { type AppEvent, isAppEvent } from "../../core/event-schema/event-types.ts";
 import { GitReader } from "../../hosts/git-reader.ts";

@@ -1,8 +1,8 @@
 import { shortHash } from "../fleet/short-hash.ts";
 import { limits } from "../limits.ts";
-import type { Alarm } from "../rollout/alarm.ts";
-import type { BundleOnCluster, Rollout, TargetBundle } from "../rollout/rollout.ts";
-import { mayBeOnTarget } from "../rollout/target-bundles.ts";
+import type { Alarm } from "../verdict/alarm.ts";
+import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import { mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
 import { type AppHealth, type Harm, blockingFailure } from "./health.ts";
 
 // Which alerts should be open? The App events and the gauge of failing apps both ask here. An alert opens when its app fails. It ends

@@ -1,7 +1,7 @@
 import { bundleNameOf } from "../fleet/bundle-name.ts";
 import type { AppName, BundleApps, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
 import type { Ledger } from "../pull-requests/ledger.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { appFolderIn, shortNaming } from "./folder.ts";
 import { stageLabelsOf } from "./labels.ts";
 import { appOfGitRepo, namesOf } from "./name.ts";

@@ -1,5 +1,5 @@
 import { type Entry, type Ledger, mayHaveChanged } from "../pull-requests/ledger.ts";
-import type { TargetBundles } from "../rollout/rollout.ts";
+import type { TargetBundles } from "../verdict/rollout.ts";
 
 /**
  * Returns a function that finds the entries which changed a bundle, oldest first. One without ties counts for all bundles, but not

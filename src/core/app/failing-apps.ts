@@ -1,5 +1,5 @@
-import type { Alarm } from "../rollout/alarm.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Alarm } from "../verdict/alarm.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { type Alert, dueAlert, hasLeftTarget, isBlocked } from "./alert.ts";
 import type { AppIdentity, AppsOn } from "./apps-on.ts";
 import { healthOf } from "./health.ts";

@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
-import { isOfGitRepo } from "../rollout/bundle-failure.ts";
-import type { BundleOnCluster, Failure, PodTrouble, Rollout, TargetBundle } from "../rollout/rollout.ts";
-import { isPartlyApplied } from "../rollout/target-bundles.ts";
+import { isOfGitRepo } from "../verdict/bundles/bundle-failure.ts";
+import type { BundleOnCluster, Failure, PodTrouble, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import { isPartlyApplied } from "../verdict/bundles/target-bundles.ts";
 import type { harms } from "../event-schema/app-data.ts";
 
 /** How an app is on one target, now. */

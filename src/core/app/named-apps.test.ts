@@ -7,8 +7,8 @@ import { appText } from "../message/app-words.ts";
 import { changesSince } from "../message/changes.ts";
 import { appsOn } from "./apps-on.ts";
 import { namedApps } from "./named-apps.ts";
-import { withOwnVersions } from "../rollout/parent-bundle.ts";
-import type { TargetBundles } from "../rollout/rollout.ts";
+import { withOwnVersions } from "../verdict/bundles/parent-bundle.ts";
+import type { TargetBundles } from "../verdict/rollout.ts";
 
 /** `chart:1.0 shop:2` is a chart and an image. */
 function factsOf(text: string) {

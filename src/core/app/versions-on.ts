@@ -3,8 +3,8 @@ import { shortImageName } from "../fleet/image-name.ts";
 import { type Version, listedVersions } from "../fleet/version.ts";
 import type { Ledger } from "../pull-requests/ledger.ts";
 import { type BundleTags, tagsOn } from "../pull-requests/value-tags.ts";
-import type { BundleFacts, Rollout } from "../rollout/rollout.ts";
-import { bestVersions, runningImages } from "../rollout/running-images.ts";
+import type { BundleFacts, Rollout } from "../verdict/rollout.ts";
+import { bestVersions, runningImages } from "../verdict/bundles/running-images.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine } from "../text/one-line.ts";
 

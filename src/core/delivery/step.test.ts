@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { sampleRollout, sampleRule } from "../../../test/samples/rollout.ts";
 import { step } from "../../../test/samples/step-delivery.ts";
 import type { Rule } from "../notification/rule.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { consider } from "../reports/commits/consider.ts";
 import type { DeliveryEffect } from "./stream/effect.ts";
 import { orphan, sweepOrphans, orphanKeptMs } from "../reports/commits/orphan.ts";

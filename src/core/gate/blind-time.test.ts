@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sampleRollout } from "../../../test/samples/rollout.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import type { Rule } from "../notification/rule.ts";
-import type { Judgement } from "../rollout/judge.ts";
+import type { Judgement } from "../verdict/judge.ts";
 import { currentStatus } from "./gate-status.ts";
 import { type Gate, gateAfter, gateSchema } from "./gate.ts";
 import { sightOf } from "./sight.ts";

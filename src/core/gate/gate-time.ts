@@ -1,5 +1,5 @@
 import type { GateTime } from "../message/for-history.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import type { Gate } from "./gate.ts";
 
 /** What a gate says of the rollout's commit, for a history. Its times move only when those in the gate's status do. */

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { confirmed, dipsSchema, isInDip, steadyAtMs, followDip } from "./dips.ts";
 import { healthyForMsOf, steadyMsOf, unreadyGraceMsOf } from "./gate-times.ts";
 import {

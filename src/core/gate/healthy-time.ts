@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { JudgingSettings } from "../rollout/scope.ts";
+import type { JudgingSettings } from "../verdict/scope.ts";
 import type { Sight } from "./sight.ts";
 
 /** How long one content has run healthy on one set of clusters. It knows no commits, so one that changes nothing keeps it. */

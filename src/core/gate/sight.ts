@@ -1,10 +1,10 @@
 import { hash } from "node:crypto";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
-import type { JudgedDeployment } from "../rollout/judged.ts";
-import type { Judgement } from "../rollout/judge.ts";
-import type { Reason } from "../rollout/rollout.ts";
-import type { JudgingSettings } from "../rollout/scope.ts";
+import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
+import type { Judgement } from "../verdict/judge.ts";
+import type { Reason } from "../verdict/rollout.ts";
+import type { JudgingSettings } from "../verdict/scope.ts";
 
 /** The time span in which the watches have delivered every change, without a break. */
 export interface WatchedSpan {

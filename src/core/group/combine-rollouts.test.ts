@@ -4,7 +4,7 @@ import { sampleClusters, sampleGitRepo, sampleRollout } from "../../../test/samp
 import type { RelationOrUnknown } from "../git/relation.ts";
 import { statusDescription } from "../message/status-description.ts";
 import { compose } from "../message/compose.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { combineRollouts } from "./combine-rollouts.ts";
 import { groupOf } from "./repository-group.ts";
 

@@ -1,8 +1,8 @@
 import type { AppName } from "../fleet/record.ts";
 import type { RelationOf } from "../git/relation.ts";
 import { limits } from "../limits.ts";
-import { phaseOf } from "../rollout/phase.ts";
-import type { ClusterCounts, GitRepoCounts, Rollout } from "../rollout/rollout.ts";
+import { phaseOf } from "../verdict/phase.ts";
+import type { ClusterCounts, GitRepoCounts, Rollout } from "../verdict/rollout.ts";
 import type { RepositoryGroup } from "./repository-group.ts";
 
 /**

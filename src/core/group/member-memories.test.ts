@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../test/samples/rollout.ts";
 import { limits } from "../limits.ts";
-import type { Rollout } from "../rollout/rollout.ts";
-import { newMemory } from "../rollout/memory.ts";
-import { storeMemory } from "../rollout/stored-memory.ts";
+import type { Rollout } from "../verdict/rollout.ts";
+import { newMemory } from "../verdict/tracking/memory.ts";
+import { storeMemory } from "../verdict/tracking/stored-memory.ts";
 import { memoriesOf, memoryIn } from "./member-memories.ts";
 
 const rule = sampleRule("commitStatus");

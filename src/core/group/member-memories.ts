@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
-import type { RolloutMemory } from "../rollout/memory.ts";
-import { restoreMemory } from "../rollout/stored-memory.ts";
+import type { RolloutMemory } from "../verdict/tracking/memory.ts";
+import { restoreMemory } from "../verdict/tracking/stored-memory.ts";
 import type { JudgedMember } from "./repository-groups.ts";
 
 /** Half of what the CRD allows for one stream. The memory of a GitRepo grows with its clusters. */

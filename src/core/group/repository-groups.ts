@@ -1,5 +1,5 @@
 import type { Rule } from "../notification/rule.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { RepositoryGroup } from "./repository-group.ts";
 

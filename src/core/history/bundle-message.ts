@@ -3,7 +3,7 @@ import type { ForHistory } from "../message/for-history.ts";
 import { isRemoval } from "../message/is-removal.ts";
 import type { Message, MessageRollout } from "../message/message.ts";
 import { isOpen } from "../pull-requests/ledger.ts";
-import type { Changes } from "../rollout/bundle-changes.ts";
+import type { Changes } from "../verdict/bundles/bundle-changes.ts";
 import type { EventType } from "../event-schema/event-types.ts";
 import { isRepeat } from "./content-after.ts";
 import { movesIn, names, takenBy } from "./moves.ts";

@@ -2,8 +2,8 @@ import type { BundleNames, BundleReport, Content } from "../message/bundles-repo
 import type { ForHistory } from "../message/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { progress } from "../message/progress.ts";
-import { differenceOfStamps } from "../rollout/bundle-difference.ts";
-import { readStamp } from "../rollout/stamp.ts";
+import { differenceOfStamps } from "../verdict/bundles/bundle-difference.ts";
+import { readStamp } from "../verdict/bundles/stamp.ts";
 import { boundedBundles } from "./bounded.ts";
 import { historyOfBundle } from "./bundle-history.ts";
 import { messageAbout } from "./bundle-message.ts";

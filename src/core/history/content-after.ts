@@ -1,6 +1,6 @@
 import type { Content } from "../message/bundles-report.ts";
 import type { Message, MessageRollout } from "../message/message.ts";
-import { differenceOfStamps } from "../rollout/bundle-difference.ts";
+import { differenceOfStamps } from "../verdict/bundles/bundle-difference.ts";
 import type { RolloutHistory } from "./rollout-history.ts";
 import { detailsOf } from "./rollouts-after.ts";
 

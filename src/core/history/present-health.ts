@@ -4,8 +4,8 @@ import type { BundleNames, BundleReport, FailureVerdict } from "../message/bundl
 import { degradedSentence, failureSentence } from "../message/failure-sentence.ts";
 import type { Message, MessageRollout } from "../message/message.ts";
 import { type Sentence, writeSentence } from "../message/sentence.ts";
-import type { NamedApps } from "../rollout/named-apps.ts";
-import { readStamp } from "../rollout/stamp.ts";
+import type { NamedApps } from "../verdict/bundles/named-apps.ts";
+import { readStamp } from "../verdict/bundles/stamp.ts";
 import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";
 
 // An app's health can change without a rollout: its failure gets another cause, or it falls ill while Fleet cannot apply a commit.

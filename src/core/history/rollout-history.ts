@@ -4,7 +4,7 @@ import type { Version } from "../fleet/version.ts";
 import type { BundleNames, Content, Edit } from "../message/bundles-report.ts";
 import type { GateTime } from "../message/for-history.ts";
 import type { PlacedCluster } from "../message/placement.ts";
-import type { Changes } from "../rollout/bundle-changes.ts";
+import type { Changes } from "../verdict/bundles/bundle-changes.ts";
 
 export type { GateTime, PlacedCluster, StageLabels, Version };
 

@@ -1,4 +1,4 @@
-import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
+import type { NamedApp, NamedApps } from "../verdict/bundles/named-apps.ts";
 import type { Sentence } from "./sentence.ts";
 
 // A cause about a whole GitRepo begins with the Bundle that has it. A text about apps has named them already. Stored rows have their

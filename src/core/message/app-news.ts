@@ -3,7 +3,7 @@ import type { Harm } from "../app/health.ts";
 import { stageOn } from "../app/stage.ts";
 import { shortHash } from "../fleet/short-hash.ts";
 import type { CommitText } from "../git/relation.ts";
-import type { PodFault } from "../rollout/rollout.ts";
+import type { PodFault } from "../verdict/rollout.ts";
 import type { AppData } from "../event-schema/app-data.ts";
 import type { SeenData } from "../event-schema/event-data.ts";
 import { openRecord } from "../template/open-record.ts";

@@ -3,8 +3,8 @@ import type { AppName } from "../fleet/record.ts";
 import { valuesRemark } from "../fleet/values-remark.ts";
 import { limits } from "../limits.ts";
 import type { MovedFolder } from "../pull-requests/folders.ts";
-import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
-import type { PodFault } from "../rollout/rollout.ts";
+import type { NamedApp, NamedApps } from "../verdict/bundles/named-apps.ts";
+import type { PodFault } from "../verdict/rollout.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine } from "../text/one-line.ts";
 

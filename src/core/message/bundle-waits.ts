@@ -1,8 +1,8 @@
 import { verdictsApart } from "../app/health.ts";
 import { splitHint } from "../fleet/errors/read-error.ts";
 import { limits } from "../limits.ts";
-import type { Reason, Rollout } from "../rollout/rollout.ts";
-import { isPodCause } from "../rollout/pod-cause-text.ts";
+import type { Reason, Rollout } from "../verdict/rollout.ts";
+import { isPodCause } from "../verdict/reasons/pod-cause-text.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { waitingOpening } from "./comment-words.ts";
 import { reportedRollout } from "./compose.ts";

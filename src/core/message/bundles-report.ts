@@ -2,7 +2,7 @@ import type { AppName } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
 import type { PullRequest } from "../git/relation.ts";
 import type { Entry } from "../pull-requests/ledger.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import type { PlacedCluster } from "./placement.ts";
 
 /** What a history is told of a target's bundles. It is not stored with a waiting message, because it would fill its Delivery. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { BundleFacts, TargetBundle } from "../rollout/rollout.ts";
+import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
 import { changesSince } from "./changes.ts";
 
 const facts = (name: string, more: Partial<BundleFacts> = {}): BundleFacts => ({ name, revision: "1", ...more });

@@ -2,10 +2,10 @@ import { isSameValue } from "../fleet/same-record.ts";
 import { sourceLabelPrefix } from "../fleet/source-labels.ts";
 import { type Version, listedVersions, ofVariant } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
-import type { BeforeAndAfter, BundleChange, Changes } from "../rollout/bundle-changes.ts";
-import { isTouched } from "../rollout/bundle-difference.ts";
-import type { BundleFacts, TargetBundle } from "../rollout/rollout.ts";
-import { versionsReadOn } from "../rollout/running-images.ts";
+import type { BeforeAndAfter, BundleChange, Changes } from "../verdict/bundles/bundle-changes.ts";
+import { isTouched } from "../verdict/bundles/bundle-difference.ts";
+import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
+import { versionsReadOn } from "../verdict/bundles/running-images.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine } from "../text/one-line.ts";
 

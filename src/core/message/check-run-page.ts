@@ -1,4 +1,4 @@
-import type { ClusterCounts } from "../rollout/rollout.ts";
+import type { ClusterCounts } from "../verdict/rollout.ts";
 import { escapeMarkdown, fencedBlock } from "../text/escape-markdown.ts";
 import { nameText } from "./comment-words.ts";
 import { errorBlock } from "./error-text.ts";

@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
-import { remedyAdvice, remedyPlace } from "../rollout/remedies.ts";
+import { remedyAdvice, remedyPlace } from "../verdict/failures/remedies.ts";
 import { escapeMarkdown, fencedBlock } from "../text/escape-markdown.ts";
-import { readCause, writeCause } from "../rollout/pod-cause-text.ts";
+import { readCause, writeCause } from "../verdict/reasons/pod-cause-text.ts";
 import { causeAbout } from "./app-cause.ts";
 import { clustersText, enumerated, movedOutText } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";

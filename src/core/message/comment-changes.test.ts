@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleRow } from "../../../test/samples/comment-row.ts";
-import type { Changes } from "../rollout/bundle-changes.ts";
+import type { Changes } from "../verdict/bundles/bundle-changes.ts";
 import { commentBody } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { renderComment } from "./comment-template.ts";

@@ -1,7 +1,7 @@
 import { valuesRemark } from "../fleet/values-remark.ts";
 import { shortImageName } from "../fleet/image-name.ts";
 import { limits } from "../limits.ts";
-import type { BeforeAndAfter, BundleChange, Changes } from "../rollout/bundle-changes.ts";
+import type { BeforeAndAfter, BundleChange, Changes } from "../verdict/bundles/bundle-changes.ts";
 import { escapeMarkdown } from "../text/escape-markdown.ts";
 import { enumerated } from "./app-words.ts";
 import type { CommentRow } from "./comment-row.ts";

@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
-import type { NamedApp } from "../rollout/named-apps.ts";
-import { podFaults } from "../rollout/rollout.ts";
+import type { NamedApp } from "../verdict/bundles/named-apps.ts";
+import { podFaults } from "../verdict/rollout.ts";
 import { cut } from "../text/cut.ts";
 import { escapeMarkdown } from "../text/escape-markdown.ts";
 import {

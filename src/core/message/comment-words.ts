@@ -1,6 +1,6 @@
 import { appOfGitRepo } from "../app/name.ts";
 import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
-import type { NamedApp } from "../rollout/named-apps.ts";
+import type { NamedApp } from "../verdict/bundles/named-apps.ts";
 import { cut } from "../text/cut.ts";
 import { escapeMarkdown } from "../text/escape-markdown.ts";
 import { type AppsInStage, appText, appsInStage, clustersText, enumerated, podFaultWords } from "./app-words.ts";

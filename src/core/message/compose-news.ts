@@ -1,5 +1,5 @@
 import type { EventType } from "../notification/rule.ts";
-import type { Failure, RolloutKey } from "../rollout/rollout.ts";
+import type { Failure, RolloutKey } from "../verdict/rollout.ts";
 import { messageTextMax, reportedGitRepo } from "./compose.ts";
 import { shortenError } from "./error-text.ts";
 import type { Message, MessageCluster, MessageGitRepo } from "./message.ts";

@@ -2,7 +2,7 @@ import { appOfGitRepo } from "../app/name.ts";
 import type { CommitText, PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { EventType } from "../notification/rule.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine } from "../text/one-line.ts";
 import { shortenError } from "./error-text.ts";

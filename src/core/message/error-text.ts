@@ -2,7 +2,7 @@ import { splitHint } from "../fleet/errors/read-error.ts";
 import { limits } from "../limits.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine, printable } from "../text/one-line.ts";
-import { isPodCause } from "../rollout/pod-cause-text.ts";
+import { isPodCause } from "../verdict/reasons/pod-cause-text.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { betweenErrors, joinedErrors } from "./joined-errors.ts";
 import { listedErrors } from "./listed-errors.ts";

@@ -1,7 +1,7 @@
 import { appOfGitRepo } from "../app/name.ts";
 import { stageOn } from "../app/stage.ts";
 import { parseRepository, projectOf } from "../git/parse-repository.ts";
-import type { BundleChange, Changes } from "../rollout/bundle-changes.ts";
+import type { BundleChange, Changes } from "../verdict/bundles/bundle-changes.ts";
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../event-schema/event-data.ts";
 import { renderField } from "../template/render-field.ts";

@@ -3,7 +3,7 @@ import type { Version } from "../fleet/version.ts";
 import type { PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { Entry } from "../pull-requests/ledger.ts";
-import type { Failure } from "../rollout/rollout.ts";
+import type { Failure } from "../verdict/rollout.ts";
 import type { BundlesReport } from "./bundles-report.ts";
 import { errorBlock } from "./error-text.ts";
 import { listNames } from "./names.ts";

@@ -1,6 +1,6 @@
 import { deploymentSourceOf } from "../fleet/errors/error-source.ts";
 import { readError, safeText } from "../fleet/errors/read-error.ts";
-import { reasonCodes } from "../rollout/reason-codes.ts";
+import { reasonCodes } from "../verdict/reasons/reason-codes.ts";
 
 /*
  * Versions up to 18933d9d stored Fleet's errors as they came, within sentences of their own. Nothing stored says whether a Secret

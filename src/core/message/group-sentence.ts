@@ -1,4 +1,4 @@
-import type { GitRepoCounts } from "../rollout/rollout.ts";
+import type { GitRepoCounts } from "../verdict/rollout.ts";
 import { bundleErrorLine, errorLine } from "./error-text.ts";
 import type { MessageRollout } from "./message.ts";
 import type { Sentence } from "./sentence.ts";

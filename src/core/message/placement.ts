@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { type Labelled, stageLabelsOf } from "../app/labels.ts";
 import type { AppName } from "../fleet/record.ts";
-import type { ClusterVerdict } from "../rollout/count-clusters.ts";
+import type { ClusterVerdict } from "../verdict/clusters/count-clusters.ts";
 
 /** At some 80 bytes each, they leave a history far below etcd's limit. */
 const clustersMax = 2_000;

@@ -1,6 +1,6 @@
-import { type ReasonCode, isConfirmation, isMissingDependency } from "../rollout/reason-codes.ts";
-import type { Reason } from "../rollout/rollout.ts";
-import { isPodCause } from "../rollout/pod-cause-text.ts";
+import { type ReasonCode, isConfirmation, isMissingDependency } from "../verdict/reasons/reason-codes.ts";
+import type { Reason } from "../verdict/rollout.ts";
+import { isPodCause } from "../verdict/reasons/pod-cause-text.ts";
 import type { MessageRollout } from "./message.ts";
 import { limits } from "../limits.ts";
 import { oneLine } from "../text/one-line.ts";

@@ -1,7 +1,7 @@
 import type { AppIdentity } from "../app/apps-on.ts";
 import type { EventType } from "../notification/rule.ts";
-import type { Changes } from "../rollout/bundle-changes.ts";
-import type { ClusterCounts } from "../rollout/rollout.ts";
+import type { Changes } from "../verdict/bundles/bundle-changes.ts";
+import type { ClusterCounts } from "../verdict/rollout.ts";
 import { type AppEvent, isAppEvent } from "../event-schema/event-types.ts";
 import { type AppNews, alertKeyOf } from "./app-news.ts";
 import type { Message, MessageRollout } from "./message.ts";

@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 import { cut, lengthOf } from "../text/cut.ts";
-import { isPodCause } from "../rollout/pod-cause-text.ts";
+import { isPodCause } from "../verdict/reasons/pod-cause-text.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { listNames } from "./names.ts";
 

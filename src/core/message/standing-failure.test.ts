@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Failure } from "../rollout/rollout.ts";
+import type { Failure } from "../verdict/rollout.ts";
 import { sentDocument } from "./event-document.ts";
 import { type SampleChanges, sampleMessage } from "./sample-message.ts";
 

@@ -1,4 +1,4 @@
-import { adopted } from "../rollout/blame.ts";
+import { adopted } from "../verdict/failures/blame.ts";
 import type { Message } from "./message.ts";
 import type { Sentence } from "./sentence.ts";
 import { dayMinute } from "./names.ts";

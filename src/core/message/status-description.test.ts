@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { lengthOf } from "../text/cut.ts";
-import type { ReasonCode } from "../rollout/reason-codes.ts";
-import type { Reason } from "../rollout/rollout.ts";
+import type { ReasonCode } from "../verdict/reasons/reason-codes.ts";
+import type { Reason } from "../verdict/rollout.ts";
 import type { Fate } from "./message.ts";
 import { type SampleChanges, sampleMessage } from "./sample-message.ts";
 import { fateDescription, statusDescription } from "./status-description.ts";

@@ -1,5 +1,5 @@
 import { appOfGitRepo } from "../app/name.ts";
-import type { NamedApp, NamedApps } from "../rollout/named-apps.ts";
+import type { NamedApp, NamedApps } from "../verdict/bundles/named-apps.ts";
 import { cut } from "../text/cut.ts";
 import { sentenceAbout } from "./app-cause.ts";
 import {

@@ -3,12 +3,12 @@ import type { LabelSelector } from "../fleet/label-selector.ts";
 import type { Condition } from "./conditions/condition.ts";
 import type { HostAccount } from "../destination/account.ts";
 import type { EventType } from "../event-schema/event-types.ts";
-import type { Timing } from "../rollout/rollout.ts";
-import type { JudgingSettings } from "../rollout/scope.ts";
+import type { Timing } from "../verdict/rollout.ts";
+import type { JudgingSettings } from "../verdict/scope.ts";
 import type { Pages } from "../destination/pages.ts";
 
 export { eventTypes, type EventType } from "../event-schema/event-types.ts";
-export type { Timing } from "../rollout/rollout.ts";
+export type { Timing } from "../verdict/rollout.ts";
 export type { CommitStatusConfig } from "../destination/kinds/commit-status.ts";
 export type { PullRequestCommentConfig } from "../destination/kinds/pull-request-comment.ts";
 export type { SecretReference } from "../fields/secret-reference.ts";

@@ -1,5 +1,5 @@
-import { type Difference, differenceOf } from "../rollout/bundle-difference.ts";
-import type { BundleFacts, TargetBundle } from "../rollout/rollout.ts";
+import { type Difference, differenceOf } from "../verdict/bundles/bundle-difference.ts";
+import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
 import { filesBelow } from "./bundle-folders.ts";
 import { type FilePlace, anyFolder, isCleared, nearest } from "./folders.ts";
 import { type Entry, narrowed } from "./ledger.ts";

@@ -1,5 +1,5 @@
 import { bundleNameOf } from "../fleet/bundle-name.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { type FilePlace, type MovedFolder, anyFolder, folderOf, isFleetYaml, isUndeployed, withParents } from "./folders.ts";
 import type { Entry } from "./ledger.ts";
 

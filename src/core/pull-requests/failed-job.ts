@@ -1,4 +1,4 @@
-import { isPartlyApplied } from "../rollout/target-bundles.ts";
+import { isPartlyApplied } from "../verdict/bundles/target-bundles.ts";
 import { configuredFolders } from "./bundle-folders.ts";
 import { type Trouble, culpritsOf, presentIn, sharingFailure } from "./failures.ts";
 import {

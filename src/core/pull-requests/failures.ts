@@ -1,4 +1,4 @@
-import { withoutCounts } from "../rollout/pod-cause-text.ts";
+import { withoutCounts } from "../verdict/reasons/pod-cause-text.ts";
 import {
   type Entry,
   type Ledger,

@@ -1,7 +1,7 @@
 import type { PullRequest } from "../git/relation.ts";
-import type { Changes } from "../rollout/bundle-changes.ts";
-import type { NamedApps } from "../rollout/named-apps.ts";
-import type { BundleFacts, Remedy, PodFault } from "../rollout/rollout.ts";
+import type { Changes } from "../verdict/bundles/bundle-changes.ts";
+import type { NamedApps } from "../verdict/bundles/named-apps.ts";
+import type { BundleFacts, Remedy, PodFault } from "../verdict/rollout.ts";
 import { type FilePlace, mayConcern, type MovedFolder } from "./folders.ts";
 import { type Trace, isOverwritten } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";

@@ -1,9 +1,9 @@
 import { bundleNameOf, isCutName } from "../fleet/bundle-name.ts";
 import { isSameValue } from "../fleet/same-record.ts";
-import type { Changes } from "../rollout/bundle-changes.ts";
-import { differenceOf, isTouched } from "../rollout/bundle-difference.ts";
-import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../rollout/rollout.ts";
-import { isPartlyApplied, mayBeOnTarget } from "../rollout/target-bundles.ts";
+import type { Changes } from "../verdict/bundles/bundle-changes.ts";
+import { differenceOf, isTouched } from "../verdict/bundles/bundle-difference.ts";
+import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../verdict/rollout.ts";
+import { isPartlyApplied, mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
 import { authorsOf } from "./authors.ts";
 import { configuredFolders, foldersAround, placesAmong } from "./bundle-folders.ts";
 import { type Entry, type Ledger, type SeenBundle, hasLeft, withEntries } from "./ledger.ts";

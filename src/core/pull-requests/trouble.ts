@@ -1,4 +1,4 @@
-import type { TargetBundle, TargetBundles } from "../rollout/rollout.ts";
+import type { TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 import {
   type Entry,
   type Ledger,

@@ -1,5 +1,5 @@
 import { bundleNameOf } from "../fleet/bundle-name.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { bundlesWithFiles, configuredFolders, placesAmong } from "./bundle-folders.ts";
 import { mayConcern, withParents } from "./folders.ts";
 import type { Entry } from "./ledger.ts";

@@ -3,7 +3,7 @@ import { isSameValue } from "../fleet/same-record.ts";
 import { type Version, isSameVersion, listedVersions, versionsMax } from "../fleet/version.ts";
 import { type ChangedFile, type Landing, type LandingsBetween, mayHoldValues } from "../git/landing.ts";
 import type { TagEdits } from "../git/tag-edits.ts";
-import type { TargetBundle } from "../rollout/rollout.ts";
+import type { TargetBundle } from "../verdict/rollout.ts";
 import { type Placing, folderOf, isFleetYaml, mayConcern } from "./folders.ts";
 
 /*

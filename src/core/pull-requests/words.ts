@@ -1,4 +1,4 @@
-import type { ClusterCounts, TargetBundles } from "../rollout/rollout.ts";
+import type { ClusterCounts, TargetBundles } from "../verdict/rollout.ts";
 import {
   type Departure,
   type Entry,

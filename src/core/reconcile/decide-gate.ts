@@ -2,7 +2,7 @@ import { considerGate } from "../reports/commits/consider-gate.ts";
 import type { consider } from "../reports/commits/consider.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import { type WatchedSpan, sightOf } from "../gate/sight.ts";
-import type { Judgement } from "../rollout/judge.ts";
+import type { Judgement } from "../verdict/judge.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { streamKey } from "../delivery/stream/stream.ts";
 import { gateTimeOf } from "../gate/gate-time.ts";
@@ -10,7 +10,7 @@ import { healthyForMsOf } from "../gate/gate-times.ts";
 import type { GateTime } from "../message/for-history.ts";
 import { isHistory } from "../notification/resolving/context-conflicts.ts";
 import type { Rule } from "../notification/rule.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 
 type Judged = Parameters<typeof consider>[1] & { readonly judgement: Judgement; readonly view: GitRepoView };
 

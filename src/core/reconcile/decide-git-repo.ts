@@ -26,10 +26,10 @@ import { withoutForeignCommit } from "./foreign-commit.ts";
 import { orphanEmptyTarget } from "../active-rules/orphan-streams.ts";
 import { reportPolling } from "../reports/events/polling-news.ts";
 import { restoredMemory } from "../state/restored-memory.ts";
-import { type Judgement, judgeTargets } from "../rollout/judge.ts";
-import type { Division } from "../rollout/scope.ts";
-import { storeMemory } from "../rollout/stored-memory.ts";
-import { type RolloutMemory, answerBranchHead, newMemory, track } from "../rollout/track.ts";
+import { type Judgement, judgeTargets } from "../verdict/judge.ts";
+import type { Division } from "../verdict/scope.ts";
+import { storeMemory } from "../verdict/tracking/stored-memory.ts";
+import { type RolloutMemory, answerBranchHead, newMemory, track } from "../verdict/tracking/track.ts";
 
 /**
  * The pause between two verdicts on a GitRepo, for each full hundred of its BundleDeployments: 50 ms for 1,000 clusters. A verdict

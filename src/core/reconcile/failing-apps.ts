@@ -6,9 +6,9 @@ import type { Shape } from "../delivery/storage/shape.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { TargetSet } from "../notification/rule.ts";
-import { Alarm } from "../rollout/alarm.ts";
-import type { Judgement } from "../rollout/judge.ts";
-import { type RolloutMemory, noteFailingApps } from "../rollout/memory.ts";
+import { Alarm } from "../verdict/alarm.ts";
+import type { Judgement } from "../verdict/judge.ts";
+import { type RolloutMemory, noteFailingApps } from "../verdict/tracking/memory.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { harms } from "../event-schema/app-data.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout } from "../../../test/samples/rollout.ts";
 import { withoutForeignCommit } from "./foreign-commit.ts";
-import { newMemory } from "../rollout/memory.ts";
-import type { Rollout } from "../rollout/rollout.ts";
+import { newMemory } from "../verdict/tracking/memory.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 
 const [old, other] = ["https://github.com/acme/old", "https://github.com/acme/other"];
 /** The rollout of a GitRepo with this `spec.repo`; `isObserved`: Fleet has observed the spec. */

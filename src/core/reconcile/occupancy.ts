@@ -6,10 +6,10 @@ import { keyOf } from "../fleet/record-key.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
-import type { Judgement } from "../rollout/judge.ts";
-import { reasonCodes } from "../rollout/reason-codes.ts";
-import type { Rollout } from "../rollout/rollout.ts";
-import type { Division } from "../rollout/scope.ts";
+import type { Judgement } from "../verdict/judge.ts";
+import { reasonCodes } from "../verdict/reasons/reason-codes.ts";
+import type { Rollout } from "../verdict/rollout.ts";
+import type { Division } from "../verdict/scope.ts";
 import type { CoreState } from "../state/core-state.ts";
 
 /**

@@ -3,9 +3,9 @@ import { limits } from "../limits.ts";
 import { mayAskFor } from "../message/asks-for.ts";
 import { isLivingMessage } from "../message/webhook-thread.ts";
 import type { Rule } from "../notification/rule.ts";
-import { missingDependencyMs, slowStartMs, causeAgeMs } from "../rollout/bundle-trouble.ts";
-import { reasonCodes, isMissingDependency } from "../rollout/reason-codes.ts";
-import type { Reason, Rollout } from "../rollout/rollout.ts";
+import { missingDependencyMs, slowStartMs, causeAgeMs } from "../verdict/bundles/bundle-trouble.ts";
+import { reasonCodes, isMissingDependency } from "../verdict/reasons/reason-codes.ts";
+import type { Reason, Rollout } from "../verdict/rollout.ts";
 import { looksSettled } from "../delivery/stream/event-meaning.ts";
 import type { Draft } from "./pass.ts";
 

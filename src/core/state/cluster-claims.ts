@@ -3,7 +3,7 @@ import type { Inventory } from "../fleet/inventory.ts";
 import type { DeploymentPlace, ClusterRecord } from "../fleet/record.ts";
 import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { TargetSet } from "../notification/rule.ts";
-import { type Claim, wholeClaim } from "../rollout/scope.ts";
+import { type Claim, wholeClaim } from "../verdict/scope.ts";
 
 /** Clusters whose target is cached, per set of targets, at about 150 bytes each. A full cache is cleared. */
 const claimsMax = 20_000;

@@ -12,7 +12,7 @@ import { KnownGitByTenant } from "../git/known-git-by-tenant.ts";
 import { repositoryKeyOf } from "../git/parse-repository.ts";
 import type { RepositoryPolicy } from "../notification/resolving/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
-import type { RolloutMemory } from "../rollout/track.ts";
+import type { RolloutMemory } from "../verdict/tracking/track.ts";
 import { References } from "./references.ts";
 import type { ReportedBundles } from "./reported-bundles.ts";
 import { Wakes } from "../delivery/stream/wakes.ts";

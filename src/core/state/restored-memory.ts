@@ -4,8 +4,8 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { memoryIn } from "../group/member-memories.ts";
 import { isOfGroup } from "../group/repository-group.ts";
 import { repositoryKeyOf } from "../git/parse-repository.ts";
-import { type RolloutMemory, noteShown } from "../rollout/memory.ts";
-import { restoreMemory } from "../rollout/stored-memory.ts";
+import { type RolloutMemory, noteShown } from "../verdict/tracking/memory.ts";
+import { restoreMemory } from "../verdict/tracking/stored-memory.ts";
 import { streamsOf } from "./streams-of.ts";
 
 /** The stored memory of a GitRepo's rollout, even of a deleted GitRepo. */

@@ -1,10 +1,10 @@
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
 import { shortHash } from "../fleet/short-hash.ts";
-import { causeAgeMs, slowStartMs } from "../rollout/bundle-trouble.ts";
-import type { JudgedDeployment } from "../rollout/judged.ts";
-import { type ReasonCode, reasonCodes } from "../rollout/reason-codes.ts";
-import type { Reason, Rollout, TargetBundle, BundleTrouble } from "../rollout/rollout.ts";
+import { causeAgeMs, slowStartMs } from "../verdict/bundles/bundle-trouble.ts";
+import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
+import { type ReasonCode, reasonCodes } from "../verdict/reasons/reason-codes.ts";
+import type { Reason, Rollout, TargetBundle, BundleTrouble } from "../verdict/rollout.ts";
 import { rancherIdOf, rancherPageOf } from "./access.ts";
 import type { PodCause } from "./pod-cause.ts";
 import { type Sampling, byCluster, isAllowed, sample } from "./sample.ts";

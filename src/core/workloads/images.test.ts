@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { everyCluster } from "../../../test/workloads/downstream.ts";
 import { type GitRepoView, Inventory } from "../fleet/inventory.ts";
-import { Alarm } from "../rollout/alarm.ts";
-import type { JudgedDeployment } from "../rollout/judged.ts";
-import type { TargetBundle } from "../rollout/rollout.ts";
+import { Alarm } from "../verdict/alarm.ts";
+import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
+import type { TargetBundle } from "../verdict/rollout.ts";
 import { runningImagesOf } from "./images.ts";
 import { WorkloadReads } from "./workload-reads.ts";
 

@@ -1,7 +1,7 @@
 import { isSameValue } from "../fleet/same-record.ts";
 import { shortHash } from "../fleet/short-hash.ts";
-import type { JudgedDeployment } from "../rollout/judged.ts";
-import type { BundleFacts, RunningImages, TargetBundle } from "../rollout/rollout.ts";
+import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
+import type { BundleFacts, RunningImages, TargetBundle } from "../verdict/rollout.ts";
 import { type Sampling, byCluster, sample } from "./sample.ts";
 
 /** For one bundle on one target. A template in fleet.yaml can give each of a thousand clusters an id of its own. */

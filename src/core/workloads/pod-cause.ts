@@ -3,7 +3,7 @@ import { withheldMark } from "../fleet/errors/known-forms.ts";
 import { type ErrorText, readResourceError, safeText } from "../fleet/errors/read-error.ts";
 import { nameOf, objectOf, textOf } from "../fleet/raw-value.ts";
 import { limits } from "../limits.ts";
-import { addsDetail, writeCause } from "../rollout/pod-cause-text.ts";
+import { addsDetail, writeCause } from "../verdict/reasons/pod-cause-text.ts";
 import { conditionOf, containerFindings } from "./container-cause.ts";
 import { type Finding, type Phrasing, causeKinds, quoteMax, rawMessage } from "./finding.ts";
 import { schedulingFinding } from "./scheduling-cause.ts";

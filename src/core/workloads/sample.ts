@@ -1,6 +1,6 @@
 import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
-import type { Alarm } from "../rollout/alarm.ts";
-import type { JudgedDeployment } from "../rollout/judged.ts";
+import type { Alarm } from "../verdict/alarm.ts";
+import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
 import { rancherIdOf } from "./access.ts";
 import { type Question, type WorkloadRead, type WorkloadReads, triedClustersMax } from "./workload-reads.ts";
 

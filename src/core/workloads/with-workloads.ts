@@ -1,5 +1,5 @@
-import type { Judgement } from "../rollout/judge.ts";
-import type { BundleFacts, Rollout, TargetBundle } from "../rollout/rollout.ts";
+import type { Judgement } from "../verdict/judge.ts";
+import type { BundleFacts, Rollout, TargetBundle } from "../verdict/rollout.ts";
 import { type UnreadyWorkload, troublesOf, withCauses, podTroubleOf } from "./causes.ts";
 import { runningImagesOf } from "./images.ts";
 import type { Sampling } from "./sample.ts";

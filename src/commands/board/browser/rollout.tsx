@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { helmOpNameOf, parseSourceName } from "../../../core/fleet/helm-op.ts";
 import { numberText, plainTitle, shownOutcome } from "../../../core/history/recognised.ts";
 import type { PastPullRequest, PastPush, PastRollout } from "../../../core/history/rollout-history.ts";
-import type { BeforeAndAfter, Changes } from "../../../core/rollout/bundle-changes.ts";
+import type { BeforeAndAfter, Changes } from "../../../core/verdict/bundles/bundle-changes.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import type { RolloutView } from "../views.ts";

@@ -6,7 +6,7 @@ import { sampleWebhook } from "../../../../test/samples/webhook.ts";
 import { limits } from "../../limits.ts";
 import { breakerPauseMaxMs } from "../stream/endpoint.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { RolloutPhase } from "../../rollout/rollout.ts";
+import type { RolloutPhase } from "../../verdict/rollout.ts";
 import { consider } from "../../reports/commits/consider.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { orphan } from "../../reports/commits/orphan.ts";

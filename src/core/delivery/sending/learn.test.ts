@@ -6,7 +6,7 @@ import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/sampl
 import { limits } from "../../limits.ts";
 import { acknowledgementFlushMs } from "../stream/part.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { RolloutPhase } from "../../rollout/rollout.ts";
+import type { RolloutPhase } from "../../verdict/rollout.ts";
 import { consider } from "../../reports/commits/consider.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect, Send } from "../stream/effect.ts";

@@ -6,7 +6,7 @@ import type { PullRequest, Relation } from "../../git/relation.ts";
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { consider } from "../../reports/commits/consider.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";

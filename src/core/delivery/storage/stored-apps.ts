@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { type BundleFacts, podFaults } from "../../rollout/rollout.ts";
+import { type BundleFacts, podFaults } from "../../verdict/rollout.ts";
 import { harms } from "../../event-schema/app-data.ts";
 import type { ToldApp, ToldApps, ToldFailure } from "../stream/told-apps.ts";
 import { deflated, inflated } from "./deflated.ts";

@@ -6,7 +6,7 @@ import { places } from "../../pull-requests/folders.ts";
 import { type Entry, type Ledger, emptyLedger, isGreen, words } from "../../pull-requests/ledger.ts";
 import { inDoubt, losses } from "../../pull-requests/trace.ts";
 import type { ValueTags } from "../../pull-requests/value-tags.ts";
-import { type BundleFacts, podFaults } from "../../rollout/rollout.ts";
+import { type BundleFacts, podFaults } from "../../verdict/rollout.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { withDifference } from "../stream/last-run.ts";
 import { positionOf } from "../stream/receiver-position.ts";

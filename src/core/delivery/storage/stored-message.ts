@@ -4,7 +4,7 @@ import type { CommitText } from "../../git/relation.ts";
 import { type ForHistory, type GateTime, storedPartOf } from "../../message/for-history.ts";
 import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { type EntryState, words } from "../../pull-requests/ledger.ts";
-import type { BundleChange, Changes } from "../../rollout/bundle-changes.ts";
+import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
 import { eventTypes } from "../../event-schema/event-types.ts";
 import {
   type ClusterCounts,
@@ -14,7 +14,7 @@ import {
   type Remedy,
   type RolloutKey,
   podFaults,
-} from "../../rollout/rollout.ts";
+} from "../../verdict/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
 import { storedAppName, storedAppNews, storedApps } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";

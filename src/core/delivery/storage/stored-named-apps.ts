@@ -2,8 +2,8 @@ import { z } from "zod";
 import type { AppIdentity } from "../../app/apps-on.ts";
 import type { AppName } from "../../fleet/record.ts";
 import { type AppNews, removals } from "../../message/app-news.ts";
-import type { NamedApp, NamedApps } from "../../rollout/named-apps.ts";
-import { podFaults } from "../../rollout/rollout.ts";
+import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
+import { podFaults } from "../../verdict/rollout.ts";
 import { harms } from "../../event-schema/app-data.ts";
 import type { Shape } from "./shape.ts";
 

@@ -1,5 +1,5 @@
-import { isConfirmation } from "../../rollout/reason-codes.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import { isConfirmation } from "../../verdict/reasons/reason-codes.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import type { ReceiverPosition } from "./receiver-position.ts";
 
 export function meansDeployed(event: ReceiverPosition["event"]): boolean {

@@ -3,7 +3,7 @@ import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/sampl
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
 import { cloudEvent } from "../../message/cloud-event.ts";
 import { eventBody, templateContext } from "../../message/event-document.ts";
-import type { RolloutPhase } from "../../rollout/rollout.ts";
+import type { RolloutPhase } from "../../verdict/rollout.ts";
 import type { Send } from "./effect.ts";
 
 const rollout = (commit: string, phase: RolloutPhase) =>

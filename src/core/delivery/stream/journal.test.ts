@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/samples/rollout.ts";
-import type { RolloutPhase } from "../../rollout/rollout.ts";
+import type { RolloutPhase } from "../../verdict/rollout.ts";
 import { type Journal, emptyJournal, observe, ranBefore } from "./journal.ts";
 import { withShownStates, withStatesInDoubt } from "./shown-states.ts";
 

@@ -1,6 +1,6 @@
 import type { Visit } from "../../git/visits.ts";
 import type { Fate } from "../../message/message.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { looksSettled } from "./event-meaning.ts";
 import { attemptOf } from "./receiver-position.ts";
 import type { LastRun } from "./last-run.ts";

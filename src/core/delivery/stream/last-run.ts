@@ -1,5 +1,5 @@
-import type { Changes } from "../../rollout/bundle-changes.ts";
-import type { BundleFacts } from "../../rollout/rollout.ts";
+import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
+import type { BundleFacts } from "../../verdict/rollout.ts";
 
 /** What a journal keeps about the commit that `runs`, to say what it changed and what the next one changes (reports/changes/since-last-run.ts). */
 export interface LastRun {

@@ -13,7 +13,7 @@ export interface Observed {
   readonly journal: Journal;
   /** What became of each pull request. */
   readonly ledger: Ledger;
-  /** The rollout's memory, serialized by core/rollout and opaque here. */
+  /** The rollout's memory, serialized by core/verdict and opaque here. */
   readonly rolloutMemory: string;
   /** Absent unless the destination is a gate. */
   readonly gate?: Gate | undefined;

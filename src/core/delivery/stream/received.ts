@@ -1,7 +1,7 @@
 import { emptyLedger } from "../../pull-requests/ledger.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { meansDeployed } from "./event-meaning.ts";
 import { isUnderWayShown, pendingListText, shownText } from "./shown-text.ts";
 import { type ReceiverPosition, positionAfter, isSamePosition, positionOf, possiblePositions } from "./receiver-position.ts";

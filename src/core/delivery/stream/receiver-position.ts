@@ -1,7 +1,7 @@
 import type { Position } from "../../git/admit.ts";
 import type { Message } from "../../message/message.ts";
 import type { EventType } from "../../notification/rule.ts";
-import type { RolloutKey } from "../../rollout/rollout.ts";
+import type { RolloutKey } from "../../verdict/rollout.ts";
 
 /**
  * A position with the event reported for it. `event` is "any" if a coarse intent covers every outcome of the commit

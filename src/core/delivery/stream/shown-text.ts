@@ -5,7 +5,7 @@ import { placementTexts } from "../../message/placement.ts";
 import { statusDescription } from "../../message/status-description.ts";
 import type { DestinationConfig } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { withoutRestarts } from "../../rollout/pod-cause-text.ts";
+import { withoutRestarts } from "../../verdict/reasons/pod-cause-text.ts";
 
 /** Stands for the text of a success that a webhook got without its pull requests. */
 export const pendingListText = "pull requests pending";

@@ -2,7 +2,7 @@ import type { Alert } from "../../app/alert.ts";
 import type { AppIdentity } from "../../app/apps-on.ts";
 import { hostEvents } from "../../destination/event-types.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { BundleFacts, PodFault } from "../../rollout/rollout.ts";
+import type { BundleFacts, PodFault } from "../../verdict/rollout.ts";
 import { appEvents } from "../../event-schema/event-types.ts";
 import { type Change, changeStream } from "./change.ts";
 

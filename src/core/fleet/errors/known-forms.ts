@@ -141,7 +141,7 @@ const causes = [
 ];
 
 /**
- * Causes that pass even amid unknown words. These include the words by which `core/rollout` tells an error that will pass from one
+ * Causes that pass even amid unknown words. These include the words by which `core/verdict` tells an error that will pass from one
  * that will not, so that withholding changes no verdict.
  */
 const phrases = [

@@ -1,7 +1,7 @@
 import { helmOpNameOf } from "../../fleet/helm-op.ts";
 import { isSameVersion } from "../../fleet/version.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
-import { readStamp, writeDigest } from "../../rollout/stamp.ts";
+import { readStamp, writeDigest } from "../../verdict/bundles/stamp.ts";
 import type { PastRollout, RolloutHistory, Version } from "../rollout-history.ts";
 import { type App, type Stage, gitRepoOf } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";

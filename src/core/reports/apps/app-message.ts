@@ -9,8 +9,8 @@ import { changesSince } from "../../message/changes.ts";
 import { reportedRollout, reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import type { Entry } from "../../pull-requests/ledger.ts";
-import type { NamedApps } from "../../rollout/named-apps.ts";
-import type { Failure } from "../../rollout/rollout.ts";
+import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
+import type { Failure } from "../../verdict/rollout.ts";
 import { type AppChange, type AppPass, harmIn } from "./app-pass.ts";
 
 /** Where the messages of a batch get their content. */

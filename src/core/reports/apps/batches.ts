@@ -1,7 +1,7 @@
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { type Apps, isUnsettled } from "../../delivery/stream/told-apps.ts";
 import { limits } from "../../limits.ts";
-import type { Alarm } from "../../rollout/alarm.ts";
+import type { Alarm } from "../../verdict/alarm.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import type { AppChange } from "./app-pass.ts";
 

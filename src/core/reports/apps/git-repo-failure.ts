@@ -7,7 +7,7 @@ import { mayAskFor } from "../../message/asks-for.ts";
 import { shortSha } from "../../message/names.ts";
 import { type Entry, hasLeft, idOf, mayHaveChanged } from "../../pull-requests/ledger.ts";
 import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
-import { isPartlyApplied } from "../../rollout/target-bundles.ts";
+import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import type { Held } from "./held-apps.ts";
 

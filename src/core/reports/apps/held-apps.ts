@@ -3,7 +3,7 @@ import { type DeliveryState, closeStream, markUnsaved, streamsNamed } from "../.
 import { type StreamIdentity, type StreamState, gitRepoNameOf, streamKey } from "../../delivery/stream/stream.ts";
 import { type ToldApp, appPrefix, isUnsettled, putApps } from "../../delivery/stream/told-apps.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { Alarm } from "../../rollout/alarm.ts";
+import type { Alarm } from "../../verdict/alarm.ts";
 
 /** An app's record, and the stream that has it. */
 export interface Held {

@@ -1,8 +1,8 @@
 import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
 import { isSoonAfterSuccess } from "../../pull-requests/failures.ts";
 import { likeliestOf } from "../../pull-requests/ledger.ts";
-import { reasonOf } from "../../rollout/find-reasons.ts";
-import type { PodTrouble } from "../../rollout/rollout.ts";
+import { reasonOf } from "../../verdict/reasons/find-reasons.ts";
+import type { PodTrouble } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
 

@@ -3,7 +3,7 @@ import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
 import { isSoonAfterSuccess } from "../../pull-requests/failures.ts";
 import { type Entry, type Ledger, hasLeft, isGreen, likeliestOf, withEntries } from "../../pull-requests/ledger.ts";
 import { said } from "../../pull-requests/words.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { causeLine } from "./own-cause.ts";
 
 // A crash loop reaches its deadline only after many minutes, because its Pods are ready between the crashes. Until then, the comment

@@ -10,7 +10,7 @@ import { type ShownChange, withImpacts, withImpactsByFiles } from "../../pull-re
 import { afterUnseenFailure } from "../../pull-requests/trouble.ts";
 import { tagsAfterMove } from "../../pull-requests/value-tags.ts";
 import { afterSuccess, momentOf, whileUnderWay, withoutNews } from "../../pull-requests/words.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { type Journal, type SeenCommit, hasRun, isDeliveredOrLeftOut } from "../../delivery/stream/journal.ts";
 import { receivedBy } from "../../delivery/stream/received.ts";
 import type { Knowledge } from "../../state/knowledge.ts";

@@ -7,9 +7,9 @@ import type { AppName } from "../../fleet/record.ts";
 import type { Message } from "../../message/message.ts";
 import { changesNoBundle, isOpen } from "../../pull-requests/ledger.ts";
 import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
-import type { Changes } from "../../rollout/bundle-changes.ts";
-import type { NamedApps } from "../../rollout/named-apps.ts";
-import type { BundleFacts, Rollout } from "../../rollout/rollout.ts";
+import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
+import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
+import type { BundleFacts, Rollout } from "../../verdict/rollout.ts";
 import type { Draft } from "../pass.ts";
 import { versionsOf } from "./versions.ts";
 

@@ -7,9 +7,9 @@ import { failureSentence } from "../../message/failure-sentence.ts";
 import type { MessageRollout } from "../../message/message.ts";
 import { progress } from "../../message/progress.ts";
 import { type Entry, type Ledger, type OwnCause, hasLeft, isOpen, withEntries } from "../../pull-requests/ledger.ts";
-import type { Rollout, TargetBundle } from "../../rollout/rollout.ts";
+import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { oneLine } from "../../text/one-line.ts";
-import { withoutRestarts } from "../../rollout/pod-cause-text.ts";
+import { withoutRestarts } from "../../verdict/reasons/pod-cause-text.ts";
 
 const causeMax = 240;
 

@@ -14,9 +14,9 @@ import {
   withEntries,
 } from "../../pull-requests/ledger.ts";
 import { said } from "../../pull-requests/words.ts";
-import { slowStartMs } from "../../rollout/bundle-trouble.ts";
-import { isPodCause, withoutCounts } from "../../rollout/pod-cause-text.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import { slowStartMs } from "../../verdict/bundles/bundle-trouble.ts";
+import { isPodCause, withoutCounts } from "../../verdict/reasons/pod-cause-text.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import type { Draft, Pass } from "../pass.ts";
 import { waitingTimes } from "../waiting.ts";
 import { causeLine, verdictOn } from "./own-cause.ts";

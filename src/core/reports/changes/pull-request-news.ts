@@ -18,7 +18,7 @@ import {
   isOpen,
   mayHaveChanged,
 } from "../../pull-requests/ledger.ts";
-import type { Rollout, TargetBundle } from "../../rollout/rollout.ts";
+import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { meansDeployed, meansFailed } from "../../delivery/stream/event-meaning.ts";
 import { isWithoutSuccess } from "../../delivery/stream/journal.ts";
 import { asksForApps, asksOnlyForApps } from "../../delivery/stream/told-apps.ts";

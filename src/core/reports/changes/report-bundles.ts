@@ -10,11 +10,11 @@ import { reportedRollout } from "../../message/compose.ts";
 import { wholeError } from "../../message/for-history.ts";
 import { placedClusters } from "../../message/placement.ts";
 import { type Entry, idOf, isEdited, isGreen, isOpen } from "../../pull-requests/ledger.ts";
-import { withoutCounts } from "../../rollout/pod-cause-text.ts";
-import type { Rollout, TargetBundle } from "../../rollout/rollout.ts";
-import { runningImages, versionsOnCluster } from "../../rollout/running-images.ts";
-import { type Stamp, readDigest, writeStamp } from "../../rollout/stamp.ts";
-import { mayBeOnTarget } from "../../rollout/target-bundles.ts";
+import { withoutCounts } from "../../verdict/reasons/pod-cause-text.ts";
+import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
+import { runningImages, versionsOnCluster } from "../../verdict/bundles/running-images.ts";
+import { type Stamp, readDigest, writeStamp } from "../../verdict/bundles/stamp.ts";
+import { mayBeOnTarget } from "../../verdict/bundles/target-bundles.ts";
 import type { Draft } from "../pass.ts";
 import { numberPrefixOf } from "./pull-request-news.ts";
 

@@ -1,5 +1,5 @@
 import type { Fate } from "../../message/message.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { type Journal, unmarkedSeenCommitsMax } from "../../delivery/stream/journal.ts";
 import type { Draft } from "../pass.ts";
 

@@ -3,9 +3,9 @@ import { helmOpNameOf, isExact } from "../../fleet/helm-op.ts";
 import { type Version, isSameVersion, isTag, listedVersions } from "../../fleet/version.ts";
 import { imageChanges, imagesMax } from "../../message/changes.ts";
 import type { BundleTags } from "../../pull-requests/value-tags.ts";
-import type { BundleChange, Changes } from "../../rollout/bundle-changes.ts";
-import type { BundleFacts, Rollout } from "../../rollout/rollout.ts";
-import { bestVersions, runningImages, withConfirmedImages } from "../../rollout/running-images.ts";
+import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
+import type { BundleFacts, Rollout } from "../../verdict/rollout.ts";
+import { bestVersions, runningImages, withConfirmedImages } from "../../verdict/bundles/running-images.ts";
 import { attemptOf } from "../../delivery/stream/receiver-position.ts";
 import type { Draft } from "../pass.ts";
 

@@ -20,7 +20,7 @@ import {
   isReplacedByTroubled,
   sharesBundle,
 } from "../../pull-requests/ledger.ts";
-import type { BundleFacts } from "../../rollout/rollout.ts";
+import type { BundleFacts } from "../../verdict/rollout.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 
 // A stream's row is about its newest commit. These functions make it say the word of one pull request.

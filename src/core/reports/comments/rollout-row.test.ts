@@ -4,7 +4,7 @@ import { sampleRule } from "../../../../test/samples/rollout.ts";
 import type { MessageRollout } from "../../message/message.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";
-import type { Changes } from "../../rollout/bundle-changes.ts";
+import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { stateLabel } from "../../message/comment-words.ts";
 import { withOwnChange } from "./own-row.ts";

@@ -5,7 +5,7 @@ import { asksFor, mayAskFor, mayAskWithGit } from "../../message/asks-for.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/pending-from.ts";
 import { isCreatedSince, isMutedFor, type Rule, marksByApp } from "../../notification/rule.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { isSkipped } from "../changes/commit-change.ts";
 import { failureFocus, furtherDueMs } from "../changes/failure-focus.ts";
 import type { Followed } from "../changes/follow-ledger.ts";

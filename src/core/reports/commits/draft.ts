@@ -1,7 +1,7 @@
 import { isWebhook } from "../../destination/kinds.ts";
 import { compose, reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { isPreview } from "../../delivery/stream/followed.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";

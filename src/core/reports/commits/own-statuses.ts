@@ -2,7 +2,7 @@ import type { Fate, OwnStatus, OwnStatuses } from "../../message/message.ts";
 import { ownStatusOf } from "../../message/own-status.ts";
 import { marksByApp } from "../../notification/rule.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
-import { isPartlyApplied } from "../../rollout/target-bundles.ts";
+import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import { isOpen as isOpenTurn, type SeenCommit } from "../../delivery/stream/journal.ts";
 import { type Entry, changesNoBundle, hasLeft, hasWord, isOpen, mayHaveChanged, narrowed } from "../../pull-requests/ledger.ts";
 import { verdictOn } from "../changes/own-cause.ts";

@@ -11,7 +11,7 @@ import { withTip } from "./tip.ts";
 import { noteReady } from "./running-unreported.ts";
 import type { Draft } from "../pass.ts";
 import { recordJournal, recordLedger, beginAt, recordMemory } from "../../delivery/stream/observed.ts";
-import { differsOnlyInProgress } from "../../rollout/stored-memory.ts";
+import { differsOnlyInProgress } from "../../verdict/tracking/stored-memory.ts";
 import { acknowledgementFlushMs, unhurriedFlushMs } from "../../delivery/stream/part.ts";
 import { limits } from "../../limits.ts";
 

@@ -2,7 +2,7 @@ import { withoutLandings } from "../../../../test/samples/landings.ts";
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
-import type { RolloutPhase } from "../../rollout/rollout.ts";
+import type { RolloutPhase } from "../../verdict/rollout.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 
 /** Commits are named in their order. */

@@ -4,7 +4,7 @@ import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
 import type { Message } from "../../message/message.ts";
 import { compileCondition } from "../../notification/conditions/condition.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { consider } from "./consider.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Send } from "../../delivery/stream/effect.ts";

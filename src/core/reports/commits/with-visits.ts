@@ -1,5 +1,5 @@
 import { type Visit, isRunning, visitOf, visitsAfter, visitsMax, withRunning } from "../../git/visits.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import { sourceNameIn } from "../../delivery/stream/followed.ts";
 import { type Journal, hasRun } from "../../delivery/stream/journal.ts";
 import type { Pass } from "../pass.ts";

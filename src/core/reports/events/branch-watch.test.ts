@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { projectGitRepo } from "../../fleet/project-git-repo.ts";
 import { repositoryPolicy } from "../../notification/resolving/repository-policy.ts";
-import { newMemory } from "../../rollout/memory.ts";
+import { newMemory } from "../../verdict/tracking/memory.ts";
 import { newCoreState } from "../../state/core-state.ts";
 import { explainedByPollingMs, watchHead } from "./branch-watch.ts";
 

@@ -2,7 +2,7 @@ import { followedBranch } from "../../fleet/followed-branch.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";
-import type { BranchHead, RolloutMemory } from "../../rollout/memory.ts";
+import type { BranchHead, RolloutMemory } from "../../verdict/tracking/memory.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { knownGitOf } from "../../state/known-git-of.ts";
 

@@ -8,11 +8,11 @@ import type { GitRepoView } from "../../fleet/inventory.ts";
 import type { BundleDeploymentRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
-import { wholeClaim } from "../../rollout/scope.ts";
-import { newMemory } from "../../rollout/memory.ts";
-import { readyRule } from "../../rollout/ready-rule.ts";
-import { newAssignment } from "../../rollout/assignment.ts";
-import { newHealth, type Health } from "../../rollout/health.ts";
+import { wholeClaim } from "../../verdict/scope.ts";
+import { newMemory } from "../../verdict/tracking/memory.ts";
+import { readyRule } from "../../verdict/ready-rule/ready-rule.ts";
+import { newAssignment } from "../../verdict/tracking/assignment.ts";
+import { newHealth, type Health } from "../../verdict/tracking/health.ts";
 import { changeStream } from "../../delivery/stream/change.ts";
 
 const now = Date.UTC(2026, 10, 23);

@@ -15,8 +15,8 @@ import { composeNews } from "../../message/compose-news.ts";
 import type { Message } from "../../message/message.ts";
 import { bundleEvents } from "../../notification/schema/destination-events.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
-import { type BundleState, bundleStates } from "../../rollout/bundle-states.ts";
-import type { Division } from "../../rollout/scope.ts";
+import { type BundleState, bundleStates } from "../../verdict/clusters/bundle-states.ts";
+import type { Division } from "../../verdict/scope.ts";
 import type { ReportedBundles } from "../../state/reported-bundles.ts";
 import { keyOf } from "../../state/notification-set.ts";
 

@@ -9,7 +9,7 @@ import { mayAskFor } from "../../message/asks-for.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import { pollingEvents } from "../../notification/schema/destination-events.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { RolloutMemory } from "../../rollout/track.ts";
+import type { RolloutMemory } from "../../verdict/tracking/track.ts";
 
 export function asksForPolling(rule: Rule): boolean {
   return pollingEvents.some((it) => mayAskFor(rule, { type: it }));

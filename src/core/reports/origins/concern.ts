@@ -1,8 +1,8 @@
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
-import type { Division } from "../../rollout/scope.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
+import type { Division } from "../../verdict/scope.ts";
 
 export interface JudgedRule {
   readonly rule: Rule;

@@ -4,7 +4,7 @@ import { followedBranch } from "../../fleet/followed-branch.ts";
 import type { KnownGit } from "../../git/known-git.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
 import type { PullRequest } from "../../git/relation.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { knownGitOf } from "../../state/known-git-of.ts";
 import { knowledgeOf } from "../../state/knowledge-of.ts";

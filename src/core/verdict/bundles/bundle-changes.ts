@@ -1,0 +1,37 @@
+import type { AppName } from "../../fleet/record.ts";
+import type { Version } from "../../fleet/version.ts";
+
+/**
+ * What a rollout does to the bundles of one target, compared with the last time that the target ran well. So it also holds
+ * the changes of the commits in between, which failed or were replaced.
+ */
+export interface Changes {
+  /** Each list is sorted by name, and has only the first few. The counts are complete. */
+  readonly added: readonly BundleChange[];
+  readonly changed: readonly BundleChange[];
+  readonly removed: readonly BundleChange[];
+  readonly addedCount: number;
+  readonly changedCount: number;
+  readonly removedCount: number;
+}
+
+/** All its texts are untrusted. */
+export interface BundleChange {
+  readonly name: string;
+  /** See `BundleFacts.app`. */
+  readonly app?: AppName | undefined;
+  /** Absent if Fleet's objects show no version on either side. */
+  readonly chartVersion?: BeforeAndAfter | undefined;
+  /** The first few images that have another tag, or are new. A name is "" if it is not known. Absent if none is certain. */
+  readonly images?: readonly (BeforeAndAfter & Pick<Version, "name" | "isSetInValues">)[] | undefined;
+  /** Its source labels, without their prefix: at most 3, changed ones first. Absent if it has none. */
+  readonly sources?: readonly (BeforeAndAfter & { readonly name: string })[] | undefined;
+  /** Set for a removed bundle whose resources stay on the clusters (`keepResources`): Fleet only stops managing them. */
+  readonly keepsResources?: true | undefined;
+}
+
+/** The two may be equal. A side is "" if the bundle was not there, or did not show the value. */
+export interface BeforeAndAfter {
+  readonly before: string;
+  readonly after: string;
+}

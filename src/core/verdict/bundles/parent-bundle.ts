@@ -1,0 +1,23 @@
+import type { BundleRecord } from "../../fleet/record.ts";
+import { isSameVersion } from "../../fleet/version.ts";
+import type { TargetBundle } from "../rollout.ts";
+
+// The Bundle of a folder also has the files of the Bundles below it. So it changes with each of them, and shows their versions.
+
+/** Returns a function that takes the versions of the bundles below it out of a bundle. */
+export function withOwnVersions(all: readonly BundleRecord[]): (bundle: BundleRecord) => BundleRecord {
+  const byName = new Map(all.map((it) => [it.name, it]));
+  return (bundle) => {
+    const foreign = bundle.below?.flatMap((it) => Object.values(byName.get(it)?.versions ?? {}).flat()) ?? [];
+    if (foreign.length === 0 || bundle.versions === undefined) return bundle;
+    const own = Object.entries(bundle.versions).map(
+      ([variant, versions]) => [variant, versions.filter((one) => !foreign.some((it) => isSameVersion(it, one)))] as const,
+    );
+    return { ...bundle, versions: Object.fromEntries(own) };
+  };
+}
+
+/** True if the commit that changed the bundle has also changed one below it. */
+export function changesWithChild({ record, changedBy }: TargetBundle, byName: ReadonlyMap<string, TargetBundle>): boolean {
+  return changedBy !== "" && record.below?.some((it) => byName.get(it)?.changedBy === changedBy) === true;
+}

@@ -1,0 +1,66 @@
+import { shortHash } from "../../fleet/short-hash.ts";
+import { shortImageName } from "../../fleet/image-name.ts";
+import { type Version, listedVersions, ofVariant } from "../../fleet/version.ts";
+import type { BundleChange } from "./bundle-changes.ts";
+import type { BundleFacts, BundleOnCluster, RunningImages } from "../rollout.ts";
+
+// The images that were read from a bundle's workloads beat those from its files, and the tags that diffs have set in its values.
+
+/** Empty if the workloads were not read, or the bundle has none. */
+export function runningImages(facts: BundleFacts | undefined): readonly Version[] {
+  return facts?.running?.flatMap((it) => it.images) ?? [];
+}
+
+/** A bundle's versions on the whole target. */
+export function bestVersions(facts: BundleFacts): readonly Version[] {
+  return withImages(facts.versions ?? [], runningImages(facts));
+}
+
+export function versionsOnCluster(facts: BundleFacts, { variant, stagedDeploymentId }: BundleOnCluster): readonly Version[] {
+  const alike = facts.running?.filter((it) => it.variant === variant) ?? [];
+  const read = alike.length > 1 ? alike.find((it) => it.id === shortHash(stagedDeploymentId)) : undefined;
+  return versionsOfVariant(facts, read ?? alike[0] ?? { variant, images: [] });
+}
+
+/** The versions on a cluster that `running` names, and for any other name those of the whole target. */
+export function versionsReadOn(facts: BundleFacts, cluster: string): readonly Version[] {
+  const read = facts.running?.find((it) => it.cluster === cluster);
+  return read === undefined ? bestVersions(facts) : versionsOfVariant(facts, read);
+}
+
+function versionsOfVariant(
+  { byVariant, versions }: BundleFacts,
+  { variant, images }: Pick<RunningImages, "variant" | "images">,
+): readonly Version[] {
+  return withImages((byVariant === undefined ? versions : ofVariant(byVariant, variant)) ?? [], images);
+}
+
+/** An image that only the files have stays. It may belong to a Helm hook or to a custom resource. */
+function withImages(versions: readonly Version[], images: readonly Version[]): readonly Version[] {
+  if (images.length === 0) return versions;
+  return listedVersions([...images, ...versions.filter((it) => it.kind !== "image" || namedLike(it, images).length === 0)]);
+}
+
+function namedLike({ name }: Pick<Version, "name">, images: readonly Version[]): readonly Version[] {
+  return images.filter((it) => name === "" || shortImageName(it.name) === shortImageName(name));
+}
+
+/** Drops the changes of images that the workloads contradict. A tag from a diff that does run becomes certain. */
+export function withConfirmedImages(change: BundleChange, facts: BundleFacts | undefined): BundleChange {
+  const running = runningImages(facts);
+  if (running.length === 0) return change;
+  const { images = [], ...others } = change;
+  const confirmed = images.flatMap(({ isSetInValues, ...image }) => {
+    const alike = namedLike(image, running);
+    const found = alike.find((it) => isListedIn(image.after, it));
+    if (found !== undefined) return { ...image, name: found.name };
+    return alike.length === 0 && isSetInValues !== true ? image : [];
+  });
+  const distinct = [...new Map(confirmed.map((it) => [it.name, it])).values()];
+  return distinct.length === 0 ? others : { ...others, images: distinct };
+}
+
+/** `after` may list several versions, and may be cut. */
+function isListedIn(after: string, { version }: Version): boolean {
+  return after.split(", ").some((it) => (it.endsWith("…") ? version.startsWith(it.slice(0, -1)) : it === version));
+}

@@ -1,0 +1,160 @@
+import { clusterKeyOf } from "../../fleet/record-key.ts";
+import type { BundleRecord } from "../../fleet/record.ts";
+import type { Alarm } from "../alarm.ts";
+import { factsOf } from "./bundle-facts.ts";
+import { bundleFailure } from "./bundle-failure.ts";
+import { troubleOf } from "./bundle-trouble.ts";
+import { countClusters } from "../clusters/count-clusters.ts";
+import type { Findings } from "../reasons/find-reasons.ts";
+import { steadySinceMs } from "../tracking/health.ts";
+import { type JudgedDeployment, hasFormerIds, isLabelled, okMsOf } from "../clusters/judged.ts";
+import { withOwnVersions } from "./parent-bundle.ts";
+import { phaseOf } from "../phase.ts";
+import { reasonCodes } from "../reasons/reason-codes.ts";
+import type { BundleOnCluster, Rollout, TargetBundle, TargetBundles } from "../rollout.ts";
+import type { Scope } from "../scope.ts";
+import type { Tally } from "../clusters/tally-clusters.ts";
+import { bringsChange } from "../clusters/whose-change.ts";
+
+/** The verdict on a whole target, from which those on its bundles follow. */
+interface Whole {
+  readonly scope: Scope;
+  readonly alarm: Alarm;
+  readonly tally: Tally;
+  readonly findings: Findings;
+  readonly rollout: Rollout;
+  /** Judges the target as if the GitRepo had only this bundle. */
+  readonly judgeAlone: (bundle: BundleRecord) => Rollout | undefined;
+}
+
+/** Sums up a target's BundleDeployments by bundle. `judged` has all of them, also those that `maxOffline` leaves out. */
+export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whole): TargetBundles {
+  const { scope, alarm, findings, rollout } = whole;
+  const { phase } = rollout;
+  const { view, memory, timing } = scope;
+  const present = [...view.bundles.values()].filter((it) => !it.deleting);
+  const names = new Set(present.map((it) => it.name));
+  const isLeaving = ({ deployment }: JudgedDeployment) => deployment.deleting || !names.has(deployment.bundleName);
+  const byBundle = Map.groupBy(judged, (it) => (isLeaving(it) ? null : it.deployment.bundleName));
+  const hasCommit = ({ uid }: BundleRecord) => memory.bundles.get(uid)?.labelledMs !== Infinity;
+  const isPartial = memory.writtenMs !== Infinity && rollout.failure?.kind === "job";
+  const isWritten = isPartial || (memory.appliedMs !== Infinity && present.every(hasCommit));
+  const isConfirmed = isWritten && findings.ofRollout.every(({ code }) => code === "JobFailed" || reasonCodes[code].part !== "A");
+  // The settle time alone is no reason to judge a GitRepo of one plain bundle again.
+  const mayDiffer = present.length > 1 || present[0]?.digests !== undefined || phase === "failed";
+  const isSettled = phase === "ready" || (isConfirmed && mayDiffer && alarm.passed(findings.confirmedMs + timing.settleMs));
+  const made = phase === "ready" ? null : countsByBundle(whole.tally);
+  const ownPartOf = withOwnVersions(present);
+  const bundles = present.map((record): TargetBundle => {
+    const own = byBundle.get(record.name) ?? [];
+    const isCurrent = isWritten && hasCommit(record);
+    const isKnown =
+      made === null || (isCurrent && (made.get(record.name) ?? 0) === record.desiredReady && isPassedOn(record, own, scope));
+    const isApart = made !== null && (present.length > 1 || isPartial) && isCurrent;
+    const verdict = isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase };
+    const alone = isApart || present.length > 1 ? verdict.alone : rollout;
+    const { facts, values } = factsOf(ownPartOf(record), own, { isKnown, app: view.gitRepo.bundleApps?.byName.get(record.name) });
+    let clusters: readonly BundleOnCluster[] | undefined;
+    // This runs for each bundle in each verdict. An object that begins with a spread takes V8 several times as long to build.
+    return {
+      facts,
+      values,
+      phase: verdict.phase,
+      alone: verdict.alone,
+      failed: made === null ? undefined : bundleFailure({ own, alone: isCurrent ? alone : undefined }, whole),
+      runsWellMeanwhile: !isCurrent && phase === "failed" && hasRunWell(own, whole),
+      changedBy: own.find((it) => it.changedBy !== "")?.changedBy ?? "",
+      record,
+      isKnown,
+      isOnTarget: own.length > 0,
+      isSkipped: isPartial && !isCurrent,
+      isChanged: own.some((it) => bringsChange(it, scope)),
+      isApplied: own.length > 0 && own.every((it) => it.deployment.appliedDeploymentId === it.deployment.stagedDeploymentId),
+      trouble: made === null ? undefined : troubleOf(memory.bundles.get(record.uid), own, alarm),
+      clusterCount: own.length,
+      clusters: () => (clusters ??= own.map((it) => onCluster(it, timing))),
+    };
+  });
+  return {
+    byName: new Map(bundles.map((it) => [it.facts.name, it])),
+    isComplete: isPartial ? bundles.every((it) => it.isKnown || it.isSkipped) : judged.every(isLabelled) && areAllWritten(scope),
+    isWritten,
+    isSettled,
+    leaving: new Set(byBundle.get(null)?.map((it) => it.deployment.bundleName)),
+    countsOf: (some) =>
+      countClusters(
+        some.flatMap((it) => byBundle.get(it) ?? []),
+        new Set(),
+      ),
+  };
+}
+
+/** True if the commit's Job has failed, but has written some Bundles before. Those are judged by themselves. */
+export function isPartlyApplied({ applied, targetBundles }: Rollout): boolean {
+  return !applied && targetBundles?.isWritten === true;
+}
+
+/** False if the bundle is known to go to no cluster of the target. */
+export function mayBeOnTarget({ isOnTarget, isKnown }: TargetBundle): boolean {
+  return isOnTarget || !isKnown;
+}
+
+/** A bundle that every cluster runs lacks only its settle time. Any other gets a whole verdict of its own. */
+function verdictOn(
+  record: BundleRecord,
+  { own, isKnown, isSettled }: { own: readonly JudgedDeployment[]; isKnown: boolean; isSettled: boolean },
+  { scope: { memory, timing }, alarm, judgeAlone }: Whole,
+): Pick<TargetBundle, "phase" | "alone"> {
+  const okMs = Math.max(okMsOf(own), memory.bundles.get(record.uid)?.health.okMs ?? Infinity);
+  const runs = isKnown && okMs !== Infinity;
+  // Each commit labels every BundleDeployment anew. That alone is not worth a verdict on each bundle.
+  const isOnlyLabelling = !isSettled && own.length > 0 && own.every((it) => it.verdict.status === "ready");
+  const alone =
+    runs || (isOnlyLabelling && memory.bundles.get(record.uid)?.health.code === null) ? undefined : judgeAlone(record);
+  if (alone !== undefined) return { phase: alone.phase, alone };
+  const hasSettled = () => alarm.passed(okMs + timing.settleMs);
+  return { phase: phaseOf({ hasFailed: false, isDeployed: runs && isSettled, hasSettled }) };
+}
+
+/** This does not ask which commit the labels name, because a Job that fails gives none its own. */
+function hasRunWell(own: readonly JudgedDeployment[], { alarm, scope }: Whole): boolean {
+  const okMs = own.reduce((ms, it) => Math.max(ms, it.verdict.okMs), -Infinity);
+  return own.length > 0 && alarm.passed(okMs + scope.timing.settleMs);
+}
+
+function isPassedOn({ uid }: BundleRecord, own: readonly JudgedDeployment[], { memory }: Scope): boolean {
+  return memory.bundles.get(uid)?.health.code === null && own.every((it) => isLabelled(it) && !hasFormerIds(it.assignment));
+}
+
+function countsByBundle({ ofAllScopes }: Tally): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const judged of ofAllScopes)
+    for (const { deployment: it } of judged) counts.set(it.bundleName, (counts.get(it.bundleName) ?? 0) + 1);
+  return counts;
+}
+
+function onCluster(
+  { cluster: name, deployment, verdict, assignment }: JudgedDeployment,
+  timing: Scope["timing"],
+): BundleOnCluster {
+  const { variant = "", stagedDeploymentId, resourceCount = 0 } = deployment;
+  const { status, okMs, showsError } = verdict;
+  const { health } = assignment;
+  const { code } = health;
+  const shown = code === "NotReady" || code === "Modified" ? code : showsError ? "error" : undefined;
+  const symptom = status === "updating" || status === "failed" ? shown : undefined;
+  const mayRun = status !== "offline" && deployment.lacksResource !== true;
+  const runsMs = Math.min(okMs, mayRun ? steadySinceMs(health, timing.notReadyDeadlineMs, health.soundMs) : Infinity);
+  return { name, key: clusterKeyOf(deployment), status, variant, stagedDeploymentId, resourceCount, okMs, runsMs, symptom };
+}
+
+/** True once Fleet has written every Bundle of the commit, and made all their BundleDeployments. */
+function areAllWritten({ view, memory }: Scope): boolean {
+  const commit = memory.key?.commit;
+  const bundles = [...view.bundles.values()];
+  return (
+    memory.appliedMs !== Infinity &&
+    bundles.every((it) => (it.commit ?? commit) === commit && it.observedGeneration === it.generation) &&
+    bundles.reduce((sum, it) => sum + it.desiredReady, 0) === view.bundleDeployments.size
+  );
+}

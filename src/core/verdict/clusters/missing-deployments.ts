@@ -1,0 +1,94 @@
+import type { GitRepoView } from "../../fleet/inventory.ts";
+import { clusterKeyOf } from "../../fleet/record-key.ts";
+import type { ClusterRecord, DeploymentPlace } from "../../fleet/record.ts";
+import { type Judged, judgeAbsent } from "./judged.ts";
+import type { Division } from "../scope.ts";
+import { type Blockers, waitOfMissing } from "../reasons/waits.ts";
+
+/** A bundle that has another number of BundleDeployments than its Bundle counts. */
+interface IncompleteBundle {
+  readonly name: string;
+  /** Negative if some are left over, as while a bundle is being removed. */
+  readonly missing: number;
+  /** The known clusters without a BundleDeployment, whether or not the bundle targets them. */
+  readonly lacking: readonly Lacking[];
+  /** Those of them that the Bundle names as waiting behind `partition` (`Withheld`). */
+  readonly withheld: readonly Lacking[];
+  readonly partition: string | undefined;
+}
+
+interface Lacking extends DeploymentPlace {
+  readonly cluster: ClusterRecord;
+}
+
+/**
+ * The BundleDeployments that the Bundles count and Fleet has not made yet. The first rollout to a large fleet lacks some in every
+ * pass. So they are looked for only if Fleet has stopped, or if a target waits for nothing else.
+ */
+export class MissingDeployments {
+  readonly #division: Omit<Division, "targets">;
+  readonly #blockers: Blockers;
+  readonly #isStopped: boolean;
+  #incomplete: readonly IncompleteBundle[] | undefined;
+
+  constructor(division: Omit<Division, "targets">, blockers: Blockers) {
+    this.#division = division;
+    this.#blockers = blockers;
+    this.#isStopped = blockers.failures.size > 0 || [...division.view.bundles.values()].some((it) => it.withheld !== null);
+  }
+
+  /** One value for each cluster of the target that a Bundle names as missing, or one without a name. Empty if none is missing. */
+  judge(target: string): readonly Judged[] {
+    const { view, memory, claimOn } = this.#division;
+    if (memory.hasAllDeployments || view.bundles.size === 0) return [];
+    const incomplete = this.#isStopped ? this.#find() : [];
+    const named = incomplete.flatMap((it) => it.withheld).filter((it) => claimOn(it)?.target === target);
+    const bundles = incomplete.filter((it) => it.missing > 0).map((it) => it.name);
+    const partition = incomplete.find((it) => it.withheld.length > 0)?.partition;
+    const { on, message } = waitOfMissing({ bundles, partition, target }, this.#blockers);
+    // A cluster without a name is not in the counts, so the text has to mention it.
+    const subject = named.length === 0 && message !== "" ? "a cluster is " : "";
+    const judged = judgeAbsent({ bundle: "", cluster: "", sinceMs: memory.countedMs }, { on, message: subject + message });
+    return named.length === 0
+      ? [judged]
+      : named.map(({ cluster }) => ({ ...judged, cluster: cluster.displayName, clusterId: cluster.uid }));
+  }
+
+  /**
+   * True if some are missing, and none can be on a cluster of `target`. Behind a failed partition they stay missing, and the stages
+   * before it must not wait for them. `isRunning`: all that the target has runs the commit.
+   *
+   * The Bundles only count their clusters. So each cluster of the target must have every incomplete bundle, and enough known
+   * clusters outside it must lack that bundle.
+   */
+  areElsewhere(target: string, { isRunning }: { isRunning: boolean }): boolean {
+    const { memory, claimOn } = this.#division;
+    if (memory.hasAllDeployments || !(this.#isStopped || isRunning)) return false;
+    return this.#find().every(
+      ({ missing, lacking }) => missing > 0 && missing <= lacking.length && lacking.every((it) => claimOn(it)?.target !== target),
+    );
+  }
+
+  #find(): readonly IncompleteBundle[] {
+    return (this.#incomplete ??= incompleteBundles(this.#division.view));
+  }
+}
+
+/** Costs O(BundleDeployments), and O(clusters) for each incomplete bundle. */
+function incompleteBundles(view: GitRepoView): readonly IncompleteBundle[] {
+  const made = Map.groupBy(view.bundleDeployments.values(), (it) => it.bundleName);
+  const bundles = new Map([...view.bundles.values()].map((it) => [it.name, it]));
+  return [...new Set([...bundles.keys(), ...made.keys()])].flatMap((name) => {
+    const own = made.get(name) ?? [];
+    const { desiredReady = 0, withheld } = bundles.get(name) ?? {};
+    const missing = desiredReady - own.length;
+    if (missing === 0) return [];
+    const having = new Set(own.map(clusterKeyOf));
+    const lacking = [...view.clusters()]
+      .map((cluster) => ({ cluster, clusterNamespace: cluster.namespace, clusterName: cluster.name, bundleName: name }))
+      .filter((it) => !having.has(clusterKeyOf(it)));
+    const named = new Set(withheld?.missing);
+    const partition = withheld?.partition;
+    return [{ name, missing, lacking, withheld: lacking.filter((it) => named.has(clusterKeyOf(it))), partition }];
+  });
+}

@@ -1,0 +1,119 @@
+import { silenceMaxMs } from "../../fleet/checkins.ts";
+import type { ClusterRecord } from "../../fleet/record.ts";
+import { limits } from "../../limits.ts";
+import type { Alarm } from "../alarm.ts";
+import { type Scope, bundleAssignment } from "../scope.ts";
+import { relapseDueMs, type Health, steadySinceMs } from "../tracking/health.ts";
+import { reasonCodes, isMissingDependency } from "../reasons/reason-codes.ts";
+import { agentWorkMs } from "../tracking/track-answers.ts";
+
+/** The verdict on one bundle on one cluster, in one scope. */
+export interface Verdict {
+  readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
+  /** Since when it is ready; Infinity if it is not. */
+  readonly okMs: number;
+  /** The deadline has passed, and Fleet reports no error. */
+  readonly isOverdue: boolean;
+  /** The wait is not a failure, however long it lasts. */
+  readonly isExcused: boolean;
+  /** The agent has reported an error, even if its grace is not over. An offline cluster: it had failed, or was about to. */
+  readonly showsError: boolean;
+  /** When it failed; Infinity if it has not. */
+  readonly failedMs: number;
+}
+
+export const updating: Verdict = {
+  status: "updating",
+  okMs: Infinity,
+  isOverdue: false,
+  isExcused: false,
+  showsError: false,
+  failedMs: Infinity,
+};
+interface Deployed {
+  readonly health: Health;
+  readonly bundleName: string;
+  readonly cluster: ClusterRecord | null;
+  readonly scope: Scope;
+}
+
+const waiting: Verdict = { ...updating, isExcused: true };
+const paused: Verdict = { ...waiting, status: "paused" };
+
+/**
+ * Judges one BundleDeployment in one scope. The agent's work has a deadline for each cluster. The work of Fleet's controllers
+ * (`OutOfSync` and the like) is judged for the whole rollout, in find-failure.ts.
+ */
+export function verdictOf({ health, cluster, scope, bundleName }: Deployed, alarm: Alarm): Verdict {
+  const { code } = health;
+  const { notReadyDeadlineMs } = scope.timing;
+  if (code === null) return readySince(steadySinceMs(health, notReadyDeadlineMs));
+  if (scope.modified === "ignore" && health.soundMs !== Infinity)
+    return readySince(steadySinceMs(health, notReadyDeadlineMs, health.soundMs));
+  if (code === "Paused") return paused;
+  if (isMissingDependency(health)) return withoutDependency({ health, cluster, scope, bundleName }, alarm);
+  const { work, deadline } = reasonCodes[code];
+  if (work === "settings") return waiting;
+  if (deadline !== "grace" && deadline !== "cluster") return updating;
+  const isError = deadline === "grace" || health.errorMs !== Infinity || (code === "NotReady" && health.isResourceError);
+  // Without an error the status says only "not done". An agent that has not checked in since may be offline, which shows only
+  // after 45 min, and its resources may be ready by now. In a crash loop it reports each round, which shows that it is online.
+  const isLooping = code === "NotReady" && health.hasRelapsed;
+  const isUnproven = !isError && !isLooping && cluster !== null && cluster.lastSeenMs < health.brokenMs;
+  if (isOffline(cluster, alarm)) return { ...waiting, status: "offline", showsError: !isUnproven };
+  // No object changes when the agent has had its time (track-answers.ts).
+  if (code === "AwaitingAgent") alarm.passed(health.brokenMs + agentWorkMs);
+  // A check-in has the GitRepo judged again.
+  if (isUnproven) return waiting;
+  const atMs = isError ? errorDueMs(health, scope) : workDueMs(health, cluster, scope);
+  if (!alarm.passed(atMs)) return { ...updating, showsError: isError };
+  return { ...updating, status: "failed", isOverdue: !isError && code !== "NotReady", showsError: isError, failedMs: atMs };
+}
+
+/** A bundle that exists may take any time. One that does not is more likely misspelt than late. */
+function withoutDependency({ health, cluster, scope, bundleName }: Deployed, alarm: Alarm): Verdict {
+  // A corrected `dependsOn` changes only the Bundle, and the agent's report stays until its next try.
+  const sinceMs = Math.max(health.codeMs, bundleAssignment(scope, bundleName)?.givenOrder ?? 0);
+  const dueMs = sinceMs + scope.timing.notReadyDeadlineMs;
+  if (isOffline(cluster, alarm)) return { ...waiting, status: "offline", showsError: true };
+  return alarm.passed(dueMs) ? { ...updating, status: "failed", showsError: true, failedMs: dueMs } : waiting;
+}
+
+function readySince(okMs: number): Verdict {
+  return { ...updating, status: "ready", okMs };
+}
+
+/** The time at which an error that began at `sinceMs` becomes a failure. */
+export function graceEndMs(
+  { permanentMs }: Health,
+  sinceMs: number,
+  { timing, memory }: Pick<Scope, "timing" | "memory">,
+): number {
+  const endMs = sinceMs + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
+  // If the branch has moved on, the Job may have cloned the newer commit, whose error this is. The next poll shows that.
+  const isInDoubt = memory.confirmedMs === Infinity && memory.branchHead !== null && memory.branchHead.sha !== memory.key?.commit;
+  return timing.isErrorGraceChosen === true || isInDoubt ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
+}
+
+function errorDueMs(health: Health, scope: Scope): number {
+  const { code, codeMs, errorMs } = health;
+  // Helm's errors of this kind are not tried again (fleet-facts §2.1).
+  if (code === "NotInstalled") return codeMs + limits.errorGraceMinMs;
+  return graceEndMs(health, errorMs === Infinity ? codeMs : errorMs, scope);
+}
+
+/** A cluster that was offline gets the full deadline once it is back. */
+function workDueMs(health: Health, cluster: ClusterRecord | null, { timing }: Scope): number {
+  const dueMs = Math.max(health.brokenMs, cluster?.backMs ?? 0) + timing.notReadyDeadlineMs;
+  return health.code === "NotReady" ? Math.min(dueMs, relapseDueMs(health, timing.notReadyDeadlineMs)) : dueMs;
+}
+
+/**
+ * True if the agent never checked in, or not within max(3 × its interval, 45 min), Fleet's own proposal (fleet-facts §2.4). An
+ * unknown cluster counts as online, so the deadlines apply.
+ */
+function isOffline(cluster: ClusterRecord | null, alarm: Alarm): boolean {
+  if (cluster === null) return false;
+  if (cluster.lastSeenMs === 0) return true;
+  return alarm.passed(cluster.lastSeenMs + silenceMaxMs(cluster));
+}

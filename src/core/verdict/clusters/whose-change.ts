@@ -1,0 +1,39 @@
+import type { JudgedDeployment } from "./judged.ts";
+import type { Failure } from "../rollout.ts";
+import type { Scope } from "../scope.ts";
+
+// What Fleet's ids show of a change, and no more. bundle-difference.ts takes that to say whether a bundle was touched, and
+// core/reports/changes says what it means for a commit and its pull requests.
+
+/** Whose change a target's clusters get with a rollout: the commit's own, an earlier commit's, or none. */
+export type WhoseChange = "own" | "inherited" | "none";
+
+/**
+ * An earlier commit's change that has not run yet arrives with this rollout, and so counts for it. It does not if it has had its
+ * own outcome: it failed, or `maxOffline` left its cluster out.
+ */
+export function changeByIds(judged: readonly JudgedDeployment[], scope: Scope): WhoseChange {
+  const { memory } = scope;
+  // For a target whose clusters have all just joined, everything is new.
+  if (judged.some((it) => it.changedBy === memory.key?.commit) || judged.every((it) => it.assignment.staged !== "no"))
+    return "own";
+  if (judged.some((it) => it.verdict.status === "failed" && it.standingSinceMs !== Infinity)) return "none";
+  return judged.some((it) => bringsChange(it, scope)) ? "inherited" : "none";
+}
+
+/** True if a cluster gets a change of the bundle with this rollout: the commit's own, or an earlier one that did not leave it out. */
+export function bringsChange(
+  { changedBy, verdict, deployment }: JudgedDeployment,
+  { memory, view, maxOffline = 0 }: Scope,
+): boolean {
+  if (changedBy === "") return false;
+  if (changedBy === memory.key?.commit || maxOffline === 0) return true;
+  return verdict.status !== "offline" && (view.clusterOf(deployment)?.backMs ?? 0) < memory.commitMs;
+}
+
+/** The ids do not show what a commit changes if Fleet cannot apply it. It then counts as a change if the failure is new. */
+export function withUnappliedChange(byIds: WhoseChange, failure: Failure | null, { memory }: Scope): WhoseChange {
+  if (failure === null || failure.kind === "cluster" || memory.hasMetRule) return byIds;
+  if (failure.standingSinceMs === undefined || (failure.kind === "bundle" && failure.hasOpenChange === true)) return "own";
+  return failure.kind === "job" && memory.writtenMs === Infinity ? "none" : byIds;
+}

@@ -1,0 +1,58 @@
+import { hash } from "node:crypto";
+import { limits } from "../../limits.ts";
+import type { RolloutMemory } from "../tracking/memory.ts";
+import type { Failure, Reason } from "../rollout.ts";
+import type { Subject } from "../scope.ts";
+import { isCloneError } from "../tracking/track-jobs.ts";
+
+/**
+ * True if Fleet cannot read the repository, and the bundles have the commit from an earlier attempt. After a mistyped `revision`
+ * or `branch`, Fleet names the failing Job after the commit that runs (fleet-facts §1.5). That commit is not at fault.
+ */
+export function isUnreadable({ view: { gitRepo, bundles }, memory }: Subject): boolean {
+  if (gitRepo.gitPolling?.status !== "False" && !isCloneError(memory.job.message)) return false;
+  return bundles.size > 0 && [...bundles.values()].every((it) => it.commit === memory.key?.commit);
+}
+
+/** True if the failed Job has given its commit to some Bundles, as it does from Fleet 0.17 on (fleet-facts §1.1). */
+export function hasWrittenBeforeFailing({ view, memory }: Subject): boolean {
+  if (memory.job.outcome !== "failed" || isCloneError(memory.job.message)) return false;
+  const labelled = [...view.bundles.values()].filter((it) => it.commit === memory.key?.commit);
+  // If an earlier attempt at this commit has labelled every Bundle, the labels say nothing of this Job.
+  const mayBeOfEarlierAttempt = memory.commitMs < memory.startedMs && labelled.length === view.bundles.size;
+  return labelled.length > 0 && !mayBeOfEarlierAttempt;
+}
+
+/** The failure of a Job whose grace is over. `reasons`: those with the code "JobFailed". */
+export function jobFailure({ memory }: Subject, reasons: readonly Reason[]): Failure {
+  const message = reasons.find((it) => it.message !== "")?.message ?? "";
+  // The Job deletes the bundles that it no longer finds, before it fails.
+  const uninstalled = [...memory.removed.bundles].filter((it) => !memory.bundlesByName.has(it)).sort();
+  const before = uninstalled.length === 0 ? sameFailureBefore(memory) : null;
+  const failure: Failure = {
+    kind: "job",
+    message,
+    clusters: [],
+    ...(uninstalled.length > 0 && { uninstalled: uninstalled.slice(0, limits.namesInDescriptionMax) }),
+  };
+  return before === null ? failure : { ...failure, standingSinceMs: before.sinceMs, causeCommit: before.commit };
+}
+
+/** The value of `RolloutMemory.failedJob` for the rollout that follows this one. */
+export function failedJobOf(memory: RolloutMemory): RolloutMemory["failedJob"] {
+  const { job, key, waits, startedMs } = memory;
+  if (key === null) return null;
+  if (job.outcome !== "failed") return memory.firstAppliedMs === Infinity ? memory.failedJob : null;
+  const own = { commit: key.commit, cause: causeOf(job.message), sinceMs: waits.get("JobFailed") ?? startedMs };
+  return sameFailureBefore(memory) ?? own;
+}
+
+function sameFailureBefore({ failedJob, job, key }: RolloutMemory): RolloutMemory["failedJob"] {
+  return failedJob?.cause === causeOf(job.message) && failedJob.commit !== key?.commit ? failedJob : null;
+}
+
+/** A digest of a Job's log without its timestamps. Fleet joins the errors of several folders in any order. */
+function causeOf(message: string): string {
+  const lines = message.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+/g, "").split("\n");
+  return hash("sha1", lines.sort().join("\n"), "base64url");
+}

@@ -1,0 +1,52 @@
+import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import type { ModifiedResource } from "../../fleet/patched-fields.ts";
+import type { JudgedDeployment } from "../clusters/judged.ts";
+import type { Remedy } from "../rollout.ts";
+
+export const remedyAdvice =
+  "Fleet can ignore these fields. That suits fields that a controller owns, such as an autoscaler or a webhook. " +
+  "It does not suit a person's edit: undo that, or commit it. A path to a list covers the whole list.";
+
+/** Messages and rows store the text. Fleet shows the remaining fields once these are ignored. */
+const yamlMax = 1_500;
+
+/** The sentence before a remedy's lines, as plain text. */
+export function remedyPlace({ bundle }: Remedy, gitRepo: string): string {
+  return helmOpNameOf(gitRepo) === null ? `Add to the fleet.yaml of ${bundle}:` : `Add to the spec of the HelmOp ${bundle}:`;
+}
+
+/** One remedy for each bundle that is Modified. It covers all its clusters. */
+export function remediesOf(judged: readonly JudgedDeployment[]): readonly Remedy[] {
+  const modified = judged.filter((it) => it.deployment.modified !== undefined && it.assignment.health.code === "Modified");
+  return sortedGroups(modified, (it) => it.deployment.bundleName).map(([bundle, same]) => ({
+    bundle,
+    yaml: yamlOf(same.flatMap((it) => it.deployment.modified ?? [])),
+  }));
+}
+
+function yamlOf(resources: readonly ModifiedResource[]): string {
+  let yaml = "diff:\n  comparePatches:";
+  for (const [head, same] of sortedGroups(resources, headOf))
+    for (const [index, pointer] of [...new Set(same.flatMap((it) => it.pointers))].sort().entries()) {
+      if (yaml.length > yamlMax) return `${yaml}\n# More fields differ.`;
+      yaml += `${index === 0 ? head : ""}\n        - ${scalar(pointer)}`;
+    }
+  return yaml;
+}
+
+/** Fleet drops all `operations` of a resource if one of their paths is missing. It applies each of the `jsonPointers` alone. */
+function headOf({ apiVersion, kind, namespace, name }: ModifiedResource): string {
+  const fields = Object.entries({ apiVersion, kind, namespace, name }).filter(([, value]) => value !== "");
+  return `\n    - ${[...fields.map(([key, value]) => `${key}: ${scalar(value)}`), "jsonPointers:"].join("\n      ")}`;
+}
+
+/** Quotes a text that YAML could read as something else. Only printable ASCII is left, because a terminal may show it. */
+function scalar(text: string): string {
+  const isPlain = /^[a-z/][\w./~-]*$/i.test(text) && !/^(?:y|n|yes|no|on|off|true|false|null)$/i.test(text);
+  const escaped = (it: string) => `\\U${(it.codePointAt(0) ?? 0).toString(16).padStart(8, "0")}`;
+  return isPlain ? text : JSON.stringify(text).replaceAll(/[^ -~]/gu, escaped);
+}
+
+function sortedGroups<Item>(items: readonly Item[], keyOf: (item: Item) => string): [string, Item[]][] {
+  return [...Map.groupBy(items, keyOf)].sort(([one], [other]) => (one < other ? -1 : 1));
+}

@@ -1,0 +1,43 @@
+import type { GitRepoRecord } from "../../fleet/record.ts";
+import { type Clauses, broken } from "./clause.ts";
+
+/** The last seen state of the Job that writes the commit's bundles. */
+export type JobOutcome = "notSeen" | "unfinished" | "complete" | "failed";
+
+export interface AppliedSubject {
+  readonly gitRepo: GitRepoRecord;
+  /** The rollout's commit. */
+  readonly commit: string;
+  readonly jobOutcome: JobOutcome;
+  /** The error message of a failed Job. */
+  readonly jobMessage: string;
+  /** Replaces a missed Job: bundles exist, all are labelled with the commit, and a poll came after the rollout began. */
+  readonly isAppliedWithoutJob: boolean;
+}
+
+/**
+ * Rule A: the commit's bundles are in the API (fleet-facts §1.3). The Job must have been seen to complete, because the GitRepo's
+ * `Ready` and `gitJobStatus` prove nothing while it runs (fleet-facts §1.2, W1). A later poll and the bundles' labels can replace
+ * a missed Job (a restart, a gap in the watch). They never replace a Job that was seen to fail: on Fleet 0.13 a deleted failed
+ * Job leaves no trace.
+ */
+export const appliedClauses: Clauses<AppliedSubject> = {
+  commit: ({ gitRepo, commit }) => {
+    if (commit === "") return broken("NoCommit", gitRepo.gitPolling?.status === "False" ? gitRepo.gitPolling.message : "");
+    return gitRepo.commit === commit ? null : broken("NotAccepted", gitRepo.accepted?.message ?? "");
+  },
+  accepted: ({ gitRepo }) => (gitRepo.accepted?.status === "False" ? broken("NotAccepted", gitRepo.accepted.message) : null),
+  observedGeneration: ({ gitRepo }) =>
+    gitRepo.observedGeneration === gitRepo.generation ? null : broken("GenerationNotObserved"),
+  updateGeneration: ({ gitRepo }) =>
+    gitRepo.updateGeneration === gitRepo.forceSyncGeneration ? null : broken("ForceSyncNotObserved"),
+  job: ({ jobOutcome, jobMessage, isAppliedWithoutJob }) => {
+    if (jobOutcome === "failed") return broken("JobFailed", jobMessage);
+    if (jobOutcome === "unfinished") return broken("JobUnfinished");
+    return jobOutcome === "complete" || isAppliedWithoutJob ? null : broken("JobNotSeen");
+  },
+  // Do not test `Stalled`: one failed poll sets it too, until Fleet's next reconcile, which can be much later
+  // (fleet-facts §2.2).
+  gitJobStatus: ({ gitRepo, jobMessage }) =>
+    gitRepo.gitJobStatus === "Failed" ? broken("JobFailed", gitRepo.stalled?.message || jobMessage) : null,
+};

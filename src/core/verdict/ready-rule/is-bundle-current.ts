@@ -1,0 +1,27 @@
+import type { BundleRecord } from "../../fleet/record.ts";
+import { type Clauses, broken } from "./clause.ts";
+
+export interface BundleSubject {
+  readonly bundle: BundleRecord;
+  readonly commit: string;
+}
+
+/**
+ * Rule B: a bundle has the commit, and Fleet's controller has processed it (fleet-facts §1.3). B alone is never enough: up to
+ * Fleet 0.15 the status can describe the old content (W3).
+ */
+export const bundleClauses: Clauses<BundleSubject> = {
+  notDeleting: ({ bundle }) => (bundle.deleting ? broken("BundleDeleting") : null),
+  commit: ({ bundle, commit }) => ((bundle.commit ?? commit) === commit ? null : broken("BundleCommit")),
+  // Every edit of a HelmOp puts its range back into the Bundle. Fleet shows an error until the next poll resolves it.
+  version: ({ bundle }) => (bundle.awaitsVersion === true ? broken("AwaitingVersion") : null),
+  // A cluster that joins can break the targeting of a generation that was observed long ago (fleet-facts §2.2).
+  noError: ({ bundle: { ready } }) =>
+    ready?.status === "False" && ready.reason === "Error" && !summary.test(ready.message)
+      ? broken("BundleError", ready.message)
+      : null,
+  observedGeneration: ({ bundle }) => (bundle.observedGeneration === bundle.generation ? null : broken("BundleNotObserved")),
+};
+
+/** `NotReady(2) [Cluster …]`. After an error is over, its reason stays beside such a message until all clusters are ready. */
+const summary = /^\w+\(\d+\)/;

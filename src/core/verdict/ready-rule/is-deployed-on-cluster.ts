@@ -1,0 +1,85 @@
+import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import type { Reach } from "../tracking/assignment.ts";
+import { type Broken, type Clauses, broken, firstBroken } from "./clause.ts";
+
+export interface ClusterSubject {
+  readonly deployment: BundleDeploymentRecord;
+  readonly commit: string;
+  readonly reach: Reach;
+}
+
+/**
+ * Rule C: one bundle runs on one cluster with the commit's content and options (fleet-facts §1.3). `status.display.state` and
+ * `GetDeploymentState` do not help: they are one update behind, or Ready while all three ids are old (W4). The order matters,
+ * because the first broken clause is reported.
+ */
+export const clusterClauses: Clauses<ClusterSubject> = {
+  notDeleting: ({ deployment }) => (deployment.deleting ? broken("BundleDeleting") : null),
+  commit: ({ deployment, commit }) => ((deployment.commit ?? commit) === commit ? null : broken("ClusterCommit")),
+  notPaused: ({ deployment }) => (deployment.paused && !isIdle(deployment) ? broken("Paused") : null),
+  notOffSchedule: ({ deployment }) => (deployment.offSchedule && !isIdle(deployment) ? broken("OffSchedule") : null),
+  notWaitingForValues: ({ deployment }) => (deployment.waitingForValues ? broken("WaitingForValues") : null),
+  staged: ({ deployment }) => (deployment.deploymentId === deployment.stagedDeploymentId ? null : broken("OutOfSync")),
+  // W4: later partitions get the labels at once and keep all three ids.
+  content: ({ deployment }) =>
+    !namesContent(deployment) || deployment.deploymentId.split(":", 1)[0] === deployment.contentName
+      ? null
+      : broken("ContentNotCurrent"),
+  // W4 again: no label names the options. An agent that still has other work reports on that first.
+  options: ({ deployment, reach }) =>
+    reach === "withheld" && deployment.appliedDeploymentId === deployment.deploymentId ? broken("ContentNotCurrent") : null,
+  applied: ({ deployment }) => {
+    const { deploymentId, appliedDeploymentId } = deployment;
+    return deploymentId !== "" && deploymentId === appliedDeploymentId ? null : notApplied(deployment);
+  },
+  // Helm errors that are not retried: applied, not ready, Installed=False, Deployed=True (fleet-facts §2.1).
+  installed: ({ deployment }) =>
+    deployment.installed?.status === "False" ? broken("NotInstalled", deployment.installed.message) : null,
+  ready: ({ deployment }) => (deployment.isReady ? null : broken("NotReady", resourceText(deployment))),
+  reached: ({ reach }) => (reach === "unknown" ? broken("BundlePartitions") : null),
+  nonModified: ({ deployment }) => (deployment.nonModified ? null : broken("Modified", resourceText(deployment))),
+  readyCondition: ({ deployment }) => (deployment.ready?.status === "True" ? null : broken("NotReady", resourceText(deployment))),
+  deployedCondition: ({ deployment }) => (deployment.deployed?.status === "True" ? null : notApplied(deployment)),
+  // W7: the agent could not read the resources, so its report on them is stale.
+  monitoredCondition: ({ deployment }) =>
+    deployment.monitored?.status === "True" ? null : broken("NotMonitored", deployment.monitored?.message ?? ""),
+};
+
+/** True if the agent has nothing to do, so that a pause or a schedule delays nothing. */
+function isIdle({
+  stagedDeploymentId,
+  deploymentId,
+  appliedDeploymentId,
+  isReady,
+  nonModified,
+}: BundleDeploymentRecord): boolean {
+  return stagedDeploymentId === deploymentId && deploymentId === appliedDeploymentId && isReady && nonModified;
+}
+
+/** True if the whole of rule C holds except for live resources that differ from the commit. Fleet then also reports Ready=False. */
+export function isOnlyModified(subject: ClusterSubject, clauses: Clauses<ClusterSubject>): boolean {
+  const { nonModified: _nonModified, readyCondition: _readyCondition, ...others } = clauses;
+  return !subject.deployment.nonModified && firstBroken(others, subject) === null;
+}
+
+/** True if the label `content-name` shows which content the cluster has: Fleet ≥ 0.14, not OCI, not HelmOps. */
+function namesContent({ contentIsManifest, contentName }: BundleDeploymentRecord): boolean {
+  return contentIsManifest && contentName !== "";
+}
+
+/**
+ * Recognizes a wait for a dependency. Like an error, it comes as Deployed=False and is retried every 15 s (fleet-facts §2.1).
+ * Newer versions of Fleet have a separate state for it.
+ */
+const dependency = /dependent bundle\(s\) (?:are not ready|to reach)|no bundles matching labels|waiting for dependenc/i;
+
+function notApplied({ deployed }: BundleDeploymentRecord): Broken {
+  if (deployed?.status !== "False") return broken("WaitApplied");
+  const isDependency = deployed.reason === "WaitingForDependency" || dependency.test(deployed.message);
+  return broken(isDependency ? "DependencyWait" : "ErrApplied", deployed.message);
+}
+
+/** Prefers the resource's message: the condition's text says the same, but is harder to read. */
+function resourceText({ resourceMessage, ready }: BundleDeploymentRecord): string {
+  return resourceMessage || (ready?.status === "False" ? ready.message : "");
+}

@@ -1,0 +1,39 @@
+import type { GitRepoView } from "../../fleet/inventory.ts";
+import { limits } from "../../limits.ts";
+import { type Broken, allBroken } from "./clause.ts";
+import { isPollTooLate } from "./is-confirmed.ts";
+import type { RolloutMemory } from "../tracking/memory.ts";
+
+/** The wait for Fleet to follow, after the host showed another branch head than the commit that was just deployed. */
+const branchHeadMovedMs = 60_000;
+
+/** The broken clauses of rule A; empty if the commit's bundles are in the API. */
+export function whyNotApplied(memory: RolloutMemory, view: GitRepoView, now: number): readonly Broken[] {
+  const { job, key } = memory;
+  return allBroken(memory.rule.applied, {
+    gitRepo: view.gitRepo,
+    commit: key?.commit ?? "",
+    jobOutcome: job.outcome,
+    jobMessage: job.message,
+    isAppliedWithoutJob: job.outcome === "notSeen" && isAppliedWithoutJob(memory, view, now),
+  });
+}
+
+/** The clauses that keep an applied commit from being confirmed; empty if it is confirmed. */
+export function whyNotConfirmed(memory: RolloutMemory, { gitRepo }: GitRepoView, now: number): readonly Broken[] {
+  const { branchHead, confirmedMs, firstAppliedMs, key } = memory;
+  const isHeadMoved =
+    branchHead !== null &&
+    branchHead.sha !== key?.commit &&
+    branchHead.askedMs >= firstAppliedMs &&
+    now < branchHead.askedMs + branchHeadMovedMs;
+  return allBroken(memory.rule.confirmed, { gitRepo, commit: key?.commit ?? "", confirmedMs, isHeadMoved });
+}
+
+/** If a Job was missed (a restart, a watch gap), a later poll and the labels of all bundles replace it (fleet-facts §1.3). */
+function isAppliedWithoutJob(memory: RolloutMemory, { gitRepo, bundles }: GitRepoView, now: number): boolean {
+  if (now < memory.startedMs + limits.watchLagMs || bundles.size === 0) return false;
+  if (!isPollTooLate(gitRepo) && memory.polls.newestMs <= memory.job.missedPollMs) return false;
+  for (const { commit } of bundles.values()) if (commit !== null && commit !== memory.key?.commit) return false;
+  return true;
+}

@@ -1,0 +1,44 @@
+import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import type { Alarm } from "../alarm.ts";
+import type { Assignment } from "../tracking/assignment.ts";
+import { reasonCodes } from "./reason-codes.ts";
+import type { Reason } from "../rollout.ts";
+import type { Verdict } from "../clusters/verdict-of.ts";
+
+interface Waiting {
+  readonly deployment: BundleDeploymentRecord;
+  readonly assignment: Assignment;
+  readonly verdict: Verdict;
+  /** The last check-in of the cluster's agent. */
+  readonly lastSeenMs: number;
+}
+
+/** Adds to a cluster's reason what Fleet's own message leaves out: a Pod that blocks the fix, or an agent that is silent. */
+export function explainWait(reason: Reason, waiting: Waiting, alarm: Alarm): Reason {
+  const statefulSet = blockedStatefulSet(reason, waiting);
+  if (statefulSet !== undefined)
+    return { ...reason, code: "NotReady", message: `${statefulSet}: the fix may wait behind a broken Pod; delete the Pod` };
+  // A wait that no person chose is excused only while the agent has not checked in (verdict-of.ts).
+  const isSilent = waiting.verdict.isExcused && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";
+  const isUntouched = reason.code === "WaitApplied" && reason.message === "" && waiting.verdict.status === "updating";
+  const explained = isUntouched && alarm.passed(reason.sinceMs + pickUpMs) ? { ...reason, message: notPickedUp } : reason;
+  return isSilent ? { ...explained, checkinMs: waiting.lastSeenMs } : explained;
+}
+
+/** An agent that runs needs a few seconds. It shows nothing while it waits for a Helm hook either. */
+const pickUpMs = 60_000;
+const notPickedUp = "the cluster has not picked the change up, or still installs it";
+
+/** A report that is this much older than the new work is about a Pod that is not just starting, even if the clocks differ a little. */
+const brokenBeforeMs = 60_000;
+
+/**
+ * A StatefulSet replaces no Pod while one is not ready, not even that one. So a fix is applied, and the agent's report stays as it
+ * was. It also stays if the fix fails in the same way under `podManagementPolicy: Parallel`, which Fleet does not show.
+ */
+function blockedStatefulSet({ code, message }: Reason, { deployment, assignment }: Waiting): string | undefined {
+  if (code !== "AwaitingAgent" && code !== "NotReady") return undefined;
+  const isChangeApplied = assignment.staged !== "no" && deployment.appliedDeploymentId === deployment.deploymentId;
+  if (!isChangeApplied || deployment.reportedMs + brokenBeforeMs > assignment.health.brokenMs) return undefined;
+  return /^(StatefulSet \S+): (?:Ready|Replicas): \d+\/\d+$/.exec(message)?.[1];
+}

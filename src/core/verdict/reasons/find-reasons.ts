@@ -1,0 +1,85 @@
+import { limits } from "../../limits.ts";
+import type { Broken } from "../ready-rule/clause.ts";
+import { isSha } from "../ready-rule/is-confirmed.ts";
+import type { Scope } from "../scope.ts";
+import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
+import type { Reason } from "../rollout.ts";
+import type { Tally } from "../clusters/tally-clusters.ts";
+import { reasonsOf } from "./waits.ts";
+import { whyNotApplied, whyNotConfirmed } from "../ready-rule/why-not-applied.ts";
+
+/** Why a scope is not deployed yet. */
+export interface Findings {
+  /** Ordered by importance, at most `limits.reasonsMax`; empty if the whole rule holds. */
+  readonly reasons: readonly Reason[];
+  /** The broken clauses of rules A and B, in this order. */
+  readonly ofRollout: readonly Reason[];
+  /** Since when the whole rule holds; Infinity if it does not. */
+  readonly settlingSinceMs: number;
+  /** Since when the commit is applied and confirmed. Valid only if `ofRollout` has no reason against that. */
+  readonly confirmedMs: number;
+  /** Since when rule B holds for the bundles that the commit changed. */
+  readonly ownBundlesOkMs: number;
+}
+
+/** Checks all of `ReadyRule`, that there is at least one cluster, and that each Bundle has all of its BundleDeployments. */
+export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
+  const { view, memory } = scope;
+  const applied = memory.appliedMs === Infinity ? whyNotApplied(memory, view, now) : [];
+  const confirmed = memory.writtenMs === Infinity ? [] : whyNotConfirmed(memory, view, now);
+  const ofRollout = [...applied, ...confirmed].map((it) => ofGitRepo(scope, it));
+  const bundles = bundlesOf(scope);
+  ofRollout.push(...bundles.reasons);
+  if (view.bundles.size === 0) ofRollout.push(reasonOf(whereBundlesAre(scope, now), memory.startedMs));
+  else if (tally.counts.total === 0 && tally.missing === undefined) ofRollout.push(reasonOf("NoTargets", memory.startedMs));
+  // An app that stays broken must not hide what the commit itself waits for.
+  const reasons = [[...ofRollout, ...reasonsOf(tally.waiting)], reasonsOf(tally.standing)].flatMap((some) =>
+    some.toSorted((one, other) => reasonCodes[one.code].rank - reasonCodes[other.code].rank),
+  );
+  // A commit that is cloned by its SHA needs no poll, so a poll does not restart the settle time.
+  const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
+  const confirmedMs = Math.max(memory.writtenMs, isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs);
+  const settlingSinceMs = Math.max(confirmedMs, bundles.okMs, tally.okMs);
+  return {
+    reasons: reasons.slice(0, limits.reasonsMax),
+    ofRollout,
+    settlingSinceMs,
+    confirmedMs,
+    ownBundlesOkMs: bundles.ownOkMs,
+  };
+}
+
+/** The names of the bundles that show an error of rendering or targeting. */
+export function bundlesWithError({ ofRollout }: Findings): ReadonlySet<string> {
+  return new Set(ofRollout.filter((it) => it.code === "BundleError").map((it) => it.bundle));
+}
+
+/** Bundles keep the shard that their GitRepo had at its last Job. After a move, the next Job moves them to the new shard. */
+function whereBundlesAre({ view, memory }: Scope, now: number): ReasonCode {
+  const isJobDue = memory.job.outcome === "unfinished" || now < memory.startedMs + limits.watchLagMs;
+  return view.gitRepo.hasDeployments && !isJobDue ? "BundlesElsewhere" : "NoBundles";
+}
+
+/** A reason that is about no bundle and no cluster. */
+export function reasonOf(code: ReasonCode, sinceMs: number): Reason {
+  return { code, bundle: "", cluster: "", message: "", sinceMs };
+}
+
+function ofGitRepo({ memory }: Scope, { code, message }: Broken): Reason {
+  return { code, bundle: "", cluster: "", message, sinceMs: memory.waits.get(code) ?? memory.firstAppliedMs };
+}
+
+function bundlesOf({ view, memory }: Scope): { reasons: Reason[]; okMs: number; ownOkMs: number } {
+  const found = { reasons: [] as Reason[], okMs: -Infinity, ownOkMs: -Infinity };
+  for (const { uid, name: bundle } of view.bundles.values()) {
+    const assignment = memory.bundles.get(uid);
+    if (assignment === undefined) continue;
+    const { health, labelledMs, changedBy } = assignment;
+    found.okMs = Math.max(found.okMs, health.okMs, labelledMs);
+    if (changedBy === memory.key?.commit) found.ownOkMs = Math.max(found.ownOkMs, health.okMs);
+    if (labelledMs === Infinity) found.reasons.push({ ...reasonOf("BundleCommit", memory.startedMs), bundle });
+    else if (health.code !== null)
+      found.reasons.push({ ...reasonOf(health.code, health.codeMs), bundle, message: health.message });
+  }
+  return found;
+}

@@ -1,0 +1,268 @@
+import type { GitValues } from "../fleet/helm-values.ts";
+import type { AppName, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
+import type { BundleVersions, Version } from "../fleet/version.ts";
+import type { Damage, Origin } from "./failures/failure-states.ts";
+import type { ReasonCode } from "./reasons/reason-codes.ts";
+
+/** One attempt to deploy one commit of a GitRepo to its clusters. */
+export interface RolloutKey {
+  readonly gitRepoUid: string;
+  readonly commit: string;
+  readonly generation: number;
+  readonly forceSyncGeneration: number;
+}
+
+/**
+ * - deploying: in progress, or waiting (see `waitingFor`).
+ * - ready: deployed by the rule of fleet-facts §1.3, and healthy for `settle`.
+ * - failed: Fleet will not fix the problem by itself, or has not fixed it within the grace period.
+ */
+export type RolloutPhase = "deploying" | "ready" | "failed";
+
+/** A reason why a rollout is not ready: the clause, its subject, and since when. Texts for people are made in `core/message`. */
+export interface Reason {
+  readonly code: ReasonCode;
+  readonly bundle: string;
+  /** Display name of the cluster; "" if the reason is about no cluster. */
+  readonly cluster: string;
+  /** Fleet's message, or "". Cut and untrusted. */
+  readonly message: string;
+  readonly sinceMs: number;
+  /** Set if the cluster's agent is silent: its last check-in; 0 if it never had one. */
+  readonly checkinMs?: number | undefined;
+}
+
+/** The cause of a failed rollout. It is in one state of `Origin`, and in one of `Damage`. */
+export type Failure = FailureFacts & Origin & Damage;
+
+/** What a failure has in every state. `clusters` is empty unless `kind` is "cluster". */
+interface FailureFacts {
+  readonly kind: "job" | "accepted" | "bundle" | "cluster" | "deadline" | "repository";
+  /** The explanation for people, from Fleet's own message; cut, untrusted. */
+  readonly message: string;
+  /** At most `limits.listedClustersMax` entries, sorted by name; `clusters.failed` has the count. */
+  readonly clusters: readonly ClusterFailure[];
+  /** The first few bundles that a failed Job had already deleted. */
+  readonly uninstalled?: readonly string[];
+}
+export interface ClusterFailure {
+  readonly cluster: string;
+  readonly bundle: string;
+  readonly message: string;
+}
+
+/** The lines for a bundle's fleet.yaml that make Fleet ignore the fields in which its live resources differ (fleet-facts §2.1). */
+export interface Remedy {
+  readonly bundle: string;
+  /** It has names and paths, and no values. */
+  readonly yaml: string;
+}
+
+export interface ClusterCounts {
+  readonly total: number;
+  readonly ready: number;
+  readonly failed: number;
+  readonly offline: number;
+  readonly paused: number;
+  /** Everything else that is not ready. total = ready + failed + offline + paused + updating. */
+  readonly updating: number;
+  /** Names for texts, sorted, at most `limits.listedClustersMax` each. */
+  readonly offlineNames: readonly string[];
+  readonly pausedNames: readonly string[];
+  readonly failedNames: readonly string[];
+  readonly updatingNames: readonly string[];
+}
+
+/** How many GitRepos of a group have deployed its commit. */
+export interface GitRepoCounts {
+  readonly total: number;
+  readonly ready: number;
+  readonly failed: number;
+  /** Names for texts, sorted, at most `limits.listedClustersMax` each. */
+  readonly failedNames: readonly string[];
+  /** GitRepos that are still deploying, or show another commit. */
+  readonly waitingNames: readonly string[];
+}
+
+/** The verdict on one rollout in one scope (GitRepo × target). Events, messages and `explain` derive from this value alone. */
+export interface Rollout {
+  readonly gitRepo: GitRepoRecord;
+  /** "" for the unnamed target. */
+  readonly target: string;
+  readonly key: RolloutKey;
+  readonly phase: RolloutPhase;
+  /** True if rule A holds: the commit's bundles are in the API. */
+  readonly applied: boolean;
+  /** True if the whole rule holds and only the settle time is left ("40/40 clusters ready, confirming"). */
+  readonly confirming: boolean;
+  /** Ordered by importance, at most `limits.reasonsMax`; empty when ready. */
+  readonly waitingFor: readonly Reason[];
+  /** Set exactly when phase is "failed". */
+  readonly failure: Failure | null;
+  /** The page in Rancher of the workload that the failure, or else the first reason, is about. */
+  readonly workloadUrl?: string;
+  /** Set if Pods show a fault that the commit's author should hear of at once. It stays the same while only counts change. */
+  readonly causeId?: string;
+  /** Set just after a start, while a cause that the former process has shown may not be read again yet. */
+  readonly awaitsCause?: true;
+  /** Absent if no bundle is Modified. */
+  readonly remedies?: readonly Remedy[];
+  readonly clusters: ClusterCounts;
+  readonly bundles: number;
+  /**
+   * True if a cluster of the target gets other content or options with this rollout, or Fleet cannot apply the commit. An earlier
+   * change that is still on its way counts too.
+   */
+  readonly changed: boolean;
+  /** Set if `changed` is true only because of an earlier change. */
+  readonly isChangeInherited?: true;
+  /** Set if the Job of the commit before may have cloned this one. The ids then do not tell their changes apart. */
+  readonly mayHaveComeEarlier?: true;
+  readonly startedMs: number;
+  /**
+   * True if Fleet is known to want this commit: `spec.revision` pins it, the host says that it is the branch's head, or two later
+   * polls still show it (fleet-facts §1.3). Matters if it is older than the reported commit. False: it may come from a late
+   * webhook.
+   */
+  readonly wanted: boolean;
+  /** Set only if the rollout failed and every cluster runs another commit. */
+  readonly former?: FormerCommit;
+  /** Absent for a group, and for the repository of an application. */
+  readonly targetBundles?: TargetBundles;
+  /** Set only for a group of GitRepos. */
+  readonly gitRepos?: GitRepoCounts;
+  /** Set for a group if a member is pinned to the commit, so that it may not come from the group's branch. */
+  readonly isPinned?: true;
+}
+
+/** The GitRepo's bundles, as one target has them. */
+export interface TargetBundles {
+  readonly byName: ReadonlyMap<string, TargetBundle>;
+  /** True once the objects show all that the commit does. Until then a bundle may be missing, or be the former commit's. */
+  readonly isComplete: boolean;
+  /** True once Fleet has written every Bundle of the commit, or some before its Job failed. The clusters may not have them yet. */
+  readonly isWritten: boolean;
+  /** True once that is also confirmed, and has been for the settle time. The Job can then not have cloned a later commit. */
+  readonly isSettled: boolean;
+  /** The bundles that Fleet is still taking off the target. */
+  readonly leaving: ReadonlySet<string>;
+  /** Counts the clusters that have any of these bundles, by these bundles alone. */
+  readonly countsOf: (names: readonly string[]) => ClusterCounts;
+}
+
+/** The ways in which Pods show that they will not become ready by waiting. */
+export const podFaults = ["image", "configuration", "memory", "crash", "scheduling"] as const;
+export type PodFault = (typeof podFaults)[number];
+
+/** A sign that a bundle will not run, although its grace or deadline may not be over. */
+export interface BundleTrouble {
+  /** One cluster that shows it, as in `BundleOnCluster.key`; "" for an error of the Bundle itself. */
+  readonly cluster: string;
+  /** True if it began before the rollout's commit. */
+  readonly isStanding: boolean;
+  /** Set if its Pods show a fault. */
+  readonly pods?: PodTrouble;
+}
+
+export interface PodTrouble {
+  readonly fault: PodFault;
+  /** The Pods' cause. Untrusted. */
+  readonly text: string;
+  /** True if a container has ended at least twice within a few minutes. */
+  readonly isCrashLoop: boolean;
+}
+
+export interface BundleOnCluster {
+  readonly name: string;
+  /** NAMESPACE/NAME of Fleet's Cluster. */
+  readonly key: string;
+  readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
+  readonly variant: string;
+  readonly stagedDeploymentId: string;
+  readonly resourceCount: number;
+  /** Since when it runs well there, whichever commit its label names; Infinity if it does not. */
+  readonly okMs: number;
+  /** Since when all its resources are there and ready, even if some differ from git; Infinity if not, or if that cannot be seen. */
+  readonly runsMs: number;
+  /** What its agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
+  readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
+}
+
+export interface TargetBundle {
+  readonly facts: BundleFacts;
+  readonly record: BundleRecord;
+  readonly isOnTarget: boolean;
+  /** True if the Job has written other Bundles of the commit, and failed without this one. Its folder is unreadable, or gone. */
+  readonly isSkipped: boolean;
+  /** False while Fleet's objects do not show what each cluster of the target gets of it. */
+  readonly isKnown: boolean;
+  /** Its phase, whatever the GitRepo's other bundles do. */
+  readonly phase: RolloutPhase;
+  /** The verdict on it alone; read it with `healthOf`. Set if it is one of several, and some cluster does not run it well. */
+  readonly alone?: Rollout | undefined;
+  /**
+   * Its own failure, from the end of its grace period. Unlike `alone`, this also shows while Fleet applies another commit, or cannot.
+   */
+  readonly failed?: Rollout | undefined;
+  /** True if Fleet cannot apply its commit, and every cluster has run what it has of this bundle well for the settle time. */
+  readonly runsWellMeanwhile: boolean;
+  /** The commit whose change of it has not run yet, or has run only in this rollout; "" if there is none. */
+  readonly changedBy: string;
+  readonly trouble?: BundleTrouble | undefined;
+  readonly clusterCount: number;
+  /** The list is made at the first request, because most passes do not need it. */
+  readonly clusters: () => readonly BundleOnCluster[];
+  /** True if a cluster of the target gets a change of it with this rollout. */
+  readonly isChanged: boolean;
+  /** True if every cluster of the target has applied it as it is now. */
+  readonly isApplied: boolean;
+  /** Set if it has Helm values from git. `optionIds` has the first few of the ids of its clusters' options, which include them. */
+  readonly values?: { readonly from: GitValues; readonly optionIds: readonly string[] } | undefined;
+}
+
+/** What is remembered of a bundle, to compare it with a later commit's. */
+export interface BundleFacts {
+  readonly name: string;
+  /** See `BundleApps.byName`. It is remembered so that the app keeps its name when its Bundle is gone. */
+  readonly app?: AppName | undefined;
+  /** Differs after any change of the Bundle's spec, and if the Bundle is made again. */
+  readonly revision: string;
+  /** A hash of the files that the target's clusters read, a colon, and one of their options. Absent while that is not known. */
+  readonly digest?: string | undefined;
+  /** The first few, joined by commas, if the target's clusters have different ones. */
+  readonly chartVersion?: string | undefined;
+  /** Its charts and images on the target. Absent if none is certain. */
+  readonly versions?: readonly Version[] | undefined;
+  /** Set if the target's clusters differ in their versions. */
+  readonly byVariant?: BundleVersions | undefined;
+  /** Set if its workloads were read. These images beat those in `versions` (running-images.ts). */
+  readonly running?: readonly RunningImages[] | undefined;
+  readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
+  readonly keepsResources?: true | undefined;
+}
+
+/** The images of a bundle's workloads on the clusters that share a deployment id. */
+export interface RunningImages {
+  /** The first of them by name. Each change gives other ids, so two commits are compared by this. */
+  readonly cluster: string;
+  readonly variant: string;
+  /** A hash of the deployment id. */
+  readonly id: string;
+  readonly images: readonly Version[];
+}
+
+export interface FormerCommit {
+  readonly commit: string;
+  /** True once the commit has run for `settle`. Before that it does not count as deployed. */
+  readonly hasSettled: boolean;
+}
+
+/** Durations of one Notification, milliseconds. */
+export interface Timing {
+  readonly settleMs: number;
+  readonly errorGraceMs: number;
+  /** Set if a user chose the grace. It then covers also the errors that no retry fixes. */
+  readonly isErrorGraceChosen?: true;
+  readonly notReadyDeadlineMs: number;
+  readonly maxHoldMs: number;
+}

@@ -1,0 +1,79 @@
+import type { GitRepoView } from "../fleet/inventory.ts";
+import type { BundleDeploymentRecord, BundleRecord, DeploymentPlace } from "../fleet/record.ts";
+import type { Assignment } from "./tracking/assignment.ts";
+import type { RolloutMemory } from "./tracking/memory.ts";
+import type { Timing } from "./rollout.ts";
+
+/** The GitRepo to judge. `track` must have updated `memory` from `view`. */
+export interface Subject {
+  readonly view: GitRepoView;
+  readonly memory: RolloutMemory;
+}
+
+/** The settings by which the clusters of one target are judged. */
+export interface JudgingSettings {
+  readonly timing: JudgeTiming;
+  readonly modified: "failure" | "ignore";
+  /** How many offline clusters an outcome may leave out: a number, or a percentage such as "10%". Absent: none. */
+  readonly maxOffline?: number | string;
+}
+
+export interface TargetSettings extends JudgingSettings {
+  /** "" for the unnamed target. */
+  readonly target: string;
+}
+
+/** The target that a cluster belongs to. */
+export interface Claim {
+  readonly target: string;
+  /**
+   * The time at which the cluster left the target `from`, which restarts the settle time in both. -Infinity and "" if it never moved.
+   */
+  readonly movedMs: number;
+  readonly from: string;
+}
+
+/** One GitRepo in one target of a Notification. */
+export interface Scope extends Subject, TargetSettings {}
+
+/** One GitRepo, its clusters divided among targets. */
+export interface Division extends Subject {
+  /** Each target once. */
+  readonly targets: readonly TargetSettings[];
+  /** The claim on a BundleDeployment's cluster; null if the cluster was never seen: then any target may have it. */
+  readonly claimOn: (deployment: DeploymentPlace) => Claim | null;
+}
+
+export type JudgeTiming = Omit<Timing, "maxHoldMs">;
+
+/** The claim on every cluster if there is only the unnamed target. */
+export const wholeClaim: Claim = { target: "", movedMs: -Infinity, from: "" };
+
+/** Returns a function that shows the GitRepo as if it had only one of its bundles. */
+export function dividingByBundle(division: Division): (bundle: BundleRecord) => Division {
+  const { view, memory } = division;
+  let byBundle: ReadonlyMap<string, readonly (readonly [string, BundleDeploymentRecord])[]> | undefined;
+  return (bundle) => {
+    byBundle ??= Map.groupBy(view.bundleDeployments, ([, it]) => it.bundleName);
+    const bundleDeployments = new Map(byBundle.get(bundle.name));
+    const assignment = memory.bundles.get(bundle.uid);
+    return {
+      ...division,
+      view: { ...view, bundles: new Map([[bundle.uid, bundle]]), bundleDeployments },
+      memory: {
+        ...memory,
+        // The failure of a Job that has written this Bundle is about another one.
+        appliedMs: memory.writtenMs,
+        bundles: new Map(assignment && [[bundle.uid, assignment]]),
+        hasAllDeployments: bundleDeployments.size === bundle.desiredReady,
+        removed: { clusters: new Map(), bundles: new Set() },
+        isChangedEverywhere: false,
+        former: null,
+      },
+    };
+  };
+}
+
+export function bundleAssignment({ memory }: Subject, name: string): Assignment | undefined {
+  return memory.bundles.get(memory.bundlesByName.get(name)?.uid ?? "");
+}

@@ -1,0 +1,230 @@
+import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import { clusterKeyOf } from "../../fleet/record-key.ts";
+import type { Withheld } from "../../fleet/withheld.ts";
+import { limits } from "../../limits.ts";
+import { type EarlierTrouble, type Symptom, afterSymptom, beforeNewWork } from "./earlier-trouble.ts";
+import { type Finding, type Health, type StoredHealth, awaitFirstOk, follow, newHealth } from "./health.ts";
+import { reasonCodes } from "../reasons/reason-codes.ts";
+
+/**
+ * One bundle on one cluster: what it should run, how that runs, and which commit changed it. Verdicts, counts and `changed` all
+ * derive from this value. It outlives a rollout, so a commit that leaves it alone restarts no deadline and gets no blame. Only the
+ * transitions in this file change it.
+ *
+ * A Bundle as a whole has one too. Its ids are its generation.
+ */
+export type Assignment = Readonly<Fields>;
+
+interface Fields {
+  /** What the cluster should run: the staged id, which covers content and options. null until the object is first seen. */
+  wantedId: string | null;
+  /** What Fleet has told the agent to run. */
+  givenId: string | null;
+  /** Whether the cluster runs the wanted id well and, if not, why and since when. */
+  readonly health: Health;
+  /** The commit that last changed the wanted id; "" if that change ran before the rollout began. */
+  changedBy: string;
+  /** True once the wanted id has run well for more than a moment. The next rollout then closes the change. */
+  hasRun: boolean;
+  /** The commit that brought the given id, also after its change was closed; "" if no commit is known to have. */
+  givenBy: string;
+  /** The time of the given id. Storage keeps only the order of these, so after a restart it is a small number. */
+  givenOrder: number;
+  /** The last problem that was reported about the given id; null once it has run well for more than a moment. */
+  symptom: Symptom | null;
+  /** The trouble from before the given id, until that has run well. */
+  earlier: EarlierTrouble | null;
+  /** Since when the object has the rollout's commit as its label; Infinity if it has not. Until then the wanted id is old. */
+  labelledMs: number;
+  /**
+   * Whether the wanted id changed in this rollout: together with the label, or in a later update. unconfirmed: it changed in an
+   * earlier attempt at this commit, whose Job may have cloned another commit.
+   */
+  staged: "no" | "withLabel" | "later" | "unconfirmed";
+  /** True if the given id changed in this rollout. */
+  hasMoved: boolean;
+  /** True if the agent had work, or failed at it, since the rollout began or this process first saw the object. */
+  hasWorked: boolean;
+  /** The time of the agent's last report that was seen. */
+  reportedMs: number;
+  /** Identifies the object and its ids in storage (stored-assignments.ts). */
+  key: string;
+  /** Identifies the object and its last report of an error in storage; "" if it had none. Unlike `key`, it survives new ids. */
+  errorKey: string;
+  /** The stored form of its trouble, so that only what has changed is worked out again. Every look at the object drops it. */
+  troubleRow: TroubleRow | undefined;
+}
+
+/** Troubles with the same `group` share a row in storage. */
+export interface TroubleRow {
+  readonly group: string;
+  readonly numbers: readonly number[];
+}
+
+/** What an earlier process knew about an object. */
+export interface Recalled extends Pick<Assignment, "changedBy" | "staged" | "hasRun" | "givenBy" | "givenOrder" | "earlier"> {
+  readonly trouble: StoredHealth | undefined;
+}
+
+type Ids = Pick<Assignment, "wantedId" | "givenId" | "key">;
+
+export function newAssignment(): Assignment {
+  return {
+    wantedId: null,
+    givenId: null,
+    health: newHealth(),
+    changedBy: "",
+    hasRun: false,
+    givenBy: "",
+    givenOrder: 0,
+    symptom: null,
+    earlier: null,
+    labelledMs: Infinity,
+    staged: "no",
+    hasMoved: false,
+    hasWorked: false,
+    reportedMs: 0,
+    key: "",
+    errorKey: "",
+    troubleRow: undefined,
+  };
+}
+
+/** Takes the ids of an object at a process's first look. They were there before, so they are neither new work nor progress. */
+export function recall(assignment: Fields, known: Ids & Partial<Omit<Recalled, "trouble">>): void {
+  Object.assign(assignment, known);
+}
+
+/**
+ * Takes new ids. Another wanted id is a change that has not run yet, and `changedBy` answers for it. The exception is a staged
+ * change that is taken back before the agent got it: the cluster never ran anything else, so nobody has changed it.
+ *
+ * Returns true if that is progress. Only the first new work of a rollout is, so that progress cannot repeat for ever.
+ */
+export function reassign(
+  assignment: Fields,
+  ids: Ids,
+  { changedBy, isCurrent, now }: { changedBy: string; isCurrent: boolean; now: number },
+): boolean {
+  const isNewWork = assignment.givenId !== ids.givenId;
+  if (isNewWork) {
+    assignment.earlier = beforeNewWork(assignment, causeOf(assignment), now);
+    assignment.symptom = null;
+  }
+  const stagedBy = assignment.changedBy;
+  if (assignment.wantedId !== ids.wantedId) {
+    const isTakenBack = assignment.givenId === ids.wantedId;
+    assignment.changedBy = isTakenBack ? "" : changedBy;
+    assignment.hasRun = false;
+    if (isCurrent && !isTakenBack) assignment.staged = assignment.labelledMs === Infinity ? "withLabel" : "later";
+  }
+  if (isNewWork) {
+    assignment.givenBy = ids.givenId === ids.wantedId ? assignment.changedBy : stagedBy;
+    assignment.givenOrder = now;
+  }
+  const isProgress = isNewWork && !assignment.hasMoved;
+  if (isProgress) {
+    awaitFirstOk(assignment.health);
+    assignment.hasMoved = assignment.givenId !== null;
+  }
+  Object.assign(assignment, ids);
+  return isProgress;
+}
+
+/** The commit that answers for what the cluster was given. For an object that was there at first sight, only `changedBy` names one. */
+function causeOf({ givenBy, changedBy, wantedId, givenId }: Assignment): string {
+  return givenBy || (wantedId === givenId ? changedBy : "");
+}
+
+/** Notes that the wanted id has run. This comes before the other transitions, which lose the time for which it was sound. */
+export function noteRun(assignment: Fields, now: number): void {
+  if (now - assignment.health.soundMs < limits.steadyMinMs) return;
+  assignment.hasRun = true;
+  if (assignment.health.code === "Modified") return;
+  assignment.symptom = null;
+  assignment.earlier = null;
+}
+
+/** Notes what the object reports, even if that may still be about its former work. */
+export function noteSymptom(assignment: Fields, symptom: Symptom | null): void {
+  assignment.earlier = afterSymptom(assignment.earlier, symptom);
+  assignment.symptom = symptom ?? assignment.symptom;
+}
+
+/** Notes the agent's report, and returns true if it is a new one. `errorKey` stays when the error ends. */
+export function noteReport(assignment: Fields, reportedMs: number, errorKey = assignment.errorKey): boolean {
+  const isNew = reportedMs !== assignment.reportedMs;
+  assignment.reportedMs = reportedMs;
+  assignment.errorKey = errorKey;
+  return isNew;
+}
+
+/** Takes what an object shows now. Returns true if that is progress: it has just got the commit's label, or is ok for the first time. */
+export function observe(assignment: Fields, finding: Finding & { readonly isLabelled: boolean }, now: number): boolean {
+  const { health, labelledMs } = assignment;
+  const { found, isLabelled } = finding;
+  const isProgress = (isLabelled && labelledMs === Infinity) || (found === null && !health.hasBeenOk);
+  assignment.labelledMs = isLabelled ? Math.min(labelledMs, now) : Infinity;
+  assignment.hasWorked ||= found !== null && reasonCodes[found.code].isWork === true;
+  assignment.troubleRow = undefined;
+  follow(health, finding, now);
+  return isProgress;
+}
+
+export function keepTroubleRow(assignment: Fields, row: TroubleRow): TroubleRow {
+  assignment.troubleRow = row;
+  return row;
+}
+
+export interface Succession {
+  readonly from: string;
+  readonly to: string;
+  /** False if the Job of `from` may have cloned `to`, or did not finish. */
+  readonly isConfirmed: boolean;
+  /** True if the ending rollout was a further attempt at `from`. A new `revision` begins with such an attempt. */
+  readonly isRepeat: boolean;
+  /** True if no rollout has counted the object's ids: they came while no process watched, or with a commit that was not shown yet. */
+  readonly isUnseen: boolean;
+}
+
+/**
+ * Takes an assignment into the next rollout. A change that has run is closed. One that has not stays open, under the commit that
+ * made it.
+ *
+ * A Job clones the branch's head, so an unconfirmed Job of `from` may have brought the changes of `to`. They pass to `to`, and so
+ * do ids that no rollout has counted. A change that was confirmed before a further attempt is not that attempt's work.
+ */
+export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat, isUnseen }: Succession): void {
+  const { changedBy, hasRun, health } = assignment;
+  // The watch of BundleDeployments can be ahead of the watch of GitRepos.
+  const isAhead = changedBy === to && to !== from;
+  const cameBefore = isRepeat && assignment.staged === "no";
+  const mayBeNext = changedBy === from ? !isConfirmed && !cameBefore : isUnseen;
+  if (mayBeNext && changedBy !== "" && assignment.givenBy === changedBy) assignment.givenBy = to;
+  if (mayBeNext) assignment.changedBy = to;
+  else if (changedBy !== to && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
+  if (mayBeNext && to === from) assignment.staged = "unconfirmed";
+  else assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
+  assignment.labelledMs = Infinity;
+  assignment.hasMoved = false;
+  assignment.hasWorked = false;
+}
+
+/** Behind the stop of a rollout, an earlier commit's id can stay staged on a cluster that has what Fleet wants (fleet-facts §1.4). */
+export function withoutOutdatedId(deployment: BundleDeploymentRecord, withheld: Withheld | null): BundleDeploymentRecord {
+  const { stagedDeploymentId, deploymentId, appliedDeploymentId } = deployment;
+  const mayBeOutdated = stagedDeploymentId !== deploymentId && deploymentId === appliedDeploymentId;
+  const isOutdated = mayBeOutdated && withheld?.current.includes(clusterKeyOf(deployment)) === true;
+  return isOutdated ? { ...deployment, stagedDeploymentId: deploymentId } : deployment;
+}
+
+/** Whether Fleet's rollout has come to a cluster, or has nothing for it. Otherwise its ids say nothing about the commit. */
+export type Reach = "reached" | "withheld" | "unknown";
+
+/** A change of the ids overrules the Bundle's status, which can stay outdated for ever (fleet-facts §1.6). */
+export function reachOf({ staged }: Assignment, deployment: BundleDeploymentRecord, withheld: Withheld | null): Reach {
+  if (withheld === null || staged === "later") return "reached";
+  // An id that came with the label may be the former commit's, if two updates were seen as one.
+  if (withheld.clusters.includes(clusterKeyOf(deployment))) return "withheld";
+  return withheld.isComplete || staged === "withLabel" ? "reached" : "unknown";
+}

@@ -1,0 +1,84 @@
+import { hash } from "node:crypto";
+import type { Broken } from "../ready-rule/clause.ts";
+import type { Health } from "./health.ts";
+
+// New work restarts every deadline, because it may be the fix. These values say whose trouble it is if the work fixes nothing.
+
+/** What an object reports, without the parts that change by themselves. The texts are digests, so they can be stored. */
+export interface Symptom {
+  /** The resource that is not ready; of an error, its text. */
+  readonly subject: number;
+  readonly text: number;
+  /** How many more resources are not ready. */
+  readonly others: number;
+}
+
+/** The trouble that an object had when it got new work. */
+export interface EarlierTrouble extends Symptom {
+  readonly sinceMs: number;
+  /** The commit that had last changed the object when the trouble began; "" if that is not known. */
+  readonly commit: string;
+}
+
+/** Pods of a change that has never run may just be starting for this long. */
+const startingMs = 60_000;
+
+const times = /\d{4}-\d\d-\d\dT[\d:.]+/g;
+/** These follow each round of a crash loop. */
+const podCounts = /\d{1,9}\/\d{1,9}/g;
+/** After ten minutes, Kubernetes has these words for new Pods that are still not ready. */
+const progressDeadline = /(?:ReplicaSet "[^"]{0,300}" has timed out progressing, )?Progress deadline exceeded/;
+
+/** null unless `found` is an error, or a resource that is not ready or is modified. */
+export function symptomOf(found: Broken | null, others = 0): Symptom | null {
+  if (
+    found?.code === "ErrApplied" ||
+    found?.code === "NotInstalled" ||
+    found?.code === "BundleError" ||
+    found?.code === "Modified"
+  ) {
+    const text = digest(found.message.replaceAll(times, ""));
+    return { subject: text, text, others: 0 };
+  }
+  if (found?.code !== "NotReady") return null;
+  const [resource = "", ...details] = found.message.split(": ");
+  const words = details
+    .join()
+    .replace(progressDeadline, "new Pods are not ready")
+    .replaceAll(times, "")
+    .replaceAll(podCounts, "");
+  return { subject: digest(resource), text: digest(words), others };
+}
+
+function digest(text: string): number {
+  return Number.parseInt(hash("sha1", text, "hex").slice(0, 7), 16);
+}
+
+interface Troubled {
+  readonly health: Health;
+  readonly hasRun: boolean;
+  readonly symptom: Symptom | null;
+  readonly earlier: EarlierTrouble | null;
+}
+
+/** The earlier trouble of an object that is about to get new work. `commit` gave it the work that it has had until now. */
+export function beforeNewWork(troubled: Troubled, commit: string, now: number): EarlierTrouble | null {
+  const { health, hasRun, symptom, earlier } = troubled;
+  if (symptom === null || remainingTrouble(troubled) !== null) return earlier;
+  const sinceMs = Math.min(health.errorMs === Infinity ? health.brokenMs : health.errorMs, now);
+  const isError = health.errorMs !== Infinity || health.code === "NotInstalled";
+  const mayBeStarting = !isError && !hasRun && now - sinceMs < startingMs;
+  // Drift is no commit's trouble.
+  return mayBeStarting ? earlier : { ...symptom, sinceMs, commit: health.code === "Modified" ? "" : commit };
+}
+
+/** A resource that reports something else was touched by the new work. Whatever it reports from then on is that work's doing. */
+export function afterSymptom(earlier: EarlierTrouble | null, symptom: Symptom | null): EarlierTrouble | null {
+  return symptom?.subject === earlier?.subject && symptom?.text !== earlier?.text ? null : earlier;
+}
+
+/** The earlier trouble, if the object's last report shows that and nothing more. */
+export function remainingTrouble({ symptom, earlier }: Troubled): EarlierTrouble | null {
+  if (symptom === null || earlier === null) return null;
+  return symptom.subject === earlier.subject && symptom.others <= earlier.others ? earlier : null;
+}

@@ -1,0 +1,300 @@
+import type { BundleRecord, GitRepoRecord, DeploymentPlace } from "../../fleet/record.ts";
+import { clusterKeyOf } from "../../fleet/record-key.ts";
+import { limits } from "../../limits.ts";
+import { type Assignment, carryOver } from "./assignment.ts";
+import { type ReadyRule, readyRule } from "../ready-rule/ready-rule.ts";
+import type { ReasonCode } from "../reasons/reason-codes.ts";
+import { type Recollection, nothingRecalled } from "./recollection.ts";
+import type { RolloutKey } from "../rollout.ts";
+import { type JobMemory, noJob } from "./track-jobs.ts";
+import type { PollMemory } from "./track-polls.ts";
+
+/** A branch's head as its host reported it. `askedMs`: when the request was sent, to order the answer among other facts. */
+export interface BranchHead {
+  readonly sha: string;
+  readonly askedMs: number;
+}
+
+export interface ShownCommit {
+  readonly commit: string;
+  /** null once the GitRepo was pointed to another repository. */
+  readonly repository: string | null;
+}
+
+/**
+ * The memory of a GitRepo's current rollout: times and observations that cannot be read again. It is independent of any
+ * Notification's settings. Only the transitions in this file set its fields. Times are milliseconds since the epoch; Infinity means
+ * that the condition is not true.
+ */
+export type RolloutMemory = Readonly<Fields>;
+
+interface Fields {
+  readonly rule: ReadyRule;
+  key: RolloutKey | null;
+  /** The last commit that Fleet applied before this rollout, and the earliest time since when it may run; null if there is none. */
+  former: { readonly commit: string; readonly sinceMs: number } | null;
+  /** The last commit whose repository was known; null before the first check (core/reconcile/foreign-commit.ts). */
+  shown: ShownCommit | null;
+  /** The GitRepo's branch and revision, which are known from nowhere else once it is deleted. */
+  followed: { readonly branch: string; readonly revision: string };
+  startedMs: number;
+  /** The start of the first attempt at this commit. A problem that is older is not the commit's. */
+  commitMs: number;
+  /** What the rollout has taken away: by `namespace/name` the clusters that lost a bundle, and the names of those bundles. */
+  readonly removed: { readonly clusters: Map<string, DeploymentPlace>; readonly bundles: Set<string> };
+  /** True if something changed, but a restart has lost on which clusters. */
+  isChangedEverywhere: boolean;
+  /** True once an object has vanished while this process watched, or since the last one stored the memory. */
+  hasLostObjects: boolean;
+  /** The commit before this one, if its Job may have cloned this one; else "". See `Rollout.mayHaveComeEarlier`. */
+  unconfirmedCommit: string;
+  /** The commit before this one, if it met the whole rule; else "". Every object had its label then, so any other label is newer. */
+  completedCommit: string;
+  /** The first of the Jobs that failed alike before this rollout; null if the last Job succeeded. */
+  failedJob: { readonly commit: string; readonly cause: string; readonly sinceMs: number } | null;
+  /** True once the whole rule held. Later changes do not belong to the rollout. */
+  hasMetRule: boolean;
+  /** The time of the rollout's last progress. A repeated step does not count. */
+  progressMs: number;
+
+  job: JobMemory;
+  polls: PollMemory;
+  /** Since when rule A holds without a break. */
+  appliedMs: number;
+  /** Since when rule A holds for the Bundles that have the commit. That includes a Job which wrote them and then failed. */
+  writtenMs: number;
+  /** When that first held for the Job that was seen last. */
+  firstAppliedMs: number;
+  /**
+   * Only a poll after this time confirms the commit. It is `status.lastPollingTriggered` when rule A first held, or the Job's
+   * completion if that is later: a poll from before the completion may be seen after it.
+   */
+  firstAppliedPollMs: number;
+  confirmedMs: number;
+  /** True if an earlier Job of this attempt is known to have cloned the commit. */
+  wasConfirmed: boolean;
+  branchHead: BranchHead | null;
+  /** Since when the host is known to have another head than the rollout's commit. Known only if a rule asks for `GitRepoBehind`. */
+  behindMs: number;
+  /** A commit that Fleet polled but refuses (Accepted=False), and since when. */
+  refused: { readonly commit: string; readonly sinceMs: number } | null;
+  /** Since when each part of rule A does not hold. */
+  waits: ReadonlyMap<ReasonCode, number>;
+  /** True if there are as many BundleDeployments as the Bundles count. */
+  hasAllDeployments: boolean;
+  /** Since when `hasAllDeployments` has its value. */
+  countedMs: number;
+
+  /** By uid. */
+  readonly bundles: Map<string, Assignment>;
+  readonly deployments: Map<string, Assignment & { readonly place: DeploymentPlace }>;
+  readonly bundlesByName: Map<string, BundleRecord>;
+  /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-answers.ts). */
+  readonly unanswered: Map<string, number>;
+  /** Empty after the first look at the objects. */
+  recalled: Recollection;
+  /** The version of the view's change log that was seen; -1: all objects must be read. */
+  version: number;
+  trackedMs: number;
+  /** The series of the gauge of failing apps, serialized by reconcile/failing-apps.ts and opaque here; "" if there are none. */
+  failingApps: string;
+}
+
+/** What every attempt has to find out anew. */
+const unproven = {
+  hasMetRule: false,
+  appliedMs: Infinity,
+  writtenMs: Infinity,
+  firstAppliedMs: Infinity,
+  firstAppliedPollMs: Infinity,
+  confirmedMs: Infinity,
+  wasConfirmed: false,
+  branchHead: null,
+  behindMs: Infinity,
+  waits: new Map(),
+  hasAllDeployments: false,
+  countedMs: Infinity,
+  version: -1,
+} satisfies Partial<Fields>;
+
+/** An empty memory. `rule` is for tests that leave a clause out. */
+export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
+  return {
+    rule,
+    key: null,
+    former: null,
+    shown: null,
+    followed: { branch: "", revision: "" },
+    startedMs: Infinity,
+    commitMs: Infinity,
+    removed: { clusters: new Map(), bundles: new Set() },
+    isChangedEverywhere: false,
+    hasLostObjects: false,
+    unconfirmedCommit: "",
+    completedCommit: "",
+    failedJob: null,
+    progressMs: 0,
+    job: { ...noJob },
+    polls: { newestMs: 0, pollingCommit: "", failingMs: Infinity, later: 0 },
+    refused: null,
+    bundles: new Map(),
+    deployments: new Map(),
+    unanswered: new Map(),
+    bundlesByName: new Map(),
+    recalled: nothingRecalled,
+    trackedMs: 0,
+    failingApps: "",
+    ...unproven,
+  };
+}
+
+/**
+ * Begins an attempt. Nothing that the last one proved counts for it, but the assignments go on. `isConfirmed`: the last Job is known
+ * to have cloned its own commit. If not, it may have cloned this one, and so the clusters that it changed stay changed.
+ */
+export function beginAttempt(
+  memory: Fields,
+  { isConfirmed, ...next }: Pick<Fields, "former" | "failedJob"> & { key: RolloutKey; isConfirmed: boolean },
+  now: number,
+): void {
+  const {
+    job,
+    polls,
+    recalled: { assignments },
+  } = memory;
+  const from = memory.key?.commit ?? "";
+  const succession = { from, to: next.key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
+  for (const it of [...memory.bundles.values(), ...memory.deployments.values()]) {
+    const isOfLaterCommit = memory.hasMetRule && it.labelledMs === Infinity && it.changedBy !== "";
+    carryOver(it, { ...succession, isUnseen: assignments.size > 0 ? !assignments.has(it.key) : isOfLaterCommit });
+  }
+  if (from !== next.key.commit) {
+    if (isConfirmed) memory.removed.clusters.clear();
+    memory.removed.bundles.clear();
+    memory.isChangedEverywhere &&= !isConfirmed;
+    memory.unconfirmedCommit = isConfirmed ? "" : from;
+    memory.completedCommit = memory.hasMetRule ? from : "";
+    memory.commitMs = now;
+  }
+  Object.assign(memory, unproven, next, { startedMs: now, progressMs: now });
+  memory.job = { ...noJob, endedCount: job.endedCount, missedPollMs: polls.newestMs };
+  memory.polls = { ...polls, later: 0 };
+}
+
+/**
+ * Ends a restart, once the objects were compared with what was stored. If some have vanished, nobody knows from which clusters, so
+ * all count as changed. A rollout that was not stuck has no stored time of progress, and gets its full deadline again.
+ */
+export function forgetRecalled(memory: Fields, now: number): void {
+  memory.hasLostObjects = memory.recalled.assignments.size > memory.bundles.size + memory.deployments.size;
+  memory.isChangedEverywhere ||= memory.hasLostObjects && !memory.hasMetRule;
+  if (memory.progressMs === Infinity) memory.progressMs = now;
+  memory.recalled = nothingRecalled;
+}
+
+/**
+ * Follows a commit that Fleet refuses (a restriction, a secret, a Job that cannot be made). It is only in `pollingCommit`
+ * (fleet-facts §1.1, step 3). After a restart a known refusal is due at once: the older commit must not be reported in between.
+ */
+export function followRefusal(memory: Fields, { pollingCommit, commit, accepted }: GitRepoRecord, now: number): void {
+  const isRefused = accepted?.status === "False" && pollingCommit !== "" && pollingCommit !== commit;
+  const sinceMs = memory.key?.commit === pollingCommit ? now - limits.refusedMs : now;
+  if (!isRefused) memory.refused = null;
+  else if (memory.refused?.commit !== pollingCommit) memory.refused = { commit: pollingCommit, sinceMs };
+}
+
+/** Notes which clauses of rule A are broken; each keeps its time. */
+export function noteApplied(memory: Fields, codes: readonly ReasonCode[], now: number): void {
+  const lasting = [...memory.waits].filter(([code]) => codes.includes(code));
+  memory.waits = new Map([...lasting, ...codes.filter((it) => !memory.waits.has(it)).map((it) => [it, now] as const)]);
+  memory.appliedMs = codes.length > 0 ? Infinity : Math.min(memory.appliedMs, now);
+}
+
+/** Notes whether the Job has ended, and has written Bundles. The first such moment is the one that a poll must follow. */
+export function noteWritten(memory: Fields, isWritten: boolean, now: number): void {
+  memory.writtenMs = isWritten ? Math.min(memory.writtenMs, now) : Infinity;
+  if (!isWritten || memory.firstAppliedMs !== Infinity) return;
+  memory.firstAppliedMs = now;
+  memory.firstAppliedPollMs = Math.max(memory.polls.newestMs, memory.job.completedMs);
+  memory.progressMs = now;
+}
+
+/**
+ * A new Job for the same commit clones again, so the earlier confirmation no longer counts for a success. It still says whose the
+ * changes are: the Job of a new revision can be seen before its GitRepo.
+ */
+export function forgetApplied(memory: Fields, wasConfirmed: boolean): void {
+  memory.wasConfirmed = wasConfirmed;
+  memory.firstAppliedMs = Infinity;
+  memory.firstAppliedPollMs = Infinity;
+  memory.confirmedMs = Infinity;
+}
+
+/** Notes that the commit was still the branch's head at `atMs`, after it was applied. The earliest proof counts. */
+export function confirm(memory: Fields, atMs: number): void {
+  memory.confirmedMs = Math.min(memory.confirmedMs, atMs);
+}
+
+/** Records the branch's head that `judge` asked for (`wantsBranchHeadAfterMs`), unless a later request was answered first. */
+export function answerBranchHead(memory: Fields, head: BranchHead): void {
+  if (memory.branchHead !== null && memory.branchHead.askedMs > head.askedMs) return;
+  memory.branchHead = head;
+  if (head.sha === memory.key?.commit && head.askedMs >= memory.firstAppliedMs) confirm(memory, head.askedMs);
+}
+
+/** Records whether Fleet is behind its branch. Returns true if that changes the memory. */
+export function noteBehind(memory: Fields, isBehind: boolean, now: number): boolean {
+  const before = memory.behindMs;
+  memory.behindMs = isBehind ? Math.min(before, now) : Infinity;
+  return memory.behindMs !== before;
+}
+
+export function noteShown(memory: Fields, shown: ShownCommit): void {
+  memory.shown = shown;
+}
+
+export function noteFailingApps(memory: Fields, failingApps: string): void {
+  memory.failingApps = failingApps;
+}
+
+/** Starts the deadline of Fleet's controllers again. */
+export function noteProgress(memory: Fields, now: number): void {
+  memory.progressMs = now;
+}
+
+/**
+ * Forgets a deleted object. Until the whole rule has held, a lost BundleDeployment is a change of this rollout; later it is a
+ * cluster that leaves. The loss restarts the settle time also if the count was wrong before, because a target may not wait for the
+ * count (missing-deployments.ts).
+ */
+export function forgetObject(memory: Fields, uid: string): void {
+  const { bundles, bundlesByName, deployments, removed } = memory;
+  if (bundles.delete(uid)) for (const [name, it] of bundlesByName) if (it.uid === uid) bundlesByName.delete(name);
+  const place = deployments.get(uid)?.place;
+  if (place === undefined) return;
+  deployments.delete(uid);
+  memory.hasLostObjects = true;
+  memory.unanswered.delete(uid);
+  if (!memory.hasAllDeployments) memory.countedMs = Infinity;
+  if (memory.hasMetRule) return;
+  removed.clusters.set(clusterKeyOf(place), place);
+  removed.bundles.add(place.bundleName);
+}
+
+/** Notes that the objects were read up to `version` of the change log, and whether the BundleDeployments are all there. */
+export function noteCounted(memory: Fields, { version, hasAll }: { version: number; hasAll: boolean }, now: number): void {
+  memory.countedMs = hasAll === memory.hasAllDeployments ? Math.min(memory.countedMs, now) : now;
+  memory.hasAllDeployments = hasAll;
+  memory.version = version;
+}
+
+/** Ends a look at the GitRepo. */
+export function noteTracked(
+  memory: Fields,
+  { gitRepo, hasMetRule }: { gitRepo: GitRepoRecord; hasMetRule: boolean },
+  now: number,
+): void {
+  memory.followed = { branch: gitRepo.branch, revision: gitRepo.revision };
+  memory.hasMetRule = hasMetRule;
+  memory.trackedMs = now;
+}

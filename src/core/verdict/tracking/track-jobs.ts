@@ -1,0 +1,105 @@
+import type { GitRepoView } from "../../fleet/inventory.ts";
+import type { GitRepoRecord, JobRecord } from "../../fleet/record.ts";
+import { limits } from "../../limits.ts";
+import type { JobOutcome } from "../ready-rule/is-applied.ts";
+import type { RolloutKey } from "../rollout.ts";
+
+/** What is known of the Job that writes the rollout's bundles. Only this file changes it. */
+export type JobMemory = Readonly<Fields>;
+
+interface Fields {
+  outcome: JobOutcome;
+  message: string;
+  /** `status.completionTime`; 0 if it was not seen. */
+  completedMs: number;
+  uid: string;
+  /** The number of the view's ended Jobs that were already processed. */
+  endedCount: number;
+  /** `status.lastPollingTriggered` when a Job was last missed: a later poll can replace that Job. */
+  missedPollMs: number;
+}
+
+export const noJob: JobMemory = { outcome: "notSeen", message: "", completedMs: 0, uid: "", endedCount: 0, missedPollMs: 0 };
+
+interface Followed {
+  readonly view: GitRepoView;
+  readonly key: RolloutKey;
+  /** The time of the newest poll. */
+  readonly polledMs: number;
+  /** Since when rule A is broken by a failed Job; Infinity if it is not. */
+  readonly failedMs: number;
+}
+
+/**
+ * Follows the Job that writes the rollout's bundles.
+ *
+ * The outcome is **notSeen** until a Job for the commit appears, then **unfinished**, then **complete** or **failed**. The end is
+ * remembered after the Job is deleted: Fleet deletes a successful Job at once, does not recreate a deleted failed Job, and on
+ * 0.13 keeps no trace of it. Another Job for the same commit (a changed secret) starts over. A vanished Job is notSeen again if
+ * it was unfinished, or if it had failed and Fleet now denies that, which means that another Job was missed.
+ *
+ * Returns "another" for any Job not seen before, even the first. Earlier conclusions were then about a former Job: Fleet observes
+ * a forced sync before it makes the Job.
+ */
+export function followJobs(job: Fields, { view, key, polledMs, failedMs }: Followed, now: number): "same" | "another" {
+  const { gitRepo } = view;
+  const seenUid = job.uid;
+  for (const ended of endedSince(view, job.endedCount)) if (isOf(ended, key)) setJob(job, ended);
+  job.endedCount = view.endedJobs.count;
+  const present = presentJob(view, key.commit);
+  if (present !== undefined) setJob(job, present);
+  else if (job.outcome === "unfinished" || (job.outcome === "failed" && deniesFailure(gitRepo))) missJob(job, polledMs);
+  if (job.outcome === "failed" && gitRepo.gitJobStatus === "Failed" && gitRepo.stalled?.status === "True") {
+    // The Job's own text says only that its backoff limit was reached. A failed poll overwrites `Stalled`.
+    const isOfPoll = gitRepo.stalled.message === gitRepo.gitPolling?.message;
+    if (!isOfPoll && !isCloneError(job.message)) job.message = gitRepo.stalled.message || job.message;
+  }
+  // The Job failed before this process watched. Trust `gitJobStatus` alone once it has lasted for a while.
+  if (job.outcome === "notSeen" && gitRepo.gitJobStatus === "Failed" && now - failedMs >= limits.jobFailedMs) {
+    job.outcome = "failed";
+    job.message = gitRepo.stalled?.message ?? "";
+  }
+  return job.uid === seenUid ? "same" : "another";
+}
+
+function setJob(job: Fields, { uid, outcome, message, completedMs }: JobRecord): void {
+  if (job.uid === uid && job.outcome === outcome) return;
+  if (outcome !== "failed") job.message = "";
+  else if (job.message === "") job.message = message;
+  job.uid = uid;
+  job.outcome = outcome;
+  job.completedMs = completedMs;
+}
+
+function missJob(job: Fields, polledMs: number): void {
+  job.outcome = "notSeen";
+  job.message = "";
+  job.missedPollMs = polledMs;
+}
+
+/** On Fleet 0.13, which has no `pollingCommit`, the next poll forgets a failed Job that was deleted. */
+function deniesFailure({ gitJobStatus, pollingCommit }: GitRepoRecord): boolean {
+  return gitJobStatus !== "Failed" && pollingCommit !== "";
+}
+
+/** Fleet names a Job after its commit, so there is at most one. A running or failed Job of an older generation counts too. */
+function presentJob(view: GitRepoView, commit: string): JobRecord | undefined {
+  const jobs = [...view.jobs.values()].filter((it) => it.commit === commit);
+  return jobs.find((it) => it.outcome !== "complete") ?? jobs.at(-1);
+}
+
+function endedSince({ endedJobs }: GitRepoView, count: number): readonly JobRecord[] {
+  const news = Math.max(0, endedJobs.count - count);
+  return news === 0 ? [] : endedJobs.recent.slice(-news);
+}
+
+function isOf(job: JobRecord, key: RolloutKey): boolean {
+  return job.commit === key.commit && job.generation === key.generation && job.forceSyncGeneration === key.forceSyncGeneration;
+}
+
+/** The errors of Fleet's cloner, and of a poll for a revision or branch that does not exist. */
+export function isCloneError(message: string): boolean {
+  return /failed to (?:clone (?:main )?repo|reset clone dir|resolve revision)|commit not found for (?:revision|branch)/.test(
+    message,
+  );
+}
