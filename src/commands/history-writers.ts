@@ -1,4 +1,4 @@
-import { listNames } from "../core/message/names.ts";
+import { listNames } from "../core/message/sentences/names.ts";
 import { hasEnded } from "../core/history/questions/apps.ts";
 import type { RolloutHistory } from "../core/history/rollout-history.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";

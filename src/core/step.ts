@@ -8,7 +8,7 @@ import { isRefused } from "./delivery/storage/reported-failure.ts";
 import { commentRows } from "./reports/comments/comment-rows.ts";
 import { sweepOrphans } from "./reports/commits/orphan.ts";
 import { unpark } from "./delivery/sending/unpark.ts";
-import type { CommentRow } from "./message/comment-row.ts";
+import type { CommentRow } from "./message/comment/comment-row.ts";
 import type { Message } from "./message/message.ts";
 import type { InquiryAnswer } from "./git/inquiry-answer.ts";
 import type { Inquiry } from "./git/inquiry.ts";

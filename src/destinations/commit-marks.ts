@@ -1,5 +1,5 @@
 import { isGrouping } from "../core/group/repository-group.ts";
-import { boardLink } from "../core/message/board-link.ts";
+import { boardLink } from "../core/message/links/board-link.ts";
 import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { siteOf } from "../core/destination/account.ts";
 import { repositoryKey } from "../core/git/parse-repository.ts";

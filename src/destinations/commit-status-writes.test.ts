@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { plainContext } from "../core/destination/kind.ts";
 import { limits } from "../core/limits.ts";
-import { pendingAfterMs } from "../core/message/pending-from.ts";
+import { pendingAfterMs } from "../core/message/status/pending-from.ts";
 import type { Fate, Message } from "../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
 import { statusContext } from "../core/destination/status-context.ts";

@@ -1,8 +1,8 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { Repository } from "../core/git/relation.ts";
-import type { CommentRow } from "../core/message/comment-row.ts";
+import type { CommentRow } from "../core/message/comment/comment-row.ts";
 import type { Message, NamedPullRequest } from "../core/message/message.ts";
-import type { Thread } from "../core/message/webhook-thread.ts";
+import type { Thread } from "../core/message/webhook/webhook-thread.ts";
 import type { DestinationConfig, Rule, SecretReference } from "../core/notification/rule.ts";
 import type { HttpRequest, HttpResponse } from "../http/request.ts";
 import type { GitHost, HostedRepository } from "../ports/git-host.ts";

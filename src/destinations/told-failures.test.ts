@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleRow } from "../../test/samples/comment-row.ts";
-import type { CommentRow } from "../core/message/comment-row.ts";
+import type { CommentRow } from "../core/message/comment/comment-row.ts";
 import { isNews, toldAfter, toldIn, withTold } from "./told-failures.ts";
 
 const runs = (target: string, commit: string, updatedMs: number) => sampleRow({ target, commit, updatedMs });

@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import type { CommentRow } from "../core/message/comment-row.ts";
+import type { CommentRow } from "../core/message/comment/comment-row.ts";
 
 /**
  * The failures that a pull request has heard of. This is a hidden line in its comment and in each announcement, and not a part of a

@@ -1,6 +1,6 @@
 import type { FollowUp } from "../core/destination/kinds/webhook-config.ts";
 import { jsonOrText } from "../core/fleet/raw-value.ts";
-import type { Remembered } from "../core/message/webhook-thread.ts";
+import type { Remembered } from "../core/message/webhook/webhook-thread.ts";
 import type { HttpResponse } from "../http/request.ts";
 import { expressionOf } from "./webhook-answer.ts";
 import { withoutSecrets } from "./without-secrets.ts";

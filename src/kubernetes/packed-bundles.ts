@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import * as z from "zod";
 import type { Shape } from "../core/delivery/storage/shape.ts";
-import type { PlacedCluster } from "../core/message/placement.ts";
+import type { PlacedCluster } from "../core/message/history/placement.ts";
 import type { BundleHistory, PastRollout } from "../core/history/rollout-history.ts";
 import { gunzipped } from "./packed-cells.ts";
 import { rolloutsAsJson, rolloutsOfJson } from "./packed-rollouts.ts";

@@ -2,7 +2,7 @@ import { projectGitRepo } from "../core/fleet/project-git-repo.ts";
 import { projectHelmOp } from "../core/fleet/project-helm-op.ts";
 import type { GitRepoRecord } from "../core/fleet/record.ts";
 import { limits } from "../core/limits.ts";
-import { errorLine } from "../core/message/error-text.ts";
+import { errorLine } from "../core/message/errors/error-text.ts";
 import { cut } from "../core/text/cut.ts";
 import { numberOf, objectOf, timeMsOf } from "../core/fleet/raw-value.ts";
 import type { FleetCounts, Present } from "../core/history/questions/present.ts";

@@ -1,5 +1,5 @@
-import { rereadSentence } from "../core/message/former-errors.ts";
-import { shortSha } from "../core/message/names.ts";
+import { rereadSentence } from "../core/message/errors/former-errors.ts";
+import { shortSha } from "../core/message/sentences/names.ts";
 import { type KeptHistory, historyName, shownHistory } from "../core/history/kept-history.ts";
 import { type KubernetesObject, isoSecond } from "./kubernetes-object.ts";
 import { type Unpacked, packRollouts, unpackRollouts } from "./packed-rollouts.ts";

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { storedGateTime, storedVersion } from "../core/delivery/storage/stored-message.ts";
 import type { Shape } from "../core/delivery/storage/shape.ts";
 import { storedAppName } from "../core/delivery/storage/stored-named-apps.ts";
-import type { BundleNames } from "../core/message/bundles-report.ts";
+import type { BundleNames } from "../core/message/history/bundles-report.ts";
 import {
   type CurrentCommit,
   type RolloutHistory,

@@ -1,6 +1,6 @@
 import type { CommitNode, PullRequest, Repository } from "../core/git/relation.ts";
 import type { MessageGitRepo } from "../core/message/message.ts";
-import type { CommitState } from "../core/message/status-description.ts";
+import type { CommitState } from "../core/message/status/status-description.ts";
 
 /** A git host, as one account reaches it. test/contract/git-host.ts holds every host to this port. */
 export interface GitHost<Hosted extends HostedRepository = HostedRepository> {

@@ -1,8 +1,8 @@
 import { type Entry, type EntryState } from "../../src/core/pull-requests/ledger.ts";
-import { ownStatusOf } from "../../src/core/message/own-status.ts";
-import { cloudEvent } from "../../src/core/message/cloud-event.ts";
-import { commentBody } from "../../src/core/message/comment.ts";
-import { commentMarker } from "../../src/core/message/comment-marker.ts";
+import { ownStatusOf } from "../../src/core/message/status/own-status.ts";
+import { cloudEvent } from "../../src/core/message/webhook/cloud-event.ts";
+import { commentBody } from "../../src/core/message/comment/comment.ts";
+import { commentMarker } from "../../src/core/message/comment/comment-marker.ts";
 import { eventBody, templateContext } from "../../src/core/message/event-document.ts";
 
 import { sampleMessage } from "../../src/core/message/sample-message.ts";

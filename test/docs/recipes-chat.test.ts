@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { followUpBody } from "../../src/core/message/webhook-follow-up.ts";
+import { followUpBody } from "../../src/core/message/webhook/webhook-follow-up.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
-import { webhookBody } from "../../src/core/message/webhook-body.ts";
+import { webhookBody } from "../../src/core/message/webhook/webhook-body.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
 import type { Damage, Origin } from "../../src/core/verdict/failures/failure-states.ts";
 import { recipe } from "../samples/recipe.ts";

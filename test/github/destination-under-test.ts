@@ -1,7 +1,7 @@
 import { createAppAuth } from "@octokit/auth-app";
 import { Octokit } from "@octokit/rest";
 import { gitHubUnderTest, silentLog, type GitHubUnderTest } from "../../simulator/faces/github-api-under-test.ts";
-import type { CommentRow } from "../../src/core/message/comment-row.ts";
+import type { CommentRow } from "../../src/core/message/comment/comment-row.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import type { DestinationConfig } from "../../src/core/notification/rule.ts";
 import type { Attempt, DestinationIo } from "../../src/destinations/destination.ts";

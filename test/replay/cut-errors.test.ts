@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { cutToCause } from "../../src/core/message/cut-to-cause.ts";
-import { bundleErrorLine, errorLine, shortenError } from "../../src/core/message/error-text.ts";
+import { cutToCause } from "../../src/core/message/errors/cut-to-cause.ts";
+import { bundleErrorLine, errorLine, shortenError } from "../../src/core/message/errors/error-text.ts";
 import { lengthOf } from "../../src/core/text/cut.ts";
 import { recordingsFolder } from "./replayed.ts";
 import { errorOf } from "../samples/fleet-errors.ts";

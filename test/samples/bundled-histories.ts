@@ -1,6 +1,6 @@
 import { shortNaming } from "../../src/core/app/folder.ts";
 import { bundleNameOf } from "../../src/core/fleet/bundle-name.ts";
-import type { BundleNames } from "../../src/core/message/bundles-report.ts";
+import type { BundleNames } from "../../src/core/message/history/bundles-report.ts";
 import type { BundleHistory, RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { sampleHistory, samplePastRollout } from "./rollout-history.ts";
 

@@ -1,4 +1,4 @@
-import type { CommentRow } from "../../src/core/message/comment-row.ts";
+import type { CommentRow } from "../../src/core/message/comment/comment-row.ts";
 
 /** A comment's row: fleet-default/shop is deployed to its three clusters. */
 export function sampleRow(changes: Partial<CommentRow> = {}): CommentRow {

@@ -1,4 +1,4 @@
-import type { CommentRow } from "../../src/core/message/comment-row.ts";
+import type { CommentRow } from "../../src/core/message/comment/comment-row.ts";
 import type { NamedApp } from "../../src/core/verdict/bundles/named-apps.ts";
 import { sampleRow } from "./comment-row.ts";
 

@@ -10,7 +10,7 @@ const makers = /^core\/(?:app|fleet|verdict|workloads)\//;
 
 test.each([
   ["a bundle's verdict", /\.alone\b|[{,] alone[,: ]|bundle\??\.failed\b/, []],
-  ["the stage in an app's name", /\bcertainlyParted\(|\bstageInPaths\(/, ["core/message/app-words.ts"]],
+  ["the stage in an app's name", /\bcertainlyParted\(|\bstageInPaths\(/, ["core/message/sentences/app-words.ts"]],
   ["a bundle's name", /\bshortNaming\(/, ["core/reports/changes/report-bundles.ts"]],
   ["an app's version", /\bleadingVersionOf\(/, []],
 ])("no output works out %s by itself", (_, pattern, readersOfStoredNames) => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { withPath } from "../../src/core/message/webhook-follow-up.ts";
+import { withPath } from "../../src/core/message/webhook/webhook-follow-up.ts";
 import type { WrittenWebhook } from "../../src/core/notification/schema/webhook-schema.ts";
 import { HttpError } from "../../src/http/http-error.ts";
 import { sampleRollout } from "../samples/rollout.ts";

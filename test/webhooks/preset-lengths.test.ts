@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { alertKeyOf } from "../../src/core/message/app-news.ts";
-import { briefOf } from "../../src/core/message/brief.ts";
+import { briefOf } from "../../src/core/message/chat/brief.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
-import { summary } from "../../src/core/message/summary.ts";
-import { webhookBody } from "../../src/core/message/webhook-body.ts";
-import { followUpBody } from "../../src/core/message/webhook-follow-up.ts";
+import { summary } from "../../src/core/message/sentences/summary.ts";
+import { webhookBody } from "../../src/core/message/webhook/webhook-body.ts";
+import { followUpBody } from "../../src/core/message/webhook/webhook-follow-up.ts";
 import { type PresetName, presetNames } from "../../src/core/notification/presets/presets.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
 import { appEvents } from "../../src/core/event-schema/event-types.ts";

@@ -1,6 +1,6 @@
 import { appVersionOf } from "../../core/app/version.ts";
 import { objectNameOf } from "../../core/fleet/helm-op.ts";
-import { listNames } from "../../core/message/names.ts";
+import { listNames } from "../../core/message/sentences/names.ts";
 import { type App, gitRepoOf, inTroubleOrder, type Stage, withStages } from "../../core/history/questions/apps.ts";
 import { hasUnwellBundle } from "../../core/history/questions/bundle-apps.ts";
 import { clusterNamesOf, contentsOf } from "../../core/history/questions/on-cluster.ts";

@@ -1,4 +1,4 @@
-import { shortSha } from "../../core/message/names.ts";
+import { shortSha } from "../../core/message/sentences/names.ts";
 import type { App, Stage } from "../../core/history/questions/apps.ts";
 import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import type { Address } from "./address.ts";

@@ -1,9 +1,9 @@
 import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
-import { webhookBody } from "../../core/message/webhook-body.ts";
-import { followUpBody } from "../../core/message/webhook-follow-up.ts";
-import { webhookStatuses } from "../../core/message/webhook-statuses.ts";
+import { webhookBody } from "../../core/message/webhook/webhook-body.ts";
+import { followUpBody } from "../../core/message/webhook/webhook-follow-up.ts";
+import { webhookStatuses } from "../../core/message/webhook/webhook-statuses.ts";
 import { compileCondition } from "../../core/notification/conditions/condition.ts";
 import { defaultEvents } from "../../core/notification/schema/destination-events.ts";
 import { incompletenessOf } from "../../core/notification/schema/incomplete.ts";

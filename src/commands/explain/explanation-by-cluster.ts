@@ -1,4 +1,4 @@
-import { errorLine } from "../../core/message/error-text.ts";
+import { errorLine } from "../../core/message/errors/error-text.ts";
 import type { ClusterVerdict } from "../../core/verdict/clusters/count-clusters.ts";
 import { remedyAdvice, remedyPlace } from "../../core/verdict/failures/remedies.ts";
 import type { Reason, Remedy } from "../../core/verdict/rollout.ts";

@@ -1,5 +1,5 @@
 import { rewordForHelmOp } from "../../core/fleet/helm-op.ts";
-import { errorLine } from "../../core/message/error-text.ts";
+import { errorLine } from "../../core/message/errors/error-text.ts";
 import { isoTime } from "../../core/message/event-document.ts";
 import { reasonCodes } from "../../core/verdict/reasons/reason-codes.ts";
 import { reasonSentence } from "../../core/verdict/reasons/reason-sentence.ts";

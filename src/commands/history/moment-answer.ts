@@ -1,4 +1,4 @@
-import { shortSha } from "../../core/message/names.ts";
+import { shortSha } from "../../core/message/sentences/names.ts";
 import { appsOf } from "../../core/history/questions/apps.ts";
 import { type PastStage, ranAt } from "../../core/history/questions/ran-at.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";

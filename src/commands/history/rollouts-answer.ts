@@ -1,4 +1,4 @@
-import { shortSha } from "../../core/message/names.ts";
+import { shortSha } from "../../core/message/sentences/names.ts";
 import { gitRepoOf } from "../../core/history/questions/apps.ts";
 import { figuresOf } from "../../core/history/questions/figures.ts";
 import { numberText, plainTitle, shownOutcome } from "../../core/history/recognised.ts";

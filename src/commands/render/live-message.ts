@@ -14,7 +14,7 @@ import type { LiveEvent } from "./live-events.ts";
 import { streamKeyOf } from "./trial.ts";
 import { withChanges, withLastRun } from "../../core/reports/changes/since-last-run.ts";
 import { emptyJournal, observe, seenCommitsMax } from "../../core/delivery/stream/journal.ts";
-import { withPagesOf } from "../../core/message/commit-urls.ts";
+import { withPagesOf } from "../../core/message/links/commit-urls.ts";
 
 interface MessageInput {
   readonly rule: Rule;

@@ -1,7 +1,7 @@
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import { isWebhook } from "../../core/destination/kinds.ts";
 import type { Message } from "../../core/message/message.ts";
-import { hasFollowUp, mayBegin } from "../../core/message/webhook-thread.ts";
+import { hasFollowUp, mayBegin } from "../../core/message/webhook/webhook-thread.ts";
 import type { Trial } from "./trial.ts";
 
 /**

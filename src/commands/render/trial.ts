@@ -5,7 +5,7 @@ import { streamKey, identityOf } from "../../core/delivery/stream/stream.ts";
 import type { Answer } from "../../core/notification/conditions/condition.ts";
 import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
-import type { Thread } from "../../core/message/webhook-thread.ts";
+import type { Thread } from "../../core/message/webhook/webhook-thread.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import type { NotificationProblem } from "../../core/notification/schema/notification.ts";
 import type { Rule } from "../../core/notification/rule.ts";

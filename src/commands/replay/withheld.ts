@@ -1,6 +1,6 @@
 import type { CoreEffect } from "../../core/state/core-effect.ts";
 import type { Message } from "../../core/message/message.ts";
-import { listNames } from "../../core/message/names.ts";
+import { listNames } from "../../core/message/sentences/names.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { sourceKindOf } from "../../core/fleet/helm-op.ts";
 import { formatProblem } from "../../core/notification/schema/problem.ts";

@@ -1,4 +1,4 @@
-import { shortSha } from "../../core/message/names.ts";
+import { shortSha } from "../../core/message/sentences/names.ts";
 import { type App, type Stage, gitRepoOf, hasEnded } from "../../core/history/questions/apps.ts";
 import type { Change } from "../../core/history/questions/change.ts";
 import { type Lacking, lackingIn } from "../../core/history/questions/lacking.ts";

@@ -1,4 +1,4 @@
-import { shortSha } from "../../core/message/names.ts";
+import { shortSha } from "../../core/message/sentences/names.ts";
 import type { App, Stage } from "../../core/history/questions/apps.ts";
 import { bundlesIn } from "../../core/history/questions/bundle-apps.ts";
 import type { Change } from "../../core/history/questions/change.ts";

@@ -1,5 +1,5 @@
 import { limits } from "../../core/limits.ts";
-import { listNames, shortSha } from "../../core/message/names.ts";
+import { listNames, shortSha } from "../../core/message/sentences/names.ts";
 import { formatDuration } from "../../core/fields/duration.ts";
 import { nearest } from "../../core/text/suggest.ts";
 import type { Clock } from "../../clock/clock.ts";

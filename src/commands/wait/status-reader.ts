@@ -1,6 +1,6 @@
 import { isPassedText } from "../../core/gate/passed-text.ts";
 import { oneLine } from "../../core/text/one-line.ts";
-import { shortSha } from "../../core/message/names.ts";
+import { shortSha } from "../../core/message/sentences/names.ts";
 import { SuccessorReader, type Successors } from "./successors.ts";
 import type { HostFailure, HostedRepository } from "../../ports/git-host.ts";
 import type { WaitingHost } from "./waiting-host.ts";

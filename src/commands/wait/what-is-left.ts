@@ -1,7 +1,7 @@
 import { dirname } from "node:path/posix";
 import { type Landing, withCarried } from "../../core/git/landing.ts";
 import type { CommitNode } from "../../core/git/relation.ts";
-import { shortSha } from "../../core/message/names.ts";
+import { shortSha } from "../../core/message/sentences/names.ts";
 import { type Placing, placing } from "../../core/pull-requests/folders.ts";
 import { emptyLedger } from "../../core/pull-requests/ledger.ts";
 import { moved } from "../../core/pull-requests/move.ts";

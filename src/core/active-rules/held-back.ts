@@ -8,7 +8,7 @@ import type { InquiryAnswer } from "../git/inquiry-answer.ts";
 import { type Inquiry, isRoutine } from "../git/inquiry.ts";
 import { repositoryKey, repositoryKeyOf } from "../git/parse-repository.ts";
 import { limits } from "../limits.ts";
-import { shortSha } from "../message/names.ts";
+import { shortSha } from "../message/sentences/names.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { tenantOf } from "../state/known-git-of.ts";

@@ -10,7 +10,7 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { findHeldBack, owesReport } from "./held-back.ts";
 import { isOfGroup } from "../group/repository-group.ts";
 import { limits } from "../limits.ts";
-import { listNames, shortSha } from "../message/names.ts";
+import { listNames, shortSha } from "../message/sentences/names.ts";
 import { cut } from "../text/cut.ts";
 import { parseNotification } from "../notification/schema/parse-notification.ts";
 import { readStages } from "../notification/schema/read-stages.ts";

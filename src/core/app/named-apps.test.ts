@@ -3,7 +3,7 @@ import { sampleRollout } from "../../../test/samples/rollout.ts";
 import { contentOf } from "../../kubernetes/versions/bundle-versions.ts";
 import type { BundleRecord } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
-import { appText } from "../message/app-words.ts";
+import { appText } from "../message/sentences/app-words.ts";
 import { changesSince } from "../message/changes.ts";
 import { appsOn } from "./apps-on.ts";
 import { namedApps } from "./named-apps.ts";

@@ -1,7 +1,7 @@
-import { failureSentence } from "../message/failure-sentence.ts";
+import { failureSentence } from "../message/sentences/failure-sentence.ts";
 import type { Fate, GateStatus } from "../message/message.ts";
-import { shortSha } from "../message/names.ts";
-import { type CommitState, commitState } from "../message/status-description.ts";
+import { shortSha } from "../message/sentences/names.ts";
+import { type CommitState, commitState } from "../message/status/status-description.ts";
 import { formatDuration } from "../fields/duration.ts";
 import { healthyForMsOf, unreadyGraceMsOf } from "./gate-times.ts";
 import { type Gate, type GateLook, announcedSlackMs, causeOf } from "./gate.ts";

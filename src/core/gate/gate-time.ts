@@ -1,4 +1,4 @@
-import type { GateTime } from "../message/for-history.ts";
+import type { GateTime } from "../message/history/for-history.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import type { Gate } from "./gate.ts";
 

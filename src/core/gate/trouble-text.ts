@@ -1,5 +1,5 @@
-import { bundleErrorLine } from "../message/error-text.ts";
-import { commitState } from "../message/status-description.ts";
+import { bundleErrorLine } from "../message/errors/error-text.ts";
+import { commitState } from "../message/status/status-description.ts";
 import type { Sight } from "./sight.ts";
 
 const kinds: Readonly<Record<string, string>> = { NotReady: "not ready", Modified: "modified" };

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sampleClusters, sampleGitRepo, sampleRollout } from "../../../test/samples/rollout.ts";
 import type { RelationOrUnknown } from "../git/relation.ts";
-import { statusDescription } from "../message/status-description.ts";
+import { statusDescription } from "../message/status/status-description.ts";
 import { compose } from "../message/compose.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { combineRollouts } from "./combine-rollouts.ts";

@@ -1,5 +1,5 @@
-import type { BundleReport, BundlesReport } from "../message/bundles-report.ts";
-import type { ForHistory } from "../message/for-history.ts";
+import type { BundleReport, BundlesReport } from "../message/history/bundles-report.ts";
+import type { ForHistory } from "../message/history/for-history.ts";
 import { isRemoval } from "../message/is-removal.ts";
 import type { Message, MessageRollout } from "../message/message.ts";
 import { isOpen } from "../pull-requests/ledger.ts";

@@ -1,7 +1,7 @@
-import type { BundleNames, BundleReport, Content } from "../message/bundles-report.ts";
-import type { ForHistory } from "../message/for-history.ts";
+import type { BundleNames, BundleReport, Content } from "../message/history/bundles-report.ts";
+import type { ForHistory } from "../message/history/for-history.ts";
 import type { Message } from "../message/message.ts";
-import { progress } from "../message/progress.ts";
+import { progress } from "../message/sentences/progress.ts";
 import { differenceOfStamps } from "../verdict/bundles/bundle-difference.ts";
 import { readStamp } from "../verdict/bundles/stamp.ts";
 import { boundedBundles } from "./bounded.ts";

@@ -1,4 +1,4 @@
-import type { Content } from "../message/bundles-report.ts";
+import type { Content } from "../message/history/bundles-report.ts";
 import type { Message, MessageRollout } from "../message/message.ts";
 import { differenceOfStamps } from "../verdict/bundles/bundle-difference.ts";
 import type { RolloutHistory } from "./rollout-history.ts";

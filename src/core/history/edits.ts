@@ -1,4 +1,4 @@
-import type { Edit } from "../message/bundles-report.ts";
+import type { Edit } from "../message/history/bundles-report.ts";
 import type { Message } from "../message/message.ts";
 import { idOf } from "../pull-requests/ledger.ts";
 import { movesIn } from "./moves.ts";

@@ -1,9 +1,9 @@
 import { limits } from "../limits.ts";
-import { sentenceAbout } from "../message/app-cause.ts";
-import type { BundleNames, BundleReport, FailureVerdict } from "../message/bundles-report.ts";
-import { degradedSentence, failureSentence } from "../message/failure-sentence.ts";
+import { sentenceAbout } from "../message/sentences/app-cause.ts";
+import type { BundleNames, BundleReport, FailureVerdict } from "../message/history/bundles-report.ts";
+import { degradedSentence, failureSentence } from "../message/sentences/failure-sentence.ts";
 import type { Message, MessageRollout } from "../message/message.ts";
-import { type Sentence, writeSentence } from "../message/sentence.ts";
+import { type Sentence, writeSentence } from "../message/sentences/sentence.ts";
 import type { NamedApps } from "../verdict/bundles/named-apps.ts";
 import { readStamp } from "../verdict/bundles/stamp.ts";
 import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";

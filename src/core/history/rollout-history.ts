@@ -1,9 +1,9 @@
 import type { StageLabels } from "../app/labels.ts";
 import type { AppName } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
-import type { BundleNames, Content, Edit } from "../message/bundles-report.ts";
-import type { GateTime } from "../message/for-history.ts";
-import type { PlacedCluster } from "../message/placement.ts";
+import type { BundleNames, Content, Edit } from "../message/history/bundles-report.ts";
+import type { GateTime } from "../message/history/for-history.ts";
+import type { PlacedCluster } from "../message/history/placement.ts";
 import type { Changes } from "../verdict/bundles/bundle-changes.ts";
 
 export type { GateTime, PlacedCluster, StageLabels, Version };

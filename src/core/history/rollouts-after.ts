@@ -1,5 +1,5 @@
-import { commitUrls } from "../message/commit-urls.ts";
-import { type ForHistory, wholeError } from "../message/for-history.ts";
+import { commitUrls } from "../message/links/commit-urls.ts";
+import { type ForHistory, wholeError } from "../message/history/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { withEdits } from "./edits.ts";
 import { type Moves, namesEveryLanding, joinMoves, lastChangeOf, listsOf, movesIn, movesOf, names } from "./moves.ts";

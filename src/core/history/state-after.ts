@@ -1,9 +1,9 @@
 import { stageLabelsOf } from "../app/labels.ts";
 import { followedBranch } from "../fleet/followed-branch.ts";
-import type { Content } from "../message/bundles-report.ts";
+import type { Content } from "../message/history/bundles-report.ts";
 import { isRemoval } from "../message/is-removal.ts";
 import type { Message } from "../message/message.ts";
-import { progress } from "../message/progress.ts";
+import { progress } from "../message/sentences/progress.ts";
 import { timingDefaults } from "../notification/resolving/defaults.ts";
 import type { Rule } from "../notification/rule.ts";
 import { withContent, withOtherContent } from "./content-after.ts";

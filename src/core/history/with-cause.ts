@@ -1,5 +1,5 @@
 import type { Message } from "../message/message.ts";
-import { shortSha } from "../message/names.ts";
+import { shortSha } from "../message/sentences/names.ts";
 import { numberText } from "./recognised.ts";
 import type { PastRollout } from "./rollout-history.ts";
 

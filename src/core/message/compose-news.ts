@@ -1,7 +1,7 @@
 import type { EventType } from "../notification/rule.ts";
 import type { Failure, RolloutKey } from "../verdict/rollout.ts";
 import { messageTextMax, reportedGitRepo } from "./compose.ts";
-import { shortenError } from "./error-text.ts";
+import { shortenError } from "./errors/error-text.ts";
 import type { Message, MessageCluster, MessageGitRepo } from "./message.ts";
 
 /** The content of a message that is not about a rollout, but about a GitRepo itself, a bundle on a cluster, or a cluster. */

@@ -5,7 +5,7 @@ import type { EventType } from "../notification/rule.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine } from "../text/one-line.ts";
-import { shortenError } from "./error-text.ts";
+import { shortenError } from "./errors/error-text.ts";
 import type { Fate, Message, MessageGitRepo, MessageRollout } from "./message.ts";
 
 /** The content that core/delivery chose for a message, before the message has a place in its stream. */

@@ -6,13 +6,13 @@ import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../event-schema/event-data.ts";
 import { renderField } from "../template/render-field.ts";
 import { appData } from "./app-news.ts";
-import { briefOf } from "./brief.ts";
+import { briefOf } from "./chat/brief.ts";
 import type { Message, MessageGitRepo, MessageRollout } from "./message.ts";
 import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
-import { mentionsIn } from "./mentions.ts";
+import { mentionsIn } from "./chat/mentions.ts";
 import { streamName } from "./stream-name.ts";
-import { summary } from "./summary.ts";
-import { commitUrls } from "./commit-urls.ts";
+import { summary } from "./sentences/summary.ts";
+import { commitUrls } from "./links/commit-urls.ts";
 
 /** The data that templates and CEL read (core/event-schema/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
 export function eventDocument(message: Message, installation = message.installation ?? ""): SeenData {

@@ -1,8 +1,8 @@
 import { type EntryState, isGreen } from "../pull-requests/ledger.ts";
 import type { Fate, Message, MessageRollout, NamedPullRequest } from "./message.ts";
-import { listNames } from "./names.ts";
-import type { Sentence } from "./sentence.ts";
-import { asOwnFailure } from "./standing-failure.ts";
+import { listNames } from "./sentences/names.ts";
+import type { Sentence } from "./sentences/sentence.ts";
+import { asOwnFailure } from "./sentences/standing-failure.ts";
 
 /** Every pull request that the message has a word for. */
 export function concernedBy({ pullRequests, alsoConcerned = [] }: Message): readonly NamedPullRequest[] {

@@ -7,7 +7,7 @@ import type { CoreState } from "../state/core-state.ts";
 import { streamKey } from "../delivery/stream/stream.ts";
 import { gateTimeOf } from "../gate/gate-time.ts";
 import { healthyForMsOf } from "../gate/gate-times.ts";
-import type { GateTime } from "../message/for-history.ts";
+import type { GateTime } from "../message/history/for-history.ts";
 import { isHistory } from "../notification/resolving/context-conflicts.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Rollout } from "../verdict/rollout.ts";

@@ -1,7 +1,7 @@
 import type { FailedApp } from "../app/health.ts";
 import type { Ledger } from "../pull-requests/ledger.ts";
 import type { Admitted } from "../git/admit.ts";
-import type { GateTime } from "../message/for-history.ts";
+import type { GateTime } from "../message/history/for-history.ts";
 import type { Fate } from "../message/message.ts";
 import type { EventType, Rule } from "../notification/rule.ts";
 import type { ClusterVerdict } from "../verdict/clusters/count-clusters.ts";

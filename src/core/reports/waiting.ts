@@ -1,7 +1,7 @@
 import { traitsOf } from "../destination/traits.ts";
 import { limits } from "../limits.ts";
 import { mayAskFor } from "../message/asks-for.ts";
-import { isLivingMessage } from "../message/webhook-thread.ts";
+import { isLivingMessage } from "../message/webhook/webhook-thread.ts";
 import type { Rule } from "../notification/rule.ts";
 import { missingDependencyMs, slowStartMs, causeAgeMs } from "../verdict/bundles/bundle-trouble.ts";
 import { reasonCodes, isMissingDependency } from "../verdict/reasons/reason-codes.ts";

@@ -4,7 +4,7 @@ import { positionOf } from "../../core/delivery/stream/receiver-position.ts";
 import { objectOf, parseJson } from "../../core/fleet/raw-value.ts";
 import { limits } from "../../core/limits.ts";
 import { templateContext } from "../../core/message/event-document.ts";
-import { renderUrl } from "../../core/message/render-url.ts";
+import { renderUrl } from "../../core/message/webhook/render-url.ts";
 import { renderField } from "../../core/template/render-field.ts";
 import { plainContext } from "../../core/destination/kind.ts";
 import type { DeploymentConfig } from "../../core/destination/kinds/deployment.ts";

@@ -4,7 +4,7 @@ import { clientWith } from "../../../test/workloads/downstream.ts";
 import { recordedObjects } from "../../../test/workloads/recorded.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { BundleDeploymentRecord } from "../../core/fleet/record.ts";
-import { writeSentence } from "../../core/message/sentence.ts";
+import { writeSentence } from "../../core/message/sentences/sentence.ts";
 import { withFormerDetail } from "../../core/workloads/pod-cause.ts";
 import type { WorkloadRead } from "../../core/workloads/workload-reads.ts";
 import type { KubernetesObject } from "../kubernetes-object.ts";

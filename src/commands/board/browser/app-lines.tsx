@@ -1,5 +1,5 @@
 import { helmOpNameOf, objectNameOf } from "../../../core/fleet/helm-op.ts";
-import { listNames } from "../../../core/message/names.ts";
+import { listNames } from "../../../core/message/sentences/names.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import { type Column, columnsOf, type Table, tablesOf } from "../columns.ts";

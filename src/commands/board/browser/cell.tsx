@@ -1,4 +1,4 @@
-import { shortSha } from "../../../core/message/names.ts";
+import { shortSha } from "../../../core/message/sentences/names.ts";
 import { numberText, plainTitle, versionText } from "../../../core/history/recognised.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";

@@ -1,6 +1,6 @@
 import { render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { shortSha } from "../../../core/message/names.ts";
+import { shortSha } from "../../../core/message/sentences/names.ts";
 import { silenceText } from "../../silence-text.ts";
 import { type Address, linkTo, queryOf, readAddress } from "../address.ts";
 import type { Answer, View } from "../views.ts";

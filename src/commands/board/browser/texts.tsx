@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { valuesRemark } from "../../../core/fleet/values-remark.ts";
-import { shortSha } from "../../../core/message/names.ts";
+import { shortSha } from "../../../core/message/sentences/names.ts";
 import { versionText } from "../../../core/history/recognised.ts";
 import type { Recognised, Version } from "../../../core/history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";

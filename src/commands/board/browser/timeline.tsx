@@ -2,7 +2,7 @@ import { type ScaleTime, scaleTime } from "d3-scale";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ownerOf } from "../../../core/app/version.ts";
 import { objectNameOf } from "../../../core/fleet/helm-op.ts";
-import { shortSha } from "../../../core/message/names.ts";
+import { shortSha } from "../../../core/message/sentences/names.ts";
 import { versionText } from "../../../core/history/recognised.ts";
 import type { Recognised } from "../../../core/history/rollout-history.ts";
 import { linkTo } from "../address.ts";

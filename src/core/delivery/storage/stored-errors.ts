@@ -1,6 +1,6 @@
 import { safeText } from "../../fleet/errors/read-error.ts";
-import type { CommentRow } from "../../message/comment-row.ts";
-import { rereadClusterError, rereadSentence, rereadWholeError } from "../../message/former-errors.ts";
+import type { CommentRow } from "../../message/comment/comment-row.ts";
+import { rereadClusterError, rereadSentence, rereadWholeError } from "../../message/errors/former-errors.ts";
 import type { Message } from "../../message/message.ts";
 import type { StreamState } from "../stream/stream.ts";
 

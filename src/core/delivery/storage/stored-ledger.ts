@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { CommentRow } from "../../message/comment-row.ts";
+import type { CommentRow } from "../../message/comment/comment-row.ts";
 import type { Message } from "../../message/message.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { places } from "../../pull-requests/folders.ts";

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import type { CommentRow } from "../../message/comment-row.ts";
+import type { CommentRow } from "../../message/comment/comment-row.ts";
 import { namedPullRequest, storedChanges, storedRemedies } from "./stored-message.ts";
 import { storedApps } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";

@@ -1,5 +1,5 @@
 import type { Message } from "../../message/message.ts";
-import type { Thread } from "../../message/webhook-thread.ts";
+import type { Thread } from "../../message/webhook/webhook-thread.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { DeliveryDocument } from "./delivery-document.ts";
 import type { OtherWriter, ParkCode } from "./outcome.ts";

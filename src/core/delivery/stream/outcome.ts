@@ -1,4 +1,4 @@
-import type { Thread } from "../../message/webhook-thread.ts";
+import type { Thread } from "../../message/webhook/webhook-thread.ts";
 
 /**
  * The result of one try to send a message. sending/learn.ts decides the next step.

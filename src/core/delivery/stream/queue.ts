@@ -1,5 +1,5 @@
 import { isSameValue } from "../../fleet/same-record.ts";
-import { storedPartOf } from "../../message/for-history.ts";
+import { storedPartOf } from "../../message/history/for-history.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { closeGap } from "./gap.ts";

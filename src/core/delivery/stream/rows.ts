@@ -1,6 +1,6 @@
 import { isSameValue } from "../../fleet/same-record.ts";
-import type { BundleWait } from "../../message/bundle-waits.ts";
-import type { CommentRow } from "../../message/comment-row.ts";
+import type { BundleWait } from "../../message/comment/bundle-waits.ts";
+import type { CommentRow } from "../../message/comment/comment-row.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /** The rollouts that a stream shows in comments. The ledger says which pull request has which. `deployedRow` is `row` or older. */

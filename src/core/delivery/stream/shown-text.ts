@@ -1,8 +1,8 @@
 import { limits } from "../../limits.ts";
-import { restatedText } from "../../message/for-history.ts";
+import { restatedText } from "../../message/history/for-history.ts";
 import type { Message } from "../../message/message.ts";
-import { placementTexts } from "../../message/placement.ts";
-import { statusDescription } from "../../message/status-description.ts";
+import { placementTexts } from "../../message/history/placement.ts";
+import { statusDescription } from "../../message/status/status-description.ts";
 import type { DestinationConfig } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { withoutRestarts } from "../../verdict/reasons/pod-cause-text.ts";

@@ -1,6 +1,6 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
-import type { Thread } from "../../message/webhook-thread.ts";
+import type { Thread } from "../../message/webhook/webhook-thread.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /** What a webhook with `followUp` continues at its receiver. */

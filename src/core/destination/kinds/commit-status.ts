@@ -24,7 +24,7 @@ export interface CommitStatusConfig {
   readonly group: "gitRepo" | "repository";
   /** The name of the status, a template over `StreamData`; "" for `plainContext` or `groupContext`. */
   readonly context: string;
-  /** A template; "" for the texts of core/message/status-description.ts. */
+  /** A template; "" for the texts of core/message/status/status-description.ts. */
   readonly description: string;
   /** The URL that the status links to, a template after the host; "" for no link. */
   readonly targetUrl: string;

@@ -10,9 +10,9 @@ import type { HostKind } from "../kind.ts";
 
 export interface PullRequestCommentConfig {
   readonly type: "pullRequestComment";
-  /** A template in Markdown; "" for the table of core/message/comment.ts. */
+  /** A template in Markdown; "" for the table of core/message/comment/comment.ts. */
   readonly body: string;
-  /** See core/message/announcement.ts. */
+  /** See core/message/comment/announcement.ts. */
   readonly announceFailures?: boolean | undefined;
   /** For these three see core/reports/origins/concerned.ts. */
   readonly cherryPicks?: boolean | undefined;

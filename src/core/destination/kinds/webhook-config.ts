@@ -30,7 +30,7 @@ export interface WebhookTls {
 
 export const followUpScopes = ["commit", "failure"] as const;
 
-/** How later messages continue what a webhook's first request made (core/message/webhook-thread.ts). */
+/** How later messages continue what a webhook's first request made (core/message/webhook/webhook-thread.ts). */
 export interface FollowUp {
   readonly per: (typeof followUpScopes)[number];
   /** CEL over `answer`, by the value's name. */

@@ -1,6 +1,6 @@
 import { type BundleSource, groupedByBundle } from "../../app/same-bundle.ts";
-import type { BundleNames } from "../../message/bundles-report.ts";
-import { shortSha } from "../../message/names.ts";
+import type { BundleNames } from "../../message/history/bundles-report.ts";
+import { shortSha } from "../../message/sentences/names.ts";
 import { historyOfBundle } from "../bundle-history.ts";
 import type { BundleHistory, RolloutHistory } from "../rollout-history.ts";
 import {

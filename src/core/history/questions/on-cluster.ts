@@ -1,5 +1,5 @@
 import { type Version, isSameVersion, listedVersions } from "../../fleet/version.ts";
-import { listNames } from "../../message/names.ts";
+import { listNames } from "../../message/sentences/names.ts";
 import type { PlacedCluster, RolloutHistory, RunningCommit } from "../rollout-history.ts";
 import { type App, type OnCluster, type Stage, gitRepoOf, hasEnded, inTroubleOrder, withStages } from "./apps.ts";
 import { type Present, presentCounts } from "./present.ts";

@@ -1,4 +1,4 @@
-import { shortSha } from "../../message/names.ts";
+import { shortSha } from "../../message/sentences/names.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { type FleetCounts, type PresentCounts, presentCounts } from "./present.ts";
 

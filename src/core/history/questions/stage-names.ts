@@ -4,7 +4,7 @@ import { objectNameOf } from "../../fleet/helm-op.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import { wordsOf } from "../../fleet/stage-words.ts";
 import { limits } from "../../limits.ts";
-import { clustersText } from "../../message/app-words.ts";
+import { clustersText } from "../../message/sentences/app-words.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 
 /** One of an app's histories, with the stage that a label, a name or a folder gives it. */

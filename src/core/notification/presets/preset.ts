@@ -6,7 +6,7 @@ import type { AppEvent } from "../../event-schema/event-types.ts";
  * ordinary webhook.
  *
  * Two things may never change in a released preset. An alert is resolved only under the key that opened it. A chat message or an
- * issue is continued only while `url`, `remember` and `followUp.per` stay the same (core/message/webhook-thread.ts).
+ * issue is continued only while `url`, `remember` and `followUp.per` stay the same (core/message/webhook/webhook-thread.ts).
  */
 export interface Preset {
   /** The destination's name in the recipe. A Notification that is printed with it continues the recipe's streams. */

@@ -4,7 +4,7 @@ import { withValueTags } from "../changes/versions.ts";
 import { withoutWait } from "../commits/decide-in-time.ts";
 import { limits } from "../../limits.ts";
 import { type AppNews, listedAppsMax } from "../../message/app-news.ts";
-import { withoutVersion } from "../../message/app-words.ts";
+import { withoutVersion } from "../../message/sentences/app-words.ts";
 import { changesSince } from "../../message/changes.ts";
 import { reportedRollout, reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";

@@ -6,7 +6,7 @@ import type { DeliveryState } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { asksForApps, holdsApps, recordApps } from "../../delivery/stream/told-apps.ts";
 import { sourceKindOf } from "../../fleet/helm-op.ts";
-import { movedOutText } from "../../message/app-words.ts";
+import { movedOutText } from "../../message/sentences/app-words.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { moveOutOf } from "../../pull-requests/bundle-folders.ts";

@@ -4,7 +4,7 @@ import { blockingFailure } from "../../app/health.ts";
 import { appOfGitRepo } from "../../app/name.ts";
 import { filteredOf } from "../../message/app-news.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
-import { shortSha } from "../../message/names.ts";
+import { shortSha } from "../../message/sentences/names.ts";
 import { type Entry, hasLeft, idOf, mayHaveChanged } from "../../pull-requests/ledger.ts";
 import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";

@@ -1,7 +1,7 @@
 import { type FailedApp, failedApps } from "../../app/health.ts";
 import type { AppName } from "../../fleet/record.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { withoutVersion } from "../../message/app-words.ts";
+import { withoutVersion } from "../../message/sentences/app-words.ts";
 import { bundlesWithFiles } from "../../pull-requests/bundle-folders.ts";
 import { type Entry, type Ledger, hasLeft, isOpen, sharesBundle, withEntries } from "../../pull-requests/ledger.ts";
 import { unreadableBundlesOf, unwrittenBundlesOf } from "../../pull-requests/unwritten-bundles.ts";

@@ -1,6 +1,6 @@
-import { commitUrls } from "../../message/commit-urls.ts";
+import { commitUrls } from "../../message/links/commit-urls.ts";
 import { reportedText } from "../../message/compose.ts";
-import type { ForHistory, HistoryLandings } from "../../message/for-history.ts";
+import type { ForHistory, HistoryLandings } from "../../message/history/for-history.ts";
 import type { Message } from "../../message/message.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
 import { type Entry, changesNoBundle, hasLeft, impactOf, isCertain, isOpen, mayHaveChanged } from "../../pull-requests/ledger.ts";

@@ -1,8 +1,8 @@
 import { traitsOf } from "../../destination/traits.ts";
-import { overwrittenText } from "../../message/bundle-waits.ts";
-import { pendingAfterMs } from "../../message/pending-from.ts";
-import { isConfirming, progress } from "../../message/progress.ts";
-import type { Sentence } from "../../message/sentence.ts";
+import { overwrittenText } from "../../message/comment/bundle-waits.ts";
+import { pendingAfterMs } from "../../message/status/pending-from.ts";
+import { isConfirming, progress } from "../../message/sentences/progress.ts";
+import type { Sentence } from "../../message/sentences/sentence.ts";
 import { type Rule, marksByApp } from "../../notification/rule.ts";
 import {
   type Entry,

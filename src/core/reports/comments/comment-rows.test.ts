@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { sampleEntry } from "../../../../test/samples/landings.ts";
-import type { CommentRow } from "../../message/comment-row.ts";
-import { stateLabel } from "../../message/comment-words.ts";
+import type { CommentRow } from "../../message/comment/comment-row.ts";
+import { stateLabel } from "../../message/comment/comment-words.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
 import { type Entry, type EntryState, emptyLedger } from "../../pull-requests/ledger.ts";
 import { changeStream } from "../../delivery/stream/change.ts";

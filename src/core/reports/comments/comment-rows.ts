@@ -1,7 +1,7 @@
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
-import { boardLink } from "../../message/board-link.ts";
-import { byName } from "../../message/comment.ts";
-import type { CommentRow } from "../../message/comment-row.ts";
+import { boardLink } from "../../message/links/board-link.ts";
+import { byName } from "../../message/comment/comment.ts";
+import type { CommentRow } from "../../message/comment/comment-row.ts";
 import type { Message, NamedPullRequest } from "../../message/message.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
 import { type Entry, impactOf } from "../../pull-requests/ledger.ts";

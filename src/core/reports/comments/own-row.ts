@@ -1,12 +1,12 @@
 import { limits } from "../../limits.ts";
-import { overwrittenText } from "../../message/bundle-waits.ts";
-import type { CommentRow } from "../../message/comment-row.ts";
-import { gitRepoName, waitOf, waitingOpening } from "../../message/comment-words.ts";
+import { overwrittenText } from "../../message/comment/bundle-waits.ts";
+import type { CommentRow } from "../../message/comment/comment-row.ts";
+import { gitRepoName, waitOf, waitingOpening } from "../../message/comment/comment-words.ts";
 import type { NamedPullRequest } from "../../message/message.ts";
-import { shortSha } from "../../message/names.ts";
-import { offlineText } from "../../message/progress.ts";
+import { shortSha } from "../../message/sentences/names.ts";
+import { offlineText } from "../../message/sentences/progress.ts";
 import { namesText } from "../../message/pull-request-view.ts";
-import { writeSentence } from "../../message/sentence.ts";
+import { writeSentence } from "../../message/sentences/sentence.ts";
 import { moveOutOf } from "../../pull-requests/bundle-folders.ts";
 import {
   type Entry,

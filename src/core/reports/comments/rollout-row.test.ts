@@ -6,7 +6,7 @@ import { sampleMessage } from "../../message/sample-message.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";
 import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { stateLabel } from "../../message/comment-words.ts";
+import { stateLabel } from "../../message/comment/comment-words.ts";
 import { withOwnChange } from "./own-row.ts";
 import { rowOf } from "./rollout-row.ts";
 

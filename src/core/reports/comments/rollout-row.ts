@@ -1,11 +1,11 @@
 import { limits } from "../../limits.ts";
-import { waitingHeadline } from "../../message/bundle-waits.ts";
-import { type CommentRow, failureCells } from "../../message/comment-row.ts";
+import { waitingHeadline } from "../../message/comment/bundle-waits.ts";
+import { type CommentRow, failureCells } from "../../message/comment/comment-row.ts";
 import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
-import { listNames } from "../../message/names.ts";
-import { offlineText } from "../../message/progress.ts";
+import { listNames } from "../../message/sentences/names.ts";
+import { offlineText } from "../../message/sentences/progress.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
-import { standingOpening } from "../../message/standing-failure.ts";
+import { standingOpening } from "../../message/sentences/standing-failure.ts";
 
 const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
   GitRepoReady: "deployed",

@@ -1,4 +1,4 @@
-import { bundleWaits } from "../../message/bundle-waits.ts";
+import { bundleWaits } from "../../message/comment/bundle-waits.ts";
 import { noteSettling, noteBundleWaits } from "../../delivery/stream/rows.ts";
 import { carryOut } from "./carry-out.ts";
 import { crashLoopEndsMs } from "../changes/crash-loops.ts";

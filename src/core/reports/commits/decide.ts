@@ -3,7 +3,7 @@ import { admit } from "../../git/admit.ts";
 import { limits } from "../../limits.ts";
 import { asksFor, mayAskFor, mayAskWithGit } from "../../message/asks-for.ts";
 import type { Fate, Message } from "../../message/message.ts";
-import { pendingFromMs } from "../../message/pending-from.ts";
+import { pendingFromMs } from "../../message/status/pending-from.ts";
 import { isCreatedSince, isMutedFor, type Rule, marksByApp } from "../../notification/rule.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { isSkipped } from "../changes/commit-change.ts";

@@ -14,7 +14,7 @@ import { ownStatuses } from "./own-statuses.ts";
 import type { Draft } from "../pass.ts";
 import { withChanges } from "../changes/since-last-run.ts";
 import { waitingTimes } from "../waiting.ts";
-import { withPagesOf } from "../../message/commit-urls.ts";
+import { withPagesOf } from "../../message/links/commit-urls.ts";
 import { awaitsList } from "../../delivery/stream/received.ts";
 
 /** The message without the parts that the host must be asked for. */

@@ -24,7 +24,7 @@ import { type Orphaned, beginOrphanhood } from "../../delivery/stream/orphanhood
 import { stopAwaitingDetails, stopAwaitingGit, noteConditionError, awaitGit } from "../../delivery/stream/obstacles.ts";
 import { finishByRule } from "../../delivery/stream/attachment.ts";
 import { withAllRemoved } from "../changes/since-last-run.ts";
-import { withPagesOf } from "../../message/commit-urls.ts";
+import { withPagesOf } from "../../message/links/commit-urls.ts";
 import { isRemovalRow } from "../../delivery/stream/rows.ts";
 
 /** The streams of a deleted Notification are kept this long, under its name. */

@@ -1,5 +1,5 @@
 import type { Fate, OwnStatus, OwnStatuses } from "../../message/message.ts";
-import { ownStatusOf } from "../../message/own-status.ts";
+import { ownStatusOf } from "../../message/status/own-status.ts";
 import { marksByApp } from "../../notification/rule.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";

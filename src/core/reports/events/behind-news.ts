@@ -6,7 +6,7 @@ import { limits } from "../../limits.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import type { Message } from "../../message/message.ts";
-import { shortSha } from "../../message/names.ts";
+import { shortSha } from "../../message/sentences/names.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { behindEvents } from "../../notification/schema/destination-events.ts";
 import { mayBeLateWebhook } from "../../verdict/is-wanted.ts";

@@ -2,7 +2,7 @@ import { closingMessage } from "../commits/orphan.ts";
 import { meansUnsettled } from "../../delivery/stream/event-meaning.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { composeNews } from "../../message/compose-news.ts";
-import { isLivingMessage } from "../../message/webhook-thread.ts";
+import { isLivingMessage } from "../../message/webhook/webhook-thread.ts";
 import { enqueue } from "../../delivery/stream/queue.ts";
 import { receivedBy } from "../../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";

@@ -12,7 +12,7 @@ import { type StreamIdentity, type StreamState, streamKey } from "../../delivery
 import { type ReceiverPosition, positionAfter, possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { withdraw } from "../../delivery/stream/withdraw.ts";
 import { followGitRepo, followRule } from "../../delivery/stream/attachment.ts";
-import { withPagesOf } from "../../message/commit-urls.ts";
+import { withPagesOf } from "../../message/links/commit-urls.ts";
 
 /**
  * A report about a subject other than a rollout: a GitRepo that came or went, one bundle on one cluster, or one cluster. There

@@ -8,7 +8,7 @@ import { asksForOriginals, asksForPreviews, sourcesOf } from "../../delivery/str
 import { streamsNamed } from "../../delivery/stream/state.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
 import type { Draft } from "../pass.ts";
-import { shortSha } from "../../message/names.ts";
+import { shortSha } from "../../message/sentences/names.ts";
 import { printable } from "../../fields/found.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { knownGitOf } from "../../state/known-git-of.ts";

@@ -1,0 +1,102 @@
+import { valuesRemark } from "../../fleet/values-remark.ts";
+import type { PullRequest } from "../../git/relation.ts";
+import { limits } from "../../limits.ts";
+import type { Brief } from "../../event-schema/brief-data.ts";
+import { linkTarget } from "../../text/escape-markdown.ts";
+import { oneLine } from "../../text/one-line.ts";
+import type { AppNews } from "../app-news.ts";
+import { type AppsInStage, versionText } from "../sentences/app-words.ts";
+import { commitUrls } from "../links/commit-urls.ts";
+import { fitBrief } from "./fit-brief.ts";
+import type { Message } from "../message.ts";
+import { shortSha } from "../sentences/names.ts";
+import { ownPullRequests } from "../pull-request-view.ts";
+import { asReason, summary, trialMark } from "../sentences/summary.ts";
+import { appsOf, statementOf, verdictIn } from "../sentences/verdict.ts";
+import { workloadLinkTitle } from "../links/workload-link.ts";
+
+/** The message for a chat. */
+export function briefOf(message: Message): Brief {
+  const { gitRepo, installation = "" } = message;
+  const named = appsOf(message);
+  const verdict = verdictIn(message);
+  const line =
+    verdict === undefined
+      ? summary(message)
+      : `${trialMark(message)}${verdict.icon} ${statementOf(message, { ...verdict, ...named })}${commitAfter(message, named)}${verdict.rest ?? ""}`;
+  const wholeCause = verdict?.cause === undefined ? "" : asReason(message, verdict.cause).reason;
+  const workload = linkOf({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
+  const { headline, cause, names, links } = fitBrief({
+    headline: installation === "" ? line : `${installation}: ${line}`,
+    cause: wholeCause,
+    links: [
+      ...(verdict === undefined ? [] : changesOf(message)),
+      ...(wholeCause === "" || workload.url === "" ? [] : [workload]),
+    ],
+    names: namesOf(message),
+    nameCount: message.appNews?.count ?? 0,
+  });
+  const changes = links.filter((it) => it !== workload);
+  return {
+    headline,
+    cause,
+    names,
+    links: links.filter((it) => it.url !== ""),
+    text: [headline, cause, names, ...changes.map((it) => `${it.title} ${it.byline}`.trim())].filter(Boolean).join(" · "),
+    apps: (gitRepo.name === "" ? [] : named.apps).map(({ before = "", ...app }) => ({
+      name: app.name,
+      before,
+      after: versionText(app) + valuesRemark(app),
+    })),
+    stage: named.stage,
+  };
+}
+
+/** Without a version or a link, only the commit tells two messages apart. Fleet's commit may have nothing to do with an app. */
+function commitAfter(message: Message, { apps }: AppsInStage): string {
+  const isBare = apps.every((it) => it.version === undefined) && changesOf(message).every((it) => it.url === "");
+  return isBare && message.appNews === undefined ? ` (${shortSha(message.commit)})` : "";
+}
+
+/** The apps of a message whose headline only counts some of them. */
+function namesOf({ appNews, apps }: Message): readonly string[] {
+  if (appNews === undefined || apps?.more === undefined || appNews.count === 1) return [];
+  return appNews.listed.map((it) => it.name);
+}
+
+/** The pull requests and pushes that changed the message's apps. */
+function changesOf(message: Message): Brief["links"] {
+  const { commitUrl, compareUrl } = commitUrls(message);
+  const pushes = pushesOf(message).map(({ commit, firstLine, author }) => ({
+    title: firstLine || shortSha(commit),
+    url: commitUrls({ ...message, commit }).commitUrl,
+    author,
+  }));
+  const all = [...ownPullRequests(message).map((it) => ({ ...it, title: it.title || `#${it.number}` })), ...pushes];
+  const listed = all.slice(0, limits.namesInDescriptionMax);
+  const more = all.length - listed.length;
+  return [...listed, ...(more > 0 ? [{ title: `and ${more} more`, url: compareUrl || commitUrl }] : [])].map(linkOf);
+}
+
+/** In a message about a rollout, the commit stands in for missing pull requests. */
+function pushesOf(message: Message): AppNews["pushes"] {
+  const { appNews, apps, commit, commitText: { firstLine = "", author = "" } = {} } = message;
+  if (appNews !== undefined) return appNews.pushes;
+  const isOwn = ownPullRequests(message).length === 0 && apps?.landings?.includes(0) !== false;
+  return isOwn && (firstLine !== "" || commitUrls(message).commitUrl !== "") ? [{ commit, firstLine, author }] : [];
+}
+
+/** The address comes from the git host. No character of it may end a link. */
+function linkOf({
+  title,
+  url,
+  author,
+  mergedBy,
+}: Pick<PullRequest, "title" | "url" | "author" | "mergedBy">): Brief["links"][number] {
+  const parsed = URL.parse(url);
+  return {
+    title: oneLine(title) || "(no title)",
+    url: parsed !== null && /^https?:$/.test(parsed.protocol) ? linkTarget(parsed) : "",
+    byline: oneLine([author && `by ${author}`, mergedBy && `merged by ${mergedBy}`].filter(Boolean).join(", ")),
+  };
+}

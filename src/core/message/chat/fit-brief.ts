@@ -1,0 +1,54 @@
+import type { Brief } from "../../event-schema/brief-data.ts";
+import { cut } from "../../text/cut.ts";
+import { escapeMarkdown } from "../../text/escape-markdown.ts";
+import { listNames } from "../sentences/names.ts";
+
+// A brief fits the strictest receiver, so no template needs to cut it. Lengths count after Markdown's escaping, which makes a text
+// longer than that of any other receiver does.
+
+/** Discord takes 2,000 characters. The rest is for ten mentions, and for the markup of the first lines. */
+const briefMax = 1_750;
+/** An issue's title has at most 255 characters on Gitea, and 256 on GitHub. */
+const headlineMax = 255;
+/** Only a cause that consists mostly of markup is longer. */
+const causeMax = 600;
+/** A longer list of apps would hide the links below it. */
+const namesMax = 900;
+/** The characters that a template may put around one link. */
+const linkMarkup = 16;
+
+interface Parts extends Pick<Brief, "headline" | "cause" | "links"> {
+  /** The apps to list below the cause, and their whole number. */
+  readonly names: readonly string[];
+  readonly nameCount: number;
+}
+
+/** Shortens the parts of a message until they fit. The list of apps gives way first, and then the links. */
+export function fitBrief(parts: Parts): Pick<Brief, "headline" | "cause" | "links" | "names"> {
+  const [headline, cause] = [cutEscaped(parts.headline, headlineMax), cutEscaped(parts.cause, causeMax)];
+  let room = briefMax - escapedLength(headline) - escapedLength(cause);
+  const links: Brief["links"] = [];
+  for (const link of parts.links) {
+    const length = escapedLength(link.title) + escapedLength(link.byline) + link.url.length + linkMarkup;
+    if (length > room) continue;
+    links.push(link);
+    room -= length;
+  }
+  return { headline, cause, links, names: namesWithin(parts, room) };
+}
+
+function namesWithin({ names, nameCount }: Parts, room: number): string {
+  let left = Math.min(namesMax, room - ` and ${nameCount} more`.length);
+  const fitting = names.filter((it) => (left -= escapedLength(it) + ", ".length) >= 0);
+  return listNames(fitting, nameCount, fitting.length);
+}
+
+function cutEscaped(text: string, max: number): string {
+  let kept = text;
+  for (let length = Math.min(max, text.length); escapedLength(kept) > max; length -= 1) kept = cut(text, length);
+  return kept;
+}
+
+function escapedLength(text: string): number {
+  return escapeMarkdown(text).length;
+}

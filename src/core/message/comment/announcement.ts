@@ -1,0 +1,31 @@
+import type { PullRequest } from "../../git/relation.ts";
+import { causeOf, quoted } from "./comment-cause.ts";
+import { verdictLine } from "./comment-verdict.ts";
+import { type Comment, inOrder } from "./comment.ts";
+import { nameText } from "./comment-words.ts";
+
+type People = Pick<PullRequest, "author" | "isByApp" | "mergedBy">;
+
+/**
+ * The short comment that tells an author of a failure, because a host notifies nobody of an edit. It has the verdict on the alarming
+ * rows, and one cause. It is never edited, so it speaks in the past.
+ */
+export function announcementBody({ marker, installation = "", rows, targets }: Comment, pullRequest: People): string {
+  const sorted = inOrder(rows, targets);
+  const alarming = sorted.filter((it) => it.isAlarming);
+  if (alarming.length === 0) throw new RangeError("An announcement needs an alarming row");
+  const [cause] = alarming.flatMap((it) => causeOf(it) ?? []);
+  return [
+    marker,
+    `${mention(pullRequest)}${installation === "" ? "" : `(${nameText(installation)}) `}${verdictLine(sorted, alarming)}`,
+    ...(cause === undefined ? [] : [quoted(cause)]),
+    "",
+    "<sub>Signalman's comment above shows the current state.</sub>",
+  ].join("\n");
+}
+
+/** The login comes from the host's record of the pull request. Only the characters of a login may stand unescaped. */
+function mention({ author = "", isByApp, mergedBy }: People): string {
+  const login = mergedBy ?? (isByApp === true ? "" : author);
+  return /^\w[\w.-]{0,254}$/.test(login) ? `@${login} ` : "";
+}

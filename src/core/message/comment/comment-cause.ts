@@ -1,0 +1,184 @@
+import { limits } from "../../limits.ts";
+import { remedyAdvice, remedyPlace } from "../../verdict/failures/remedies.ts";
+import { escapeMarkdown, fencedBlock } from "../../text/escape-markdown.ts";
+import { readCause, writeCause } from "../../verdict/reasons/pod-cause-text.ts";
+import { causeAbout } from "../sentences/app-cause.ts";
+import { clustersText, enumerated, movedOutText } from "../sentences/app-words.ts";
+import type { CommentRow } from "./comment-row.ts";
+import { appsOfRow, gitRepoName, type RowNaming, waitOf } from "./comment-words.ts";
+import { cutToCause } from "../errors/cut-to-cause.ts";
+import { bundleErrorLine, errorBlock } from "../errors/error-text.ts";
+import { listNames } from "../sentences/names.ts";
+import { workloadLink } from "../links/workload-link.ts";
+
+/** Some three lines of a comment. */
+const causeMax = 240;
+
+type Rows = [CommentRow, ...CommentRow[]];
+
+/** What stands above a note. */
+interface Above {
+  readonly nameOf: RowNaming;
+  /** The comment's first line. */
+  readonly verdict: string;
+}
+
+/** Why rows fail or wait, in Markdown. Rows with the same cause share a note. One about all rows names none. */
+export function causeNotes(rows: readonly CommentRow[], { nameOf, verdict }: Above): string[] {
+  const troubled = rows.filter((it) => causeOf(it) !== undefined);
+  const alike = Map.groupBy(troubled, (it) => JSON.stringify([it.state, it.isDrift, it.failed > 0, causeForms(it).at(-1)]));
+  return [...alike.values()].map((same) => causeNote(same as Rows, same.length < rows.length ? nameOf : undefined, verdict));
+}
+
+/** The cause stands unfolded, and the whole error is folded. */
+function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): string {
+  const [first] = rows;
+  const title = titleOf(sumOf(rows), nameOf === undefined ? "" : ` in ${enumerated(rows.map(nameOf))}`);
+  const forms = rows.map(causeForms);
+  const shared = aboutApps(forms[0]?.find((text, index) => forms.every((it) => it[index] === text)) ?? "", first);
+  const seenOn = [...new Set(rows.flatMap((it) => readCause(causeOf(it) ?? "").seenOn ?? []))];
+  const cause = seenOn.length === 0 ? shared : podCauseText(shared, { seenOn, rows, verdict, title });
+  const whole = first.state === "failed" ? errorBlock(first.failureMessage) : "";
+  const said = cutToCause(causeOf(first) ?? "", causeMax);
+  const isAllSaid =
+    whole === "" ||
+    whole === said ||
+    whole === `${errorOf(first).bundle}: ${said}` ||
+    (seenOn.length > 0 && whole.endsWith(said));
+  return [
+    ...(first.state === "failed" || nameOf !== undefined ? [`**${escapeMarkdown(title)}**`] : []),
+    `${quoted(cause)}\n`,
+    ...workloadLink(first),
+    ...(isAllSaid ? [] : [folded("The whole error", fencedBlock(whole))]),
+    ...remedyNote(rows),
+  ].join("\n");
+}
+
+interface Said {
+  readonly seenOn: readonly string[];
+  readonly rows: readonly CommentRow[];
+  /** In Markdown. */
+  readonly verdict: string;
+  readonly title?: string;
+}
+
+/** A Pod's cause without the names and the verb that the lines above it have said. */
+function podCauseText(cause: string, { seenOn, rows, verdict, title = "" }: Said): string {
+  // A first line with several clusters does not say on which of them the Pods were read.
+  const clusters = new Set(rows.flatMap((it) => it.apps?.clusters ?? []).map((it) => escapeMarkdown(it)));
+  const wordsOf = (text: string) => text.split(/[\s,;:]+/);
+  const words = new Set([...wordsOf(verdict).filter((it) => !clusters.has(it)), ...wordsOf(escapeMarkdown(title))]);
+  const isSaid = (word: string) => words.has(escapeMarkdown(word));
+  const [start = "", workload = "", verb] = /^(\S+)(?: (crashes))?: /.exec(cause) ?? [];
+  const isOwn = isSaid(workload) && rows.every((row) => appsOfRow(row).apps.every((it) => it.name === workload));
+  const rest = isOwn ? (verb === undefined || isSaid(verb) ? "" : `${verb}: `) + cause.slice(start.length) : cause;
+  return seenOn.every(isSaid) ? rest : writeCause({ cause: rest, seenOn: listNames(seenOn, seenOn.length) });
+}
+
+/** Names the failed apps that the first line only counts. */
+export function failedAppsNotes(rows: readonly CommentRow[]): string[] {
+  const failed = rows.filter((it) => it.state === "failed" && it.by === undefined).map((it) => appsOfRow(it));
+  const names = [...new Set(failed.flatMap((it) => it.apps.map((app) => app.name)))];
+  const count = names.length + Math.max(0, ...failed.map((it) => it.more));
+  return names.length <= limits.namesInDescriptionMax + 1
+    ? []
+    : [`Failed: ${escapeMarkdown(listNames(names, count, names.length))}\n`];
+}
+
+/** Why apps were uninstalled. */
+export function moveNotes(rows: readonly CommentRow[]): string[] {
+  const texts = rows.flatMap((row) => row.moves?.map((it) => movedOutText(it, gitRepoName(row))) ?? []);
+  return [...new Set(texts)].map((it) => `> ${escapeMarkdown(it)}\n`);
+}
+
+/** What was wrong with a change that is no longer there. */
+export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): string[] {
+  const causes = rows.flatMap((it) => (it.formerCause === undefined ? [] : aboutApps(it.formerCause, it))).map(readCause);
+  return [...Map.groupBy(causes, (it) => it.cause)].map(([cause, same]) => {
+    const seenOn = [...new Set(same.flatMap((it) => it.seenOn ?? []))];
+    return `**What was wrong**\n${quoted(seenOn.length === 0 ? cause : podCauseText(cause, { seenOn, rows, verdict }))}\n`;
+  });
+}
+
+/** `2 clusters failed in prod: c1, c7`, as plain text. */
+function titleOf({ state, failed, failedNames, isDrift, hasRun }: CommentRow, where: string): string {
+  if (state !== "failed") return `${hasRun === true ? "Deployed, then crashing" : "Not deployed yet"}${where}`;
+  if (failed === 0) return `Fleet could not apply this commit${where}`;
+  const what = isDrift === true ? `Changed on ${clustersText(failed)}` : `${clustersText(failed)} failed`;
+  return [what + where, listNames(failedNames, failed)].filter(Boolean).join(": ");
+}
+
+/** A quotation wraps, which a block of code does not. */
+export function quoted(cause: string): string {
+  return `> ${escapeMarkdown(cutToCause(cause, causeMax))}`;
+}
+
+export function folded(summary: string, content: string): string {
+  return `<details><summary>${summary}</summary>\n\n${content}\n\n</details>\n`;
+}
+
+/** The targets of a GitRepo have different clusters. Two GitRepos may have the same. */
+function sumOf(rows: Rows): CommentRow {
+  const failedNames = [...new Set(rows.flatMap((it) => it.failedNames))];
+  const ofGitRepos = [...Map.groupBy(rows, (it) => it.gitRepo).values()];
+  const counts = ofGitRepos.map((same) => same.reduce((sum, it) => sum + it.failed, 0));
+  return { ...rows[0], failedNames, failed: Math.max(failedNames.length, ...counts) };
+}
+
+function remedyNote(rows: Rows): string[] {
+  const entries = rows.flatMap((row) =>
+    (row.remedies ?? []).map((it) => `${escapeMarkdown(remedyPlace(it, gitRepoName(row)))}\n\n${fencedBlock(it.yaml, "yaml")}`),
+  );
+  return entries.length === 0
+    ? []
+    : [folded("If a controller owns these fields", [remedyAdvice, ...new Set(entries)].join("\n\n"))];
+}
+
+/** Explains why the commit's status is red beside a green row. */
+export function neighbourNotes(rows: readonly CommentRow[], nameOf: RowNaming): string[] {
+  const beside = rows.filter((it) => it.remarks?.failingBeside !== undefined);
+  return [...Map.groupBy(beside, (it) => JSON.stringify(it.remarks?.failingBeside)).values()].map((same) => {
+    const { count = 0, names = [] } = same[0]?.remarks?.failingBeside ?? {};
+    const apps = names.map((it) => same[0]?.appNameOf?.(it) ?? it);
+    const subject = `${listNames(apps, count)}${same.length === rows.length ? "" : ` in ${enumerated(same.map(nameOf))}`}`;
+    return `ℹ️ ${escapeMarkdown(subject)}, which this pull request did not change, ${count === 1 ? "was" : "were"} not healthy at that time.\n`;
+  });
+}
+
+/** As plain text; undefined if the row neither fails nor says what it waits for. */
+export function causeOf(row: CommentRow): string | undefined {
+  const cause = bundleCauseOf(row);
+  return cause && aboutApps(cause, row);
+}
+
+/** The same with the Bundle's name, which shows where the clusters end and the cause begins. */
+function bundleCauseOf(row: CommentRow): string | undefined {
+  return row.state === "failed" ? bundleErrorLine(errorOf(row)) || "Fleet gave no reason." : waitOf(row);
+}
+
+function aboutApps(cause: string, row: CommentRow): string {
+  const { apps: listed, more } = appsOfRow(row);
+  return causeAbout(cause, { listed, more: more || undefined }, row.appNameOf);
+}
+
+/**
+ * The cause, and then ever less of it. Stages with the same trouble differ in their counts and clusters, in the minute at which it
+ * began, in a resource's namespace, and in the bundle's name.
+ */
+function causeForms(row: CommentRow): readonly string[] {
+  const [{ cause }, gitRepo] = [readCause(bundleCauseOf(row) ?? ""), gitRepoName(row)];
+  const bundleStart = row.state === "failed" ? -1 : cause.lastIndexOf(`: ${gitRepo}-`);
+  const timeless = (bundleStart === -1 ? cause : cause.slice(bundleStart + 2)).replace(
+    / since \d\d:\d\d UTC|, \d+ restarts?$/,
+    "",
+  );
+  const anywhere = timeless.replace(/(?<=: [A-Z]\w{1,62} )[-a-z0-9]{1,63}\//, "");
+  const hasBundle = anywhere.startsWith(`${gitRepo}-`) || anywhere.startsWith(`${gitRepo}: `);
+  return [cause, timeless, anywhere, hasBundle ? anywhere.slice(anywhere.indexOf(": ") + 1).trimStart() : anywhere];
+}
+
+/** The error of a cluster begins with its bundle's name. */
+function errorOf({ failed, failureMessage }: CommentRow): { bundle: string; message: string } {
+  const [start = "", bundle = ""] = (failed > 0 && /^([a-z0-9][-a-z0-9.]{0,252}): /.exec(failureMessage)) || [];
+  return { bundle, message: failureMessage.slice(start.length) };
+}

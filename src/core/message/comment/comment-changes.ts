@@ -1,0 +1,76 @@
+import { valuesRemark } from "../../fleet/values-remark.ts";
+import { shortImageName } from "../../fleet/image-name.ts";
+import { limits } from "../../limits.ts";
+import type { BeforeAndAfter, BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
+import { escapeMarkdown } from "../../text/escape-markdown.ts";
+import { enumerated } from "../sentences/app-words.ts";
+import type { CommentRow } from "./comment-row.ts";
+import { type RowNaming, codeText, nameText } from "./comment-words.ts";
+import { shortSha } from "../sentences/names.ts";
+
+/**
+ * What changes beyond what the first line says, in Markdown. Rows that got the same share a list. The verbs are in the present,
+ * which is also true of a rollout that fails or waits.
+ */
+export function changeLists(rows: readonly CommentRow[], nameOf: RowNaming): string[] {
+  const listed = rows.flatMap((row) => {
+    const items = row.changes === undefined ? [] : itemsOf(row.changes);
+    const isShared = (row.owners?.length ?? 0) > 1 || row.sharedWith !== undefined;
+    const list = items.length === 1 ? ` ${items.join()}` : items.map((it) => `\n- ${it}`).join("");
+    return items.length === 0 ? [] : [{ row, text: `${isShared ? ", together with other changes" : ""}:${list}\n` }];
+  });
+  return [...Map.groupBy(listed, (it) => it.text)].map(([text, same]) => {
+    const isPartial = same.length < rows.length;
+    return `Rollout${isPartial ? ` to ${escapeMarkdown(enumerated(same.map((it) => nameOf(it.row))))}` : ""}${text}`;
+  });
+}
+
+/** Removals come first, because they can lose data. */
+function itemsOf({ added, changed, removed, addedCount, changedCount, removedCount }: Changes): string[] {
+  const isOnlyChanged = addedCount + removedCount === 0;
+  // The first line names up to three apps.
+  if (isOnlyChanged && changedCount <= limits.namesInDescriptionMax && changed.every((it) => versions(it) === "")) return [];
+  if (isOnlyChanged && changedCount === 1) return changed.map((it) => versions(it).slice(": ".length));
+  const more = (listed: readonly BundleChange[], count: number, item: (bundles: string) => string) => {
+    const left = count - listed.length;
+    return left > 0 ? [item(left === 1 ? "1 more bundle" : `${left} more bundles`)] : [];
+  };
+  const appOf = appNaming([...removed, ...added, ...changed]);
+  return [
+    ...removed.map((it) => removal(it, appOf(it))),
+    ...more(removed, removedCount, (bundles) => `🗑️ **removes ${bundles}**`),
+    ...added.map((it) => `adds ${appOf(it)}${versions(it)}`),
+    ...more(added, addedCount, (bundles) => `adds ${bundles}`),
+    ...changed.map((it) => `changes ${appOf(it)}${versions(it)}`),
+    ...more(changed, changedCount, (bundles) => `changes ${bundles}`),
+  ];
+}
+
+/** Names each bundle by its app. If two would read the same, as when an app's folder has moved, their Bundles tell them apart. */
+function appNaming(all: readonly BundleChange[]): (change: BundleChange) => string {
+  const textOf = ({ name, app }: BundleChange) => codeText(app?.name ?? name) + (app?.stage ? ` in ${nameText(app.stage)}` : "");
+  const hasTwin = (change: BundleChange) => all.some((it) => it.name !== change.name && textOf(it) === textOf(change));
+  return (change) => textOf(change) + (hasTwin(change) ? ` (Bundle ${codeText(change.name)})` : "");
+}
+
+function removal({ keepsResources }: BundleChange, app: string): string {
+  if (keepsResources !== true) return `🗑️ **removes ${app}**`;
+  return `⚠️ **leaves ${app} no longer managed**: its resources stay on the clusters`;
+}
+
+/** `: chart 1.2.0 → 1.3.0, image web 2.0 → 2.1, cart 1d0c3e2 → 4f2a91c`, with only the values that differ. */
+function versions({ chartVersion, images = [], sources = [] }: BundleChange): string {
+  const moves = [
+    ...(chartVersion === undefined ? [] : move("chart", chartVersion, (it) => it)),
+    ...images.flatMap((it) =>
+      move(`image ${shortImageName(it.name)}`.trimEnd(), it, (tag) => tag).map((text) => text + valuesRemark(it)),
+    ),
+    ...sources.flatMap((it) => move(it.name, it, shortSha)),
+  ];
+  return moves.length === 0 ? "" : `: ${moves.join(", ")}`;
+}
+
+function move(name: string, { before, after }: BeforeAndAfter, shorten: (value: string) => string): string[] {
+  if (before === after || after === "") return [];
+  return [`${nameText(name)} ${before === "" ? "" : `${codeText(shorten(before))} → `}${codeText(shorten(after))}`];
+}

@@ -1,0 +1,106 @@
+import type { AppName } from "../../fleet/record.ts";
+import type { PullRequest } from "../../git/relation.ts";
+import type { MovedFolder } from "../../pull-requests/folders.ts";
+import type { EntryState, OwnFailure } from "../../pull-requests/ledger.ts";
+import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
+import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
+import type { Failure, Remedy, PodFault } from "../../verdict/rollout.ts";
+import type { CommentData } from "../../event-schema/event-data.ts";
+import { withoutVersion } from "../sentences/app-words.ts";
+import type { MessageRollout } from "../message.ts";
+import { listNames } from "../sentences/names.ts";
+
+/** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
+export interface CommentRow {
+  /** `namespace/name`. */
+  readonly gitRepo: string;
+  /** "" for the unnamed target. */
+  readonly target: string;
+  readonly state: CommentData["rows"][number]["state"];
+  /** Plain text that replaces the words for `state`, such as what the rollout waits for. Untrusted. */
+  readonly headline?: string | undefined;
+  /** See `Drifted.isDrift`. It chooses the words for the state "failed". */
+  readonly isDrift?: true | undefined;
+  /** The commit that Fleet deployed, or tries to deploy. It contains this pull request. */
+  readonly commit: string;
+  /** Set if `state` is "rolledBack" or "rewritten": the commit that runs now. */
+  readonly rolledBackTo: string;
+  /** Chooses the words for the state "rewritten": set if the GitRepo follows another branch or pin now. */
+  readonly isSwitched?: true;
+  /** Set if the pull request came as a copy, or as a part of an application: the name of that, which needs no escaping. */
+  readonly deployedAs?: string | undefined;
+  /** These are set in the row of one pull request, from its `EntryState`. They are our own words, and never stored. */
+  readonly sharedWith?: string | undefined;
+  readonly by?: string | undefined;
+  readonly isUnderWay?: true | undefined;
+
+  readonly remarks?: Pick<EntryState, "isSuperseded" | "changedSince" | "failingBeside">;
+  /** Set in the row of one pull request whose own Pods show a fault. `headline` has their cause. Never stored. */
+  readonly podFault?: PodFault;
+  /** Set with `podFault` if the change was deployed before its Pods began to crash. Never stored. */
+  readonly hasRun?: true;
+  /** Set in the row of one pull request that was in trouble, and has not run: what was wrong. Untrusted, and never stored. */
+  readonly formerCause?: string;
+  /** Set in the row of one pull request that has uninstalled apps by moving their folders. Never stored. */
+  readonly moves?: readonly MovedFolder[];
+  /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */
+  readonly owners?: readonly number[] | undefined;
+  /** What the rollout does to the bundles. Only `owners` are shown it: to others it is the change of a later commit. */
+  readonly changes?: Changes | undefined;
+  /** Those of the pull request, or of a preview. Absent if they are not known: the GitRepo then stands for them. */
+  readonly apps?: NamedApps | undefined;
+  /** Set in the row of one pull request: what its GitRepo is called as an app, and the apps of its bundles. Never stored. */
+  readonly whole?: AppName | undefined;
+  readonly appNameOf?: ((bundle: string) => string | undefined) | undefined;
+  /** Set in the row of one pull request if its own change failed or was rolled back, and the stream announces that. Never stored. */
+  readonly isAlarming?: true;
+  /** The pull request of a preview's row. The host no longer lists it when the preview ends. */
+  readonly previewOf?: PullRequest | undefined;
+  readonly ready: number;
+  readonly total: number;
+  readonly offline: number;
+  readonly failed: number;
+  readonly failedNames: readonly string[];
+  /** Fleet's error message, untrusted; "" if nothing failed. */
+  readonly failureMessage: string;
+  /** See `Rollout.workloadUrl`. */
+  readonly workloadUrl?: string | undefined;
+  readonly remedies?: readonly Remedy[] | undefined;
+  /** False if the rollout moved no deploymentID of this GitRepo and target. */
+  readonly changed: boolean;
+  /** Set in the row of one pull request if the board shows its rollout. Never stored. */
+  readonly link?: string;
+  readonly updatedMs: number;
+}
+
+/** The row's apps. They have a version only if the row's state is about that version. */
+export function shownApps({ apps, commit, state, changed, previewOf }: CommentRow): NamedApps | undefined {
+  const runs = changed || previewOf !== undefined;
+  const isBrought = state === "failed" || state === "inProgress" || (state === "deployed" && runs);
+  const shown = ({ before: _before, ...app }: NamedApp): NamedApp =>
+    isBrought && apps?.commit === commit ? app : withoutVersion({ ...app, isRemoved: isBrought ? app.isRemoved : undefined });
+  return apps && { ...apps, listed: apps.listed.map(shown) };
+}
+
+/** What a row shows of a rollout's failure. */
+export function failureCells({
+  clusters: { failed, failedNames },
+  failure,
+  remedies,
+  workloadUrl,
+}: MessageRollout): Omit<OwnFailure, "isDrift"> {
+  return {
+    // Other apps may fail on some clusters meanwhile. The Job's error is not theirs.
+    ...(failure?.kind === "job" ? { failed: 0, failedNames: [] } : { failed, failedNames }),
+    failureMessage: failure === null ? "" : failureText(failure),
+    ...(remedies && { remedies }),
+    ...(workloadUrl && { workloadUrl }),
+  };
+}
+
+/** Fleet's whole message, after the bundle that it is about, or the bundles that a failed Job has uninstalled. */
+function failureText({ clusters: [first], message, uninstalled }: Failure): string {
+  if (uninstalled !== undefined) return `Fleet uninstalled ${listNames(uninstalled, 0)} before this error:\n${message}`;
+  if (first === undefined) return message;
+  return first.bundle === "" || first.message === "" ? first.message : `${first.bundle}: ${first.message}`;
+}

@@ -1,0 +1,171 @@
+import { limits } from "../../limits.ts";
+import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
+import { podFaults } from "../../verdict/rollout.ts";
+import { cut } from "../../text/cut.ts";
+import { escapeMarkdown } from "../../text/escape-markdown.ts";
+import {
+  type AppsInStage,
+  type Statement,
+  appText,
+  clustersText,
+  enumerated,
+  namedClusters,
+  podFaultVerb,
+  podFaultWords,
+  statementText,
+  withoutVersion,
+} from "../sentences/app-words.ts";
+import { type CommentRow, shownApps } from "./comment-row.ts";
+import { appsOfRow, hasOneOwner, rowNaming, shortLabel, waitOf } from "./comment-words.ts";
+
+/** The verb for the words with which a row's label begins. The rest of the label follows the places. */
+const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
+  [/^Deployed(?=, then changed|.*; changed since)/, "was deployed to"],
+  [/^Deployed/, "is deployed to"],
+  [/^Failed/, "failed in"],
+  [/^Failing/, "has been failing in"],
+  [/^In progress/, "is on the way to"],
+  [/^Waiting/, "is not yet deployed to"],
+  [/^No changes(?!; failing)/, "has no changes in"],
+  [/^Held up/, "is held up in"],
+  [/^Not confirmed/, "is not confirmed in"],
+  [/^Reverted/, "was reverted in"],
+  [/^Replaced/, "was replaced in"],
+  [/^Rolled back/, "was rolled back in"],
+  [/^Removed/, "was removed from"],
+  [/^Uninstalled/, "was uninstalled from"],
+  ...podFaults.map((it) => [new RegExp(`^${podFaultWords[it]}`), podFaultVerb(it)] as const),
+];
+
+interface Part extends AppsInStage {
+  readonly row: CommentRow;
+  /** See `rowNaming`. */
+  readonly name: string;
+  readonly icon: string;
+  readonly verb: string;
+  /** In Markdown. */
+  readonly rest: string;
+}
+
+/**
+ * The first line of a comment, in Markdown: `✅ shop 2.4.1 is deployed to dev and test`. It is made from the labels of the rows that
+ * matter most, so it never says more than they do. It is green only if none of its changes is in trouble or under way. `about` limits it
+ * to some of the rows.
+ */
+export function verdictLine(rows: readonly CommentRow[], about = rows): string {
+  const parts = partsOf(rows);
+  const asked = new Set(about);
+  const candidates = parts.filter((it) => asked.has(it.row));
+  const [first] = candidates.toSorted((one, other) => urgencyOf(one.row) - urgencyOf(other.row));
+  if (first === undefined) return "Nothing is deployed";
+  const alike = candidates.filter((it) => isAlike(it, first));
+  const leading = alike.every(isStageInDoubt) ? alike : alike.filter((it) => !isStageInDoubt(it));
+  const rest = leading.every((it) => it.rest === leading[0]?.rest) ? (leading[0]?.rest ?? "") : "";
+  const statement = { ...statementOf(leading, parts), ...(leading.every(isStageInDoubt) && { places: [] }) };
+  const line = `${escapeMarkdown(statementText(statement))}${rest}`;
+  if (first.row.state !== "deployed") return `${first.icon} ${line}`;
+  const open = parts.filter((it) => it.row.state === "inProgress");
+  if (open.length > 0) return `⏳ ${line}; ${escapeMarkdown(openText(open, parts))}`;
+  const lacksOffline = !rest.includes("; offline") && rows.some((it) => it.changed && it.offline > 0);
+  return `${first.icon} ${line}${lacksOffline ? "; some clusters are offline" : ""}`;
+}
+
+/** True if the stage runs the pull request's commit, but what has changed there may be another pull request's alone. */
+function isStageInDoubt({ row, stage }: Part): boolean {
+  return row.state === "deployed" && row.sharedWith !== undefined && stage !== "";
+}
+
+/** A lower value matters more. */
+export function urgencyOf({ state, changed, previewOf, headline, by, isDrift, podFault }: CommentRow): number {
+  // The older failure of a GitRepo that the pull request left alone is a remark, and not its outcome.
+  if (state === "failed" && by === undefined && headline?.startsWith("No changes") === true) return 5;
+  if (state === "failed") return (headline ?? by ?? isDrift) === undefined ? 0 : 1;
+  if (state === "deployed") return changed || previewOf !== undefined ? 3 : 6;
+  if (podFault !== undefined) return 1;
+  return state === "inProgress" ? 4 : 2;
+}
+
+function partsOf(rows: readonly CommentRow[]): readonly Part[] {
+  const nameOf = rowNaming(rows);
+  return rows.map((row) => {
+    const [, icon = "", words = ""] = /^(\S+) (.*)$/s.exec(shortLabel(row)) ?? [];
+    const [opening, verb = "in"] = verbs.find(([pattern]) => pattern.test(words)) ?? [];
+    const rest = opening === undefined ? `: ${words}` : words.replace(opening, "");
+    return { ...appsOfRow(row, shownApps(row)), row, name: nameOf(row), icon, verb, rest };
+  });
+}
+
+function isAlike(one: Part, other: Part): boolean {
+  // A later edit in one stage does not take the other stages out of the first line.
+  if (one.icon === "✅") return other.icon === "✅";
+  return one.icon === other.icon && one.verb === other.verb && (one.verb !== "in" || one.rest === other.rest);
+}
+
+interface Placing {
+  readonly placesOf: (part: Part) => readonly string[];
+  readonly isOnClusters: boolean;
+}
+
+/** "A and B in X and Y" speaks of all four pairs. If that is not true, the versions go first, and then the rows are named one by one. */
+function statementOf(leading: readonly Part[], all: readonly Part[]): Statement {
+  const [first] = leading as [Part];
+  const { verb, row, more } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
+  const prefix = row.previewOf !== undefined ? "The preview of " : isOfChange(row) ? "This change of " : "";
+  for (const textOf of [appText, (app: NamedApp) => appText(withoutVersion(app))])
+    for (const { placesOf, isOnClusters } of placings(leading, all)) {
+      const subjects = [...new Set(leading.flatMap((it) => it.apps.map(textOf)))];
+      const places = [...new Set(leading.flatMap(placesOf))];
+      const pairs = leading.flatMap((it) => it.apps.flatMap((app) => placesOf(it).map((one) => `${textOf(app)}\n${one}`)));
+      if (new Set(pairs).size === subjects.length * places.length && leading.every((it) => it.more === more))
+        return { prefix, subjects, more, verb, places: places.filter(Boolean), isOnClusters };
+    }
+  return { subjects: ["This pull request"], more: 0, verb, places: leading.map((it) => it.name), isOnClusters: false };
+}
+
+/** The ways to say where rows are, the best first: by their stages, and without any, by their few clusters or by their number. */
+function placings(leading: readonly Part[], all: readonly Part[]): readonly Placing[] {
+  const hasNoStage = all.every((it) => it.stage === "");
+  const namesOf = ({ row }: Part) => namedClusters(row.apps, concernedCount(row), row.total);
+  const ownNamesOf = ({ row }: Part) => namedClusters(row.apps, row.total, row.total);
+  const hasNames = hasNoStage && leading.every((it) => namesOf(it).length > 0) && areDistinct(all, ownNamesOf);
+  const byNames = hasNames ? [{ placesOf: namesOf, isOnClusters: true }] : [];
+  const isDistinct = areDistinct(all, (it) => [it.stage]);
+  if (!isDistinct || !hasNoStage)
+    return [...byNames, { placesOf: (it) => [(isDistinct && it.stage) || it.name], isOnClusters: false }];
+  const [counted = "", ...others] = new Set(leading.map((it) => clustersOf(it.row)));
+  return [...byNames, { placesOf: () => [others.length === 0 ? counted : ""], isOnClusters: true }];
+}
+
+/** False if an app stands in two rows of one place, as with a GitRepo for each cluster of a stage. The rows' own names then tell them apart. */
+function areDistinct(parts: readonly Part[], placesOf: (part: Part) => readonly string[]): boolean {
+  const keys = parts.flatMap((part) => {
+    const apps = [...new Set(part.apps.map((it) => `${it.name}\n${it.stage}`))];
+    return apps.flatMap((app) => placesOf(part).map((place) => `${app}\n${place}`));
+  });
+  return new Set(keys).size === keys.length && hasOneOwner(parts.map((it) => it.row));
+}
+
+/** True if the row's state is that of the change alone. Its app may run well. */
+function isOfChange({ state }: CommentRow): boolean {
+  return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state);
+}
+
+/** The number of clusters that the row's state is true of. It is 0 if Fleet cannot apply the commit. */
+function concernedCount(row: CommentRow): number {
+  const { state, isDrift, failed, ready, total } = row;
+  if (state === "failed" && isDrift !== true) return failed;
+  if (state === "deployed") return ready;
+  return waitOf(row) === undefined ? total : total - ready;
+}
+
+function clustersOf(row: CommentRow): string {
+  return concernedCount(row) === 0 ? "" : clustersText(concernedCount(row), row.total);
+}
+
+/** `prod is in progress`. */
+function openText(open: readonly Part[], all: readonly Part[]): string {
+  const isByStage = new Set(all.map((it) => it.stage)).size === all.length;
+  const subjects = open.map((it) => (isByStage && cut(it.stage, limits.nameInTextMax)) || it.name);
+  const state = open.every((it) => waitOf(it.row) !== undefined) ? "waiting" : "in progress";
+  return `${enumerated(subjects)} ${subjects.length === 1 ? "is" : "are"} ${state}`;
+}

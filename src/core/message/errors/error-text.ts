@@ -1,0 +1,137 @@
+import { splitHint } from "../../fleet/errors/read-error.ts";
+import { limits } from "../../limits.ts";
+import { cut } from "../../text/cut.ts";
+import { oneLine, printable } from "../../text/one-line.ts";
+import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
+import { cutToCause } from "./cut-to-cause.ts";
+import { betweenErrors, joinedErrors } from "./joined-errors.ts";
+import { listedErrors } from "./listed-errors.ts";
+
+/** Go wraps errors as `action: cause: cause`. These patterns match actions that mean nothing to a user of Fleet. */
+const wrappers = [
+  /^error while running post render on files$/,
+  /^failed to process bundle$/,
+  /^error converting YAML to JSON$/,
+  /^server-side apply failed for object .+$/,
+  /^cannot (patch|create|update|delete) ".*" with kind \S+$/,
+  /^(unable|failed) to (build|create|update|install|upgrade|deploy|perform|apply|process|get|parse) .+$/,
+  /^(error|failed) (validating|parsing|reading|creating|updating|while|during) .+$/,
+  /^failed to clone .+$/,
+  /^unexpected error$/,
+  /^error$/i,
+  /^not installed$/,
+  /^(INSTALLATION|UPGRADE|ROLLBACK) FAILED$/,
+  /^error validating (""|data)$/,
+  /^rpc error$/,
+  /^\d+ errors? occurred$/,
+];
+
+/**
+ * Reduces one of Fleet's error messages to its cause, without wrappers and advice. Takes untrusted text and
+ * returns one printable line, or "" for an empty message. The patterns come from real Fleets (test/recordings). Text that is not
+ * recognised stays unchanged.
+ */
+export function errorLine(message: string): string {
+  const own = lastLogLine(splitHint(message)[0].slice(0, 2 * limits.conditionMessageMax));
+  const joined = joinedErrors(own);
+  if (joined === null) return causeOf(own);
+  return joined.map(({ place, error }) => (place === "" ? causeOf(error) : `${place}: ${causeOf(error)}`)).join(betweenErrors);
+}
+
+/** Each error is shortened alone, so that no pattern reaches from the field of one to the cause of the next. */
+function causeOf(error: string): string {
+  return listedErrors(withoutAdvice(error))
+    .map((it) => rephrase(unwrap(it)))
+    .join(betweenErrors);
+}
+
+/** `shop-web: the cause`; "" for an empty message. */
+export function bundleErrorLine({ bundle, message }: { bundle: string; message: string }): string {
+  const line = errorLine(message);
+  // A Pod's cause begins with its workload, which often has the name of the app.
+  const isNamed = isPodCause(line) && `-${bundle}`.endsWith(`-${/^[^\s:]+/.exec(line)?.[0]}`);
+  return line === "" || bundle === "" || isNamed ? line : `${cut(oneLine(bundle), limits.nameInTextMax)}: ${line}`;
+}
+
+/** The whole message for a fenced block, with line ends, in at most `max` code points. The command that shows the rest is extra. */
+export function errorBlock(message: string, max: number = limits.conditionMessageMax): string {
+  const [error, hint] = splitHint(message);
+  return cut(printable(error.slice(0, 4 * max)).trim(), max) + printable(hint);
+}
+
+/** Returns the whole error message if it fits, else only its cause (`errorLine`). `max` counts as in `errorBlock`. */
+export function shortenError(message: string, max: number): string {
+  const [error, hint] = splitHint(message);
+  return error.length <= max ? message : cutToCause(errorLine(error), max) + hint;
+}
+
+/** Takes the text of the last error line from a Job's log (`time="…" level=fatal msg="…"`): that error ended the Job. */
+function lastLogLine(message: string): string {
+  const texts = [...message.matchAll(/\blevel=(?:fatal|error) msg=("(?:[^"\\]|\\.)*"|\S+)/g)];
+  const text = texts.at(-1)?.[1];
+  if (text === undefined) return message;
+  return text.startsWith('"')
+    ? text
+        .slice(1, -1)
+        .replaceAll(/\\(["\\])/g, "$1")
+        .replaceAll(String.raw`\n`, "\n")
+    : text;
+}
+
+/** kubectl's libraries add advice in a line of its own. */
+function withoutAdvice(message: string): string {
+  return message.replaceAll(/\n(ensure CRDs are installed first|if you choose to ignore these errors.*)/g, "");
+}
+
+/** Drops each wrapper at the front that is followed by a cause. */
+function unwrap(line: string): string {
+  let rest = line;
+  for (;;) {
+    const end = rest.indexOf(": ");
+    if (end < 0) return rest;
+    const first = rest.slice(0, end);
+    if (!wrappers.some((wrapper) => wrapper.test(first))) return rest;
+    rest = rest.slice(end + 2);
+  }
+}
+
+/** Shortens well-known error messages; each rule has a recording or a source beside its test. */
+function rephrase(line: string): string {
+  return (
+    line
+      .replace(/ modified (?:\{…\}|\[withheld\])$/, " modified")
+      .replace(/^reading (\S+): (?:error converting YAML to JSON: )?(?:yaml: )?/, "invalid $1: ")
+      .replace(/^resource mapping not found for name: "[^"]*" namespace: "[^"]*" from "[^"]*": /, "")
+      .replace(/^((?:\w+\.)*\w+ "[^"]*") is invalid: \[?/, "$1: ")
+      .replace(/: (?:Forbidden|Required value|Unsupported value|Duplicate value): /, ": ")
+      .replace(/: Invalid value: (?:(?:(?!Invalid value: ).){0,2000}: )?(?=field is immutable)/, ": ")
+      .replace(": Invalid value: {…}: ", ": ")
+      .replace(/: Invalid value: ("[^"]*"|-?\d+|\[withheld\]): /, ": $1: ")
+      .replaceAll(/ \(e\.g\. .{0,200}?regex used for validation is '[^']*'\)/g, "")
+      .replace(/ReplicaSet "[^"]*" has timed out progressing, /, "new Pods are not ready, ")
+      .replace(/(targeting error: cluster \S+) in namespace \S+: (?:failed to render helm values template: )?/, "$1: ")
+      .replace(/template: values:\d+:\d+: executing "values" at <[^>]*>: /, "")
+      .replace(/^.*no bundles matching labels (.*) in namespace.*/, (_, labels: string) => missingBundle(labels))
+      // A long list of dependencies loses their states, so that their names survive a cut.
+      .replace(
+        /^(?=.{200})waiting for dependent bundle\(s\) .*/,
+        (it) => `dependent bundle(s) are not ready: [${dependenciesIn(it).join(" ")}]`,
+      )
+      .replace(/Pending termination: (?:\d+|\[withheld\])/, "new Pods are not ready")
+      .replace(/^Get "([^"?]*)[^"]*": dial tcp \S+: /, "$1: ")
+      // Fleet omits the opening bracket in some messages.
+      .replace(/^(\S+ \S+) \[?(?:progressing|failed|error)\] /, "$1: ")
+      .replace(/[\s.]*, skipping submodule clone$/, "")
+      .trim()
+  );
+}
+
+function missingBundle(labels: string): string {
+  return `dependsOn: bundle ${/bundle-name=([^,]+)/.exec(labels)?.[1] ?? `with labels ${labels}`} does not exist on the cluster`;
+}
+
+/** The bundles that a wait names: as `[db queue]` up to Fleet 0.16.1, and later as `db (state: NotReady, accepted: Ready); …`. */
+export function dependenciesIn(message: string): readonly string[] {
+  const listed = /not ready: \[([^\]]+)\]/.exec(message)?.[1]?.split(" ");
+  return listed ?? [...message.matchAll(/(?<=[:;] )[-a-z0-9.]+(?= \(state: )/g)].map(([name]) => name);
+}

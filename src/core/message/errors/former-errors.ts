@@ -1,0 +1,63 @@
+import { deploymentSourceOf } from "../../fleet/errors/error-source.ts";
+import { readError, safeText } from "../../fleet/errors/read-error.ts";
+import { reasonCodes } from "../../verdict/reasons/reason-codes.ts";
+
+/*
+ * Versions up to 18933d9d stored Fleet's errors as they came, within sentences of their own. Nothing stored says whether a Secret
+ * fed the bundle, so each error of a cluster is read as if one had. Signalman's own words around it stay.
+ */
+
+const name = String.raw`[a-z0-9][-a-z0-9.]{0,252}`;
+const names = String.raw`${name}(?:, ${name})*(?: and \d+ more)?`;
+const onlyNames = new RegExp(`^${names}$`);
+
+/** What Signalman puts before an error: names of clusters and of a bundle, the place of an overdue wait, and its start. */
+const ownStart = new RegExp(
+  String.raw`^(?:${[
+    `${names}: `,
+    String.raw`on ${name}, |not ready since \d\d:\d\d UTC: |last error, from before this commit: `,
+    String.raw`[^:()\n]{1,200} \((?:bundle ${name}|cluster ${name}|, )+\)(?:: |$)`,
+  ].join("|")})*`,
+);
+
+/** The reasons for a wait that quote no error. */
+const ownReason = new RegExp(
+  String.raw`^(?:${[
+    "(?:a cluster is |may be )?held back |last check-in at |its agent has never |outside of the schedule$|live resources differ$",
+    String.raw`waiting for [-\w., ]+$|dependsOn: bundle |StatefulSet \S+: the fix may wait |Job \S+ is missing: drop its `,
+  ].join("|")})`,
+);
+
+/** The openings of failures that come from a poll, a Job or Fleet's controller. These never see a Secret's values. */
+const beforeClusters = /^Fleet (?:could not apply this|uninstalled |cannot update a bundle)/;
+
+/** An error of a cluster, with or without Signalman's words before it. */
+export function rereadClusterError(text: string): string {
+  const start = ownStart.exec(text)?.[0] ?? "";
+  const error = text.slice(start.length);
+  return start + safeText(error, !ownReason.test(error) && !isOverdueSentence(error));
+}
+
+function isOverdueSentence(text: string): boolean {
+  return Object.values(reasonCodes).some((it) => it.overdue === text);
+}
+
+/** `opening: names: reason`, as `writeSentence` writes it. */
+export function rereadSentence(sentence: string): string {
+  const end = sentence.indexOf(": ") + 2;
+  if (end < 2 || onlyNames.test(sentence.slice(end)) || beforeClusters.test(sentence)) return safeText(sentence, false);
+  return sentence.slice(0, end) + rereadClusterError(sentence.slice(end));
+}
+
+/** The text of `wholeError`. `cause` is the sentence about the same failure, if that is known. */
+export function rereadWholeError(error: string, cause = ""): string {
+  if (beforeClusters.test(cause)) return safeText(error, false);
+  const blocks = error.split(new RegExp(String.raw`\n\n(?=${name} on [^\n]{1,2000}:\n)`)).map((block) => {
+    const [heading, bundle] = new RegExp(String.raw`^(${name}) on [^\n]{1,2000}:\n`).exec(block) ?? [];
+    if (heading === undefined) return rereadClusterError(block);
+    const text = block.slice(heading.length);
+    const since = /^not ready since \d\d:\d\d UTC: /.exec(text)?.[0] ?? "";
+    return heading + since + readError(text.slice(since.length), deploymentSourceOf({ metadata: { name: bundle } }, true));
+  });
+  return blocks.join("\n\n");
+}

@@ -1,0 +1,92 @@
+import { shortHash } from "../../fleet/short-hash.ts";
+import type { Version } from "../../fleet/version.ts";
+import type { PullRequest } from "../../git/relation.ts";
+import { limits } from "../../limits.ts";
+import type { Entry } from "../../pull-requests/ledger.ts";
+import type { Failure } from "../../verdict/rollout.ts";
+import type { BundlesReport } from "./bundles-report.ts";
+import { errorBlock } from "../errors/error-text.ts";
+import { listNames } from "../sentences/names.ts";
+import type { PlacedCluster } from "./placement.ts";
+
+/** Room for two of the longest messages that are kept of a Fleet object. */
+const errorMax = 2 * limits.conditionMessageMax + 400;
+
+/** What the ledger has for a history, beside the message's pull requests. A push is a pull request with the number 0. */
+export interface HistoryLandings {
+  readonly pushes?: readonly (PullRequest & Pick<Entry, "impact" | "state">)[] | undefined;
+  /** The newest landing that changed the target. Absent if it is not known, or the commit changed nothing. */
+  readonly lastChange?: PullRequest | undefined;
+  /** When the pull requests were merged, by merge commit. */
+  readonly mergedMs?: Readonly<Record<string, number>> | undefined;
+  /** See `PastRollout.isCommitIdle`. */
+  readonly isCommitIdle?: true | undefined;
+}
+
+/** What a message has only for the destination `history`. */
+export interface ForHistory extends HistoryLandings {
+  /** Whether the commit itself changed the target. Absent while Fleet has not shown that. */
+  readonly change?: "some" | "none" | undefined;
+  /** The title and author of the commit that Fleet has now. After a rollback, that is not the message's commit. */
+  readonly title: string;
+  readonly author: string;
+  /** Fleet's messages about the failure. The rest of the message has only their causes. */
+  readonly error: string;
+  /** With a success: when the commit was first judged deployed. The message may have waited for the git host since. */
+  readonly readyMs?: number | undefined;
+  /** Set if the git host could not name the pull requests. */
+  readonly mayLackPullRequests?: true | undefined;
+  /** Set if the ledger has begun late, at this commit. Only the rollouts after it have all their pull requests. */
+  readonly listedAfter?: string | undefined;
+  /** Absent until Fleet's objects show all of the commit. */
+  readonly versions?: readonly Version[] | undefined;
+  readonly gate?: GateTime | undefined;
+  /** The target's clusters. They are not stored with a waiting message, because they would fill its Delivery. */
+  readonly clusters?: readonly PlacedCluster[] | undefined;
+  /** Set by the history itself, if the commit has other files than at its last outcome. */
+  readonly isOtherContent?: true;
+  readonly bundles?: BundlesReport | undefined;
+  /** Set while anything fails. It differs between two messages if a failure has other clusters or another cause. Never stored. */
+  readonly causes?: string | undefined;
+  /** See `GitRepoRecord.paths`. */
+  readonly paths?: readonly string[] | undefined;
+}
+
+/** Without the parts that are not stored with a waiting message. */
+export function storedPartOf({ clusters: _clusters, bundles: _bundles, causes: _causes, ...stored }: ForHistory): ForHistory {
+  return stored;
+}
+
+export interface GateTime {
+  readonly commit: string;
+  /** Only "passed" means that the gate is open. A time that has gone by does not. */
+  readonly state: "pending" | "passed" | "failed";
+  readonly healthyForMs: number;
+  /** Both are absent while no time counts, and after the gate has passed. */
+  readonly healthySinceMs?: number | undefined;
+  readonly opensAtMs?: number | undefined;
+}
+
+/** All that a history is told again when it changes, although the event stays the same. */
+export function restatedText({
+  change,
+  gate,
+  versions = [],
+  pullRequestsPending,
+}: Pick<ForHistory, "change" | "gate" | "versions"> & { readonly pullRequestsPending: true | undefined }): string {
+  const ofVersions = versions.length === 0 ? [] : [shortHash(JSON.stringify(versions))];
+  const ofPending = pullRequestsPending ? ["pending"] : [];
+  return JSON.stringify([change === "some", gate?.state, gate?.healthyForMs, gate?.opensAtMs, ...ofVersions, ...ofPending]);
+}
+
+/** Each of Fleet's messages once, below the bundle and the clusters that it is about. */
+export function wholeError(failure: Failure | null): string {
+  if (failure === null) return "";
+  const alike = Map.groupBy(failure.clusters, ({ bundle, message }) => JSON.stringify([bundle, message]));
+  const blocks = [...alike.values()].map((same) => {
+    const { bundle = "", message = "" } = same[0] ?? {};
+    const clusters = same.map((it) => it.cluster);
+    return errorBlock(`${bundle} on ${listNames(clusters, clusters.length)}:\n${message}`, errorMax);
+  });
+  return errorBlock(blocks.join("\n\n") || failure.message, errorMax);
+}

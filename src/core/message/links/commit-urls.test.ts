@@ -1,0 +1,81 @@
+import { expect, test } from "vitest";
+import { clusterNotification, gitRepo, notification } from "../../../../test/notifications/make-notification.ts";
+import { ownSite } from "../../destination/hosts/github-site.ts";
+import { resolveRules } from "../../notification/resolving/resolve.ts";
+import type { Notification } from "../../notification/schema/notification.ts";
+import { commitUrls, withPagesOf } from "./commit-urls.ts";
+import { sampleMessage } from "../sample-message.ts";
+
+const ready = sampleMessage("GitRepoReady");
+const [newer, older] = [ready.commit, ready.lastDeployedCommit ?? ""];
+const chat = "name: chat, webhook: { url: 'https://hooks.example.com/x' }";
+const statusOn = (host: string, fields: string) =>
+  notification(
+    `destinations: [{ name: status, ${host}: { ${fields}, commitStatus: {}, auth: { tokenSecretRef: { name: a, key: b } } } }]`,
+    {
+      name: "statuses",
+    },
+  );
+
+/** The links that the webhook "chat" gets. */
+function linksOf(repo: string, notifications: readonly Notification[], namespace = "fleet-default") {
+  const own = ownSite({ gheHost: "ghes.example.com", gitHubApiUrl: "", gheSshHost: "ssh.example.com" });
+  const { rules } = resolveRules(notifications, { ownSite: own }).rulesOf({ ...gitRepo(), namespace, repo });
+  const rule = rules.find((it) => it.destination === "chat");
+  expect(rule).toBeDefined();
+  return commitUrls(withPagesOf(rule ?? null, { ...ready, gitRepo: { ...ready.gitRepo, repo } }));
+}
+
+test.each([
+  ["git@github.com:acme/shop.git", [], "https://github.com/acme/shop"],
+  ["https://gitlab.com/acme/team/shop.git", [], "https://gitlab.com/acme/team/shop/-"],
+  ["git@ssh.example.com:acme/shop.git", [], "https://ghes.example.com/acme/shop"],
+  [
+    "https://git.example.com/acme/shop",
+    [statusOn("gitlab", "apiUrl: 'https://git.example.com/api/v4'")],
+    "https://git.example.com/acme/shop/-",
+  ],
+  [
+    "ssh://git@git.example.com:2222/acme/shop.git",
+    [statusOn("gitea", "apiUrl: 'https://example.com:3000/gitea', sshHost: git.example.com")],
+    "https://example.com:3000/gitea/acme/shop",
+  ],
+  [
+    "https://example.com/gitea/acme/shop",
+    [statusOn("gitea", "apiUrl: 'https://example.com/gitea'")],
+    "https://example.com/gitea/acme/shop",
+  ],
+])("%s", (repo, others, base) => {
+  expect(linksOf(repo, [notification(`destinations: [{ ${chat} }]`), ...others])).toEqual({
+    commitUrl: `${base}/commit/${newer}`,
+    compareUrl: `${base}/compare/${older}...${newer}`,
+  });
+});
+
+test.each(["https://bitbucket.org/acme/shop", "https://git.example.com/acme/shop", "not an address"])(
+  "%s has no links",
+  (repo) => {
+    expect(linksOf(repo, [notification(`destinations: [{ ${chat} }]`)])).toEqual({ commitUrl: "", compareUrl: "" });
+  },
+);
+
+test("a tenant's account does not choose the links of a final destination", () => {
+  const gitea = "gitea: { apiUrl: 'https://git.example.com', commitStatus: {}, auth: { tokenSecretRef: { name: a, key: b } } }";
+  const ofTenant = notification(`destinations: [{ name: status, ${gitea} }]`, { name: "statuses", namespace: "team" });
+  const linkWith = (final: boolean) =>
+    linksOf(
+      "https://git.example.com/acme/shop",
+      [clusterNotification(`destinations: [{ ${chat}, final: ${final} }]`), ofTenant],
+      "team",
+    );
+  expect([linkWith(false).commitUrl, linkWith(true).commitUrl]).toEqual([
+    `https://git.example.com/acme/shop/commit/${newer}`,
+    "",
+  ]);
+});
+
+test("a rollback links to what it takes back, from its beginning to its end", () => {
+  const beginning = sampleMessage("GitRepoDeploying", { commit: older, lastDeployedCommit: newer, rolledBackFrom: newer });
+  for (const message of [beginning, sampleMessage("GitRepoRolledBack")])
+    expect(commitUrls(message).compareUrl).toBe(`https://github.com/acme/shop/compare/${older}...${newer}`);
+});

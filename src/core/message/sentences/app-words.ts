@@ -1,0 +1,132 @@
+import { certainlyParted, stageText } from "../../app/stage.ts";
+import type { AppName } from "../../fleet/record.ts";
+import { valuesRemark } from "../../fleet/values-remark.ts";
+import { limits } from "../../limits.ts";
+import type { MovedFolder } from "../../pull-requests/folders.ts";
+import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
+import type { PodFault } from "../../verdict/rollout.ts";
+import { cut } from "../../text/cut.ts";
+import { oneLine } from "../../text/one-line.ts";
+
+// The words for apps and stages that the first lines of a comment and of a chat message share. All are plain text.
+
+interface Deployed {
+  /** The GitRepo's name, without its namespace. */
+  readonly gitRepo: string;
+  /** What the GitRepo is called as an app. It stands for apps that are not known. */
+  readonly whole: AppName;
+  readonly target: string;
+  readonly apps?: NamedApps | undefined;
+}
+
+export interface AppsInStage {
+  /** Each has a `stage` only if they are not all in one. */
+  readonly apps: readonly NamedApp[];
+  readonly more: number;
+  /** "" if nothing names one. */
+  readonly stage: string;
+}
+
+/** The apps of a first line, and the stage that it says once for all of them. */
+export function appsInStage(deployed: Deployed): AppsInStage {
+  const { whole, target, apps: { more = 0, stage: ofAll = whole.stage } = {} } = deployed;
+  const apps = listedIn(deployed);
+  const [stage, ...others] = new Set(apps.map((it) => it.stage ?? ofAll));
+  const isShared = others.length === 0 && (more === 0 || stage === ofAll);
+  if (!isShared) return { apps: apps.map((it) => ({ ...it, stage: it.stage ?? ofAll })), more, stage: target };
+  return { apps: apps.map((it) => ({ ...it, stage: undefined })), more, stage: stageText(target, stage) };
+}
+
+/** An earlier version stored names that still have their stage. */
+function listedIn({ gitRepo, whole, apps }: Deployed): readonly NamedApp[] {
+  return (apps?.listed ?? [{ name: gitRepo }]).map((app) => {
+    if (app.bundle !== undefined) return app;
+    if (app.name === gitRepo) return { ...app, name: whole.name };
+    const parts = certainlyParted(app.name);
+    return parts === undefined ? app : { ...app, name: parts.stem, stage: parts.stage };
+  });
+}
+
+/** The clusters of these apps, if they are few and `count` is the number of all of them; else none. */
+export function namedClusters(apps: NamedApps | undefined, count: number, total: number): readonly string[] {
+  const names = apps?.cluster === undefined ? (apps?.clusters ?? []) : [apps.cluster];
+  return names.length === count && count === total ? names : [];
+}
+
+/** `shop 2.4.1`, `shop 2.4.0 → 2.4.1`, `shop (redis 7.4)`, `the removal of shop`, `shop 2.4.1 in dev`. */
+export function appText(app: NamedApp): string {
+  const { name, version, of, isRemoved } = app;
+  const inStage = app.stage ? ` in ${shortText(app.stage)}` : "";
+  if (isRemoved === true) return `the removal of ${shortText(name)}${inStage}`;
+  if (version === undefined) return shortText(name) + inStage;
+  return `${shortText(name)} ${of === undefined ? versionText(app) : `(${versionText(app)})`}${valuesRemark(app)}${inStage}`;
+}
+
+export function withoutVersion({ name, stage, bundle, isRemoved }: NamedApp): NamedApp {
+  return { name, ...(stage && { stage }), ...(bundle !== undefined && { bundle }), ...(isRemoved && { isRemoved }) };
+}
+
+export function versionText({ version = "", before, of }: NamedApp): string {
+  // A tag says enough. Its digest counts only if nothing else has changed.
+  const [tag = "", formerTag] = [version, before].map((it) => it?.split("@")[0]);
+  const sides = tag === formerTag ? [before, version] : [formerTag, tag];
+  return [of && shortText(of), sides.flatMap((it) => (it ? shortText(it) : [])).join(" → ")].filter(Boolean).join(" ");
+}
+
+/** `dev, test and prod`, or `a, b, c and 4 more`. */
+export function enumerated(names: readonly string[], more = 0): string {
+  const isWhole = more === 0 && names.length <= limits.namesInDescriptionMax + 1;
+  const listed = isWhole ? names : names.slice(0, limits.namesInDescriptionMax);
+  const parts = isWhole ? listed : [...listed, `${names.length + more - listed.length} more`];
+  return parts.length < 2 ? parts.join() : `${parts.slice(0, -1).join(", ")} and ${parts.at(-1)}`;
+}
+
+/** `3 clusters`, `2 of 3 clusters`. */
+export function clustersText(count: number, total = count): string {
+  return `${count === total ? "" : `${count} of `}${total} ${total === 1 ? "cluster" : "clusters"}`;
+}
+
+export const podFaultWords: Readonly<Record<PodFault, string>> = {
+  image: "Cannot pull its image",
+  configuration: "Cannot start",
+  memory: "Runs out of memory",
+  crash: "Crashes",
+  scheduling: "Cannot be scheduled",
+};
+
+/** `crashes in`, as a `Statement.verb`. */
+export function podFaultVerb(fault: PodFault): string {
+  return `${podFaultWords[fault].toLowerCase()} in`;
+}
+
+export interface Statement {
+  /** Makes one subject of all: `The preview of `. */
+  readonly prefix?: string;
+  readonly subjects: readonly string[];
+  readonly more: number;
+  /** In the singular, with the word that comes before a stage: `is deployed to`. */
+  readonly verb: string;
+  readonly places: readonly string[];
+  /** True if the places are clusters, and not stages. */
+  readonly isOnClusters: boolean;
+}
+
+const plurals: Readonly<Record<string, string>> = { is: "are", was: "were", has: "have", crashes: "crash", runs: "run" };
+
+/** `shop 2.4.1 is deployed to dev and test`. */
+export function statementText({ prefix = "", subjects, more, verb, places, isOnClusters }: Statement): string {
+  const plural = verb.replace(/^\w+/, (it) => plurals[it] ?? it);
+  const subject = (prefix + enumerated(subjects, more)).replace(/^the /, "The ");
+  const said = `${subject} ${prefix === "" && subjects.length + more > 1 ? plural : verb}`;
+  if (places.length === 0) return said.replace(/ \w+$/, "");
+  return `${isOnClusters ? said.replace(/ in$/, " on") : said} ${enumerated(places.map(shortText))}`;
+}
+
+/** A move out of `paths` looks harmless in a diff, and uninstalls the app. */
+export function movedOutText({ from, to }: MovedFolder, gitRepo: string): string {
+  return `Its folder moved from ${shortText(from)} to ${shortText(to)}, which is outside the paths of the GitRepo ${gitRepo}`;
+}
+
+function shortText(text: string): string {
+  return cut(oneLine(text), limits.nameInTextMax);
+}

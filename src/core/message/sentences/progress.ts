@@ -1,0 +1,122 @@
+import { type ReasonCode, isConfirmation, isMissingDependency } from "../../verdict/reasons/reason-codes.ts";
+import type { Reason } from "../../verdict/rollout.ts";
+import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
+import type { MessageRollout } from "../message.ts";
+import { limits } from "../../limits.ts";
+import { oneLine } from "../../text/one-line.ts";
+import { bundleErrorLine, dependenciesIn, errorLine } from "../errors/error-text.ts";
+import { dayMinute, listNames } from "./names.ts";
+import type { Sentence } from "./sentence.ts";
+
+export function isConfirming({ confirming, waitingFor }: Pick<MessageRollout, "confirming" | "waitingFor">): boolean {
+  return confirming || waitingFor.every(isConfirmation);
+}
+
+/** Describes how far an unfinished rollout is and why it waits. */
+export function progress(rollout: MessageRollout): Sentence {
+  const { clusters, waitingFor } = rollout;
+  const has = (code: ReasonCode) => waitingFor.some((it) => it.code === code);
+  const isAllReady = clusters.total > 0 && clusters.ready === clusters.total;
+  const cause = waitingFor.find((it) => causeOf(it) !== "");
+  const why = cause === undefined ? {} : { reason: causeOf(cause) };
+  if (isAllReady && isConfirming(rollout)) return { opening: `${countReady(rollout)}, confirming` };
+  if (has("BranchAndRevision"))
+    return { opening: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
+  if (has("AwaitingVersion")) return { opening: "Waiting for Fleet's next poll to choose a version of the chart" };
+  if (has("BundlesElsewhere")) return { opening: "Bundles stay in another shard until the next commit or forced sync" };
+  if (!rollout.applied && !(isConfirming(rollout) && waitingFor.length > 0))
+    return { opening: "Waiting for Fleet to apply this commit", ...(has("NotAccepted") && why) };
+  if (has("NoBundles")) return { opening: "No bundles in the paths of this GitRepo" };
+  if (has("BundleError")) return { opening: "Fleet cannot update a bundle", ...why };
+  if (clusters.total === 0) return { opening: "No clusters match this GitRepo" };
+  if (isAllReady) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
+  if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { opening: paused(clusters.paused) };
+  // A Pod's cause names its own cluster.
+  if (isPodCause(why.reason ?? "")) return { opening: countReady(rollout), ...why };
+  // The names of offline, paused or failing clusters would seem to belong to another cluster's error.
+  const namesOthers = clusters.offline + clusters.paused > 0 || clusters.failedNames.some((it) => it !== cause?.cluster);
+  const isAmbiguous = cause?.checkinMs === undefined ? namesOthers : clusters.total - clusters.ready > 1;
+  const isMixed = cause !== undefined && cause.cluster !== "" && isAmbiguous;
+  return { ...clusterGroups(rollout), ...why, ...(isMixed && { reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` }) };
+}
+
+/** `31/40 clusters ready`. */
+export function countReady({ clusters }: Pick<MessageRollout, "clusters">): string {
+  return `${clusters.ready}/${clusters.total} clusters ready`;
+}
+
+/** `; offline: c10`, the clusters that a success leaves out (`maxOffline`); "" if there are none. */
+export function offlineText({
+  clusters: { offline, offlineNames },
+}: {
+  clusters: Pick<MessageRollout["clusters"], "offline" | "offlineNames">;
+}): string {
+  return offline === 0 ? "" : `; offline: ${listNames(offlineNames, offline)}`;
+}
+
+function paused(count: number): string {
+  return count === 1 ? "Paused: 1 cluster keeps what it has" : `Paused: ${count} clusters keep what they have`;
+}
+
+/**
+ * `31/40 clusters ready, 7 updating, 2 offline`, and the names of the last group. Clusters that are updating are named only if
+ * all of them can be: they change all the time, and each change would be another status.
+ */
+function clusterGroups(rollout: MessageRollout): Sentence {
+  const { clusters } = rollout;
+  const groups = [
+    { count: clusters.updating, word: "updating", names: clusters.updatingNames },
+    { count: clusters.paused, word: "paused", names: clusters.pausedNames },
+    { count: clusters.failed, word: "failing", names: clusters.failedNames },
+    { count: clusters.offline, word: "offline", names: clusters.offlineNames },
+  ].filter((group) => group.count > 0);
+  const opening = [countReady(rollout), ...groups.map((group) => `${group.count} ${group.word}`)].join(", ");
+  const last = groups.at(-1);
+  if (last === undefined || (last.word === "updating" && last.count > limits.namesInDescriptionMax)) return { opening };
+  return { opening, names: last.names, count: last.count };
+}
+
+/** Tells a reader without access to the clusters what a pending commit waits for; "" if the counts say it all. */
+function causeOf(reason: Reason): string {
+  const { code, message, checkinMs } = reason;
+  if (checkinMs !== undefined)
+    return checkinMs === 0 ? "its agent has never checked in" : `last check-in at ${dayMinute(checkinMs)}`;
+  switch (code) {
+    case "NotAccepted":
+    case "BundleError":
+    case "ErrApplied":
+    case "NotInstalled":
+    case "NotMonitored":
+    case "WaitApplied":
+      return bundleErrorLine(reason);
+    case "NotReady":
+      // The counts of Pods change all the time, and each change would be another status.
+      return bundleErrorLine({ ...reason, message: message.replace(podCounts, ": Pods are not ready") });
+    case "Modified":
+      return bundleErrorLine(reason) || "live resources differ";
+    case "AwaitingAgent":
+      return message === "" ? "" : `last error, from before this commit: ${errorLine(message)}`;
+    case "DependencyWait":
+      return oneLine(dependencyOf(message));
+    case "OffSchedule":
+      return "outside of the schedule";
+    case "WaitingForValues":
+      return "waiting for Helm values";
+    case "OutOfSync":
+    case "ContentNotCurrent":
+      return errorLine(message) || "held back by the rolloutStrategy";
+    case "ClusterMissing":
+      return errorLine(message);
+    case "BundlePartitions":
+      return `may be ${errorLine(message)}`;
+    default:
+      return "";
+  }
+}
+
+const podCounts = /: (?:Deployment does not have minimum availability, )?(?:Replicas|Available|Ready|Current): \d+\/\d+$/;
+
+function dependencyOf(message: string): string {
+  if (isMissingDependency({ code: "DependencyWait", message })) return errorLine(message);
+  return `waiting for ${dependenciesIn(message).join(", ") || "another bundle"}`;
+}

@@ -1,0 +1,150 @@
+import { followedBranch } from "../../fleet/followed-branch.ts";
+import { rewordForHelmOp, sourceKindOf } from "../../fleet/helm-op.ts";
+import { limits } from "../../limits.ts";
+import { cut } from "../../text/cut.ts";
+import { isAppEvent } from "../../event-schema/event-types.ts";
+import { oneLine } from "../../text/one-line.ts";
+import { errorLine } from "../errors/error-text.ts";
+import { degradedSentence, failureSentence } from "./failure-sentence.ts";
+import type { Message } from "../message.ts";
+import { shortSha } from "./names.ts";
+import { countReady, offlineText, progress } from "./progress.ts";
+import { failedCommit, withoutBlame } from "./standing-failure.ts";
+import { type Sentence, writeSentence } from "./sentence.ts";
+import { appsOf, statementOf, verdictIn } from "./verdict.ts";
+
+/**
+ * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`. A named target is added in
+ * brackets. At most `limits.summaryMax` code points. The line must be clear without the earlier messages.
+ */
+export function summary(message: Message): string {
+  const sentence = happened(message);
+  const isSuccess =
+    message.event === "GitRepoReady" || message.event === "GitRepoRolledBack" || message.event === "BundleDeployed";
+  const recovered = isSuccess && message.endsFailure === true ? "recovered: " : "";
+  const pending = message.pullRequestsPending === true ? " (pull requests not known yet)" : "";
+  const text = writeSentence(
+    {
+      ...sentence,
+      opening: `${trialMark(message)}${subject(message)}: ${recovered}${rewordForHelmOp(message.gitRepo.name, sentence.opening)}`,
+    },
+    limits.summaryMax - pending.length,
+  );
+  return text + pending;
+}
+
+/** The start of a trial's texts, so that no reader takes it for news. */
+export function trialMark({ isTrial }: Message): string {
+  return isTrial === true ? "Trial: " : "";
+}
+
+function subject({ gitRepo, cluster, target }: Message): string {
+  const scope = target === "" ? "" : ` (${cut(oneLine(target), limits.nameInTextMax)})`;
+  if (gitRepo.name !== "" || cluster === undefined) return `${oneLine(gitRepo.namespace)}/${oneLine(gitRepo.name)}${scope}`;
+  return `cluster ${oneLine(cluster.namespace)}/${cut(oneLine(cluster.name), limits.nameInTextMax)}${scope}`;
+}
+
+function happened(message: Message): Sentence {
+  const { rollout, event } = message;
+  if (isAppEvent(event)) return happenedToApps(message);
+  const { ready, total } = rollout.clusters;
+  const commit = shortSha(message.commit);
+  switch (event) {
+    case "GitRepoAdded":
+      return { opening: `${sourceKindOf(message.gitRepo.name)} added` };
+    case "GitRepoRemoved":
+      return { opening: removed(message) };
+    case "GitRepoDeploying":
+      return { opening: `deploying ${commit}`, ...asReason(message, progress(rollout)) };
+    case "GitRepoWaiting":
+      return { opening: `${commit} is still waiting`, ...asReason(message, progress(rollout)) };
+    case "GitRepoReady":
+      return {
+        opening: rollout.changed
+          ? `${commit} deployed to ${ready}/${total} clusters${offlineText(rollout)}`
+          : `${commit} changes nothing; ${countReady(rollout)}${offlineText(rollout)}`,
+      };
+    case "GitRepoFailed":
+      return failed(message);
+    case "GitRepoDegraded":
+      return { opening: `${commit} degraded`, ...asReason(message, degradedSentence(rollout)) };
+    case "BundleDeployed":
+      return { opening: `bundle ${bundleOn(message)} runs ${commit}` };
+    case "BundleFailed":
+      return { opening: `bundle ${bundleOn(message)} failed`, ...reasonOf(message) };
+    case "BundleRemoved":
+      return { opening: `bundle ${bundleOn(message)} ${message.endsFailure === true ? "no longer fails: it " : ""}is gone` };
+    case "BundleDrifted":
+      return { opening: `bundle ${bundleOn(message)} was modified`, ...reasonOf(message) };
+    case "ClusterOffline":
+      return { opening: `offline; its agent's last check-in was on ${isoMinute(rollout.startedMs)}` };
+    case "ClusterOnline":
+      return { opening: "its agent checks in again" };
+    case "GitRepoUnreadable":
+      return { opening: "Fleet cannot read the repository, and sees no new commits", ...reasonOf(message) };
+    case "GitRepoReadable":
+      return { opening: "Fleet reads the repository again" };
+    case "GitRepoBehind":
+      return {
+        opening: `Fleet has not seen ${commit}, the head of ${branchOf(message)}, and is behind since ${isoMinute(rollout.startedMs)}`,
+        ...reasonOf(message),
+      };
+    case "GitRepoCaughtUp":
+      if (message.gitRepo.revision !== "") return { opening: "no longer behind a branch: it is pinned to a revision" };
+      return { opening: `Fleet follows ${branchOf(message)} again, and has seen ${commit}` };
+    case "GitRepoRolledBack":
+      return {
+        opening: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${offlineText(rollout)}`,
+      };
+  }
+}
+
+/** The headline for a chat, without its icon, and the cause. */
+function happenedToApps(message: Message): Sentence {
+  const verdict = verdictIn(message);
+  if (verdict === undefined) throw new Error(`${message.event} has no verdict`);
+  const opening = statementOf(message, { ...verdict, ...appsOf(message) }) + (verdict.rest ?? "");
+  return { opening, ...(verdict.cause && asReason(message, verdict.cause)) };
+}
+
+function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string {
+  const [kind, sha] = [sourceKindOf(gitRepo.name), shortSha(commit)];
+  if (endsRollout === "gitRepo") return `${kind} deleted; the rollout of ${sha} has ended`;
+  if (endsRollout === "target") return `${sha} is no longer reported here: the target is gone, or has no clusters`;
+  return endsFailure === true ? `${sha} no longer fails here: the ${kind} or the target is gone` : `${kind} deleted`;
+}
+
+/** A failure that falls due after its commit was replaced is announced under that commit's name. */
+function failed(message: Message): Sentence {
+  const { rollout, commit } = message;
+  const sentence = failureSentence(rollout);
+  if (rollout.failure?.isDrift === true) return { opening: `${shortSha(commit)} drifted`, ...asReason(message, sentence) };
+  const own = failedCommit(message);
+  if (own === undefined) return { opening: shortSha(commit), ...asReason(message, withoutBlame(message, sentence)) };
+  return { opening: `${shortSha(own)} failed`, ...asReason(message, sentence) };
+}
+
+/** `2026-11-23 at 12:01 UTC`. A message may be read much later, when "52 min ago" would no longer be true. */
+function isoMinute(ms: number): string {
+  const time = new Date(ms).toISOString();
+  return `${time.slice(0, 10)} at ${time.slice(11, 16)} UTC`;
+}
+
+function branchOf({ gitRepo }: Message): string {
+  return cut(oneLine(followedBranch(gitRepo)), limits.nameInTextMax);
+}
+
+/** `web on edge-7`. */
+function bundleOn({ bundle, cluster }: Message): string {
+  const [name, place] = [bundle?.name ?? "", cluster?.name ?? ""].map((it) => cut(oneLine(it), limits.nameInTextMax));
+  return `${name} on ${place}`;
+}
+
+function reasonOf({ rollout: { failure } }: Message): Pick<Sentence, "reason"> {
+  return failure === null ? {} : { reason: errorLine(failure.message) };
+}
+
+/** Uses a whole sentence as the `reason` of another sentence. */
+export function asReason({ gitRepo }: Message, sentence: Sentence): { readonly reason: string } {
+  return { reason: writeSentence({ ...sentence, opening: rewordForHelmOp(gitRepo.name, sentence.opening) }, limits.summaryMax) };
+}

@@ -1,0 +1,107 @@
+import { limits } from "../../limits.ts";
+import { isOpen, type Entry, type EntryState, isGreen } from "../../pull-requests/ledger.ts";
+import { cut, lengthOf } from "../../text/cut.ts";
+import { sentenceAbout } from "../sentences/app-cause.ts";
+import { appText, enumerated, withoutVersion } from "../sentences/app-words.ts";
+import { failureSentence } from "../sentences/failure-sentence.ts";
+import type { MessageRollout, OwnStatus } from "../message.ts";
+import { shortSha } from "../sentences/names.ts";
+import { offlineText, progress } from "../sentences/progress.ts";
+import { heldUpSentence, namesText, sharedWithText } from "../pull-request-view.ts";
+import type { Sentence } from "../sentences/sentence.ts";
+import { type CommitState, commitState, leftStatus, lostLinesStatus } from "./status-description.ts";
+// The texts of a status that is about the apps of one landing. Its word in the ledger decides, as it does for a comment's row.
+
+/** What stands beside an entry while its status is written. */
+export interface Surroundings {
+  /** The verdict on the entry's own bundles now. */
+  readonly verdict: MessageRollout;
+  /** True if the entry's commit is the one that Fleet shows. */
+  readonly isCurrent: boolean;
+}
+
+/** The status of a landing that changed the target. */
+export function ownStatusOf(entry: Entry, surroundings: Surroundings): OwnStatus {
+  const { state } = entry;
+  const by = namesText(state.by) ?? shortSha(state.commit);
+  // A success that the commit has had was true, and stays.
+  const unlessSuccess = (it: CommitState): OwnStatus => ({ ...it, over: "unlessSuccess" });
+  if (isGreen(state)) return { ...commitState("success", { opening: successText(entry) }), over: "anything" };
+  if (state.word === "open") return unlessSuccess(commitState("pending", pendingSentence(entry, surroundings)));
+  if (isOpen(state)) return { ...commitState("failure", troubleSentence(entry, surroundings)), over: "anything" };
+  if (state.word === "rolledBack") return departureStatus(state);
+  const fate = state.word === "changed" ? "replaced" : state.word === "reverted" ? "reverted" : "unconfirmed";
+  return unlessSuccess(lostLinesStatus(fate, { by, running: shortSha(state.commit) }));
+}
+
+function departureStatus({ commit, departure, ready, total }: EntryState): OwnStatus {
+  const how = departure?.how ?? "rollback";
+  if (how !== "rollback")
+    return { ...leftStatus(how === "switch" ? "switched" : "rewritten", shortSha(commit)), over: "pending" };
+  const opening = `Rolled back to ${shortSha(commit)} on ${ready}/${total} clusters`;
+  return { ...commitState("failure", { opening }), over: "anything", isRolledBack: true };
+}
+
+/** `cart 1.2.0 deployed to 3/3 clusters`. */
+function successText(entry: Entry): string {
+  const { word, by, ready, total, offline, sharedWith, changedSince } = entry.state;
+  const since = changedSince === undefined ? "" : `; changed since by ${changedSince}`;
+  const clusters = { offline: offline?.count ?? 0, offlineNames: offline?.names ?? [] };
+  const start = word === "changed" ? `Replaced${by === undefined ? "" : ` by ${namesText(by)}`}; ` : "";
+  const end = ` deployed to ${ready}/${total} clusters${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
+  const apps = appsText(entry, { commit: entry.state.commit, max: limits.statusDescriptionMax - lengthOf(start + end) });
+  return apps === "" ? start + (start === "" ? `D${end.slice(2)}` : end.trimStart()) : start + apps + end;
+}
+
+/** An error needs most of a description. */
+const appsBeforeCauseMax = 45;
+
+function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Sentence {
+  const apps = appsText(entry, { commit: entry.commit, max: appsBeforeCauseMax });
+  // The text of an earlier commit has no counts, because each change of them would cost a write for each such commit.
+  const later = entry.state.wait ?? { opening: "On the way with a later commit", reason: entry.cause?.text ?? "" };
+  const sentence = isCurrent ? progress(verdict) : later;
+  if (apps === "" || (isCurrent && !verdict.applied)) return sentence;
+  return { ...sentenceAbout(sentence, entry.apps), opening: `${apps}: ${lowered(sentence.opening)}` };
+}
+
+function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
+  const { word, by, sharedWith, commit } = entry.state;
+  if (word === "heldUp" && by !== undefined) return heldUpSentence(entry.state);
+  const { failure, clusters, applied } = verdict;
+  const found = failure === null ? { opening: "", reason: entry.cause?.text ?? "" } : failureSentence(verdict);
+  const shared = sharedWithText(namesText(sharedWith));
+  if (failure !== null && !applied && word === "failed") return { ...found, opening: found.opening + shared };
+  const apps = appsText(entry, { commit, max: appsBeforeCauseMax }) || "The GitRepo";
+  const sentence = sentenceAbout(found, withBundle(entry));
+  if (word === "heldUp")
+    return { ...sentence, opening: `${apps} ${entry.apps?.listed[1] ? "were" : "was"} failing before this commit` };
+  const where = clusters.failed === 0 ? "" : ` on ${clusters.failed}/${clusters.total} clusters`;
+  const isDrift = failure?.isOnlyModified === true && entry.ran !== undefined;
+  return { ...sentence, opening: `${apps} ${isDrift ? "deployed, then changed" : "failed"}${where}${shared}` };
+}
+
+/** An earlier version did not store the Bundle of an app. An entry with only one shows it. */
+function withBundle({ apps, bundles = [] }: Entry): Entry["apps"] {
+  return apps && bundles.length === 1 ? { ...apps, listed: apps.listed.map((it) => ({ bundle: bundles[0], ...it })) } : apps;
+}
+
+/** `cart 1.2.0 and pay`; "" if the apps are not known. Versions are shown if they are those of `commit`, and go first to fit. */
+function appsText({ apps }: Entry, { commit, max }: { readonly commit: string; readonly max: number }): string {
+  if (apps === undefined) return "";
+  const { listed, more = 0 } = apps;
+  const names = listed.map((it) => appText(withoutVersion(it)));
+  const versions = apps.commit === commit ? listed.map((it) => appText({ ...it, before: undefined })) : names;
+  const everyName = more === 0 && names.length > limits.namesInDescriptionMax + 1 ? [names.join(", ")] : [];
+  const forms = [
+    ...everyName,
+    enumerated(versions, more),
+    enumerated(names, more),
+    enumerated(names.slice(0, 1), more + names.length - 1),
+  ];
+  return (forms.find((it) => lengthOf(it) <= max) ?? cut(forms.at(-1) ?? "", Math.max(max, 20))).replace(/^the /, "The ");
+}
+
+function lowered(text: string): string {
+  return text.replace(/^(?!Fleet)[A-Z]/, (it) => it.toLowerCase());
+}

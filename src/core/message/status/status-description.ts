@@ -1,0 +1,163 @@
+import { limits } from "../../limits.ts";
+import { errorLine } from "../errors/error-text.ts";
+import { degradedSentence, failureSentence, driftText } from "../sentences/failure-sentence.ts";
+import { groupFailure, groupProgress } from "../sentences/group-sentence.ts";
+import type { Fate, Message, OwnStatus } from "../message.ts";
+import { shortSha } from "../sentences/names.ts";
+import { countReady, offlineText, progress } from "../sentences/progress.ts";
+import { heldUpSentence, sharedWithText } from "../pull-request-view.ts";
+import { type Sentence, writeSentence } from "../sentences/sentence.ts";
+import { asSeenBy, isBeforeCause, standingOpening, withoutBlame } from "../sentences/standing-failure.ts";
+import { withoutEmoji } from "./without-emoji.ts";
+
+/** The content of a commit status: its state, and one line of at most `limits.statusDescriptionMax` code points. */
+export interface CommitState {
+  readonly state: "pending" | "success" | "failure" | "error";
+  readonly description: string;
+}
+
+/** The status on `message.commit`. For GitRepoRolledBack that is the newer commit, which was rolled back. */
+export function statusDescription(message: Message): CommitState {
+  const own = message.gate?.[0] ?? ownStatusOn(message.commit, message);
+  if (own !== undefined) return own;
+  const { rollout } = message;
+  const { gitRepos } = rollout;
+  switch (message.event) {
+    case "GitRepoAdded":
+    case "GitRepoDeploying":
+    case "GitRepoWaiting":
+      return commitState("pending", gitRepos === undefined ? progress(rollout) : groupProgress(gitRepos));
+    case "GitRepoReady":
+      return commitState(
+        "success",
+        gitRepos === undefined
+          ? shared(deployed(message), message)
+          : { opening: `${groupProgress(gitRepos).opening}${offlineText(rollout)}` },
+      );
+    case "GitRepoFailed":
+      return commitState(
+        "failure",
+        heldUpByJob(message) ??
+          shared(
+            withoutBlame(message, gitRepos === undefined ? failureSentence(rollout) : groupFailure(gitRepos, rollout)),
+            message,
+          ),
+      );
+    case "GitRepoDegraded":
+      return commitState("failure", withoutBlame(message, degradedSentence(rollout)));
+    case "GitRepoRolledBack":
+      return commitState("failure", { opening: rolledBack(message) });
+    case "GitRepoRemoved":
+      return commitState("error", { opening: "GitRepo deleted before this commit was deployed" });
+    default:
+      // The schema refuses the other events for every destination that shows a status.
+      throw new Error(`${message.event} has no commit status`);
+  }
+}
+
+/** Set if the commit's Job fails as that of an earlier commit did. */
+function heldUpByJob({ rollout: { failure, gitRepos } }: Message): Sentence | undefined {
+  if (failure?.kind !== "job" || failure.standingSinceMs === undefined || failure.causeCommit === undefined || gitRepos)
+    return undefined;
+  return heldUpSentence({ by: [shortSha(failure.causeCommit)], jobError: errorLine(failure.message) });
+}
+
+export function ownStatusOn(commit: string, { own }: Pick<Message, "own">): OwnStatus | undefined {
+  return own?.commits.find((it) => it.commit === commit);
+}
+
+/** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its fate. */
+export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: Message): CommitState {
+  const now = shortSha(message.rolledBackTo || message.commit);
+  switch (fate) {
+    case "waiting":
+      return commitState("pending", { opening: `Replaced by ${now}; waiting for it` });
+    case "deployed":
+      return commitState("success", { opening: `Deployed with ${now} ${onClusters(message, "to")}` });
+    case "ran":
+      return commitState("success", { opening: `Deployed before ${successorText(message)}` });
+    case "failed":
+      if (message.rollout.failure?.isDrift === true && hasFailed !== true)
+        return commitState("failure", { opening: `Deployed with ${now}, ${driftText(message.rollout)}` });
+      if (standingOpening(message) !== "" && (hasFailed === true || !isBeforeCause(commit, message)))
+        return statusDescription(asSeenBy(commit, message));
+      return commitState("failure", {
+        opening: hasFailed === true ? `Rollout failed; replaced by ${now}` : `${now}, which contains this commit, failed`,
+      });
+    case "rolledBack":
+      return commitState("failure", { opening: rolledBack(message) });
+    case "reverted":
+    case "replaced":
+    case "unconfirmed":
+      return lostLinesStatus(fate, { by: by ?? now, running: message.rollout.phase === "ready" ? now : "" });
+    case "leftBehind":
+      return commitState("failure", { opening: `Not deployed: Fleet went back to ${now}, which failed` });
+    case "rewritten":
+    case "switched":
+      return leftStatus(fate, now);
+    case "unrelated":
+      return commitState("error", {
+        opening: `Replaced by ${now}; the git host does not tell whether that contains this commit`,
+      });
+    case "removed":
+      return commitState("error", { opening: "GitRepo deleted before this commit was deployed" });
+    case "gone":
+      return commitState("success", { opening: "No longer deployed" });
+    case "crowdedOut":
+      return commitState("pending", {
+        opening: `Replaced by ${now}; more than ${limits.replacedMax} commits wait. The newest commit will show the outcome`,
+      });
+    case "unreported":
+      return commitState("error", { opening: "No longer reported" });
+  }
+}
+
+/** The status of a commit whose lines did not run. `running` is "" if no commit is known to run. */
+export function lostLinesStatus(
+  fate: "reverted" | "replaced" | "unconfirmed",
+  { by, running }: { readonly by: string; readonly running: string },
+): CommitState {
+  if (fate !== "unconfirmed")
+    return commitState("failure", { opening: `${fate === "reverted" ? "Reverted" : "Failed, and replaced"} by ${by}` });
+  const subject = running === "" ? "what runs" : `${running} runs, and`;
+  return commitState("error", { opening: `Not confirmed: ${subject} may no longer have this change` });
+}
+
+/** The status of a commit that Fleet has left for another history. */
+export function leftStatus(fate: "rewritten" | "switched", now: string): CommitState {
+  const why =
+    fate === "rewritten" ? `history was rewritten, now ${now}` : `Fleet switched to ${now}, which does not contain this commit`;
+  return commitState("error", { opening: `Not deployed: ${why}` });
+}
+
+function successorText({ event, commit }: Message): string {
+  if (event === "GitRepoRemoved") return "the GitRepo was deleted";
+  return `${shortSha(commit)}${event === "GitRepoFailed" ? ", which failed" : ""}`;
+}
+
+/** `Rolled back to 1d0c3e2 on 40/40 clusters`. */
+function rolledBack(message: Message): string {
+  return `Rolled back to ${shortSha(message.rolledBackTo || message.commit)} ${onClusters(message, "on")}`;
+}
+
+function deployed(message: Message): Sentence {
+  const { rollout } = message;
+  return {
+    opening: rollout.changed
+      ? `Deployed ${onClusters(message, "to")}`
+      : `No changes; ${countReady(rollout)}${offlineText(rollout)}`,
+  };
+}
+
+function shared(sentence: Sentence, { sharedWith }: Message): Sentence {
+  return { ...sentence, opening: sentence.opening + sharedWithText(sharedWith) };
+}
+
+function onClusters({ rollout: { clusters, gitRepos } }: Message, preposition: "to" | "on"): string {
+  if (gitRepos !== undefined) return `in ${gitRepos.ready}/${gitRepos.total} GitRepos${offlineText({ clusters })}`;
+  return `${preposition} ${clusters.ready}/${clusters.total} clusters${offlineText({ clusters })}`;
+}
+
+export function commitState(state: CommitState["state"], sentence: Sentence): CommitState {
+  return { state, description: withoutEmoji(writeSentence(sentence, limits.statusDescriptionMax)) };
+}

@@ -1,0 +1,68 @@
+import { hash } from "node:crypto";
+import type { FollowUp, WebhookConfig } from "../../destination/kinds/webhook-config.ts";
+import type { DestinationConfig } from "../../notification/rule.ts";
+import { isUnderWayEvent } from "../../event-schema/event-types.ts";
+import type { Message } from "../message.ts";
+
+/** The values of `webhook.remember`, by name. They come from a receiver, and are untrusted. */
+export type Remembered = Readonly<Record<string, string>>;
+
+/** What a webhook's first request made at its receiver, such as a chat message or an issue, and what later messages continue. */
+export interface Thread {
+  /** A hash of the configuration that the values belong to. No other address ever gets them. */
+  readonly place: string;
+  readonly per: FollowUp["per"];
+  /** The commit whose outcome it shows. "" if the next message continues it, whatever its commit. */
+  readonly commit: string;
+  readonly remembered: Remembered;
+}
+
+type Following = WebhookConfig & { readonly followUp: FollowUp };
+
+export function hasFollowUp(config: WebhookConfig): config is Following {
+  return config.followUp !== null;
+}
+
+/** True for a webhook that keeps one message for each commit current. */
+export function isLivingMessage(config: DestinationConfig): boolean {
+  return "followUp" in config && config.followUp?.per === "commit";
+}
+
+/** The values of the thread if the message continues it; otherwise null. */
+export function rememberedFor(config: Following, message: Message, thread: Thread | undefined): Remembered | null {
+  if (thread?.place !== placeOf(config)) return null;
+  return thread.commit === "" || thread.commit === runningCommitOf(message) ? thread.remembered : null;
+}
+
+/** Under `per: failure`, only a failure begins a thread. A recovery must not open an issue. */
+export function mayBegin({ per }: FollowUp, message: Message): boolean {
+  return per === "commit" || isFailure(message);
+}
+
+/**
+ * The thread that a delivered message leaves; null if it ends a failure. A commit without an outcome passes its thread on to the
+ * commit that replaces it, or the thread would say "deploying" for ever.
+ */
+export function threadAfter(config: Following, message: Message, remembered: Remembered): Thread | null {
+  const { per } = config.followUp;
+  const isUnderWay = isUnderWayEvent(message.event);
+  // The failure of several apps goes on after some of them have recovered.
+  const isOver = message.appNews === undefined ? !isUnderWay && !isFailure(message) : message.endsFailure === true;
+  if (per === "failure" && isOver) return null;
+  const commit = per === "failure" || isUnderWay ? "" : runningCommitOf(message);
+  return { place: placeOf(config), per, commit, remembered };
+}
+
+function isFailure({ event, rollout }: Message): boolean {
+  return rollout.failure !== null || event === "ClusterOffline";
+}
+
+/** A rollback belongs to the older commit, as the messages before and after it do. */
+function runningCommitOf({ commit, rolledBackTo }: Message): string {
+  return rolledBackTo || commit;
+}
+
+function placeOf({ url, urlSecret, followUp: { per, remember } }: Following): string {
+  const names = Object.keys(remember).toSorted();
+  return hash("sha256", JSON.stringify([urlSecret ?? url, per, names.map((it) => [it, remember[it]])]), "base64url").slice(0, 16);
+}

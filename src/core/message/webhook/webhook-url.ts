@@ -1,0 +1,15 @@
+import type { WebhookConfig } from "../../destination/kinds/webhook-config.ts";
+import { isTemplate } from "../../template/is-template.ts";
+import { templateContext } from "../event-document.ts";
+import type { Message } from "../message.ts";
+import { renderUrl } from "./render-url.ts";
+
+/**
+ * The URL of a webhook that has one (no `urlSecret`).
+ *
+ * @throws TemplateError as `renderUrl` does.
+ */
+export function webhookUrl(config: WebhookConfig, { message, stream }: { message: Message; stream: string }): string {
+  if (!isTemplate(config.url)) return config.url;
+  return renderUrl(config, { source: config.url, context: templateContext(message, stream, config) });
+}
