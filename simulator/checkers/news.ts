@@ -132,7 +132,7 @@ function lastWords(world: SimulatedWorld, told: readonly ToldNews[]): Violation[
           ? last === undefined || last.type === "BundleDeployed"
           : last !== undefined && last.type !== "BundleDeployed";
         // A cluster that the rollout has not reached still runs what its last message was about.
-        if (isRight || world.fleet.isWithheld(cluster, name)) return [];
+        if (isRight || world.fleet.isHeldBack(cluster, name)) return [];
         const text = `${path} of ${name} on ${cluster} is ${isWell ? "well" : "not well"}; the last word is ${last?.type ?? "nothing"}`;
         return [{ promise: "news", ms: world.nowMs, text }];
       }),

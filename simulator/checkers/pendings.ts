@@ -1,6 +1,6 @@
 import { gitRepoOf, isOfGroup, targetOf, withoutTarget, writersOf } from "./contexts.ts";
 import { finalStates } from "./final-state.ts";
-import { isWithheld } from "./is-withheld.ts";
+import { isHeldBack } from "./is-held-back.ts";
 import { marksOf } from "./marks.ts";
 import type { Checker, Violation } from "./violation.ts";
 
@@ -22,8 +22,8 @@ export const pendings: Checker = (world) => {
       const form = notifications.find(({ name }) => name === by)?.forms.now(destination);
       return form !== undefined && (form.isThere || form.token < 2);
     });
-  // A replaced commit waits for as long as Fleet's rollout withholds the current commit from its target.
-  const isWaiting = (context: string) => isThere(gitRepoOf(context)) && isWithheld(world, gitRepoOf(context), targetOf(context));
+  // A replaced commit waits for as long as Fleet's rollout holds back the current commit from its target.
+  const isWaiting = (context: string) => isThere(gitRepoOf(context)) && isHeldBack(world, gitRepoOf(context), targetOf(context));
   return world.gitHub.latestStatuses().flatMap(({ repository, sha, context, state, description }): Violation[] => {
     const isCurrent = current.has([repository, sha, withoutTarget(context)].join(" "));
     // No shard owns a GitRepo that was deleted before its new shard took it over (docs/reference/guarantees-in-detail.md).

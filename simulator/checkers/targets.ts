@@ -1,6 +1,6 @@
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import { finalStatesOfTargets } from "./final-state.ts";
-import { isWithheld } from "./is-withheld.ts";
+import { isHeldBack } from "./is-held-back.ts";
 import { streamLoss } from "./nothing-lost.ts";
 import type { Checker } from "./violation.ts";
 
@@ -10,8 +10,8 @@ export const targets: Checker<SimulatedWorld> = (world) => {
   // Bundles left in another shard belong to no target's cluster, so their GitRepo is reported without a target.
   if (!isDivided || world.shards.length > 1) return [];
   const told = ["chat", "log"].filter((it) => notification.forms.now(it).isThere);
-  // A target that is withheld has no outcome to report. truth.ts checks that it gets no success.
+  // A target that is held back has no outcome to report. truth.ts checks that it gets no success.
   return finalStatesOfTargets(world)
-    .filter(({ gitRepo, target }) => !isWithheld(world, gitRepo.name, target))
+    .filter(({ gitRepo, target }) => !isHeldBack(world, gitRepo.name, target))
     .flatMap((state) => told.flatMap((destination) => streamLoss(world, state, { by: notification.name, destination })));
 };

@@ -81,7 +81,7 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
     })),
   }),
   "partitions-ignored": sabotage("a cluster that Fleet has not handed the new options counts as having them (rule C)", {
-    fleet: onRecords((it) => (it.kind === "Bundle" ? { ...it, withheld: null } : it)),
+    fleet: onRecords((it) => (it.kind === "Bundle" ? { ...it, heldBack: null } : it)),
   }),
   "options-change-nothing": sabotage("a commit of options alone is reported as no change", {
     fleet: onDeployments((it) => withIds(it, (id) => id.replace(/:.*/, ":"))),

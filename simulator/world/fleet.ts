@@ -234,7 +234,7 @@ export class Fleet {
   }
 
   /** True if Fleet's rollout has not given the cluster what some Bundle of the GitRepo wants there. */
-  isWithheld(clusterName: string, gitRepo: string): boolean {
+  isHeldBack(clusterName: string, gitRepo: string): boolean {
     const cluster = this.#cluster(clusterName);
     const bundles = [...this.#context.bundles.values()].filter((it) => it.gitRepo.name === gitRepo);
     return bundles.some((it) => it.deployments.get(clusterName)?.spec.deploymentID !== wantedId(it, cluster));

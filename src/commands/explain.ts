@@ -6,7 +6,7 @@ import { workloadSettings } from "../settings/workload-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { explainRules } from "./explain/explain-rules.ts";
 import { explanations, rolloutJson } from "./explain/explanation.ts";
-import { heldBackReports, heldBackText } from "./explain/held-back-reports.ts";
+import { stuckReports, stuckText } from "./explain/stuck-reports.ts";
 import { readWorkloads } from "./explain/read-workloads.ts";
 import { rulesInForce } from "./explain/rules-in-force.ts";
 import { rulesJson, rulesText } from "./explain/rules-text.ts";
@@ -82,7 +82,7 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
   const { verdicts, remarks: ofWorkloads } = await readWorkloads(verdictsOf(rules, snapshot), snapshot, call);
   const remarks = [...ofWorkloads, ...ofRules];
   const whole = overall(verdicts, snapshot);
-  const heldBack = heldBackReports(cluster.streams, live.view.gitRepo.uid);
+  const stuck = stuckReports(cluster.streams, live.view.gitRepo.uid);
   const unseen = asked.mayAskHost ? await unseenHead(live, rules, call) : null;
   const isOk = whole.phase === "ready";
   if (settings.explainOutput === "json") {
@@ -91,12 +91,19 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
       notifications,
       ...rolloutJson(rollout),
     }));
-    const json = { gitRepo: { namespace, name }, ...rolloutJson(whole), ...unseenHeadJson(unseen), targets, heldBack, remarks };
+    const json = {
+      gitRepo: { namespace, name },
+      ...rolloutJson(whole),
+      ...unseenHeadJson(unseen),
+      targets,
+      heldBack: stuck,
+      remarks,
+    };
     return { text: `${JSON.stringify(json, null, 2)}\n`, isOk };
   }
   const text = explanations(verdicts, { now, isRemembered: live.isRemembered });
   const behind = unseenHeadText(unseen, live.view.gitRepo, now);
-  return { text: [text, behind, heldBackText(heldBack), ...remarks.map((it) => `${it}\n`)].join(""), isOk };
+  return { text: [text, behind, stuckText(stuck), ...remarks.map((it) => `${it}\n`)].join(""), isOk };
 }
 
 /** Explains which messages are sent for the GitRepo. */

@@ -36,7 +36,7 @@ import {
   warnOfAbandoned,
   warnOfOtherWriters,
 } from "./active-rules/notifications.ts";
-import { noteAnswer } from "./active-rules/held-back.ts";
+import { noteAnswer } from "./active-rules/stuck-reports.ts";
 import { takePush, touchGitRepos, touchRepository } from "./reconcile/wake-git-readers.ts";
 import { orphanStreams } from "./active-rules/orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";

@@ -1,7 +1,7 @@
 import type { CoreEffect } from "../core/state/core-effect.ts";
 import type { CoreState } from "../core/state/core-state.ts";
 import { reportedFailureOf } from "../core/delivery/storage/reported-failure.ts";
-import { holdCauses, owesReport } from "../core/active-rules/held-back.ts";
+import { stuckCauses, owesReport } from "../core/active-rules/stuck-reports.ts";
 import { type CoreInput, dueMs, step } from "../core/step.ts";
 import type { Actor } from "./actor.ts";
 import type { Clock } from "../clock/clock.ts";
@@ -69,9 +69,9 @@ export class Engine {
   }
 
   /** Counts the streams whose report is overdue, for every cause. */
-  heldBack(): ReadonlyMap<string, number> {
-    const byCause = Map.groupBy(this.#state.delivery.streams.values(), (it) => it.heldBack?.cause);
-    return new Map(holdCauses.map((cause) => [cause, byCause.get(cause)?.length ?? 0]));
+  stuck(): ReadonlyMap<string, number> {
+    const byCause = Map.groupBy(this.#state.delivery.streams.values(), (it) => it.stuck?.cause);
+    return new Map(stuckCauses.map((cause) => [cause, byCause.get(cause)?.length ?? 0]));
   }
 
   /**

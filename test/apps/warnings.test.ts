@@ -122,7 +122,7 @@ test("a neighbour's change is green beside the loop, and a fix leaves what was w
   ]);
 });
 
-test("a change that Fleet withholds is not blamed for the Pods of the content before it", async () => {
+test("a change that Fleet holds back is not blamed for the Pods of the content before it", async () => {
   await using it = await withCartDeployed(several);
   beginCrash(it, { restartCount: 3, ranMs: 604_800_000 });
   await it.pass(60_000);

@@ -53,7 +53,7 @@ function findings(state: string, { isGrouped = true, shownOn = context } = {}) {
     skewMs: 0,
     staleMaxMs: 0,
     unseenMs: 0,
-    fleet: { clusterNames: [], isWithheld: () => false, holds: () => true },
+    fleet: { clusterNames: [], isHeldBack: () => false, holds: () => true },
     stages: new Map(),
   } satisfies ObservedWorld;
   return groups(world).map((it) => it.text);

@@ -4,7 +4,7 @@ import { pendings } from "../../simulator/checkers/pendings.ts";
 import { doctoredWorld } from "./doctored-world.ts";
 
 /** The findings if the replaced commit c is pending, and the current commit d says that it is held back. */
-function findings({ isWithheld }: { isWithheld: boolean }): readonly string[] {
+function findings({ isHeldBack }: { isHeldBack: boolean }): readonly string[] {
   const world = doctoredWorld();
   const status = { repository: "repo0", context: contexts.status("shop0"), state: "pending" };
   vi.spyOn(world.gitHub, "latestStatuses").mockReturnValue([
@@ -13,11 +13,11 @@ function findings({ isWithheld }: { isWithheld: boolean }): readonly string[] {
   ]);
   vi.spyOn(world.objects, "uidOf").mockReturnValue("uid");
   vi.spyOn(world.fleet, "clusterNames", "get").mockReturnValue(["c1"]);
-  vi.spyOn(world.fleet, "isWithheld").mockReturnValue(isWithheld);
+  vi.spyOn(world.fleet, "isHeldBack").mockReturnValue(isHeldBack);
   return pendings(world).map((it) => it.text);
 }
 
 test("a replaced commit may stay pending if Fleet holds its successor back, and not because a status says so", () => {
-  expect(findings({ isWithheld: true })).toEqual([]);
-  expect(findings({ isWithheld: false })).toEqual([expect.stringContaining("of c is left pending")]);
+  expect(findings({ isHeldBack: true })).toEqual([]);
+  expect(findings({ isHeldBack: false })).toEqual([expect.stringContaining("of c is left pending")]);
 });

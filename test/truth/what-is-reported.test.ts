@@ -56,8 +56,8 @@ test("a commit is deployed if every cluster says so, regardless of Fleet's parti
     return story.told;
   };
   const counts: Partial<BundleRecord>[] = [
-    { withheld: { partition: "", clusters: [], current: [], missing: [], isComplete: false } },
-    { withheld: { partition: "dev", clusters: [], current: [], missing: [], isComplete: false } },
+    { heldBack: { partition: "", clusters: [], current: [], missing: [], isComplete: false } },
+    { heldBack: { partition: "dev", clusters: [], current: [], missing: [], isComplete: false } },
   ];
   expect(counts.map(told)).toEqual(counts.map(() => ["GitRepoReady second"]));
 });
@@ -150,7 +150,7 @@ test("a failure in another target does not fail this target, however the content
     story.pass(minuteMs);
     story.push("second");
     story.bundle({
-      withheld: "deployed" in dev ? { partition: "dev", clusters: [], current: [], missing: [], isComplete: false } : null,
+      heldBack: "deployed" in dev ? { partition: "dev", clusters: [], current: [], missing: [], isComplete: false } : null,
     });
     story.deployment("c0", prod);
     story.deployment("c1", dev);

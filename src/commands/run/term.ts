@@ -172,7 +172,7 @@ export class Term {
     watchMetrics(metrics, this.#watch, this.#held);
     metrics.beforeScrape((set) => {
       for (const [state, count] of Object.entries(this.engine.streams())) set("signalman_streams", { state }, count);
-      for (const [cause, count] of this.engine.heldBack()) set("signalman_streams_held_back", { cause }, count);
+      for (const [cause, count] of this.engine.stuck()) set("signalman_streams_held_back", { cause }, count);
       setAppMetrics(set, failingAppsIn(this.#state), instance.shard);
     }, this.#held);
     if (!(await this.#watch.synced)) return;

@@ -7,7 +7,7 @@ import { refusedWriteOf, reportedFailureOf } from "../delivery/storage/reported-
 import { unpark } from "../delivery/sending/unpark.ts";
 import { type StreamState, isPending } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { findHeldBack, owesReport } from "./held-back.ts";
+import { findStuck, owesReport } from "./stuck-reports.ts";
 import { isOfGroup } from "../group/repository-group.ts";
 import { limits } from "../limits.ts";
 import { listNames, shortSha } from "../message/sentences/names.ts";
@@ -100,7 +100,7 @@ export function noteConflicts(state: CoreState, uid: string, problems: readonly 
 /** Reports the Notifications whose status changed. Runs every `reportMs` at most, or soon after one was edited. */
 export function reportNotifications(state: CoreState, now: number): CoreEffect[] {
   if (now < reportDueMs(state)) return [];
-  findHeldBack(state, now);
+  findStuck(state, now);
   state.isReportDue = false;
   state.reportAtMs = now + reportMs;
   const ownStreams = [...state.delivery.streams.values()].filter((it) => it.orphanedFor !== "moved");
@@ -231,9 +231,9 @@ function failingOf(
   const unstored = failing.find((it) => refusedWriteOf(delivery, it) !== "");
   if (unstored !== undefined) return { code: "NotStored", message: about(unstored, refusedWriteOf(delivery, unstored)) };
   const refused = failing.find((it) => isPending(it) && it.front.failures > 0 && it.lastError !== "");
-  const held = failing.find((it) => it.heldBack !== undefined);
-  if (refused === undefined && held?.heldBack !== undefined) {
-    const message = `The report of destination "${held.identity.destination}" about ${subjectOf(state, held)} is held back: ${held.heldBack.reason}`;
+  const held = failing.find((it) => it.stuck !== undefined);
+  if (refused === undefined && held?.stuck !== undefined) {
+    const message = `The report of destination "${held.identity.destination}" about ${subjectOf(state, held)} is stuck: ${held.stuck.reason}`;
     return { code: "HeldBack", message };
   }
   const retrying = refused ?? failing[0];

@@ -282,7 +282,7 @@ export class Inventory {
 
 /** A BundleNamespaceMapping is not watched. It shows in the clusters that have a BundleDeployment, or that a Bundle says lack one. */
 function namespacesReached({ gitRepo, bundles, bundleDeployments }: Scope): ReadonlySet<string> {
-  const named = [...bundles.values()].flatMap((it) => it.withheld?.missing ?? []).map((key) => key.slice(0, key.indexOf("/")));
+  const named = [...bundles.values()].flatMap((it) => it.heldBack?.missing ?? []).map((key) => key.slice(0, key.indexOf("/")));
   return new Set([gitRepo?.namespace ?? "", ...named, ...Array.from(bundleDeployments.values(), (it) => it.clusterNamespace)]);
 }
 

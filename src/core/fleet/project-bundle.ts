@@ -7,7 +7,7 @@ import { bundleVersionOf } from "./project-helm-op.ts";
 import { type RawObject, flagOf, nameOf, numberOf, objectOf, textsOf } from "./raw-value.ts";
 import type { BundleRecord } from "./record.ts";
 import { sourceLabelsOf } from "./source-labels.ts";
-import { withheldOf } from "./withheld.ts";
+import { heldBackOf } from "./held-back.ts";
 
 /** What a Bundle's files show. */
 export type BundleContent = Pick<BundleRecord, "versions" | "digests" | "taggedImage" | "isConfiguration" | "below">;
@@ -44,7 +44,7 @@ export function projectBundle(
     generation: metadata.generation,
     observedGeneration: numberOf(status["observedGeneration"]),
     paused: flagOf(spec["paused"]),
-    withheld: withheldOf({ spec, status }),
+    heldBack: heldBackOf({ spec, status }),
     desiredReady: numberOf(objectOf(status["summary"])["desiredReady"]),
     correctsDrift: flagOf(objectOf(spec["correctDrift"])["enabled"]),
     ready: conditionOf(status, "Ready", sourceOf("bundle", object, isFed)),

@@ -3,7 +3,7 @@ import type { GitValues } from "./helm-values.ts";
 import type { LabelSelector } from "./label-selector.ts";
 import type { ModifiedResource } from "./patched-fields.ts";
 import type { BundleVersions, TaggedImage } from "./version.ts";
-import type { Withheld } from "./withheld.ts";
+import type { HeldBack } from "./held-back.ts";
 
 /**
  * Fleet's objects, reduced to the fields that Signalman needs. A raw object is projected to a record at decoding and is never
@@ -145,8 +145,8 @@ export interface BundleRecord {
   readonly generation: number;
   readonly observedGeneration: number;
   readonly paused: boolean;
-  /** null if the rollout strategy withholds the change from no cluster. */
-  readonly withheld: Withheld | null;
+  /** null if the rollout strategy holds back the change from no cluster. */
+  readonly heldBack: HeldBack | null;
   readonly desiredReady: number;
   /** `spec.correctDrift.enabled`. */
   readonly correctsDrift: boolean;

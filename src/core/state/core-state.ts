@@ -88,7 +88,7 @@ export interface CoreState {
   readonly waits: Waits;
 }
 
-/** What core/active-rules/held-back.ts remembers of the reports that wait. */
+/** What core/active-rules/stuck-reports.ts remembers of the reports that wait. */
 interface Waits {
   /** By stream key. */
   sinceMs: Map<string, number>;

@@ -15,7 +15,7 @@ const saveFailuresMax = 5;
  */
 export function failureOf(stream: StreamState): string {
   if (isLeftover(stream.identity) || (stream.orphanedFor === "unreported" && isMuted(stream))) return "";
-  return (isPending(stream) ? stream.lastError : "") || stream.conditionError || (stream.heldBack?.reason ?? "");
+  return (isPending(stream) ? stream.lastError : "") || stream.conditionError || (stream.stuck?.reason ?? "");
 }
 
 /** The failure shown to users, including refused writes. The Delivery omits those: once it is written, they are over. */

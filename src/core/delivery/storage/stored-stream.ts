@@ -85,6 +85,7 @@ const storedStream = z.object({
   told: z.number().default(0),
   deployedRow: storedRow.nullable().default(null),
   thread: storedThread.nullable().default(null),
+  /** The stored name of `StreamState.stuck`. */
   heldBack: z.object({ cause: z.string(), reason: z.string(), sinceMs: z.number() }).optional(),
   dropped: z.number(),
   lastSentMs: z.number(),
@@ -138,7 +139,7 @@ export function storeStream(stream: StreamState): string {
     told: stream.toldVersion || undefined,
     deployedRow: stream.deployedRow,
     thread: stream.thread ?? undefined,
-    heldBack: stream.heldBack,
+    heldBack: stream.stuck,
     dropped: stream.dropped,
     lastSentMs: stream.lastSentMs,
     lastError: stream.lastError,
@@ -170,12 +171,13 @@ export function storedNow(stream: StreamState): StreamState["stored"] {
 export function restoreStream(text: string): StreamState | null {
   const parsed = parseStored(text);
   if (parsed === null) return null;
-  const { deployed, missed, touched, ledger, told, apps, ...rest } = parsed;
+  const { deployed, missed, touched, ledger, told, apps, heldBack, ...rest } = parsed;
   const { unheard, rollout, queue, unanswered, errorsRead, history, ...stored } = rest;
   const journal = history === undefined ? journalOf(JSON.parse(text)) : restoreJournal(history);
   const stream: StreamState = {
     ...newStream(stored.identity),
     ...({ ...stored, journal } as Pick<StreamState, keyof typeof stored | "journal">),
+    stuck: heldBack,
     ...(apps && { apps: restoreApps(apps, journal.lastRun?.bundles) }),
     deployedCommit: deployed,
     toldVersion: told,

@@ -12,8 +12,8 @@ export interface Obstacles {
   readonly guessed?: { readonly base: string; readonly head: string } | undefined;
   /** The time since when pull requests or other details are missing, through all later commits; Infinity if none is missing. */
   readonly awaitsDetailsSinceMs: number;
-  /** Set while a report is overdue (core/active-rules/held-back.ts). It is stored, so that `explain` can show it. */
-  readonly heldBack: { readonly cause: string; readonly reason: string; readonly sinceMs: number } | undefined;
+  /** Set while a report is overdue (core/active-rules/stuck-reports.ts). It is stored, so that `explain` can show it. */
+  readonly stuck: { readonly cause: string; readonly reason: string; readonly sinceMs: number } | undefined;
 }
 
 const change: Change<Obstacles> = changeStream;
@@ -47,6 +47,6 @@ export function noteStaleCommit(stream: Obstacles, staleCommit: string): void {
   change(stream, { staleCommit });
 }
 
-export function noteHeldBack(stream: Obstacles, heldBack: Obstacles["heldBack"]): void {
-  change(stream, { heldBack });
+export function noteStuck(stream: Obstacles, stuck: Obstacles["stuck"]): void {
+  change(stream, { stuck });
 }

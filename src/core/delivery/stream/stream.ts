@@ -39,8 +39,8 @@ export function isPending({ queue, orphanedFor }: StreamState): boolean {
 }
 
 /** True for a history that is written without trouble, and whose stream does not store the GitRepo's memory for the others. */
-export function isUnhurried({ destinationType, rolloutMemory, lastError, heldBack, orphanedFor }: StreamState): boolean {
-  const isCalm = lastError === "" && heldBack === undefined && orphanedFor === "";
+export function isUnhurried({ destinationType, rolloutMemory, lastError, stuck, orphanedFor }: StreamState): boolean {
+  const isCalm = lastError === "" && stuck === undefined && orphanedFor === "";
   return traitsOf(destinationType).keepsRollouts === true && rolloutMemory === "" && isCalm;
 }
 
@@ -113,7 +113,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     staleCommit: "",
     awaitsGitSinceMs: Infinity,
     awaitsDetailsSinceMs: Infinity,
-    heldBack: undefined,
+    stuck: undefined,
     dropped: 0,
     lastSentMs: 0,
     lastError: "",

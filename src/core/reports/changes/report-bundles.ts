@@ -144,7 +144,7 @@ function contentOf(bundles: readonly TargetBundle[], draft: Sources): Content {
   };
 }
 
-/** A bundle that fails, or that Fleet withholds from some clusters, may not show its digest for long. Its revision then stands for that. */
+/** A bundle that fails, or that Fleet holds back from some clusters, may not show its digest for long. Its revision then stands for that. */
 function stampOf(bundles: readonly TargetBundle[]): string | undefined {
   if (bundles.some((it) => !it.isKnown && it.phase !== "failed" && (!it.isChanged || hasVariants(it)))) return undefined;
   const stamps = bundles.map(({ facts: { revision, digest } }): Stamp => ({

@@ -20,7 +20,7 @@ export interface Judged {
   readonly verdict: Verdict;
   /** null if it runs the commit. */
   readonly reason: Reason | null;
-  /** Set if the cluster is withheld or missing, so that nothing on the cluster itself can end its wait (waits.ts). */
+  /** Set if the cluster is held back or missing, so that nothing on the cluster itself can end its wait (waits.ts). */
   readonly waitsFor: Wait | null;
 }
 
@@ -39,7 +39,7 @@ export interface Wait {
 export interface JudgedDeployment extends Judged, Blame {
   readonly deployment: BundleDeploymentRecord;
   readonly assignment: Assignment;
-  /** The commit whose change is open here, also if Fleet still withholds it; "" if there is none. */
+  /** The commit whose change is open here, also if Fleet still holds it back; "" if there is none. */
   readonly changedBy: string;
 }
 
@@ -89,7 +89,7 @@ export function judgeDeployment(
 /**
  * The commit that answers for a BundleDeployment. That is its `changedBy`, except in two cases where the Bundle knows better.
  *
- * A withheld change does not show in the cluster's ids, and neither does a new `dependsOn`. It came with the last change of the Bundle.
+ * A held-back change does not show in the cluster's ids, and neither does a new `dependsOn`. It came with the last change of the Bundle.
  *
  * If the former Job may have cloned this commit, `carryOver` has passed that Job's changes to it, with the errors that they caused.
  * A Bundle that changes in this rollout shows that the former Job had other content. An error from before the commit is then not
@@ -106,7 +106,7 @@ function changingCommit(scope: Scope, assignment: Assignment, bundleName: string
   return bundle === undefined || bundle.staged === "no" ? changedBy : "";
 }
 
-/** True if Fleet withholds the change from the cluster, or may do so. */
+/** True if Fleet holds back the change from the cluster, or may do so. */
 export function hasFormerIds({ health }: Assignment): boolean {
   return health.code === "ContentNotCurrent" || health.code === "BundlePartitions";
 }

@@ -11,13 +11,13 @@ const nothing: Blockers = { failures: new Map(), isExcused: false };
 /** `made`: by bundle, the clusters that have its BundleDeployment. A cluster's name begins with its target. */
 function missingOf(
   made: Record<string, readonly string[]>,
-  { desiredReady = 3, known = [...web, "prod-1"], withheld = null as object | null, blockers = nothing } = {},
+  { desiredReady = 3, known = [...web, "prod-1"], heldBack = null as object | null, blockers = nothing } = {},
 ) {
   const deployments = Object.entries(made).flatMap(([bundleName, names]) =>
     names.map((clusterName) => ({ bundleName, clusterNamespace: "n", clusterName })),
   );
   const view = {
-    bundles: new Map([["uid", { name: "web", desiredReady, withheld }]]),
+    bundles: new Map([["uid", { name: "web", desiredReady, heldBack }]]),
     bundleDeployments: new Map(deployments.entries()),
     clusters: () => known.map((name) => ({ namespace: "n", name, uid: name, displayName: name })),
   } as unknown as GitRepoView;
@@ -35,7 +35,7 @@ test.each<[string, boolean, ...Parameters<typeof missingOf>]>([
   expect(missingOf(...fleet).areElsewhere("dev", { isRunning: true })).toBe(expected);
 });
 
-const withheld = { partition: "canary", missing: ["n/prod-1"] };
+const heldBack = { partition: "canary", missing: ["n/prod-1"] };
 const excused = { ...nothing, isExcused: true };
 const failed = (bundle: string) => ({
   ...nothing,
@@ -45,17 +45,17 @@ const failed = (bundle: string) => ({
 test.each<[string, Parameters<typeof missingOf>[1], string, string, string]>([
   ["nothing is known", {}, "", "fleet", ""],
   ["a cluster is paused, and Fleet has not stopped", { blockers: excused }, "", "fleet", ""],
-  ["the Bundle names it", { withheld }, "prod-1", "fleet", "held back behind partition canary"],
+  ["the Bundle names it", { heldBack }, "prod-1", "fleet", "held back behind partition canary"],
   [
     "it is named, and a cluster is paused",
-    { withheld, blockers: excused },
+    { heldBack, blockers: excused },
     "prod-1",
     "excused",
     "held back behind partition canary",
   ],
   [
     "it is named, and its bundle failed",
-    { withheld, blockers: failed("web") },
+    { heldBack, blockers: failed("web") },
     "prod-1",
     "failure",
     "held back because dev failed",

@@ -12,8 +12,8 @@ interface IncompleteBundle {
   readonly missing: number;
   /** The known clusters without a BundleDeployment, whether or not the bundle targets them. */
   readonly lacking: readonly Lacking[];
-  /** Those of them that the Bundle names as waiting behind `partition` (`Withheld`). */
-  readonly withheld: readonly Lacking[];
+  /** Those of them that the Bundle names as waiting behind `partition` (`HeldBack`). */
+  readonly heldBack: readonly Lacking[];
   readonly partition: string | undefined;
 }
 
@@ -34,7 +34,7 @@ export class MissingDeployments {
   constructor(division: Omit<Division, "targets">, blockers: Blockers) {
     this.#division = division;
     this.#blockers = blockers;
-    this.#isStopped = blockers.failures.size > 0 || [...division.view.bundles.values()].some((it) => it.withheld !== null);
+    this.#isStopped = blockers.failures.size > 0 || [...division.view.bundles.values()].some((it) => it.heldBack !== null);
   }
 
   /** One value for each cluster of the target that a Bundle names as missing, or one without a name. Empty if none is missing. */
@@ -42,9 +42,9 @@ export class MissingDeployments {
     const { view, memory, claimOn } = this.#division;
     if (memory.hasAllDeployments || view.bundles.size === 0) return [];
     const incomplete = this.#isStopped ? this.#find() : [];
-    const named = incomplete.flatMap((it) => it.withheld).filter((it) => claimOn(it)?.target === target);
+    const named = incomplete.flatMap((it) => it.heldBack).filter((it) => claimOn(it)?.target === target);
     const bundles = incomplete.filter((it) => it.missing > 0).map((it) => it.name);
-    const partition = incomplete.find((it) => it.withheld.length > 0)?.partition;
+    const partition = incomplete.find((it) => it.heldBack.length > 0)?.partition;
     const { on, message } = waitOfMissing({ bundles, partition, target }, this.#blockers);
     // A cluster without a name is not in the counts, so the text has to mention it.
     const subject = named.length === 0 && message !== "" ? "a cluster is " : "";
@@ -80,15 +80,15 @@ function incompleteBundles(view: GitRepoView): readonly IncompleteBundle[] {
   const bundles = new Map([...view.bundles.values()].map((it) => [it.name, it]));
   return [...new Set([...bundles.keys(), ...made.keys()])].flatMap((name) => {
     const own = made.get(name) ?? [];
-    const { desiredReady = 0, withheld } = bundles.get(name) ?? {};
+    const { desiredReady = 0, heldBack } = bundles.get(name) ?? {};
     const missing = desiredReady - own.length;
     if (missing === 0) return [];
     const having = new Set(own.map(clusterKeyOf));
     const lacking = [...view.clusters()]
       .map((cluster) => ({ cluster, clusterNamespace: cluster.namespace, clusterName: cluster.name, bundleName: name }))
       .filter((it) => !having.has(clusterKeyOf(it)));
-    const named = new Set(withheld?.missing);
-    const partition = withheld?.partition;
-    return [{ name, missing, lacking, withheld: lacking.filter((it) => named.has(clusterKeyOf(it))), partition }];
+    const named = new Set(heldBack?.missing);
+    const partition = heldBack?.partition;
+    return [{ name, missing, lacking, heldBack: lacking.filter((it) => named.has(clusterKeyOf(it))), partition }];
   });
 }

@@ -10,7 +10,7 @@ import type { Tally } from "../clusters/tally-clusters.ts";
 
 /**
  * Decides when a failure from before the commit is the rollout's outcome: once the commit's own changes have run for `settle`, so
- * that one report says what they did. A change that Fleet withholds because of this failure is not waited for: it cannot run before a fix.
+ * that one report says what they did. A change that Fleet holds back because of this failure is not waited for: it cannot run before a fix.
  * `isConfirming`: they run, and only that time or a poll is missing.
  */
 export function afterOwnChanges(
@@ -25,11 +25,11 @@ export function afterOwnChanges(
     isLabelled(it) ? it.changedBy === memory.key?.commit : !broken.has(it.deployment.bundleName),
   );
   const failed = new Set(tally.failing.map((it) => it.deployment.bundleName));
-  const mayRun = own.filter((it) => !isWithheldBy(it, failed));
+  const mayRun = own.filter((it) => !isHeldBackBy(it, failed));
   // Behind a failed partition, clusters may never get a BundleDeployment.
   const awaitsMissing = tally.missing !== undefined && tally.missing.waitsFor?.on !== "failure" && tally.change === "own";
   const isHandedOver = !awaitsMissing && findings.ofRollout.every(({ code }) => code === "BundleError");
-  const isStaged = mayRun.length < own.length || [...failed].some((it) => memory.bundlesByName.get(it)?.withheld);
+  const isStaged = mayRun.length < own.length || [...failed].some((it) => memory.bundlesByName.get(it)?.heldBack);
   const ahead = isStaged ? workAhead(scope, { tally, failed }) : [];
   const ownOkMs = Math.max(okMsOf(mayRun), okMsOf(ahead), findings.ownBundlesOkMs);
   const settledMs = Math.max(ownOkMs, findings.confirmedMs) + timing.settleMs;
@@ -51,10 +51,10 @@ function workAhead(
   return tally.ofAllScopes
     .flat()
     .filter((it) => failed.has(it.deployment.bundleName) && it.changedBy === memory.key?.commit)
-    .filter((it) => it.verdict.status !== "failed" && it.verdict.status !== "offline" && !isWithheldBy(it, failed));
+    .filter((it) => it.verdict.status !== "failed" && it.verdict.status !== "offline" && !isHeldBackBy(it, failed));
 }
 
-function isWithheldBy({ waitsFor, deployment }: JudgedDeployment, failedBundles: ReadonlySet<string>): boolean {
+function isHeldBackBy({ waitsFor, deployment }: JudgedDeployment, failedBundles: ReadonlySet<string>): boolean {
   return waitsFor !== null && failedBundles.has(deployment.bundleName);
 }
 

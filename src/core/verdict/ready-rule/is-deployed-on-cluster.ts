@@ -27,7 +27,7 @@ export const clusterClauses: Clauses<ClusterSubject> = {
       : broken("ContentNotCurrent"),
   // W4 again: no label names the options. An agent that still has other work reports on that first.
   options: ({ deployment, reach }) =>
-    reach === "withheld" && deployment.appliedDeploymentId === deployment.deploymentId ? broken("ContentNotCurrent") : null,
+    reach === "heldBack" && deployment.appliedDeploymentId === deployment.deploymentId ? broken("ContentNotCurrent") : null,
   applied: ({ deployment }) => {
     const { deploymentId, appliedDeploymentId } = deployment;
     return deploymentId !== "" && deploymentId === appliedDeploymentId ? null : notApplied(deployment);

@@ -27,7 +27,7 @@ const behind = "held back behind partition canary";
 
 /** The cluster c0 is in the target prod. Fleet has stopped at the partition canary, before the cluster c9. */
 test.each<[string, ReasonCode, prod: JudgedDeployment[], dev: JudgedDeployment[], Wait | null]>([
-  ["it is not withheld", "WaitApplied", [failed("c1")], [], null],
+  ["it is not held back", "WaitApplied", [failed("c1")], [], null],
   ["nothing is known", "OutOfSync", [], [], wait("fleet", "")],
   ["only the partition is known", "ContentNotCurrent", [], [], wait("fleet", behind)],
   ["a cluster of any target is paused", "ContentNotCurrent", [], [paused], wait("excused", behind)],
@@ -38,8 +38,8 @@ test.each<[string, ReasonCode, prod: JudgedDeployment[], dev: JudgedDeployment[]
   ["it failed, and the target is at work", "OutOfSync", [on("c2", "NotReady")], [failed("c1")], wait("failure", "")],
 ])("what a cluster waits for if %s", (_name, code, prod, dev, expected) => {
   const memory = { ...newMemory(), key: { gitRepoUid: "u", commit: "a", generation: 1, forceSyncGeneration: 0 } };
-  const withheld = { partition: "canary", clusters: ["n/c9"], current: [], missing: [], isComplete: true };
-  memory.bundlesByName.set("web", { withheld } as unknown as BundleRecord);
+  const heldBack = { partition: "canary", clusters: ["n/c9"], current: [], missing: [], isComplete: true };
+  memory.bundlesByName.set("web", { heldBack } as unknown as BundleRecord);
   const shareOf = (target: string, judged: JudgedDeployment[]) => ({ scope: { memory, target } as Scope, judged });
   const own = shareOf("prod", [on("c0", code), ...prod]);
   expect(withWaits(own, blockersOf([own, shareOf("dev", dev)]))[0]?.waitsFor).toEqual(expected);

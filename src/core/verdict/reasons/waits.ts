@@ -30,11 +30,11 @@ export function blockersOf(shares: readonly Share[]): Blockers {
   let isExcused = false;
   for (const { scope, judged } of shares) {
     for (const { deployment, cluster, verdict, reason } of judged) {
-      // A withheld cluster can still owe an answer to earlier work, and so keep the others waiting.
-      isExcused ||= verdict.isExcused || (isWithheld(reason) && scope.memory.unanswered.has(deployment.uid));
+      // A held-back cluster can still owe an answer to earlier work, and so keep the others waiting.
+      isExcused ||= verdict.isExcused || (isHeldBack(reason) && scope.memory.unanswered.has(deployment.uid));
       if (verdict.status !== "failed") continue;
       const { bundleName } = deployment;
-      const { clusters = [], current = [] } = scope.memory.bundlesByName.get(bundleName)?.withheld ?? {};
+      const { clusters = [], current = [] } = scope.memory.bundlesByName.get(bundleName)?.heldBack ?? {};
       const isBehindStop = [clusters, current].some((it) => it.includes(clusterKeyOf(deployment)));
       if (!isBehindStop || !failures.has(bundleName)) failures.set(bundleName, { target: scope.target, cluster, isBehindStop });
     }
@@ -42,25 +42,25 @@ export function blockersOf(shares: readonly Share[]): Blockers {
   return { failures, isExcused };
 }
 
-/** Says for each withheld cluster what it waits for. */
+/** Says for each held-back cluster what it waits for. */
 export function withWaits({ scope, judged }: Share, { failures, isExcused }: Blockers): readonly JudgedDeployment[] {
   const { memory, target } = scope;
   // While the scope's own clusters work on a bundle, the rest wait for those, and the text names no failure.
   const working = new Set<string>();
   for (const { verdict, changedBy, reason, deployment } of judged)
-    if (verdict.status === "updating" && changedBy === memory.key?.commit && !isWithheld(reason))
+    if (verdict.status === "updating" && changedBy === memory.key?.commit && !isHeldBack(reason))
       working.add(deployment.bundleName);
   const messageOf = ({ code, bundle, message }: Reason): string => {
     // Fleet has staged the change on a cluster that is out of sync, so no partition is in its way.
     const isStaged = code === "OutOfSync";
     const failed = failures.get(bundle);
     if (failed !== undefined && !working.has(bundle) && (isStaged || !failed.isBehindStop)) return failureText(failed, target);
-    const partition = memory.bundlesByName.get(bundle)?.withheld?.partition;
+    const partition = memory.bundlesByName.get(bundle)?.heldBack?.partition;
     return partition === undefined || isStaged ? message : partitionText(partition);
   };
   const otherwise = isExcused ? "excused" : "fleet";
   return judged.map((it) => {
-    if (!isWithheld(it.reason)) return it;
+    if (!isHeldBack(it.reason)) return it;
     return { ...it, waitsFor: { on: failures.has(it.reason.bundle) ? "failure" : otherwise, message: messageOf(it.reason) } };
   });
 }
@@ -81,7 +81,7 @@ export function reasonsOf(judged: readonly Judged[]): readonly Reason[] {
   return judged.flatMap(({ reason, waitsFor }) => (reason === null ? [] : { ...reason, message: (waitsFor ?? reason).message }));
 }
 
-function isWithheld(reason: Reason | null): reason is Reason {
+function isHeldBack(reason: Reason | null): reason is Reason {
   return reason !== null && reasonCodes[reason.code].work === "otherClusters";
 }
 

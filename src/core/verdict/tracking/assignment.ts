@@ -1,6 +1,6 @@
 import type { BundleDeploymentRecord } from "../../fleet/record.ts";
 import { clusterKeyOf } from "../../fleet/record-key.ts";
-import type { Withheld } from "../../fleet/withheld.ts";
+import type { HeldBack } from "../../fleet/held-back.ts";
 import { limits } from "../../limits.ts";
 import { type EarlierTrouble, type Symptom, afterSymptom, beforeNewWork } from "./earlier-trouble.ts";
 import { type Finding, type Health, type StoredHealth, awaitFirstOk, follow, newHealth } from "./health.ts";
@@ -211,20 +211,20 @@ export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat,
 }
 
 /** Behind the stop of a rollout, an earlier commit's id can stay staged on a cluster that has what Fleet wants (fleet-facts §1.4). */
-export function withoutOutdatedId(deployment: BundleDeploymentRecord, withheld: Withheld | null): BundleDeploymentRecord {
+export function withoutOutdatedId(deployment: BundleDeploymentRecord, heldBack: HeldBack | null): BundleDeploymentRecord {
   const { stagedDeploymentId, deploymentId, appliedDeploymentId } = deployment;
   const mayBeOutdated = stagedDeploymentId !== deploymentId && deploymentId === appliedDeploymentId;
-  const isOutdated = mayBeOutdated && withheld?.current.includes(clusterKeyOf(deployment)) === true;
+  const isOutdated = mayBeOutdated && heldBack?.current.includes(clusterKeyOf(deployment)) === true;
   return isOutdated ? { ...deployment, stagedDeploymentId: deploymentId } : deployment;
 }
 
 /** Whether Fleet's rollout has come to a cluster, or has nothing for it. Otherwise its ids say nothing about the commit. */
-export type Reach = "reached" | "withheld" | "unknown";
+export type Reach = "reached" | "heldBack" | "unknown";
 
 /** A change of the ids overrules the Bundle's status, which can stay outdated for ever (fleet-facts §1.6). */
-export function reachOf({ staged }: Assignment, deployment: BundleDeploymentRecord, withheld: Withheld | null): Reach {
-  if (withheld === null || staged === "later") return "reached";
+export function reachOf({ staged }: Assignment, deployment: BundleDeploymentRecord, heldBack: HeldBack | null): Reach {
+  if (heldBack === null || staged === "later") return "reached";
   // An id that came with the label may be the former commit's, if two updates were seen as one.
-  if (withheld.clusters.includes(clusterKeyOf(deployment))) return "withheld";
-  return withheld.isComplete || staged === "withLabel" ? "reached" : "unknown";
+  if (heldBack.clusters.includes(clusterKeyOf(deployment))) return "heldBack";
+  return heldBack.isComplete || staged === "withLabel" ? "reached" : "unknown";
 }

@@ -42,14 +42,14 @@ export function followObjects(pass: Pass): void {
   for (const uid of uids) {
     const bundle = view.bundles.get(uid);
     if (bundle === undefined) continue;
-    if (!isSameValue(bundle.withheld, memory.bundlesByName.get(bundle.name)?.withheld ?? null))
+    if (!isSameValue(bundle.heldBack, memory.bundlesByName.get(bundle.name)?.heldBack ?? null))
       for (const it of view.bundleDeployments.values()) if (it.bundleName === bundle.name) uids.add(it.uid);
     followBundle(pass, bundle);
   }
   for (const uid of uids) {
     const deployment = view.bundleDeployments.get(uid);
     if (deployment === undefined) continue;
-    followDeployment(pass, withoutOutdatedId(deployment, memory.bundlesByName.get(deployment.bundleName)?.withheld ?? null));
+    followDeployment(pass, withoutOutdatedId(deployment, memory.bundlesByName.get(deployment.bundleName)?.heldBack ?? null));
   }
   const desired = [...view.bundles.values()].reduce((sum, it) => sum + it.desiredReady, 0);
   noteCounted(memory, { version: view.changes.version, hasAll: desired === view.bundleDeployments.size }, now);
@@ -93,7 +93,7 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
   const { isNewWork, trouble } = assign(pass, assignment, { uid, name, wantedId, givenId, label });
   const { health } = assignment;
   if (trouble !== undefined && trouble.givenMs !== Infinity) memory.unanswered.set(uid, trouble.givenMs);
-  const subject = { deployment, commit: label, reach: reachOf(assignment, deployment, bundle?.withheld ?? null) };
+  const subject = { deployment, commit: label, reach: reachOf(assignment, deployment, bundle?.heldBack ?? null) };
   const broken = firstBroken(rule.cluster, subject);
   noteSymptom(assignment, symptomOf(broken, deployment.otherUnreadyCount));
   const showsError = broken?.code === "ErrApplied" || broken?.code === "NotInstalled";

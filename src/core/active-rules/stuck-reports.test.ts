@@ -16,14 +16,14 @@ test.each([
   ["receiver", "HTTP 503"],
 ])("a report that waits for the %s is held back after two minutes, until it is sent", (cause, reason) => {
   const player = new CorePlayer({ kind: "notification", change: { kind: "put", object } }, ...modifiedRollout(rollout));
-  const heldBack = () => [...player.state.delivery.streams.values()].flatMap((it) => it.heldBack ?? []);
+  const stuck = () => [...player.state.delivery.streams.values()].flatMap((it) => it.stuck ?? []);
   Object.assign(player, hindrances[cause]);
   const ignoring = { ...object, spec: { ...object.spec, modified: "ignore" } };
   player.pass(110_000, { kind: "notification", change: { kind: "put", object: ignoring } });
-  expect(heldBack()).toEqual([]);
+  expect(stuck()).toEqual([]);
   player.pass(30_000);
-  expect(heldBack()).toMatchObject([{ cause, reason }]);
+  expect(stuck()).toMatchObject([{ cause, reason }]);
   Object.assign(player, { refusal: "", outcome: { kind: "delivered" } });
   player.pass(900_000);
-  expect(heldBack()).toEqual([]);
+  expect(stuck()).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { type RawObject, listOf, nameOf, numberOf, objectOf } from "./raw-value.
  * The clusters that a Bundle's rollout has not reached. Their BundleDeployments have the new commit's label and the old ids, so
  * after a change of options alone only the Bundle shows that they wait (fleet-facts §1.2, W4).
  */
-export interface Withheld {
+export interface HeldBack {
   /** The partition at which Fleet stopped; "" if the clusters are in no partition. Untrusted. */
   readonly partition: string;
   /** `namespace/name` of the clusters that are known to wait. */
@@ -18,7 +18,7 @@ export interface Withheld {
 }
 
 /** null if the staged id of every cluster is the one that Fleet wants there. */
-export function withheldOf({ spec, status }: { spec: RawObject; status: RawObject }): Withheld | null {
+export function heldBackOf({ spec, status }: { spec: RawObject; status: RawObject }): HeldBack | null {
   const partitions = listOf(status["partitions"]).map(objectOf);
   const stop = stopOf(status, partitions);
   const unreached = [...partitions.slice(stop + 1).map(waitingIn), outsideOf(status, partitions)].filter((it) => it.total > 0);
@@ -60,7 +60,7 @@ interface Waiting {
   readonly total: number;
   readonly count: number;
   readonly names: readonly string[];
-  /** Both as in `Withheld`. */
+  /** Both as in `HeldBack`. */
   readonly current: readonly string[];
   readonly missing: readonly string[];
 }

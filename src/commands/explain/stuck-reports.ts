@@ -2,7 +2,7 @@ import type { StreamState } from "../../core/delivery/stream/stream.ts";
 import { oneLine } from "../../core/text/one-line.ts";
 import { withoutSecrets } from "../../secrets/without-secrets.ts";
 
-export interface HeldBackReport {
+export interface StuckReport {
   readonly notification: string;
   readonly destination: string;
   readonly target: string;
@@ -12,12 +12,11 @@ export interface HeldBackReport {
 }
 
 /** The overdue reports about a GitRepo or its group, from the streams that `run` stored: one for each destination and target. */
-export function heldBackReports(streams: Iterable<StreamState>, gitRepoUid: string): readonly HeldBackReport[] {
-  const reports = new Map<string, HeldBackReport>();
+export function stuckReports(streams: Iterable<StreamState>, gitRepoUid: string): readonly StuckReport[] {
+  const reports = new Map<string, StuckReport>();
   for (const stream of streams) {
-    if (stream.heldBack === undefined || (stream.gitRepoUid !== gitRepoUid && !stream.shownBy.uids.includes(gitRepoUid)))
-      continue;
-    const { cause, reason, sinceMs } = stream.heldBack;
+    if (stream.stuck === undefined || (stream.gitRepoUid !== gitRepoUid && !stream.shownBy.uids.includes(gitRepoUid))) continue;
+    const { cause, reason, sinceMs } = stream.stuck;
     const { notification, destination, target } = stream.identity;
     const place = { notification: `${notification.kind} ${notification.name}`, destination, target };
     reports.set(JSON.stringify(place), {
@@ -30,11 +29,11 @@ export function heldBackReports(streams: Iterable<StreamState>, gitRepoUid: stri
   return [...reports.values()];
 }
 
-/** A paragraph for the end of an explanation; "" if nothing is held back. */
-export function heldBackText(reports: readonly HeldBackReport[]): string {
+/** A paragraph for the end of an explanation; "" if no report is stuck. */
+export function stuckText(reports: readonly StuckReport[]): string {
   const lines = reports.map(({ notification, destination, target, reason, sinceTime }) => {
     const where = target === "" ? "" : ` (${target})`;
     return `  ${notification}, destination ${destination}${where}, since ${sinceTime.slice(0, 16).replace("T", " ")} UTC: ${reason}\n`;
   });
-  return lines.length === 0 ? "" : `\nReports that are held back:\n${lines.join("")}`;
+  return lines.length === 0 ? "" : `\nReports that are stuck:\n${lines.join("")}`;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Monorepo } from "./monorepo.ts";
 import type { Seams } from "../../simulator/simulation/seams.ts";
-import { heldBackReports, heldBackText } from "../../src/commands/explain/held-back-reports.ts";
+import { stuckReports, stuckText } from "../../src/commands/explain/stuck-reports.ts";
 import { restoreStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { NotificationReport } from "../../src/core/state/core-effect.ts";
 
@@ -16,8 +16,8 @@ function shown({ state, world }: Monorepo, name: string) {
   return {
     failing,
     pending: streams.pending,
-    metric: Object.fromEntries([...world.shards[0]!.process!.engine.heldBack()].filter(([, count]) => count > 0)),
-    explained: heldBackText(heldBackReports(stored, state.inventory.gitRepo("fleet-default", name)!.uid)),
+    metric: Object.fromEntries([...world.shards[0]!.process!.engine.stuck()].filter(([, count]) => count > 0)),
+    explained: stuckText(stuckReports(stored, state.inventory.gitRepo("fleet-default", name)!.uid)),
   };
 }
 
@@ -41,11 +41,11 @@ test("a report that waits for history after an error shows within a minute, also
   const held = {
     failing: {
       code: "HeldBack",
-      message: `The report of destination "status" about GitRepo fleet-default/app0 is held back: ${reason}`,
+      message: `The report of destination "status" about GitRepo fleet-default/app0 is stuck: ${reason}`,
     },
     pending: 1,
     metric: { history: 1 },
-    explained: `\nReports that are held back:\n  Notification deployments, destination status, since 2026-11-23 12:03 UTC: ${reason}\n`,
+    explained: `\nReports that are stuck:\n  Notification deployments, destination status, since 2026-11-23 12:03 UTC: ${reason}\n`,
   };
   await played.pass(35_000);
   expect(shown(played, "app0")).toEqual(held);

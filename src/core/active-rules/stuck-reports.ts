@@ -14,10 +14,10 @@ import type { CoreState } from "../state/core-state.ts";
 import { tenantOf } from "../state/known-git-of.ts";
 import { isOnHost } from "../destination/kinds.ts";
 import { hostTitleOf } from "../destination/account.ts";
-import { noteHeldBack } from "../delivery/stream/obstacles.ts";
+import { noteStuck } from "../delivery/stream/obstacles.ts";
 
 /** Stable; the label of a metric. */
-export const holdCauses = ["history", "order", "storage", "writeBudget", "receiver"] as const;
+export const stuckCauses = ["history", "order", "storage", "writeBudget", "receiver"] as const;
 
 /** A shorter wait is part of normal work. */
 const overdueMs = 120_000;
@@ -25,13 +25,13 @@ const overdueMs = 120_000;
 const overdueAfterErrorMs = 30_000;
 
 interface Wait {
-  readonly cause: (typeof holdCauses)[number];
+  readonly cause: (typeof stuckCauses)[number];
   readonly reason: string;
   readonly sinceMs: number;
 }
 
-/** Sets `heldBack` on each stream whose report is overdue, and clears it on the others. O(streams). */
-export function findHeldBack(state: CoreState, now: number): void {
+/** Sets `stuck` on each stream whose report is overdue, and clears it on the others. O(streams). */
+export function findStuck(state: CoreState, now: number): void {
   const { waits } = state;
   const before = waits.sinceMs;
   waits.sinceMs = new Map();
@@ -40,26 +40,26 @@ export function findHeldBack(state: CoreState, now: number): void {
     // A restored stream keeps what was stored until it is judged.
     if (stream.rule === null && stream.orphanedFor === "") continue;
     const wait = waitOf(state, stream, now);
-    let heldBack: Wait | undefined;
+    let stuck: Wait | undefined;
     if (wait !== null) {
       // A wait goes on through newer messages and other causes, until the stream delivers something.
-      const earlierMs = before.get(stream.key) ?? stream.heldBack?.sinceMs ?? Infinity;
+      const earlierMs = before.get(stream.key) ?? stream.stuck?.sinceMs ?? Infinity;
       const sinceMs = Math.min(wait.sinceMs, earlierMs > stream.lastSentMs ? earlierMs : Infinity);
       waits.sinceMs.set(stream.key, sinceMs);
       const hasError = wait.cause === "history" && gitErrorOf(state, stream) !== undefined;
       const dueMs = sinceMs + (hasError ? overdueAfterErrorMs : overdueMs);
-      if (now >= dueMs) heldBack = { ...wait, sinceMs };
+      if (now >= dueMs) stuck = { ...wait, sinceMs };
       else waits.dueMs = Math.min(waits.dueMs, dueMs);
     }
-    if (isSameValue(stream.heldBack, heldBack)) continue;
-    noteHeldBack(stream, heldBack);
+    if (isSameValue(stream.stuck, stuck)) continue;
+    noteStuck(stream, stuck);
     markUnsaved(state.delivery, stream, { isUrgent: false, now });
   }
 }
 
 /** True if the stream has a message to send, or is overdue in making one. */
 export function owesReport(stream: StreamState): boolean {
-  return isPending(stream) || stream.heldBack !== undefined;
+  return isPending(stream) || stream.stuck !== undefined;
 }
 
 /** Remembers why a question about history got no usable answer, for the streams that wait for it. */
