@@ -105,7 +105,7 @@ test("a description is one line of at most 140 code points, whatever is inserted
   expect(description).not.toMatch(/[\r\n\u202e]/);
 });
 
-test("after a step back the description of the older commit is about the older one", async () => {
+test("after a rollback the description of the older commit is about the older one", async () => {
   const older = under.github.first;
   const message = messageOf("GitRepoRolledBack", { rolledBackTo: older });
   await applyWith({ description: "{{type}} {{short commit}}" }, { message });

@@ -29,7 +29,7 @@ describe("which commits a message writes to", () => {
     expect(statusWrites(sampleMessage("GitRepoFailed", { isRestated: true }), withHeads).map((it) => it.sha)).toEqual([commit]);
   });
 
-  test("a step back fails the newer commit, and the older one gets its success if it has none", () => {
+  test("a rollback fails the newer commit, and the older one gets its success if it has none", () => {
     expect(statusWrites(sampleMessage("GitRepoRolledBack"), withoutHeads).map(withoutAbout)).toEqual([
       {
         sha: commit,

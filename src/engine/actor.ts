@@ -7,7 +7,7 @@ import { accountsFor } from "../core/active-rules/git-accounts.ts";
 import { type CoreInput, rowsFor } from "../core/step.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { Send } from "../core/delivery/stream/effect.ts";
-import { writerOf } from "../core/delivery/stream/leftover-identity.ts";
+import { writerOf } from "../core/delivery/stream/cleanup-identity.ts";
 import type { HostAccount } from "../core/destination/account.ts";
 import { parseRepository } from "../core/git/parse-repository.ts";
 import type { DestinationIo, Instance } from "../destinations/destination.ts";

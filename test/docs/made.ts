@@ -74,7 +74,7 @@ function statuses(): string {
       commit,
       cameWith: commit,
       version: 1,
-      fingerprints: "",
+      hashes: "",
       content: "whole",
       place: "inside",
       bundles: ["shop-web"],

@@ -31,7 +31,7 @@ export function sampleEntry(number: number, state: Partial<EntryState>, fields: 
   return {
     number,
     commit: "c3",
-    fingerprints: "",
+    hashes: "",
     content: "whole",
     place: "inside",
     impact: "own",

@@ -14,7 +14,7 @@ import { setFinalRule, orphan } from "../reports/commits/orphan.ts";
 import { withdrawWaiting } from "../delivery/stream/queue.ts";
 import { asksToFollow, isAboutRollouts, isFollowed } from "../delivery/stream/followed.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
-import { isLeftover } from "../delivery/stream/leftover-identity.ts";
+import { isCleanup } from "../delivery/stream/cleanup-identity.ts";
 import { behindSubject, gitRepoSubject, pollingSubject, bundlePrefix } from "../reports/events/news-identity.ts";
 import { type StreamIdentity, type StreamState, gitRepoNameOf } from "../delivery/stream/stream.ts";
 import { traitsOf } from "../destination/traits.ts";
@@ -166,7 +166,7 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
   const { identity } = stream;
   if (gitRepos.length === 0 && isOfGroup(identity) && haveMembersLeft(state, stream)) return "unreported";
   if (gitRepos.length === 0 && hasMoved(state.handover, stream)) return "moved";
-  if (isLeftover(identity)) return "unreported";
+  if (isCleanup(identity)) return "unreported";
   if (gitRepos.length === 0) return "removed";
   const isStreamRule = (it: Rule) =>
     isRuleOf(it, identity) && isGrouping(it) === isOfGroup(identity) && asksAbout(it, identity.subject);

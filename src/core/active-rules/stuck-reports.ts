@@ -1,5 +1,5 @@
 import { nextAddress } from "../delivery/sending/next-address.ts";
-import { isLeftover } from "../delivery/stream/leftover-identity.ts";
+import { isCleanup } from "../delivery/stream/cleanup-identity.ts";
 import { markUnsaved } from "../delivery/stream/state.ts";
 import { type StreamState, isMuted, isPending } from "../delivery/stream/stream.ts";
 import { isSameValue } from "../fleet/same-record.ts";
@@ -79,7 +79,7 @@ function gitErrorOf(state: CoreState, { identity, rule, repo }: StreamState): st
 /** null if the stream has nothing to report, or is meant to be silent. */
 function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null {
   const { rule, awaitsGitSinceMs, awaitsDetailsSinceMs, staleCommit, orphanedFor } = stream;
-  if (rule === null || rule.suspended || isMuted(stream) || orphanedFor === "moved" || isLeftover(stream.identity)) return null;
+  if (rule === null || rule.suspended || isMuted(stream) || orphanedFor === "moved" || isCleanup(stream.identity)) return null;
   const [message] = stream.queue;
   if (message !== undefined) return waitToSend(state, { stream, rule }, message.createdMs);
   const patienceMs = isOnHost(rule.config) ? Infinity : rule.timing.maxHoldMs;

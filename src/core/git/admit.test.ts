@@ -33,7 +33,7 @@ describe("the order table", () => {
     );
   });
 
-  test("behind and wanted: a step back opens an epoch and names the newer commit", () => {
+  test("behind and wanted: a rollback opens an epoch and names the newer commit", () => {
     const admission = admit({ seen: [at("z")], candidate: { commit: "y", wanted: true } }, relations({ z: "behind" }));
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "z", epoch: 1 });
   });
@@ -43,7 +43,7 @@ describe("the order table", () => {
     expect(admission).toEqual({ kind: "admit", relation: "diverged", base: "z", epoch: 1 });
   });
 
-  test("an attempt of unknown outcome counts as seen: behind it is a step back although the acknowledged one is older", () => {
+  test("an attempt of unknown outcome counts as seen: behind it is a rollback although the acknowledged one is older", () => {
     const admission = admit(
       { seen: [at("a"), at("c")], candidate: { commit: "b", wanted: true } },
       relations({ a: "ahead", c: "behind" }),
@@ -57,7 +57,7 @@ describe("the order table", () => {
     expect(admission).toEqual({ kind: "admit", relation: "ahead", base: "a", epoch: 0 });
   });
 
-  test("a repeated step back stays in the epoch that it opened", () => {
+  test("a repeated rollback stays in the epoch that it opened", () => {
     const seen = [at("z"), at("y", 1)];
     const admission = admit({ seen, candidate: { commit: "y", wanted: true } }, relations({ z: "behind", y: "same" }));
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "z", epoch: 1 });

@@ -127,8 +127,8 @@ function changeOf({ stamp, rollout }: BundleReport, own: BundleHistory | undefin
 
 /** There is no stamp to compare with yet. */
 function changeAtFirstLook({ names }: BundleReport, { forHistory, isRestated, relation }: Message): ForHistory["change"] {
-  const isTied = forHistory?.bundles?.landings.some((it) => it.bundles?.includes(names.name));
-  return isTied === true && isRestated !== true && relation !== "first" ? "some" : "none";
+  const isMatched = forHistory?.bundles?.landings.some((it) => it.bundles?.includes(names.name));
+  return isMatched === true && isRestated !== true && relation !== "first" ? "some" : "none";
 }
 
 /** Takes a found bundle's last change from its GitRepo's rollouts, as far back as they list all bundles that they changed. */

@@ -66,7 +66,7 @@ function begun(message: Message, older: readonly PastRollout[]): PastRollout {
   const { event, relation, rollout, createdMs } = message;
   const { commit } = rollout.key;
   const { title = "", author = "", lastChange } = older.find((it) => it.commit === commit) ?? {};
-  // A stream names the newer commit for as long as Fleet stays behind it, but only the step back is the rollback.
+  // A stream names the newer commit for as long as Fleet stays behind it, but only the rollback is the rollback.
   const isBack = event === "GitRepoRolledBack" || (relation !== "ahead" && message.rolledBackFrom !== "");
   const rolledBackFrom = isBack ? rolledBackFromOf(message) : "";
   const isUnseen = relation === "first" || (older.length === 0 && detailsOf(message).change !== "some");

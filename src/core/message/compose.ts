@@ -14,7 +14,7 @@ export interface MessageContent {
   readonly epoch: number;
   readonly relation: Message["relation"];
   readonly previousCommit: string;
-  /** The newer commit that the receiver saw before a step back; "" outside a rollback. */
+  /** The newer commit that the receiver saw before a rollback; "" outside a rollback. */
   readonly rolledBackFrom: string;
   readonly pullRequests: readonly PullRequest[];
   readonly fates: readonly Fate[];

@@ -61,7 +61,7 @@ function amongOwnFiles(entries: readonly Entry[], changed: ChangedBundle): Autho
   const filesOf = (entry: Entry) => filesBelow(entry, { gitRepo, bundle }) ?? [];
   const here = narrowed(entries, (it) => stageOfFiles(filesOf(it), stages) !== "other");
   const isCertain = (entry: Entry) =>
-    here.every((it) => it.fingerprints === entry.fingerprints) ||
+    here.every((it) => it.hashes === entry.hashes) ||
     stageOfFiles(filesOf(entry), stages) === "own" ||
     (differenceIn(changed) === "files" && filesOf(entry).some(isForAllStages));
   return new Map(here.map((it) => [it, isCertain(it) ? "certain" : "possible"]));

@@ -1,12 +1,12 @@
 import { limits } from "../limits.ts";
 import { type Entry, type Ledger, isOpen } from "./ledger.ts";
-import { countFingerprints, withoutFingerprints } from "./trace.ts";
+import { countHashes, withoutHashes } from "./trace.ts";
 
 /** An undoing is noticed for this many landings, and for this long after a change ran. */
 export const tracedEntriesMax = 30;
 export const tracedMs = 7 * 86_400_000;
 /** For all entries of a ledger together, at some 11 bytes each. */
-const ledgerFingerprintsMax = 600;
+const ledgerHashesMax = 600;
 /** For landings that changed neither the target nor its folders. They fill the folded part of a comment, and lose nothing in a rollback. */
 const idleEntriesMax = 10;
 
@@ -18,10 +18,10 @@ interface Bounds {
   readonly keepsTold: boolean;
 }
 
-/** Forgets the oldest fingerprints and entries, so that a ledger has the same size after years. */
+/** Forgets the oldest hashes and entries, so that a ledger has the same size after years. */
 export function bounded(ledger: Ledger, { now, told, keepsTold }: Bounds): Ledger {
   const kept: Entry[] = [];
-  const counts = { traced: 0, fingerprints: 0, idle: 0, pushes: 0, pullRequests: 0 };
+  const counts = { traced: 0, hashes: 0, idle: 0, pushes: 0, pullRequests: 0 };
   for (const entry of ledger.entries.toReversed()) {
     const { state, version, number, place } = entry;
     const isOwed = isOpen(state) || version > told || entry.leftWith === ledger.commit;
@@ -30,13 +30,12 @@ export function bounded(ledger: Ledger, { now, told, keepsTold }: Bounds): Ledge
     const isRead = isIdle ? (counts.idle += 1) <= idleEntriesMax : keepsTold && number !== 0;
     if (!isOwed && !isTraced && !isRead && state.offline === undefined) continue;
     if ((counts[number === 0 ? "pushes" : "pullRequests"] += 1) > limits.pullRequestsMax) continue;
-    const keepsFingerprints =
-      (isTraced || isOpen(state)) && (counts.fingerprints += countFingerprints(entry)) <= ledgerFingerprintsMax;
-    const keepsTies = isTraced || isOwed || (entry.bundles?.length ?? 0) <= 1;
+    const keepsHashes = (isTraced || isOpen(state)) && (counts.hashes += countHashes(entry)) <= ledgerHashesMax;
+    const keepsBundles = isTraced || isOwed || (entry.bundles?.length ?? 0) <= 1;
     kept.push(
-      keepsFingerprints
+      keepsHashes
         ? entry
-        : { ...entry, ...withoutFingerprints(entry), ...(!keepsTies && { bundles: undefined, changes: undefined }) },
+        : { ...entry, ...withoutHashes(entry), ...(!keepsBundles && { bundles: undefined, changes: undefined }) },
     );
   }
   return { ...ledger, entries: kept.reverse() };

@@ -132,11 +132,11 @@ export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
   const present = presentIn(ledger, trouble);
   // Fleet deploys a bundle again for another variant's files, and that can fail too.
   const isRedeployed = standingSinceMs === undefined && bundle?.isChanged === true;
-  const isTied = ({ bundles, state }: Entry) =>
+  const isMatched = ({ bundles, state }: Entry) =>
     bundle === undefined || (bundles?.includes(bundle.name) ?? state.jobError === undefined);
-  const tied = present.filter((it) => isTied(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
-  const lastChange = tied.findLast((it) => it.impact === "own")?.cameWith ?? "";
-  const suspects = tied.filter(suspicion(bundle === undefined ? ledger : { entries: tied, lastChange }, trouble));
+  const matched = present.filter((it) => isMatched(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
+  const lastChange = matched.findLast((it) => it.impact === "own")?.cameWith ?? "";
+  const suspects = matched.filter(suspicion(bundle === undefined ? ledger : { entries: matched, lastChange }, trouble));
   // A file outside all apps may be shared. Beside a change in the bundle's own folder, it is the less likely cause.
   const changing = narrowed(
     suspects.filter((it) => !changesNoBundle(it)),

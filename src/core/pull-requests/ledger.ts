@@ -11,7 +11,7 @@ import type { ValueTags } from "./value-tags.ts";
  *
  * 1. move.ts brings the ledger to Fleet's commit. The lines of each landing that came or went say what is left of the others.
  * 2. impacts.ts says which of the new landings changed the target, by Fleet's ids and by their files.
- * 3. ties.ts says which of the GitRepo's bundles each of them changed.
+ * 3. match-bundles.ts says which of the GitRepo's bundles each of them changed.
  * 4. words.ts gives each entry its word at a success, and failures.ts at a failure. If Fleet's Job fails, failed-job.ts goes by files.
  *
  * This room knows no kind of destination and no way of merging. A doubt becomes "unconfirmed", and never a further rule.

@@ -12,7 +12,7 @@ import {
   linesOf,
   traceAfter,
   traceOf,
-  withoutFingerprints,
+  withoutHashes,
 } from "./trace.ts";
 
 export interface Move extends LandingsBetween {
@@ -97,7 +97,7 @@ class Moving {
   endDoubtOf(commit: string): void {
     for (const it of this.entries.values())
       if (it.commit === commit && it.content === "unknown" && isOpen(it.state) && (it.carrier ?? it.copiedAs) === undefined)
-        this.#put({ ...it, ...withoutFingerprints({ ...it, content: "whole" }) });
+        this.#put({ ...it, ...withoutHashes({ ...it, content: "whole" }) });
   }
 
   /** `carrier` is the name of the landing that brought this one from another branch. */
@@ -181,17 +181,24 @@ class Moving {
       if (trace === entry) continue;
       const isRestored = trace.content === "whole" && entry.content !== "whole";
       if (isRestored) restored.push(entry);
-      // One that was undone before it changed any bundle is tied anew, by the files that this landing restores.
-      const isUntied = isRestored && entry.ran === undefined && entry.folders === undefined && !entry.bundles?.length;
-      const files = landing.files?.filter((it) => isUntied && hasFile(entry, it.path)) ?? null;
-      const ties = isUntied && {
+      // One that was undone before it changed any bundle is matched anew, by the files that this landing restores.
+      const isUnmatched = isRestored && entry.ran === undefined && entry.folders === undefined && !entry.bundles?.length;
+      const files = landing.files?.filter((it) => isUnmatched && hasFile(entry, it.path)) ?? null;
+      const matches = isUnmatched && {
         folders: foldersOf(files, this.#context.place),
         files: filesOf(files, this.#context.place),
         bundles: undefined,
       };
       // A change that the other history has too, line for line, has not left.
       const isBack = change.direction === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
-      this.#put({ ...entry, changedBy: undefined, loss: undefined, ...trace, ...ties, ...(isBack && { leftWith: undefined }) });
+      this.#put({
+        ...entry,
+        changedBy: undefined,
+        loss: undefined,
+        ...trace,
+        ...matches,
+        ...(isBack && { leftWith: undefined }),
+      });
     }
     this.#revertCarried(change.name);
     return restored;

@@ -20,7 +20,7 @@ export function namedLate(ledger: Ledger, landing: Landing, placeOf: Placing): L
     ...(parts.length > 1 && {
       changedBy: undefined,
       loss: undefined,
-      ...tiesOfAll(parts),
+      ...matchOfAll(parts),
       ...whole,
       ...(!isNewest && !isUntouched && inDoubt(whole)),
     }),
@@ -42,7 +42,7 @@ function othersOf(names: readonly string[] | undefined, ownCommits: readonly str
   return others?.length === 0 ? undefined : others;
 }
 
-function tiesOfAll(parts: readonly Entry[]): Pick<Entry, "bundles" | "folders" | "files" | "changes"> {
+function matchOfAll(parts: readonly Entry[]): Pick<Entry, "bundles" | "folders" | "files" | "changes"> {
   const union = (lists: readonly (readonly string[] | undefined)[]) =>
     lists.every((it) => it !== undefined) ? [...new Set(lists.flat())] : undefined;
   return {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { changedFileOf } from "../git/landing.ts";
-import { type Trace, diffOf, fingerprintsMax, traceAfter, traceOf, withoutFingerprints } from "./trace.ts";
+import { type Trace, diffOf, hashesMax, traceAfter, traceOf, withoutHashes } from "./trace.ts";
 
 /** A patch for `a.yaml`, or the files of a landing. null: the host did not list them. */
 type Change = string | readonly { path: string; oldPath?: string; patch: string | null }[] | null;
@@ -28,7 +28,7 @@ function after(trace: Trace, ...later: readonly Change[]): string {
 
 const bump = "@@ -1 +1 @@\n-tag: 1\n+tag: 2";
 const back = "-tag: 2\n+tag: 1";
-const many = (sign: string) => Array.from({ length: fingerprintsMax + 1 }, (_, index) => `${sign}line ${index}`).join("\n");
+const many = (sign: string) => Array.from({ length: hashesMax + 1 }, (_, index) => `${sign}line ${index}`).join("\n");
 const binary = [{ path: "logo.png", patch: null }];
 
 test.each<[string, Change, readonly Change[], string]>([
@@ -55,8 +55,8 @@ test.each<[string, Change, readonly Change[], string]>([
   expect(after(traceOf(diff(change)), ...later)).toBe(expected);
 });
 
-test("a change without fingerprints stays whole only until something may concern it", () => {
-  const trace = withoutFingerprints(traceOf(diff(bump)));
+test("a change without hashes stays whole only until something may concern it", () => {
+  const trace = withoutHashes(traceOf(diff(bump)));
   expect(
     traceAfter(trace, { diff: diff("+more"), direction: 1, name: "#2", mayConcern: false, own: traceOf(null), isNext: true })
       .content,

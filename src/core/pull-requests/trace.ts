@@ -7,8 +7,8 @@ import { type Blocks, meetingOf, spansOf } from "./spans.ts";
 
 /** What is left of a change in a later commit. */
 export interface Trace {
-  /** Its `Fingerprint`s as text, because every stream keeps and stores some hundred of them. */
-  readonly fingerprints: string;
+  /** Its `CountedHash`s as text, because every stream keeps and stores some hundred of them. */
+  readonly hashes: string;
   /** undone: every line that it added is gone, and every line that it removed is back. That holds until a line returns. */
   readonly content: "whole" | "partial" | "undone" | "unknown";
   /** The last landing that took something from it, or the one that undid it: "#14", or a short SHA. */
@@ -27,13 +27,13 @@ export interface Trace {
  */
 export const losses = ["inverse", "overwrite", "bump", "edit"] as const;
 
-/** A landing's files, in the terms of fingerprints. */
+/** A landing's files, in the terms of hashes. */
 export interface Diff {
   /** By the hashes of a file and a line: how often the line was added (above 0) or removed (below 0). */
   readonly lines: ReadonlyMap<string, number>;
   /** The hashes of its files. */
   readonly files: ReadonlySet<string>;
-  /** The hashes of all files in which it can change a fingerprint. */
+  /** The hashes of all files in which it can change a hash. */
   readonly reach: readonly string[];
   /** Those whose change lines do not show: binary, too large, moved, or only reordered. */
   readonly opaque: ReadonlySet<string>;
@@ -48,17 +48,17 @@ export interface Diff {
  * The hash of a line that a change added or removed, with its count. Or the hash of a whole file, which any later change of the
  * file wipes out. `left` begins as `made`.
  */
-interface Fingerprint {
+interface CountedHash {
   readonly key: string;
   readonly made: number;
   readonly left: number;
 }
 
 /** Of a larger change only a sample of lines is kept, and its files. */
-export const fingerprintsMax = 32;
-/** The key of a fingerprint for all files at once. Once it is wiped out, the change cannot be found whole any more. */
+export const hashesMax = 32;
+/** The key of a hash for all files at once. Once it is wiped out, the change cannot be found whole any more. */
 const everyFile = "*";
-const doubt: Fingerprint = { key: everyFile, made: 1, left: 0 };
+const doubt: CountedHash = { key: everyFile, made: 1, left: 0 };
 
 export function diffOf(changed: readonly ChangedFile[]): Diff {
   const [lines, files, opaque] = [new Map<string, number>(), new Set<string>(), new Set<string>()];
@@ -98,15 +98,15 @@ export function diffWithout(diff: Diff, parts: readonly Diff[]): Diff {
 
 /** The trace of a change in its own commit. `diff` is null if it is not known. */
 export function traceOf(diff: Diff | null, { isCarried } = { isCarried: false }): Trace {
-  if (diff === null) return withoutFingerprints({ fingerprints: "", content: "whole" });
+  if (diff === null) return withoutHashes({ hashes: "", content: "whole" });
   // The hash of the line chooses the sample, so that it comes from all files.
   const byLine = ([one]: [string, number], [other]: [string, number]) =>
     one.slice(hashLength) < other.slice(hashLength) ? -1 : 1;
-  const sample = [...diff.lines].sort(byLine).slice(0, fingerprintsMax);
-  const files = [...(diff.lines.size > fingerprintsMax ? diff.files : diff.opaque)];
-  const wholes = (files.length > fingerprintsMax ? [everyFile] : files).map((it) => [it, 1] as const);
-  const fingerprints = textOf([...sample, ...wholes].map(([key, made]) => ({ key, made, left: made })));
-  return { fingerprints, content: "whole", spans: spansOf(diff.blocks, { isFollowed: !isCarried }) };
+  const sample = [...diff.lines].sort(byLine).slice(0, hashesMax);
+  const files = [...(diff.lines.size > hashesMax ? diff.files : diff.opaque)];
+  const wholes = (files.length > hashesMax ? [everyFile] : files).map((it) => [it, 1] as const);
+  const hashes = textOf([...sample, ...wholes].map(([key, made]) => ({ key, made, left: made })));
+  return { hashes, content: "whole", spans: spansOf(diff.blocks, { isFollowed: !isCarried }) };
 }
 
 export interface LaterChange {
@@ -128,19 +128,18 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
   const { diff, direction, name, mayConcern } = later;
   if (diff === null) return inDoubt(trace);
   // Most landings are for other files, and must cost little.
-  const mayBeHit =
-    (mayConcern && trace.fingerprints.includes(everyFile)) || diff.reach.some((it) => trace.fingerprints.includes(it));
+  const mayBeHit = (mayConcern && trace.hashes.includes(everyFile)) || diff.reach.some((it) => trace.hashes.includes(it));
   if (!mayBeHit) return trace;
-  const before = fingerprintsIn(trace);
+  const before = hashesIn(trace);
   const { spans, apart, isInPlace, ...meeting } = meetingOf(trace.spans, diff.blocks, later.isNext);
   // Equal lines in another place do not bring a change back.
   if (trace.content === "undone" && trace.loss !== undefined && !isInPlace) return { ...trace, spans };
   // A promotion can list a change that is here already. The revert that it carries too then takes back only that copy.
   const hasCopy = !later.isNext && before.every((it) => it.left / it.made > 1);
   const isInverse = isInPlace && !hasCopy && isInverseOf(before, later);
-  const countFor = (fingerprint: Fingerprint) => {
-    const { key, left } = fingerprint;
-    if (apart.has(fileOf(fingerprint))) return 0;
+  const countFor = (hash: CountedHash) => {
+    const { key, left } = hash;
+    if (apart.has(fileOf(hash))) return 0;
     const isWiped = isInverse || (key === everyFile ? mayConcern : diff.files.has(key));
     return isWiped ? -left : direction * (diff.lines.get(key) ?? 0);
   };
@@ -152,11 +151,11 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
   const isUnreadable = isUncounted || before.some((it) => diff.opaque.has(fileOf(it)) && !apart.has(fileOf(it)));
   if (!isUnreadable && !isInverse && before.every((it) => countFor(it) === 0))
     return spans === trace.spans ? trace : { ...trace, spans };
-  const fingerprints = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
-  const isOverwrite = meeting.replacesLine && before.every((it) => it.made > 0) && contentOf(fingerprints) === "undone";
+  const hashes = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
+  const isOverwrite = meeting.replacesLine && before.every((it) => it.made > 0) && contentOf(hashes) === "undone";
   const isBump = trace.loss !== "edit" && taken.length > 0 && taken.every((it) => diff.bumped.has(fileOf(it)));
   const loss = isOverwrite ? "overwrite" : isBump ? "bump" : "edit";
-  return traceWith(isUnreadable ? withDoubt(fingerprints) : fingerprints, {
+  return traceWith(isUnreadable ? withDoubt(hashes) : hashes, {
     ...trace,
     spans,
     ...(taken.length > 0 && { changedBy: name }),
@@ -166,16 +165,16 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
 }
 
 /** Two large changes that are each other's inverse have the same sample of lines, and the same files. */
-function isInverseOf(fingerprints: readonly Fingerprint[], { own, direction }: LaterChange): boolean {
-  const [mine = [], theirs = []] = [fingerprints, fingerprintsIn(own)].map((all) => all.filter((it) => it.key !== everyFile));
-  const isTakenBack = (fingerprint: Fingerprint) =>
-    theirs.some((it) => it.key === fingerprint.key && (!isLine(it) || direction * it.made === -fingerprint.made));
+function isInverseOf(hashes: readonly CountedHash[], { own, direction }: LaterChange): boolean {
+  const [mine = [], theirs = []] = [hashes, hashesIn(own)].map((all) => all.filter((it) => it.key !== everyFile));
+  const isTakenBack = (hash: CountedHash) =>
+    theirs.some((it) => it.key === hash.key && (!isLine(it) || direction * it.made === -hash.made));
   return mine.some(isLine) && mine.length === theirs.length && mine.every(isTakenBack);
 }
 
 /** True if none of the lines that the change added is left. */
 export function isOverwritten(trace: Trace): boolean {
-  const added = fingerprintsIn(trace).filter((it) => isLine(it) && it.made > 0);
+  const added = hashesIn(trace).filter((it) => isLine(it) && it.made > 0);
   return added.length > 0 && added.every((it) => it.left <= 0);
 }
 
@@ -184,68 +183,68 @@ export function inDoubt(trace: Trace): Trace {
   return {
     ...trace,
     spans: undefined,
-    fingerprints: textOf([doubt]),
+    hashes: textOf([doubt]),
     content: trace.content === "undone" ? "undone" : "unknown",
   };
 }
 
 /** Saves room. What is known stays true until the next landing that may concern it. */
-export function withoutFingerprints(trace: Trace): Trace {
+export function withoutHashes(trace: Trace): Trace {
   return trace.content === "unknown"
     ? inDoubt(trace)
-    : { ...trace, spans: undefined, fingerprints: textOf([{ key: everyFile, made: 1, left: 1 }]) };
+    : { ...trace, spans: undefined, hashes: textOf([{ key: everyFile, made: 1, left: 1 }]) };
 }
 
 /** The keys of the lines that the change added or removed, with the count of each. */
-export function linesOf(trace: Trace): readonly Pick<Fingerprint, "key" | "made">[] {
-  return fingerprintsIn(trace).filter(isLine);
+export function linesOf(trace: Trace): readonly Pick<CountedHash, "key" | "made">[] {
+  return hashesIn(trace).filter(isLine);
 }
 
 export function hasFile(trace: Trace, path: string): boolean {
-  return fingerprintsIn(trace).some((it) => fileOf(it) === shortHash(path));
+  return hashesIn(trace).some((it) => fileOf(it) === shortHash(path));
 }
 
-export function countFingerprints({ fingerprints }: Trace): number {
-  return fingerprints.split(" ").length;
+export function countHashes({ hashes }: Trace): number {
+  return hashes.split(" ").length;
 }
 
-function traceWith(fingerprints: readonly Fingerprint[], before: Trace): Trace {
-  const found = contentOf(fingerprints);
-  if (found === "whole") return { fingerprints: textOf(fingerprints), content: found, spans: before.spans };
+function traceWith(hashes: readonly CountedHash[], before: Trace): Trace {
+  const found = contentOf(hashes);
+  if (found === "whole") return { hashes: textOf(hashes), content: found, spans: before.spans };
   if (found === "undone" || before.content === "whole" || before.content === "partial")
-    return { ...before, fingerprints: textOf(fingerprints), content: found };
+    return { ...before, hashes: textOf(hashes), content: found };
   // A change that was undone must come back as it was. A newer value in its place is not a part of it.
-  const isPartlyBack = fingerprints.some((it) => isLine(it) && it.made > 0 && it.left > 0);
-  return { ...before, fingerprints: textOf(fingerprints), content: isPartlyBack ? "unknown" : before.content };
+  const isPartlyBack = hashes.some((it) => isLine(it) && it.made > 0 && it.left > 0);
+  return { ...before, hashes: textOf(hashes), content: isPartlyBack ? "unknown" : before.content };
 }
 
-function contentOf(fingerprints: readonly Fingerprint[]): Trace["content"] {
-  const lines = fingerprints.filter(isLine);
+function contentOf(hashes: readonly CountedHash[]): Trace["content"] {
+  const lines = hashes.filter(isLine);
   if (lines.length > 0 && lines.every(({ made, left }) => left / made <= 0)) return "undone";
-  if (fingerprints.every(({ made, left }) => left / made >= 1)) return "whole";
-  return lines.length === 0 || fingerprints.some(({ key, left }) => key === everyFile && left === 0) ? "unknown" : "partial";
+  if (hashes.every(({ made, left }) => left / made >= 1)) return "whole";
+  return lines.length === 0 || hashes.some(({ key, left }) => key === everyFile && left === 0) ? "unknown" : "partial";
 }
 
-function withDoubt(fingerprints: readonly Fingerprint[]): readonly Fingerprint[] {
-  return [...fingerprints.filter(({ key }) => key !== everyFile), doubt];
+function withDoubt(hashes: readonly CountedHash[]): readonly CountedHash[] {
+  return [...hashes.filter(({ key }) => key !== everyFile), doubt];
 }
 
-function fileOf({ key }: Fingerprint): string {
+function fileOf({ key }: CountedHash): string {
   return key.slice(0, hashLength);
 }
 
-function isLine({ key }: Fingerprint): boolean {
+function isLine({ key }: CountedHash): boolean {
   return key.length > hashLength;
 }
 
-/** `KEY,MADE` for each fingerprint, and `KEY,MADE,LEFT` once the two differ. */
-function textOf(fingerprints: readonly Fingerprint[]): string {
-  return fingerprints.map(({ key, made, left }) => (left === made ? `${key},${made}` : `${key},${made},${left}`)).join(" ");
+/** `KEY,MADE` for each hash, and `KEY,MADE,LEFT` once the two differ. */
+function textOf(hashes: readonly CountedHash[]): string {
+  return hashes.map(({ key, made, left }) => (left === made ? `${key},${made}` : `${key},${made},${left}`)).join(" ");
 }
 
-function fingerprintsIn({ fingerprints }: Trace): readonly Fingerprint[] {
-  if (fingerprints === "") return [];
-  return fingerprints.split(" ").map((text) => {
+function hashesIn({ hashes }: Trace): readonly CountedHash[] {
+  if (hashes === "") return [];
+  return hashes.split(" ").map((text) => {
     const [key = "", made, left = made] = text.split(",");
     return { key, made: Number(made), left: Number(left) };
   });

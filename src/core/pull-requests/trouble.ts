@@ -10,7 +10,7 @@ import {
   isRevert,
   withEntries,
 } from "./ledger.ts";
-import { formerDigestOf } from "./ties.ts";
+import { formerDigestOf } from "./match-bundles.ts";
 import { isOverwritten } from "./trace.ts";
 
 // A change that was in trouble needs evidence to turn green: its lines must be there, and must not have been switched off.

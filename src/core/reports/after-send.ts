@@ -1,13 +1,13 @@
 import { traitsOf } from "../destination/traits.ts";
 import { isRemoval } from "../message/is-removal.ts";
 import type { Message } from "../message/message.ts";
-import { changeAccount } from "./commits/leftovers.ts";
+import { changeAccount } from "./commits/cleanup-streams.ts";
 import { orphan } from "./commits/orphan.ts";
 import { shownAs } from "./commits/own-statuses.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { meansDeployed } from "../delivery/stream/event-meaning.ts";
 import type { SeenCommit } from "../delivery/stream/journal.ts";
-import { isLeftover } from "../delivery/stream/leftover-identity.ts";
+import { isCleanup } from "../delivery/stream/cleanup-identity.ts";
 import { recordJournal } from "../delivery/stream/observed.ts";
 import { noteTextOutdated } from "../delivery/stream/queue.ts";
 import { positionOf } from "../delivery/stream/receiver-position.ts";
@@ -29,7 +29,7 @@ export function afterSend(state: DeliveryState, effects: readonly DeliveryEffect
 }
 
 function afterParking(state: DeliveryState, stream: StreamState, now: number): void {
-  if (isLeftover(stream.identity)) changeAccount(state, stream, now);
+  if (isCleanup(stream.identity)) changeAccount(state, stream, now);
   // The refusal may show that there is nothing to close.
   if (stream.orphanedFor === "unreported") orphan(state, { stream, reason: "unreported" }, now);
 }

@@ -115,7 +115,7 @@ test("never has the name of a status (github-facts §1.2)", async () => {
   expect(runs()[0]?.name).toBe(`${status?.context} rollout`);
 });
 
-test("after a step back the newer commit's says so, and the older one's that it runs", async () => {
+test("after a rollback the newer commit's says so, and the older one's that it runs", async () => {
   const older = under.github.first;
   await apply(message("GitRepoReady", { commit: older }));
   await apply(message("GitRepoReady"));

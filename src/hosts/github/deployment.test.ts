@@ -88,7 +88,7 @@ test("the one before is retired in an environment of another name too, and there
   ]);
 });
 
-test("no flip to an older one: after a step back the older commit has a new deployment, the newest of its environment", async () => {
+test("no flip to an older one: after a rollback the older commit has a new deployment, the newest of its environment", async () => {
   const older = under.github.first;
   await apply(message("GitRepoReady", { commit: older }));
   await apply(message("GitRepoReady"));

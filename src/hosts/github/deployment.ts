@@ -34,7 +34,7 @@ const formerDeploymentsMax = 10;
 /**
  * GitHub's deployments: one for each rollout × environment, with a status for each stage. We only report, so `auto_merge` is off
  * (GitHub merges by default) and `required_contexts` is empty (github-facts §1.3). The newest deployment of an environment is the
- * active one, so a step back creates a new deployment for the older commit. Ours are found by the stream and rollout in the
+ * active one, so a rollback creates a new deployment for the older commit. Ours are found by the stream and rollout in the
  * payload.
  *
  * `auto_inactive` is off, or GitHub would also retire the deployments of other GitRepos that still run in the environment. We

@@ -11,7 +11,7 @@ import * as answers from "./answers.ts";
 import { type Project, refOf, stateOf, words } from "./project.ts";
 
 /**
- * GitLab's deployments. The newest successful one counts as what runs, so a step back makes a new one for the older commit. A
+ * GitLab's deployments. The newest successful one counts as what runs, so a rollback makes a new one for the older commit. A
  * finished deployment of a replaced commit stays as it is: GitLab has no "inactive".
  */
 export const environment: Destination<EnvironmentConfig, HostedRepository & Project> = {

@@ -156,7 +156,7 @@ describe("a former holder's last write comes after its successor has begun", () 
     expect(reported(next).at(-1)).toBe("3 GitRepoFailed ac diverged");
   });
 
-  test.each([every, latest])("a commit that turns out to be older is reported as a step back ($order)", (rule) => {
+  test.each([every, latest])("a commit that turns out to be older is reported as a rollback ($order)", (rule) => {
     const { next } = handOver(rule, { stored: "abc", found: "ab" });
     next.finish();
     expect(reported(next).at(-1)).toBe("3 GitRepoFailed ab behind");

@@ -1,4 +1,4 @@
-import { isLeftover } from "../stream/leftover-identity.ts";
+import { isCleanup } from "../stream/cleanup-identity.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import { type StreamState, isMuted, isPending } from "../stream/stream.ts";
 
@@ -14,7 +14,7 @@ const saveFailuresMax = 5;
  * former repository: users have nothing to fix.
  */
 export function failureOf(stream: StreamState): string {
-  if (isLeftover(stream.identity) || (stream.orphanedFor === "unreported" && isMuted(stream))) return "";
+  if (isCleanup(stream.identity) || (stream.orphanedFor === "unreported" && isMuted(stream))) return "";
   return (isPending(stream) ? stream.lastError : "") || stream.conditionError || (stream.stuck?.reason ?? "");
 }
 

@@ -42,7 +42,7 @@ const unusual = z.object({
   ran: z.object({ version: number, ms: number }).nullish(),
   isLeftOut: z.literal(true).optional(),
   state: storedEntryState.partial().optional(),
-} satisfies Record<Exclude<keyof Entry, "number" | "commit" | "version" | "fingerprints" | "pullRequest">, z.ZodType>);
+} satisfies Record<Exclude<keyof Entry, "number" | "commit" | "version" | "hashes" | "pullRequest">, z.ZodType>);
 
 /** A list, because a Delivery holds up to some hundred entries, and their fields' names would take more room than their values. */
 const storedEntry = z.tuple([number, text, z.enum(words), number, number, number, text, unusual]);
@@ -114,14 +114,14 @@ export function restoreLedger(
 }
 
 /** Most entries changed the GitRepo's own files, and got their word with their own commit, on every cluster. */
-function usualEntry([number, commit, word, version, ms, total, fingerprints]: StoredEntry): Entry {
+function usualEntry([number, commit, word, version, ms, total, hashes]: StoredEntry): Entry {
   const state = { word, commit, ms, ready: total, total };
   const ran = isGreen(state) ? { version, ms } : undefined;
   return {
     number,
     commit,
     version,
-    fingerprints,
+    hashes,
     content: "whole",
     place: "inside",
     impact: "own",
@@ -133,16 +133,7 @@ function usualEntry([number, commit, word, version, ms, total, fingerprints]: St
 
 function storeEntry(entry: Entry): unknown {
   const { pullRequest: _pullRequest, state, ...fields } = entry;
-  const list: StoredEntry = [
-    entry.number,
-    entry.commit,
-    state.word,
-    entry.version,
-    state.ms,
-    state.total,
-    entry.fingerprints,
-    {},
-  ];
+  const list: StoredEntry = [entry.number, entry.commit, state.word, entry.version, state.ms, state.total, entry.hashes, {}];
   const { state: usualState, ...usual } = usualEntry(list);
   const ofState = differences(state, usualState);
   const text = [

@@ -11,7 +11,7 @@ export interface ReceiverPosition extends Position {
   readonly event: EventType | "any";
   /** The attempt at the commit (`attemptOf`). A forced sync or a changed spec starts a new attempt. */
   readonly attempt: string;
-  /** The newer commit that the receiver saw before the step back to `commit`; "" outside a rollback. */
+  /** The newer commit that the receiver saw before the rollback to `commit`; "" outside a rollback. */
   readonly rolledBackFrom: string;
 }
 

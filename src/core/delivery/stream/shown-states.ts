@@ -32,7 +32,7 @@ export function withShownStates(journal: Journal, states: ReadonlyMap<string, Se
   return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: states.get(it.commit) ?? it.shows })) };
 }
 
-/** Forgets the shown states: the marks no longer apply, or a leftover closes them. */
+/** Forgets the shown states: the marks no longer apply, or a cleanup stream closes them. */
 export function withoutShownStates(journal: Journal): Journal {
   return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: "" })) };
 }

@@ -22,7 +22,7 @@ export interface StreamIdentity {
   readonly gitRepoName: string;
   /** "" for the unnamed target. */
   readonly target: string;
-  /** "" for rollouts. Else the GitRepo itself, apps, a bundle on a cluster or a cluster (core/reports/events), or a leftover's place. */
+  /** "" for rollouts. Else the GitRepo itself, apps, a bundle on a cluster or a cluster (core/reports/events), or a cleanup stream's place. */
   readonly subject: string;
 }
 

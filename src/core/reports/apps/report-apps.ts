@@ -5,7 +5,7 @@ import { isNewGitRepo } from "../commits/decide.ts";
 import { withGitDeadline } from "../git-deadline.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Pass } from "../pass.ts";
-import { orderOf } from "../commits/step-back.ts";
+import { orderOf } from "../commits/rollback.ts";
 import { followGitRepo } from "../../delivery/stream/attachment.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
 import { assumeTold } from "../../delivery/stream/received.ts";

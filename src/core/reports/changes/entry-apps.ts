@@ -140,7 +140,7 @@ function withOwnVersions(current: NamedApps, { apps, state, cameWith }: Entry): 
   return { ...current, listed: current.listed.map((it) => (isOwn(it) || it.isRemoved ? it : withoutVersion(it))) };
 }
 
-/** Until its ties are final, they may have the bundles of a later commit that its Job has cloned. Its files tell them apart. */
+/** Until its matches are final, they may have the bundles of a later commit that its Job has cloned. Its files tell them apart. */
 function ownBundles(entry: Entry, rollout: Rollout): readonly string[] {
   const { bundles, folders } = entry;
   const withFiles = folders === undefined && bundles !== undefined ? [] : (bundlesWithFiles(entry, rollout) ?? []);

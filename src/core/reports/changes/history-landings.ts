@@ -31,8 +31,8 @@ export function historyLandings(
   const untitled = pushed.filter((it) => touches(it) && knowledge.commitText?.(it.commit) === null).slice(-askedPushesMax);
   const isAwaited = untitled.map((it) => knowledge.landings("", it.commit)).includes("unknownYet");
   const lastPullRequests = namedPullRequests(last ? [last] : [], knowledge);
-  const tied = namedPullRequests(ofBundles, knowledge);
-  if (isAwaited || lastPullRequests === null || tied === null) return null;
+  const matched = namedPullRequests(ofBundles, knowledge);
+  if (isAwaited || lastPullRequests === null || matched === null) return null;
   const asPush = ({ commit, impact, state }: Entry) => {
     const { firstLine: title, author } = reportedText(knowledge.commitText?.(commit) ?? { firstLine: "", author: "" });
     const url = commitUrls({ ...message, commit }).commitUrl;
@@ -44,7 +44,7 @@ export function historyLandings(
   });
   const own = ledger.entries.filter((it) => it.commit === rollout.key.commit);
   const landings = ofBundles.map((entry) => ({
-    ...(tied.find((it) => it.number === entry.number) ?? asPush(entry)),
+    ...(matched.find((it) => it.number === entry.number) ?? asPush(entry)),
     state: entry.state,
     bundles: entry.bundles,
     isShared: !isCertain(entry) || undefined,

@@ -12,7 +12,7 @@ import { withFailedJob, withoutFailedJob } from "../../pull-requests/failed-job.
 import { type Trouble, withCulprits, withHeldUp } from "../../pull-requests/failures.ts";
 import type { Departure, Ledger, Moment } from "../../pull-requests/ledger.ts";
 import type { Stages } from "../../pull-requests/stage-files.ts";
-import { type Tying, withCutFolders, withTies } from "../../pull-requests/ties.ts";
+import { type MatchContext, withCutFolders, withMatchedBundles } from "../../pull-requests/match-bundles.ts";
 import { withTrouble } from "../../pull-requests/trouble.ts";
 import type { FailedJob } from "../../pull-requests/unwritten-bundles.ts";
 import { tagsAfterSuccess } from "../../pull-requests/value-tags.ts";
@@ -38,7 +38,7 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   const { rule, rollout, now } = following;
   const { targetBundles } = rollout;
   const moment = momentOf(rollout.clusters, { commit: rollout.key.commit, ms: now });
-  const describe: Tying["describe"] = (names, bundles) => {
+  const describe: MatchContext["describe"] = (names, bundles) => {
     const now = names.flatMap((it) => targetBundles?.byName.get(it) ?? []);
     const changes = changesSince({ bundles, touched: names }, new Map(now.map((it) => [it.facts.name, it])));
     return withValueTags(changes, { rollout, ledger: arrived });
@@ -46,13 +46,13 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   const job = failedJobOf(rollout);
   const underWay = whileUnderWay(arrived, moment);
   const released = targetBundles?.isWritten === true ? withoutFailedJob(underWay, moment, job) : underWay;
-  const tied = withTies(withCutFolders(released, rollout), {
+  const matched = withMatchedBundles(withCutFolders(released, rollout), {
     rollout,
     stages: stagesOf(following),
     jobError: job?.error,
     describe: traitsOf(rule.config.type).keepsRow ? describe : undefined,
   });
-  const ran = withSuccesses(withTags(tied, rollout), moment, following);
+  const ran = withSuccesses(withTags(matched, rollout), moment, following);
   if (ran === null || rollout.phase === "ready") return ran;
   const held = withFailures(ran, job, following);
   return targetBundles?.isWritten === true ? withTrouble(held, targetBundles, numberPrefixOf(rule)) : held;

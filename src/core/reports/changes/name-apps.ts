@@ -50,12 +50,12 @@ function failingApps(
   const bundles = named.map((it) => it.name);
   const own = named.length === 1 ? named[0]?.verdict.clusters : undefined;
   const { ready, total } = own ?? rollout.targetBundles?.countsOf(bundles) ?? rollout.clusters;
-  const tied = changesOfAny(ledger, bundles).filter((it) => it.number !== 0);
+  const matched = changesOfAny(ledger, bundles).filter((it) => it.number !== 0);
   const isOfCommit = named.some((it) => it.bundle.changedBy === rollout.key.commit);
   return {
     ...namedAppsOf({ bundles, changes }, sources),
     counts: { ready, total, ...(own && { failed: own.failed }) },
-    landings: [...tied.map((it) => it.number), ...(isOfCommit ? [0] : [])],
+    landings: [...matched.map((it) => it.number), ...(isOfCommit ? [0] : [])],
   };
 }
 

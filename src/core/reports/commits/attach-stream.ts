@@ -4,7 +4,7 @@ import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
 import { resume } from "../../delivery/stream/resume.ts";
 import { withoutShownStates } from "../../delivery/stream/shown-states.ts";
 import { recordApps } from "../../delivery/stream/told-apps.ts";
-import { handMarksToLeftover } from "./leftovers.ts";
+import { handMarksToCleanup } from "./cleanup-streams.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { hasMarkPlaceChanged } from "./orphan.ts";
 import type { DeliveryState } from "../../delivery/stream/state.ts";
@@ -37,7 +37,7 @@ export function attachStream(
     // Wait for the request in flight, or its answer would be taken for the next message's answer.
     if (stream.front.phase === "sending") return { kind: "postponed", untilMs: now + limits.retryMinMs };
     if (traitsOf(stream.destinationType).marksCommits && mayBePending(stream.journal).length > 0)
-      handMarksToLeftover(state, stream, now);
+      handMarksToCleanup(state, stream, now);
     recordJournal(stream, withoutShownStates(stream.journal));
   }
   resume(state, stream, now);

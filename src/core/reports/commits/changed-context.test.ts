@@ -4,7 +4,7 @@ import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
 import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
 import type { Send } from "../../delivery/stream/effect.ts";
-import { writerOf } from "../../delivery/stream/leftover-identity.ts";
+import { writerOf } from "../../delivery/stream/cleanup-identity.ts";
 
 const named = (context: string) => sampleRule("commitStatus", { config: { ...sampleCommitStatus, context } });
 /** A send's context, event and fates. */

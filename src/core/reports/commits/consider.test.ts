@@ -214,7 +214,7 @@ test("a replaced commit gets its fate even if its 'No longer reported' may not h
   expect(next?.message.fates).toContainEqual({ commit: "a", fate: "ran", isRevised: true });
 });
 
-test("when the older commit fails after a step back, the newer ones that never settled are left behind, not left pending", () => {
+test("when the older commit fails after a rollback, the newer ones that never settled are left behind, not left pending", () => {
   const knowledge: Knowledge = { relation: (base, head) => (base < head ? "ahead" : "behind"), ...withoutLandings };
   const { look, answer } = streamPlayer("commitStatus", knowledge);
   for (const send of look(sampleRollout("b", "deploying"))) answer(send.stream);

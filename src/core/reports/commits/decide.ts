@@ -21,7 +21,7 @@ import { looksSettled } from "../../delivery/stream/event-meaning.ts";
 import { shownText } from "../../delivery/stream/shown-text.ts";
 import { receivedBy, lacksCause } from "../../delivery/stream/received.ts";
 import { fatesByApp, isOwnOutcomeDue } from "./own-statuses.ts";
-import { orderOf, stepBack } from "./step-back.ts";
+import { orderOf, rollbackOf } from "./rollback.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
 import type { Draft, Pass } from "../pass.ts";
@@ -98,7 +98,7 @@ export function decide(
   // Unplaced messages were decided earlier, so they must be queued first.
   if (admission.kind === "awaitGit" || stream.unplaced.length > 0) return { kind: "awaitGit", wakeAtMs: knowledge.deadlineMs };
   if (admission.kind === "unconfirmed") return admission;
-  const back = stepBack(received, { ...admission, commit }, { relation });
+  const back = rollbackOf(received, { ...admission, commit }, { relation });
   if (back === null) return { kind: "awaitGit", wakeAtMs: knowledge.deadlineMs };
   const focus = failureFocus({ rule, rollout, ledger, received });
   const news = nextEvent({ stream, received, rule, rollout, journal, ledger, focus }, back, now);

@@ -9,13 +9,13 @@ import { traitsOf } from "../../destination/traits.ts";
 import { hasLateList, hasNews } from "../changes/pull-request-news.ts";
 import { isOwnOutcomeDue } from "./own-statuses.ts";
 import type { Draft, Pass } from "../pass.ts";
-import type { StepBack } from "./step-back.ts";
+import type { Rollback } from "./rollback.ts";
 import { isEditedInPlace, waitingTimes } from "../waiting.ts";
 
 /** The event that brings the receiver to the rollout's state; null if it is there already. */
 export function nextEvent(
   { stream, received, rule, rollout, journal, ledger, focus }: Pass & Pick<Draft, "received" | "journal" | "ledger" | "focus">,
-  back: StepBack,
+  back: Rollback,
   now: number,
 ): EventType | null {
   const positions = possiblePositions(received);

@@ -17,7 +17,7 @@ import { isAskedFor, namedPullRequests } from "../changes/pull-request-news.ts";
 import { withdrawWaiting, appendUnnumbered } from "../../delivery/stream/queue.ts";
 import { mayBePending, showsSuccess } from "../../delivery/stream/journal.ts";
 import { type DeliveryState, closeStream, markUnsaved } from "../../delivery/stream/state.ts";
-import { isLeftover } from "../../delivery/stream/leftover-identity.ts";
+import { isCleanup } from "../../delivery/stream/cleanup-identity.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { type Orphaned, beginOrphanhood } from "../../delivery/stream/orphanhood.ts";
@@ -167,7 +167,7 @@ export function sweepOrphans(
 /** The time from which the stream can be forgotten; Infinity if it must change first. */
 function endMsOf(stream: StreamState): number {
   if (stream.orphanedFor === "" || isKept(stream) || stream.front.phase === "sending") return Infinity;
-  const isDone = isLeftover(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isFullyReported(stream);
+  const isDone = isCleanup(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isFullyReported(stream);
   const keptUntilMs = isDone ? 0 : stream.orphanedMs + (isStillReporting(stream) ? limits.giveUpMs : orphanKeptMs);
   // A recreated stream starts numbering at the current second (`nextSequence`), and must not reuse a number.
   return Math.max(keptUntilMs, (stream.sequence + 1) * 1_000);

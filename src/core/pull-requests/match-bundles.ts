@@ -13,9 +13,9 @@ import { foldersNamedIn, unwrittenBundlesOf } from "./unwritten-bundles.ts";
 // Fleet says which bundles have changed, and git says whose change that was (authors.ts).
 
 /** A landing that changes more bundles counts for all. Each stream stores the names. */
-const tiesMax = 200;
+const matchedBundlesMax = 200;
 
-export interface Tying {
+export interface MatchContext {
   readonly rollout: Rollout;
   readonly stages: Stages;
   /** Set if the Job has failed. */
@@ -24,17 +24,17 @@ export interface Tying {
   readonly describe?: ((names: readonly string[], before: readonly BundleFacts[]) => Changes) | undefined;
 }
 
-type Ties = Pick<Entry, "bundles" | "isShared">;
+type Match = Pick<Entry, "bundles" | "isShared">;
 
-/** Ties the new entries to bundles. That is done again at each look, until Fleet has shown all that the commit does. */
-export function withTies(ledger: Ledger, { rollout, stages, jobError, describe }: Tying): Ledger {
+/** Matches the new entries to bundles. That is done again at each look, until Fleet has shown all that the commit does. */
+export function withMatchedBundles(ledger: Ledger, { rollout, stages, jobError, describe }: MatchContext): Ledger {
   const { targetBundles, phase } = rollout;
   if (targetBundles?.isWritten !== true) return ledger;
   const before = new Map(ledger.bundles?.map((it) => [it.name, it]));
   const revised = [...targetBundles.byName.values()].filter((it) => it.facts.revision !== before.get(it.facts.name)?.revision);
   const isFinal = phase === "ready" || (targetBundles.isSettled && (phase === "failed" || revised.every((it) => it.isKnown)));
   const fresh = ledger.entries.filter((it) => it.folders !== undefined && it.impact !== "none" && !hasLeft(it));
-  const ties = tiesOf(fresh, {
+  const matches = matchesOf(fresh, {
     rollout,
     stages,
     jobError,
@@ -42,11 +42,12 @@ export function withTies(ledger: Ledger, { rollout, stages, jobError, describe }
     before,
     revised: ledger.bundles === undefined ? [] : revised,
   });
-  const tied = withEntries(ledger, (entry) => {
+  const matched = withEntries(ledger, (entry) => {
     if (entry.folders === undefined) return entry;
     const unwritten = jobError === undefined ? undefined : unwrittenBundlesOf(entry, { rollout, error: jobError });
-    if (unwritten !== undefined) return withPartialTies(entry, { unwritten, written: ties.get(entry)?.bundles ?? [], isFinal });
-    const { bundles, isShared } = ties.get(entry) ?? {};
+    if (unwritten !== undefined)
+      return withPartialMatch(entry, { unwritten, written: matches.get(entry)?.bundles ?? [], isFinal });
+    const { bundles, isShared } = matches.get(entry) ?? {};
     const isListed = bundles !== undefined && bundles.length > 0 && ledger.bundles !== undefined && entry.number !== 0;
     const changes = isListed
       ? describe?.(
@@ -64,19 +65,19 @@ export function withTies(ledger: Ledger, { rollout, stages, jobError, describe }
     };
   });
   const bundles = isFinal ? seenBundles(targetBundles, before) : ledger.bundles;
-  if (isSameValue(bundles, ledger.bundles)) return tied;
+  if (isSameValue(bundles, ledger.bundles)) return matched;
   // Noting this only with other bundles saves a write of every stream after an upgrade.
-  return { ...tied, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { isDivided: true }) };
+  return { ...matched, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { isDivided: true }) };
 }
 
-interface PartialTies {
+interface PartialMatch {
   readonly written: readonly string[];
   readonly unwritten: readonly string[];
   readonly isFinal: boolean;
 }
 
-/** An entry that a failed Job keeps from some bundles is tied again when Fleet has written those. Until then it cannot succeed. */
-function withPartialTies(entry: Entry, { written, unwritten, isFinal }: PartialTies): Entry {
+/** An entry that a failed Job keeps from some bundles is matched again when Fleet has written those. Until then it cannot succeed. */
+function withPartialMatch(entry: Entry, { written, unwritten, isFinal }: PartialMatch): Entry {
   const all = [...new Set([...written, ...unwritten])];
   const bundles = all.length > 0 ? all : undefined;
   const appliedTo = isFinal && written.length > 0 ? written : entry.appliedTo;
@@ -114,14 +115,14 @@ export function formerDigestOf({ revision, digest }: BundleFacts, seen: SeenBund
   return digest === undefined || digest === former ? undefined : former;
 }
 
-interface Comparison extends Pick<Tying, "rollout" | "stages" | "jobError"> {
+interface Comparison extends Pick<MatchContext, "rollout" | "stages" | "jobError"> {
   readonly targetBundles: TargetBundles;
   readonly before: ReadonlyMap<string, SeenBundle>;
   /** The Bundles that Fleet has written anew. A cluster that joins or leaves does not do that, and so changes no bundle. */
   readonly revised: readonly TargetBundle[];
 }
 
-function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<Entry, Ties> {
+function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<Entry, Match> {
   if (entries.length === 0) return new Map();
   const { rollout, stages, jobError, targetBundles, before, revised } = comparison;
   const { byName } = targetBundles;
@@ -158,16 +159,16 @@ function tiesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<
     (changed.length > 0 || revised.length > 0) && entries.every((it) => it.state.hasFailed !== true || it.bundles !== undefined);
   // Beside a new folder that Fleet cannot read, the only bundle does not stand for the GitRepo.
   const isOnlyBundle = names.size === 1 && !isPartlyApplied(rollout);
-  const tiesFor = ({ entry, named }: (typeof files)[number]): Ties => {
+  const matchFor = ({ entry, named }: (typeof files)[number]): Match => {
     const authored = authors.filter((it) => it.found.has(entry));
     const own = [...new Set([...(entry.appliedTo ?? []), ...authored.map((it) => it.name)])];
     const isForOtherTargets = revised.some((it) => named?.includes(it.facts.name));
     if (own.length === 0 && (mayClear || isForOtherTargets)) return { bundles: [] };
     const isInDoubt = authored.length > 0 && authored.every((it) => it.found.get(entry) === "possible");
     const isShared = (entries.length > 1 && isInDoubt) || undefined;
-    return { bundles: isOnlyBundle || own.length > tiesMax ? undefined : own.length > 0 ? own : named, isShared };
+    return { bundles: isOnlyBundle || own.length > matchedBundlesMax ? undefined : own.length > 0 ? own : named, isShared };
   };
-  return new Map(files.map((it) => [it.entry, tiesFor(it)]));
+  return new Map(files.map((it) => [it.entry, matchFor(it)]));
 }
 
 /** A bundle counts until its digest shows otherwise. */

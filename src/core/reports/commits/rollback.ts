@@ -10,8 +10,8 @@ import type { Received } from "../../delivery/stream/received.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 
 /** A rollout of an older commit than the receiver saw. */
-export interface StepBack {
-  /** The newer commit; "" if the rollout is not a step back. */
+export interface Rollback {
+  /** The newer commit; "" if the rollout is not a rollback. */
   readonly from: string;
   /** True until the older commit was reported as running. */
   readonly isOpen: boolean;
@@ -35,20 +35,20 @@ export function orderOf(
 }
 
 /**
- * Finds the newer commit that the receiver saw before a step back. The step back may have begun with an earlier rollout: it
+ * Finds the newer commit that the receiver saw before a rollback. The rollback may have begun with an earlier rollout: it
  * applies until a commit is reported that is not behind the newer one (docs/reference/guarantees-in-detail.md#order). `relation` counts a return as
  * "behind" (`orderOf`). null: not known yet.
  */
-export function stepBack(
+export function rollbackOf(
   received: Received,
   admission: Admitted & { commit: string },
   knowledge: Pick<Knowledge, "relation">,
-): StepBack | null {
+): Rollback | null {
   const positions = possiblePositions(received);
   const { acknowledged } = received;
   const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && wasDeployed(acknowledged.event);
   if (admission.relation === "behind") {
-    // If an unfinished step back goes further back, report it from its first start, so that it covers all removed commits.
+    // If an unfinished rollback goes further back, report it from its first start, so that it covers all removed commits.
     const began = positions.findLast((it) => it.commit === admission.base)?.rolledBackFrom ?? "";
     const toBegan = began === "" || hasEnded(began) ? null : knowledge.relation(began, admission.commit);
     if (toBegan === "unknownYet") return null;

@@ -4,7 +4,7 @@ import { type HostAccount, accountKey, areOnOneHost } from "../../destination/ac
 import { orphan } from "./orphan.ts";
 import { withdrawWaiting, dropQueue } from "../../delivery/stream/queue.ts";
 import { type DeliveryState, addStream, closeStream } from "../../delivery/stream/state.ts";
-import { leftoverOf, writerOf } from "../../delivery/stream/leftover-identity.ts";
+import { cleanupIdentityOf, writerOf } from "../../delivery/stream/cleanup-identity.ts";
 import { becomeQueued } from "../../delivery/stream/front.ts";
 import { type StreamState, streamKey } from "../../delivery/stream/stream.ts";
 import { recordJournal } from "../../delivery/stream/observed.ts";
@@ -12,14 +12,14 @@ import { closePositions } from "../../delivery/stream/received.ts";
 import { replaceAccount } from "../../delivery/stream/attachment.ts";
 
 /**
- * Hands the pending marks to a leftover, because the stream writes to another place from now on. The leftover closes them like
+ * Hands the pending marks to a cleanup stream, because the stream writes to another place from now on. The cleanup stream closes them like
  * any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in flight.
  */
-export function handMarksToLeftover(state: DeliveryState, stream: StreamState, now: number): void {
+export function handMarksToCleanup(state: DeliveryState, stream: StreamState, now: number): void {
   const part = state.partOf.get(stream.key);
   if (part === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
   const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;
-  const identity = leftoverOf(stream.identity, place);
+  const identity = cleanupIdentityOf(stream.identity, place);
   const left: StreamState = { ...stream, identity, key: streamKey(identity), rolloutMemory: "", ledger: emptyLedger };
   const former = state.streams.get(left.key);
   if (former !== undefined) {
