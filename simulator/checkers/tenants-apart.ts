@@ -10,7 +10,7 @@ interface Compared {
 
 /**
  * A namespace sends and stores the same, at the same times, with and without a second tenant. What is stored includes why a report
- * is held back, which the Notification's condition shows.
+ * is stuck, which the Notification's condition shows.
  */
 export function tenantsApart({ without, beside, endMs }: Compared): readonly Violation[] {
   const reportsOf = (ledger: Ledger) => ledger.entries.filter((it) => it.kind !== "told" && it.ms < endMs);

@@ -1,4 +1,5 @@
-import { type Entry, type EntryState } from "../../src/core/pull-requests/ledger.ts";
+import type { Entry } from "../../src/core/pull-requests/entry.ts";
+import type { EntryState } from "../../src/core/pull-requests/entry-state.ts";
 import { ownStatusOf } from "../../src/core/message/status/own-status.ts";
 import { cloudEvent } from "../../src/core/message/webhook/cloud-event.ts";
 import { commentBody } from "../../src/core/message/comment/comment.ts";
@@ -78,7 +79,7 @@ function statuses(): string {
       content: "whole",
       place: "inside",
       bundles: ["shop-web"],
-      apps: { commit, listed: [{ name: "web", bundle: "shop-web", version: "2.4.1" }] },
+      details: { apps: { commit, listed: [{ name: "web", bundle: "shop-web", version: "2.4.1" }] } },
       state: { commit, ms: 0, ready: 40, total: 40, ...state },
     };
     return ownStatusOf(entry, { verdict: sampleMessage(event).rollout, isCurrent: true });

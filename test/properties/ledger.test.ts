@@ -8,6 +8,7 @@ import { type Ledger, emptyLedger, isGreen } from "../../src/core/pull-requests/
 import { moved } from "../../src/core/pull-requests/move.ts";
 import { withImpacts } from "../../src/core/pull-requests/impacts.ts";
 import { afterSuccess, whileUnderWay } from "../../src/core/pull-requests/words.ts";
+import { brokenInvariants } from "../samples/ledger-invariants.ts";
 
 // Pull requests set the same few values again and again, and Fleet jumps between their commits. The truth is in the values.
 
@@ -57,6 +58,7 @@ function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms }:
     : withCulprits(placed, [{ ...to, ...trouble }], "#");
   const restored = restoreLedger(storedLedger.parse(JSON.parse(JSON.stringify(storeLedger(judged)))));
   expect(restored).toEqual({ ...judged, entries: judged.entries.map((it) => ({ ...it, pullRequest: undefined })) });
+  expect(brokenInvariants(restored)).toEqual([]);
   return restored;
 }
 

@@ -1,7 +1,8 @@
 import type { Knowledge } from "../../src/core/state/knowledge.ts";
 import { type Landing, changedFileOf } from "../../src/core/git/landing.ts";
 import type { PullRequest } from "../../src/core/git/relation.ts";
-import type { Entry, EntryState } from "../../src/core/pull-requests/ledger.ts";
+import type { Entry } from "../../src/core/pull-requests/entry.ts";
+import type { EntryState } from "../../src/core/pull-requests/entry-state.ts";
 
 type OfLandings = Pick<Knowledge, "landings" | "pullRequest">;
 
@@ -37,6 +38,7 @@ export function sampleEntry(number: number, state: Partial<EntryState>, fields: 
     impact: "own",
     cameWith: "c4",
     version: 2,
+    details: {},
     state: { word: "deployed", commit: "c4", ms: 0, ready: 3, total: 3, ...state },
     ...fields,
   };

@@ -6,6 +6,7 @@ import { restoreStream, storeStream } from "../../src/core/delivery/storage/stor
 import type { KeptHistory } from "../../src/core/history/kept-history.ts";
 import { appEvents } from "../../src/core/event-schema/event-types.ts";
 import { fromHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
+import { brokenInvariants } from "../samples/ledger-invariants.ts";
 
 const folder = join(import.meta.dirname, "stored");
 const linesOf = (...path: string[]) =>
@@ -101,6 +102,10 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
       const before = withPlainLists(hasLedger ? text : withoutMigrated(text));
       expect(withErrorsAsFlags(again), text).toMatchObject(withErrorsAsFlags(before));
     }
+  });
+
+  test("every ledger holds its invariants", () => {
+    expect(streams.flatMap((it) => brokenInvariants(restoreStream(it)!.ledger))).toEqual([]);
   });
 
   test("every RolloutHistory is read as the history that it was made from", () => {

@@ -120,7 +120,7 @@ function statesOfApps(text: string): readonly string[] {
   );
   const messages = queue.map((it) => ({ apps: it.apps, appNews: it.appNews, failing: it.failing }));
   const states = [`${queue[0]?.event}`, ...(identity.subject === "" ? [] : ofRecords)].map((it) => `${kind} ${it}`);
-  const fields = fieldsIn({ records, messages, ledger: ledger.entries.map((it) => it.apps) });
+  const fields = fieldsIn({ records, messages, ledger: ledger.entries.map((it) => it.details.apps) });
   return [...states, ...fields, ...fieldsIn({ ledger }).filter((it) => it.includes("cause"))].map((it) => `by app: ${it}`);
 }
 

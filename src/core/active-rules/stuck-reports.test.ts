@@ -14,7 +14,7 @@ const hindrances: Readonly<Record<string, Partial<CorePlayer>>> = {
 test.each([
   ["storage", "waiting until its Delivery is written"],
   ["receiver", "HTTP 503"],
-])("a report that waits for the %s is held back after two minutes, until it is sent", (cause, reason) => {
+])("a report that waits for the %s is stuck after two minutes, until it is sent", (cause, reason) => {
   const player = new CorePlayer({ kind: "notification", change: { kind: "put", object } }, ...modifiedRollout(rollout));
   const stuck = () => [...player.state.delivery.streams.values()].flatMap((it) => it.stuck ?? []);
   Object.assign(player, hindrances[cause]);

@@ -1,4 +1,5 @@
-import { type Entry, type Ledger, mayHaveChanged } from "../pull-requests/ledger.ts";
+import type { Entry } from "../pull-requests/entry.ts";
+import { type Ledger, copiedAs, mayHaveChanged } from "../pull-requests/ledger.ts";
 import type { TargetBundles } from "../verdict/rollout.ts";
 
 /**
@@ -6,9 +7,9 @@ import type { TargetBundles } from "../verdict/rollout.ts";
  * before Fleet has shown its commit.
  */
 export function findingChanges({ entries }: Ledger, { isWritten, byName }: TargetBundles): (bundle: string) => readonly Entry[] {
-  const changing = entries.filter((it) => mayHaveChanged(it) && it.copiedAs === undefined);
+  const changing = entries.filter((it) => mayHaveChanged(it) && copiedAs(it) === undefined);
   const ofAll = changing.filter(
-    (it) => it.bundles === undefined && ((isWritten && it.state.jobError === undefined) || it.folders === undefined),
+    (it) => it.bundles === undefined && ((isWritten && it.state.jobError === undefined) || it.matching === undefined),
   );
   const tied = new Set(changing.flatMap((it) => it.bundles ?? []));
   const hasReached = (entry: Entry, bundle: string) =>

@@ -1,4 +1,5 @@
-import { type EntryState, isGreen } from "../pull-requests/ledger.ts";
+import type { EntryState } from "../pull-requests/entry-state.ts";
+import { isGreen } from "../pull-requests/ledger.ts";
 import type { Fate, Message, MessageRollout, NamedPullRequest } from "./message.ts";
 import { listNames } from "./sentences/names.ts";
 import type { Sentence } from "./sentences/sentence.ts";

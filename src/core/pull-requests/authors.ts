@@ -2,7 +2,8 @@ import { type Difference, differenceOf } from "../verdict/bundles/bundle-differe
 import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
 import { filesBelow } from "./bundle-folders.ts";
 import { type FilePlace, anyFolder, isCleared, nearest } from "./folders.ts";
-import { type Entry, narrowed } from "./ledger.ts";
+import type { Entry } from "./entry.ts";
+import { narrowed } from "./ledger.ts";
 import { type Stages, isForAllStages, stageOfFiles } from "./stage-files.ts";
 
 // Whose change of one bundle is it? Where files explain the change, no other landing gets it.
@@ -42,7 +43,7 @@ function isBystander(
   explained: ReadonlySet<string>,
   { bundle }: ChangedBundle,
 ): boolean {
-  if (entry.place !== "inside") return explained.has(entry.cameWith) && entry.folders?.includes(anyFolder) !== true;
+  if (entry.place !== "inside") return explained.has(entry.cameWith) && entry.matching?.folders.includes(anyFolder) !== true;
   // Fleet changes some bundles by itself. But a link can reach into another app, so a bundle that is newly unwell counts.
   return place === "elsewhere" && !isInParent && !isNewlyUnwell(bundle);
 }

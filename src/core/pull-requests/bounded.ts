@@ -1,5 +1,6 @@
 import { limits } from "../limits.ts";
-import { type Entry, type Ledger, isOpen } from "./ledger.ts";
+import type { Entry } from "./entry.ts";
+import { type Ledger, isOpen } from "./ledger.ts";
 import { countHashes, withoutHashes } from "./trace.ts";
 
 /** An undoing is noticed for this many landings, and for this long after a change ran. */
@@ -35,7 +36,11 @@ export function bounded(ledger: Ledger, { now, told, keepsTold }: Bounds): Ledge
     kept.push(
       keepsHashes
         ? entry
-        : { ...entry, ...withoutHashes(entry), ...(!keepsBundles && { bundles: undefined, changes: undefined }) },
+        : {
+            ...entry,
+            ...withoutHashes(entry),
+            ...(!keepsBundles && { bundles: undefined, details: { ...entry.details, changes: undefined } }),
+          },
     );
   }
   return { ...ledger, entries: kept.reverse() };

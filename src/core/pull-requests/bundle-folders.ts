@@ -1,7 +1,7 @@
 import { bundleNameOf } from "../fleet/bundle-name.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { type FilePlace, type MovedFolder, anyFolder, folderOf, isFleetYaml, isUndeployed, withParents } from "./folders.ts";
-import type { Entry } from "./ledger.ts";
+import type { Entry } from "./entry.ts";
 
 // A Bundle is named after its folder. So a landing's files show which bundles it is about, without any help from Fleet.
 
@@ -14,15 +14,17 @@ export function bundlesWithFiles(entry: Entry, { gitRepo, targetBundles }: Rollo
 }
 
 /** The folders whose fleet.yaml the entry has added, changed or removed. */
-export function configuredFolders({ files = [] }: Entry): readonly string[] {
+export function configuredFolders({ matching }: Entry): readonly string[] {
+  const files = matching?.files ?? [];
   return files.filter(isFleetYaml).map(folderOf);
 }
 
 /** The entry's files below a bundle's folder, without that folder. undefined unless all are known. */
 export function filesBelow(
-  { files }: Entry,
+  { matching }: Entry,
   { gitRepo, bundle }: { gitRepo: string; bundle: string },
 ): readonly string[] | undefined {
+  const files = matching?.files;
   if (files === undefined || files.includes(anyFolder)) return undefined;
   return files.flatMap((path) => {
     const home = foldersAround(folderOf(path)).find((it) => bundleNameOf(gitRepo, it) === bundle);
@@ -43,7 +45,8 @@ export function foldersAround(folder: string): readonly string[] {
 }
 
 /** Where an entry's files lie for each bundle. `named`: the bundles that have its files, unless one `isOutside` them all. */
-export function placesAmong({ folders = [], place }: Entry, { gitRepo, names, homes }: Bundles) {
+export function placesAmong({ matching, place }: Entry, { gitRepo, names, homes }: Bundles) {
+  const folders = matching?.folders ?? [];
   // A bundle also has the files of the bundles below it.
   const holdersOf = (folder: string) =>
     foldersAround(folder)
@@ -72,7 +75,7 @@ export function placesAmong({ folders = [], place }: Entry, { gitRepo, names, ho
 
 /** Set if the entry has moved this bundle's folder out of the GitRepo's `paths`. */
 export function moveOutOf(
-  { movedOut }: Entry,
+  { details: { movedOut } }: Entry,
   { gitRepo, bundle }: { gitRepo: string; bundle: string },
 ): MovedFolder | undefined {
   return movedOut?.find((it) => bundleNameOf(gitRepo, it.from) === bundle);

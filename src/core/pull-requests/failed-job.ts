@@ -1,18 +1,9 @@
 import { isPartlyApplied } from "../verdict/bundles/target-bundles.ts";
 import { configuredFolders } from "./bundle-folders.ts";
 import { type Trouble, culpritsOf, presentIn, sharingFailure } from "./failures.ts";
-import {
-  type Entry,
-  type Ledger,
-  type Moment,
-  hasLeft,
-  isOpen,
-  isRevert,
-  mayHaveChanged,
-  nameOf,
-  narrowed,
-  withEntries,
-} from "./ledger.ts";
+import type { Entry } from "./entry.ts";
+import type { Moment } from "./entry-state.ts";
+import { type Ledger, hasLeft, isOpen, isRevert, mayHaveChanged, nameOf, narrowed, withEntries } from "./ledger.ts";
 import { type FailedJob, foldersNamedIn, isAboutFleetYaml, unwrittenBundlesOf } from "./unwritten-bundles.ts";
 import { namesBeside, said } from "./words.ts";
 
@@ -54,7 +45,7 @@ export function withFailedJob(
 }
 
 function isUnapplied(entry: Entry): boolean {
-  return isOpen(entry.state) && mayHaveChanged(entry) && entry.folders !== undefined;
+  return isOpen(entry.state) && mayHaveChanged(entry) && entry.matching !== undefined;
 }
 
 interface Blaming {
@@ -103,7 +94,7 @@ export function withoutFailedJob(ledger: Ledger, moment: Moment, job: FailedJob 
     const { word, jobError, hasFailed } = entry.state;
     if (jobError === undefined || hasLeft(entry) || (job && unwrittenBundlesOf(entry, job)) !== undefined) return entry;
     if (word === "failed") return { ...entry, state: { ...entry.state, jobError: undefined } };
-    const cameWith = entry.appliedTo === undefined ? moment.commit : entry.cameWith;
+    const cameWith = entry.matching?.appliedTo === undefined ? moment.commit : entry.cameWith;
     return said({ ...entry, cameWith }, { ...moment, word: "open", hasFailed }, ledger.version + 1);
   });
 }

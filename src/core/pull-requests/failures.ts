@@ -1,9 +1,8 @@
 import { withoutCounts } from "../verdict/reasons/pod-cause-text.ts";
+import type { Entry } from "./entry.ts";
+import type { Moment, OwnFailure } from "./entry-state.ts";
 import {
-  type Entry,
   type Ledger,
-  type Moment,
-  type OwnFailure,
   changesNoBundle,
   hasLeft,
   isCertain,

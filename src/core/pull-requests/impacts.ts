@@ -1,5 +1,6 @@
 import { type FilePlace, isCleared, nearest } from "./folders.ts";
-import { type Entry, type Ledger, isOpen, withEntries } from "./ledger.ts";
+import type { Entry } from "./entry.ts";
+import { type Ledger, isOpen, withEntries } from "./ledger.ts";
 
 export interface ShownChange {
   readonly commit: string;

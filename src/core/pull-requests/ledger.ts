@@ -1,9 +1,8 @@
-import type { PullRequest } from "../git/relation.ts";
-import type { Changes } from "../verdict/bundles/bundle-changes.ts";
-import type { NamedApps } from "../verdict/bundles/named-apps.ts";
-import type { BundleFacts, Remedy, PodFault } from "../verdict/rollout.ts";
-import { type FilePlace, mayConcern, type MovedFolder } from "./folders.ts";
-import { type Trace, isOverwritten } from "./trace.ts";
+import type { BundleFacts } from "../verdict/rollout.ts";
+import type { EntryState } from "./entry-state.ts";
+import type { Entry, EntryDetails } from "./entry.ts";
+import { mayConcern } from "./folders.ts";
+import { isOverwritten } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
 
 /*
@@ -47,159 +46,8 @@ export interface SeenBundle extends BundleFacts {
   readonly formerDigest?: string | undefined;
 }
 
-/** A bundle as it was when a change of it was in trouble. It shows later whether the change was fixed, or only switched off. */
-export interface TroubledBundle extends Pick<SeenBundle, "name" | "formerDigest"> {
-  readonly cluster: string;
-  /** 0 if it is not known, or the trouble is older than the change. */
-  readonly resourceCount: number;
-}
-
 /** The version 1 stands for the successes that an earlier release has queued, which name no version. */
 export const emptyLedger: Ledger = { commit: "", runs: "", lastChange: "", version: 1, entries: [] };
-
-/** One landing on one target. */
-export interface Entry extends Trace {
-  /** 0 for a push. */
-  readonly number: number;
-  /** See `Landing.commit`. */
-  readonly commit: string;
-  /** Not stored: the host is asked again if an entry has news after a restart. */
-  readonly pullRequest?: PullRequest | undefined;
-  /** Set if it came as a cherry-pick: the name of the landing that brought the copy. */
-  readonly copiedAs?: string | undefined;
-  /** The name of the landing that brought it from another branch, if that is not `copiedAs`. */
-  readonly carrier?: string | undefined;
-  readonly place: FilePlace;
-  /** Whether it changed the target. Absent until Fleet has shown that. */
-  readonly impact?: "own" | "none" | undefined;
-  /** The folders of its files, for as long as `bundles` may still change. */
-  readonly folders?: readonly string[] | undefined;
-  /** See `filesOf`. Kept for as long as `folders`. */
-  readonly files?: readonly string[] | undefined;
-  /** The bundles that have got its change, while a failed Job keeps it from others. Kept for as long as `folders`. */
-  readonly appliedTo?: readonly string[] | undefined;
-  /** The first few folders whose files it moved out of the GitRepo's own folders, and where they went. */
-  readonly movedOut?: readonly MovedFolder[] | undefined;
-  /** The bundles that it changed on the target. Absent if it counts for all, as in a GitRepo of one bundle. */
-  readonly bundles?: readonly string[] | undefined;
-  /** Set if the change of its bundles may be that of another landing alone. */
-  readonly isShared?: true | undefined;
-  /** What happened to its `bundles`. Only a comment keeps this. */
-  readonly changes?: Changes | undefined;
-  /** Its apps as they were at its outcome. Only a comment keeps this. */
-  readonly apps?: NamedApps | undefined;
-  /** What was last known to be wrong with its own change, until that runs. Only a comment keeps this. */
-  readonly cause?: OwnCause | undefined;
-  /** Until it has its outcome. */
-  readonly troubled?: readonly TroubledBundle[] | undefined;
-  /** Fleet's commit that brought its change. */
-  readonly cameWith: string;
-  /** Set while Fleet's commit lacks it: the last commit that had it. */
-  readonly leftWith?: string | undefined;
-  /** Its first success. A later failure keeps it; a success without it ends it. */
-  readonly ran?: { readonly version: number; readonly ms: number } | undefined;
-  readonly state: EntryState;
-  /** The ledger's version that gave it its state; 0 if nobody is to be told. */
-  readonly version: number;
-  /** Set if the receiver did not ask for its state. */
-  readonly isLeftOut?: true | undefined;
-}
-
-/**
- * - open: it has no outcome yet.
- * - unchanged: it changed nothing here.
- * - failed: its rollout fails · heldUp: the rollout fails for an older cause, or for the files of others.
- * - deployed: the target ran healthy with all its lines. That is a past fact, which later edits do not revise.
- * - changed: the target ran healthy with a part of it, or with newer values. It may have run whole before a rollback.
- * - unconfirmed: a later change may have removed it, or switched it off.
- * - reverted: a landing is its inverse, or it failed and none of its lines is left · rolledBack: Fleet has left its commit.
- */
-export const words = [
-  "open",
-  "unchanged",
-  "failed",
-  "heldUp",
-  "deployed",
-  "changed",
-  "unconfirmed",
-  "reverted",
-  "rolledBack",
-] as const;
-
-/** An entry's word, with all that a text about it needs. */
-export interface EntryState extends Moment {
-  readonly word: (typeof words)[number];
-  /** The landings that reverted it, changed it, hold it up, or fixed its failure: "#14", or a short SHA. */
-  readonly by?: readonly string[] | undefined;
-  /** The other landings that the change, or the failure, may belong to. */
-  readonly sharedWith?: readonly string[] | undefined;
-  /** Set from a failure, or from a sign of one, until it runs whole. */
-  readonly hasFailed?: true | undefined;
-  /** Only with "failed" and "heldUp": the error of Fleet's Job, for as long as that keeps the change back. One line, untrusted. */
-  readonly jobError?: string | undefined;
-  /** Only with "open", in a comment or a status by app: set once its author is to hear what it waits for. */
-  readonly wait?: OwnWait | undefined;
-  /** Set from a rollback until its next outcome, if it was deployed before. */
-  readonly wasDeployed?: true | undefined;
-  /** Only with "changed": set if none of the lines that it added is left. */
-  readonly isSuperseded?: true | undefined;
-  /** The landing that took lines from it after it ran. A status has it only after a rollback. */
-  readonly changedSince?: string | undefined;
-  /** Only in a comment: other bundles that were failing when it ran. */
-  readonly failingBeside?: { readonly count: number; readonly names: readonly string[] } | undefined;
-  /** Only in a comment: the failure of its own bundle, among several. */
-  readonly failure?: OwnFailure | undefined;
-  /** Only in a comment, with "deployed": set while one of its bundles is in a crash loop that has not become a failure. */
-  readonly crash?: { readonly bundle: string; readonly fault: PodFault; readonly text: string } | undefined;
-  /** Only with "reverted": set until that has had a success. */
-  readonly isUnderWay?: true | undefined;
-  /** Only with "rolledBack". */
-  readonly departure?: Departure | undefined;
-}
-
-/** A `Sentence`, and the time at which it was true. Untrusted. */
-export interface OwnWait {
-  readonly ms: number;
-  readonly opening: string;
-  readonly names: readonly string[];
-  readonly count: number;
-  readonly reason: string;
-}
-
-export interface OwnCause {
-  /** One line, untrusted. */
-  readonly text: string;
-  /** Set while Pods show this. */
-  readonly podFault?: PodFault | undefined;
-}
-
-/** As in `CommentRow`. */
-export interface OwnFailure {
-  readonly failed: number;
-  readonly failedNames: readonly string[];
-  readonly failureMessage: string;
-  readonly workloadUrl?: string | undefined;
-  readonly remedies?: readonly Remedy[] | undefined;
-  readonly isDrift?: true | undefined;
-}
-
-/** The target as it was when a word was given. */
-export interface Moment {
-  /** Fleet's commit. */
-  readonly commit: string;
-  readonly ms: number;
-  readonly ready: number;
-  readonly total: number;
-  /** The clusters that a success left out. The names are sorted, and may be fewer than `count`. */
-  readonly offline?: { readonly count: number; readonly names: readonly string[] } | undefined;
-}
-
-export interface Departure {
-  /** The last commit that had the entry. */
-  readonly from: string;
-  /** rewrite: a force-push, or a moved tag · switch: another branch or pin. */
-  readonly how: "rollback" | "rewrite" | "switch";
-}
 
 export function isOpen({ word }: Pick<EntryState, "word">): boolean {
   return word === "open" || word === "failed" || word === "heldUp";
@@ -221,6 +69,16 @@ export function isHeldUpByJob({ state }: Pick<Entry, "state">): boolean {
 
 export function hasLeft({ leftWith }: Entry): boolean {
   return leftWith !== undefined;
+}
+
+/** The name of the landing that brought a cherry-picked copy of the entry; undefined if the entry did not come as a copy. */
+export function copiedAs({ carrier }: Entry): string | undefined {
+  return carrier?.isCopy === true ? carrier.name : undefined;
+}
+
+/** Replaces the given details of the entry, and keeps the others. */
+export function withDetails(entry: Entry, details: EntryDetails): Entry {
+  return { ...entry, details: { ...entry.details, ...details } };
 }
 
 /** Until Fleet has shown whether the entry changed the target, its files say so. */
@@ -275,8 +133,8 @@ export function isEdited({ loss, changedBy }: Entry, { entries }: Ledger, number
 
 /** True if a later change has overwritten the entry before it had any trouble, and has trouble itself. */
 export function isReplacedByTroubled(entry: Entry, { entries }: Ledger): boolean {
-  const isTroubled = (it: Entry) => isOpen(it.state) && it.cause !== undefined && sharesBundle(it, entry);
-  return entry.cause === undefined && isOverwritten(entry) && entries.some(isTroubled);
+  const isTroubled = (it: Entry) => isOpen(it.state) && it.details.cause !== undefined && sharesBundle(it, entry);
+  return entry.details.cause === undefined && isOverwritten(entry) && entries.some(isTroubled);
 }
 
 /** True if the entry is the inverse of an earlier one. */

@@ -6,7 +6,8 @@ import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../verdi
 import { isPartlyApplied, mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
 import { authorsOf } from "./authors.ts";
 import { configuredFolders, foldersAround, placesAmong } from "./bundle-folders.ts";
-import { type Entry, type Ledger, type SeenBundle, hasLeft, withEntries } from "./ledger.ts";
+import type { Entry } from "./entry.ts";
+import { type Ledger, type SeenBundle, hasLeft, withDetails, withEntries } from "./ledger.ts";
 import type { Stages } from "./stage-files.ts";
 import { foldersNamedIn, unwrittenBundlesOf } from "./unwritten-bundles.ts";
 
@@ -33,7 +34,7 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, jobError, 
   const before = new Map(ledger.bundles?.map((it) => [it.name, it]));
   const revised = [...targetBundles.byName.values()].filter((it) => it.facts.revision !== before.get(it.facts.name)?.revision);
   const isFinal = phase === "ready" || (targetBundles.isSettled && (phase === "failed" || revised.every((it) => it.isKnown)));
-  const fresh = ledger.entries.filter((it) => it.folders !== undefined && it.impact !== "none" && !hasLeft(it));
+  const fresh = ledger.entries.filter((it) => it.matching !== undefined && it.impact !== "none" && !hasLeft(it));
   const matches = matchesOf(fresh, {
     rollout,
     stages,
@@ -43,7 +44,7 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, jobError, 
     revised: ledger.bundles === undefined ? [] : revised,
   });
   const matched = withEntries(ledger, (entry) => {
-    if (entry.folders === undefined) return entry;
+    if (entry.matching === undefined) return entry;
     const unwritten = jobError === undefined ? undefined : unwrittenBundlesOf(entry, { rollout, error: jobError });
     if (unwritten !== undefined)
       return withPartialMatch(entry, { unwritten, written: matches.get(entry)?.bundles ?? [], isFinal });
@@ -55,14 +56,9 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, jobError, 
           bundles.flatMap((it) => before.get(it) ?? []),
         )
       : undefined;
-    if (!isFinal && isSameValue([bundles, isShared, changes], [entry.bundles, entry.isShared, entry.changes])) return entry;
-    return {
-      ...entry,
-      bundles,
-      isShared,
-      changes,
-      ...(isFinal && { folders: undefined, files: undefined, appliedTo: undefined }),
-    };
+    if (!isFinal && isSameValue([bundles, isShared, changes], [entry.bundles, entry.isShared, entry.details.changes]))
+      return entry;
+    return withDetails({ ...entry, bundles, isShared, matching: isFinal ? undefined : entry.matching }, { changes });
   });
   const bundles = isFinal ? seenBundles(targetBundles, before) : ledger.bundles;
   if (isSameValue(bundles, ledger.bundles)) return matched;
@@ -80,8 +76,10 @@ interface PartialMatch {
 function withPartialMatch(entry: Entry, { written, unwritten, isFinal }: PartialMatch): Entry {
   const all = [...new Set([...written, ...unwritten])];
   const bundles = all.length > 0 ? all : undefined;
-  const appliedTo = isFinal && written.length > 0 ? written : entry.appliedTo;
-  return isSameValue([bundles, appliedTo], [entry.bundles, entry.appliedTo]) ? entry : { ...entry, bundles, appliedTo };
+  const appliedTo = isFinal && written.length > 0 ? written : entry.matching?.appliedTo;
+  return isSameValue([bundles, appliedTo], [entry.bundles, entry.matching?.appliedTo])
+    ? entry
+    : { ...entry, bundles, matching: entry.matching && { ...entry.matching, appliedTo } };
 }
 
 /** Each stream stores these. */
@@ -90,10 +88,10 @@ const cutFoldersMax = 200;
 /** Notes the folders of the new entries that give a bundle a name which Fleet has cut. Nothing else shows what was cut off. */
 export function withCutFolders(ledger: Ledger, { gitRepo, targetBundles }: Rollout): Ledger {
   const { entries, cutFolders: known = [], bundles = [] } = ledger;
-  if (entries.every((it) => it.folders === undefined)) return ledger;
+  if (entries.every((it) => it.matching === undefined)) return ledger;
   const cutNames = new Set([...(targetBundles?.byName.keys() ?? []), ...bundles.map((it) => it.name)].filter(isCutName));
   if (cutNames.size === 0) return ledger;
-  const seen = new Set(entries.flatMap(({ folders = [] }) => folders.flatMap(foldersAround)));
+  const seen = new Set(entries.flatMap((it) => it.matching?.folders.flatMap(foldersAround) ?? []));
   const found = [...seen].filter((it) => !known.includes(it) && cutNames.has(bundleNameOf(gitRepo.name, it)));
   return found.length === 0 ? ledger : { ...ledger, cutFolders: [...known, ...found].slice(-cutFoldersMax) };
 }
@@ -129,7 +127,7 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
   const earlier = new Set(entries.flatMap((it) => (it.cameWith === rollout.key.commit ? [] : (it.bundles ?? []))));
   // A sick bundle keeps the new ids of an older change, which never ran. Those count only beside a changed fleet.yaml, whose
   // `dependsOn` no digest covers.
-  const isConfigured = entries.some((it) => it.files === undefined || configuredFolders(it).length > 0);
+  const isConfigured = entries.some((it) => it.matching?.files === undefined || configuredFolders(it).length > 0);
   const commits = new Set([rollout.key.commit, ...entries.map((it) => it.cameWith)]);
   const hasNewIds = (it: TargetBundle) =>
     (it.isChanged && (isConfigured || commits.has(it.changedBy))) || earlier.has(it.facts.name);
@@ -141,7 +139,7 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
   // A new folder that Fleet cannot read has no Bundle. Its files are not shared ones for that.
   const unreadable = jobError === undefined ? [] : entries.flatMap((it) => foldersNamedIn(jobError, it));
   const names = new Set([...byName.keys(), ...before.keys(), ...unreadable.map((it) => bundleNameOf(gitRepo, it))]);
-  const seenFolders = new Set(entries.flatMap(({ folders = [] }) => folders.flatMap(foldersAround)));
+  const seenFolders = new Set(entries.flatMap((it) => it.matching?.folders.flatMap(foldersAround) ?? []));
   const homes = Map.groupBy(seenFolders, (it) => bundleNameOf(gitRepo, it));
   const files = entries.map((entry) => ({ entry, ...placesAmong(entry, { gitRepo, names, homes }) }));
   const isParent = (name: string) => byName.get(name)?.record.below !== undefined;
@@ -161,7 +159,7 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
   const isOnlyBundle = names.size === 1 && !isPartlyApplied(rollout);
   const matchFor = ({ entry, named }: (typeof files)[number]): Match => {
     const authored = authors.filter((it) => it.found.has(entry));
-    const own = [...new Set([...(entry.appliedTo ?? []), ...authored.map((it) => it.name)])];
+    const own = [...new Set([...(entry.matching?.appliedTo ?? []), ...authored.map((it) => it.name)])];
     const isForOtherTargets = revised.some((it) => named?.includes(it.facts.name));
     if (own.length === 0 && (mayClear || isForOtherTargets)) return { bundles: [] };
     const isInDoubt = authored.length > 0 && authored.every((it) => it.found.get(entry) === "possible");

@@ -1,6 +1,8 @@
 import { type Landing, type LandingsBetween, withCarried } from "../git/landing.ts";
 import { type FilePlace, type Placing, filesOf, foldersOf, mayConcern, movedOutOf, nearest } from "./folders.ts";
-import { type Entry, type Ledger, type Moment, idOf, isOpen, nameOf } from "./ledger.ts";
+import type { Entry, Matching } from "./entry.ts";
+import type { Moment } from "./entry-state.ts";
+import { type Ledger, idOf, isOpen, nameOf } from "./ledger.ts";
 import {
   type Diff,
   type LaterChange,
@@ -96,7 +98,7 @@ class Moving {
   /** A landing is whole in its own commit, whatever the diffs on the way back to that have left in doubt. */
   endDoubtOf(commit: string): void {
     for (const it of this.entries.values())
-      if (it.commit === commit && it.content === "unknown" && isOpen(it.state) && (it.carrier ?? it.copiedAs) === undefined)
+      if (it.commit === commit && it.content === "unknown" && isOpen(it.state) && it.carrier === undefined)
         this.#put({ ...it, ...withoutHashes({ ...it, content: "whole" }) });
   }
 
@@ -140,7 +142,7 @@ class Moving {
     const made = new Map(linesOf(entry).map((it) => [it.key, it.made]));
     const whole = [...this.entries].filter(([id, it]) => older.has(id) && it.content === "whole");
     // If a carried landing has undone it again, nothing is missing.
-    const isStanding = entry.content === "whole" || entry.changedBy === entry.carrier;
+    const isStanding = entry.content === "whole" || entry.changedBy === (entry.carrier?.isCopy ? undefined : entry.carrier?.name);
     return isStanding && whole.some(([, it]) => linesOf(it).some((line) => line.made * (made.get(line.key) ?? 0) < 0));
   }
 
@@ -150,10 +152,9 @@ class Moving {
     const movedOut = movedOutOf(landing.files, this.#context.place);
     const fresh: Entry = {
       ...entry,
-      ...(landing.pullRequest?.isCopy ? { copiedAs: carrier } : { carrier }),
-      folders: foldersOf(landing.files, this.#context.place),
-      files: filesOf(landing.files, this.#context.place),
-      ...(movedOut && { movedOut }),
+      carrier: carrier === undefined ? undefined : { name: carrier, isCopy: landing.pullRequest?.isCopy === true },
+      matching: this.#matchingOf(landing.files),
+      ...(movedOut && { details: { movedOut } }),
       ...(restoresFailure && { state: { ...entry.state, hasFailed: true } }),
     };
     const known = this.entries.get(idOf(fresh));
@@ -182,13 +183,9 @@ class Moving {
       const isRestored = trace.content === "whole" && entry.content !== "whole";
       if (isRestored) restored.push(entry);
       // One that was undone before it changed any bundle is matched anew, by the files that this landing restores.
-      const isUnmatched = isRestored && entry.ran === undefined && entry.folders === undefined && !entry.bundles?.length;
+      const isUnmatched = isRestored && entry.ran === undefined && entry.matching === undefined && !entry.bundles?.length;
       const files = landing.files?.filter((it) => isUnmatched && hasFile(entry, it.path)) ?? null;
-      const matches = isUnmatched && {
-        folders: foldersOf(files, this.#context.place),
-        files: filesOf(files, this.#context.place),
-        bundles: undefined,
-      };
+      const matches = isUnmatched && { matching: this.#matchingOf(files), bundles: undefined };
       // A change that the other history has too, line for line, has not left.
       const isBack = change.direction === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
       this.#put({
@@ -208,7 +205,7 @@ class Moving {
   #revertCarried(by: string): void {
     const reverted = new Set<string | undefined>();
     for (const entry of [...this.entries.values()].filter((it) => it.content === "undone" && it.changedBy === by).reverse()) {
-      if (entry.loss !== "inverse" && !reverted.has(entry.carrier ?? entry.copiedAs)) continue;
+      if (entry.loss !== "inverse" && !reverted.has(entry.carrier?.name)) continue;
       reverted.add(nameOf(entry, this.#context.numberPrefix));
       this.#put({ ...entry, loss: "inverse" });
     }
@@ -222,7 +219,12 @@ class Moving {
       cameWith: this.#to.commit,
       state: { ...this.#to, word: "open" },
       version: this.#from.version + 1,
+      details: {},
     };
+  }
+
+  #matchingOf(files: Landing["files"]): Matching {
+    return { folders: foldersOf(files, this.#context.place), files: filesOf(files, this.#context.place) };
   }
 
   #placeOf({ files }: Landing): FilePlace {

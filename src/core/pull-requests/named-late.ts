@@ -1,6 +1,7 @@
 import type { Landing } from "../git/landing.ts";
 import type { Placing } from "./folders.ts";
-import { type Entry, type Ledger, mayHaveChanged } from "./ledger.ts";
+import type { Entry } from "./entry.ts";
+import { type Ledger, mayHaveChanged } from "./ledger.ts";
 import { placedTraceOf } from "./move.ts";
 import { inDoubt } from "./trace.ts";
 
@@ -20,7 +21,7 @@ export function namedLate(ledger: Ledger, landing: Landing, placeOf: Placing): L
     ...(parts.length > 1 && {
       changedBy: undefined,
       loss: undefined,
-      ...matchOfAll(parts),
+      ...matchOfAll(parts, main),
       ...whole,
       ...(!isNewest && !isUntouched && inDoubt(whole)),
     }),
@@ -42,13 +43,13 @@ function othersOf(names: readonly string[] | undefined, ownCommits: readonly str
   return others?.length === 0 ? undefined : others;
 }
 
-function matchOfAll(parts: readonly Entry[]): Pick<Entry, "bundles" | "folders" | "files" | "changes"> {
+function matchOfAll(parts: readonly Entry[], main: Entry): Pick<Entry, "bundles" | "matching" | "details"> {
   const union = (lists: readonly (readonly string[] | undefined)[]) =>
     lists.every((it) => it !== undefined) ? [...new Set(lists.flat())] : undefined;
+  const folders = union(parts.map((it) => it.matching?.folders));
   return {
     bundles: union(parts.map((it) => it.bundles)),
-    folders: union(parts.map((it) => it.folders)),
-    files: union(parts.map((it) => it.files)),
-    changes: undefined,
+    matching: folders && { ...main.matching, folders, files: union(parts.map((it) => it.matching?.files)) },
+    details: { ...main.details, changes: undefined },
   };
 }

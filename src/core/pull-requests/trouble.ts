@@ -1,15 +1,6 @@
 import type { TargetBundle, TargetBundles } from "../verdict/rollout.ts";
-import {
-  type Entry,
-  type Ledger,
-  type TroubledBundle,
-  hasLeft,
-  idOf,
-  isCertain,
-  isOpen,
-  isRevert,
-  withEntries,
-} from "./ledger.ts";
+import type { Entry, TroubledBundle } from "./entry.ts";
+import { type Ledger, hasLeft, idOf, isCertain, isOpen, isRevert, withEntries } from "./ledger.ts";
 import { formerDigestOf } from "./match-bundles.ts";
 import { isOverwritten } from "./trace.ts";
 

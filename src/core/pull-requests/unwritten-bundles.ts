@@ -2,7 +2,7 @@ import { bundleNameOf } from "../fleet/bundle-name.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { bundlesWithFiles, configuredFolders, placesAmong } from "./bundle-folders.ts";
 import { mayConcern, withParents } from "./folders.ts";
-import type { Entry } from "./ledger.ts";
+import type { Entry } from "./entry.ts";
 
 // Which of a landing's bundles has a failed Job not written, and which of them could it not read?
 
@@ -18,7 +18,7 @@ export interface FailedJob {
  */
 export function unwrittenBundlesOf(entry: Entry, { rollout, error }: FailedJob): readonly string[] | undefined {
   const { gitRepo, targetBundles } = rollout;
-  if (entry.folders === undefined || entry.impact === "none" || targetBundles === undefined) return undefined;
+  if (entry.matching === undefined || entry.impact === "none" || targetBundles === undefined) return undefined;
   const { byName } = targetBundles;
   const { placeIn, isOutside } = placesAmong(entry, { gitRepo: gitRepo.name, names: new Set(byName.keys()) });
   const skipped = [...byName.values()]
@@ -30,8 +30,8 @@ export function unwrittenBundlesOf(entry: Entry, { rollout, error }: FailedJob):
   return isKeptBack ? [...new Set(own)] : undefined;
 }
 
-export function foldersNamedIn(error: string, { folders = [] }: Entry): readonly string[] {
-  return [...new Set(folders.flatMap(withParents))].filter((it) => it !== "" && ` ${error}`.includes(` ${it}: `));
+export function foldersNamedIn(error: string, { matching }: Entry): readonly string[] {
+  return [...new Set(matching?.folders.flatMap(withParents))].filter((it) => it !== "" && ` ${error}`.includes(` ${it}: `));
 }
 
 /** The bundles of a failed entry that Fleet cannot read, as far as the error and the files tell. */

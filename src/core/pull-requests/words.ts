@@ -1,11 +1,10 @@
 import type { ClusterCounts, TargetBundles } from "../verdict/rollout.ts";
+import type { Entry } from "./entry.ts";
+import type { Departure, EntryState, Moment } from "./entry-state.ts";
 import {
-  type Departure,
-  type Entry,
-  type EntryState,
   type Ledger,
-  type Moment,
   changesNoBundle,
+  copiedAs,
   hasLeft,
   isCertain,
   isEdited,
@@ -13,6 +12,7 @@ import {
   isOpen,
   nameOf,
   sharesBundle,
+  withDetails,
   withEntries,
 } from "./ledger.ts";
 import { inDoubt, isOverwritten } from "./trace.ts";
@@ -201,12 +201,12 @@ function hasClusterReturned(then: Moment, { commit, total, offline: now = { coun
 
 /** A cherry-picked original is no further change: it is the change of its copy. undefined if no name is left. */
 export function namesBeside(entry: Entry, others: readonly Entry[], numberPrefix: string): readonly string[] | undefined {
-  const names = others.filter((it) => it !== entry && it.copiedAs === undefined).map((it) => nameOf(it, numberPrefix));
-  const beside = names.filter((it) => it !== entry.copiedAs);
+  const names = others.filter((it) => it !== entry && copiedAs(it) === undefined).map((it) => nameOf(it, numberPrefix));
+  const beside = names.filter((it) => it !== copiedAs(entry));
   return beside.length === 0 ? undefined : beside;
 }
 
 export function said(entry: Entry, state: EntryState, version: number): Entry {
-  const closed = !isOpen(state) && { troubled: undefined, ...(isGreen(state) && { cause: undefined }) };
-  return { ...entry, state, version, isLeftOut: undefined, ...closed };
+  const next = { ...entry, state, version, isLeftOut: undefined, troubled: isOpen(state) ? entry.troubled : undefined };
+  return isGreen(state) ? withDetails(next, { cause: undefined }) : next;
 }

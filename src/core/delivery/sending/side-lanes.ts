@@ -1,4 +1,4 @@
-import type { Entry } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
 import type { Address } from "../stream/endpoint.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";

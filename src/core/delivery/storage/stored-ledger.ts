@@ -3,7 +3,9 @@ import type { CommentRow } from "../../message/comment/comment-row.ts";
 import type { Message } from "../../message/message.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { places } from "../../pull-requests/folders.ts";
-import { type Entry, type Ledger, emptyLedger, isGreen, words } from "../../pull-requests/ledger.ts";
+import type { Entry, EntryDetails, Matching } from "../../pull-requests/entry.ts";
+import { words } from "../../pull-requests/entry-state.ts";
+import { type Ledger, emptyLedger, isGreen } from "../../pull-requests/ledger.ts";
 import { inDoubt, losses } from "../../pull-requests/trace.ts";
 import type { ValueTags } from "../../pull-requests/value-tags.ts";
 import { type BundleFacts, podFaults } from "../../verdict/rollout.ts";
@@ -16,6 +18,9 @@ import { storedChanges, storedEntryState, storedVersion } from "./stored-message
 import { storedApps } from "./stored-named-apps.ts";
 
 const [text, number] = [z.string(), z.number()];
+
+/** An entry is stored without its nesting. The name of its carrier is `copiedAs` for a cherry-pick, and otherwise `carrier`. */
+type FlatField = Exclude<keyof Entry, "matching" | "details" | "pullRequest"> | keyof Matching | keyof EntryDetails | "copiedAs";
 
 /** The fields in which an entry differs from `usualEntry`. null stands for a field that is absent. */
 const unusual = z.object({
@@ -42,7 +47,7 @@ const unusual = z.object({
   ran: z.object({ version: number, ms: number }).nullish(),
   isLeftOut: z.literal(true).optional(),
   state: storedEntryState.partial().optional(),
-} satisfies Record<Exclude<keyof Entry, "number" | "commit" | "version" | "hashes" | "pullRequest">, z.ZodType>);
+} satisfies Record<Exclude<FlatField, "number" | "commit" | "version" | "hashes">, z.ZodType>);
 
 /** A list, because a Delivery holds up to some hundred entries, and their fields' names would take more room than their values. */
 const storedEntry = z.tuple([number, text, z.enum(words), number, number, number, text, unusual]);
@@ -128,28 +133,37 @@ function usualEntry([number, commit, word, version, ms, total, hashes]: StoredEn
     cameWith: commit,
     ran,
     state,
+    details: {},
   };
 }
 
 function storeEntry(entry: Entry): unknown {
-  const { pullRequest: _pullRequest, state, ...fields } = entry;
+  const { state } = entry;
   const list: StoredEntry = [entry.number, entry.commit, state.word, entry.version, state.ms, state.total, entry.hashes, {}];
-  const { state: usualState, ...usual } = usualEntry(list);
-  const ofState = differences(state, usualState);
+  const usual = usualEntry(list);
+  const ofState = differences(state, usual.state);
   const text = [
     ...list.slice(0, -1),
-    { ...differences(fields, usual), ...(Object.keys(ofState).length > 0 && { state: ofState }) },
+    { ...differences(flatFields(entry), flatFields(usual)), ...(Object.keys(ofState).length > 0 && { state: ofState }) },
   ];
   stored.set(entry, text);
   return text;
 }
 
+function flatFields({ pullRequest: _pullRequest, state: _state, carrier, matching, details, ...fields }: Entry): object {
+  return { ...fields, ...matching, ...details, [carrier?.isCopy ? "copiedAs" : "carrier"]: carrier?.name };
+}
+
 function restoreEntry(list: StoredEntry): Entry {
   const usual = usualEntry(list);
-  const { impact = usual.impact, ran = usual.ran, state, ...fields } = list[7];
+  const { impact = usual.impact, ran = usual.ran, state, copiedAs, carrier = copiedAs, ...flat } = list[7];
+  const { folders, files, appliedTo, changes, apps, cause, movedOut, ...fields } = flat;
   return {
     ...usual,
     ...fields,
+    carrier: carrier === undefined ? undefined : { name: carrier, isCopy: copiedAs !== undefined },
+    matching: folders && { folders, files, appliedTo },
+    details: { changes, apps, cause, movedOut } satisfies Record<keyof EntryDetails, unknown>,
     impact: impact ?? undefined,
     ran: ran ?? undefined,
     state: { ...usual.state, ...state },

@@ -3,7 +3,7 @@ import { type Version, versionKinds } from "../../fleet/version.ts";
 import type { CommitText } from "../../git/relation.ts";
 import { type ForHistory, type GateTime, storedPartOf } from "../../message/history/for-history.ts";
 import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
-import { type EntryState, words } from "../../pull-requests/ledger.ts";
+import { type EntryState, words } from "../../pull-requests/entry-state.ts";
 import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
 import { eventTypes } from "../../event-schema/event-types.ts";
 import {

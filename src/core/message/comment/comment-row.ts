@@ -1,7 +1,7 @@
 import type { AppName } from "../../fleet/record.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import type { MovedFolder } from "../../pull-requests/folders.ts";
-import type { EntryState, OwnFailure } from "../../pull-requests/ledger.ts";
+import type { EntryState, OwnFailure } from "../../pull-requests/entry-state.ts";
 import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import type { Failure, Remedy, PodFault } from "../../verdict/rollout.ts";

@@ -1,7 +1,7 @@
 import type { AppName } from "../../fleet/record.ts";
 import type { Version } from "../../fleet/version.ts";
 import type { PullRequest } from "../../git/relation.ts";
-import type { Entry } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import type { PlacedCluster } from "./placement.ts";
 
@@ -21,7 +21,8 @@ export interface BundlesReport {
   readonly each: readonly BundleReport[];
   readonly leaving: ReadonlySet<string>;
   /** The landings that are open or have a new word, oldest first. A push has the number 0. */
-  readonly landings: readonly (PullRequest & Pick<Entry, "impact" | "state" | "copiedAs" | "bundles" | "isShared">)[];
+  readonly landings: readonly (PullRequest &
+    Pick<Entry, "impact" | "state" | "bundles" | "isShared"> & { readonly copiedAs?: string | undefined })[];
   readonly edits: readonly Edit[];
 }
 

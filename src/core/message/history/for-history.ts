@@ -2,7 +2,7 @@ import { shortHash } from "../../fleet/short-hash.ts";
 import type { Version } from "../../fleet/version.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import { limits } from "../../limits.ts";
-import type { Entry } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
 import type { Failure } from "../../verdict/rollout.ts";
 import type { BundlesReport } from "./bundles-report.ts";
 import { errorBlock } from "../errors/error-text.ts";

@@ -1,6 +1,9 @@
 import { limits } from "../../limits.ts";
-import { isOpen, type Entry, type EntryState, isGreen } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import type { EntryState } from "../../pull-requests/entry-state.ts";
+import { isOpen, isGreen } from "../../pull-requests/ledger.ts";
 import { cut, lengthOf } from "../../text/cut.ts";
+import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
 import { sentenceAbout } from "../sentences/app-cause.ts";
 import { appText, enumerated, withoutVersion } from "../sentences/app-words.ts";
 import { failureSentence } from "../sentences/failure-sentence.ts";
@@ -59,35 +62,35 @@ const appsBeforeCauseMax = 45;
 function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Sentence {
   const apps = appsText(entry, { commit: entry.commit, max: appsBeforeCauseMax });
   // The text of an earlier commit has no counts, because each change of them would cost a write for each such commit.
-  const later = entry.state.wait ?? { opening: "On the way with a later commit", reason: entry.cause?.text ?? "" };
+  const later = entry.state.wait ?? { opening: "On the way with a later commit", reason: entry.details.cause?.text ?? "" };
   const sentence = isCurrent ? progress(verdict) : later;
   if (apps === "" || (isCurrent && !verdict.applied)) return sentence;
-  return { ...sentenceAbout(sentence, entry.apps), opening: `${apps}: ${lowered(sentence.opening)}` };
+  return { ...sentenceAbout(sentence, entry.details.apps), opening: `${apps}: ${lowered(sentence.opening)}` };
 }
 
 function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   const { word, by, sharedWith, commit } = entry.state;
   if (word === "heldUp" && by !== undefined) return heldUpSentence(entry.state);
   const { failure, clusters, applied } = verdict;
-  const found = failure === null ? { opening: "", reason: entry.cause?.text ?? "" } : failureSentence(verdict);
+  const found = failure === null ? { opening: "", reason: entry.details.cause?.text ?? "" } : failureSentence(verdict);
   const shared = sharedWithText(namesText(sharedWith));
   if (failure !== null && !applied && word === "failed") return { ...found, opening: found.opening + shared };
   const apps = appsText(entry, { commit, max: appsBeforeCauseMax }) || "The GitRepo";
   const sentence = sentenceAbout(found, withBundle(entry));
   if (word === "heldUp")
-    return { ...sentence, opening: `${apps} ${entry.apps?.listed[1] ? "were" : "was"} failing before this commit` };
+    return { ...sentence, opening: `${apps} ${entry.details.apps?.listed[1] ? "were" : "was"} failing before this commit` };
   const where = clusters.failed === 0 ? "" : ` on ${clusters.failed}/${clusters.total} clusters`;
   const isDrift = failure?.isOnlyModified === true && entry.ran !== undefined;
   return { ...sentence, opening: `${apps} ${isDrift ? "deployed, then changed" : "failed"}${where}${shared}` };
 }
 
 /** An earlier version did not store the Bundle of an app. An entry with only one shows it. */
-function withBundle({ apps, bundles = [] }: Entry): Entry["apps"] {
+function withBundle({ details: { apps }, bundles = [] }: Entry): NamedApps | undefined {
   return apps && bundles.length === 1 ? { ...apps, listed: apps.listed.map((it) => ({ bundle: bundles[0], ...it })) } : apps;
 }
 
 /** `cart 1.2.0 and pay`; "" if the apps are not known. Versions are shown if they are those of `commit`, and go first to fit. */
-function appsText({ apps }: Entry, { commit, max }: { readonly commit: string; readonly max: number }): string {
+function appsText({ details: { apps } }: Entry, { commit, max }: { readonly commit: string; readonly max: number }): string {
   if (apps === undefined) return "";
   const { listed, more = 0 } = apps;
   const names = listed.map((it) => appText(withoutVersion(it)));

@@ -1,7 +1,8 @@
 import { type Alert, dueAlert } from "../../app/alert.ts";
 import { type Failed, isOnlyEdited } from "../../app/health.ts";
 import type { ToldFailure } from "../../delivery/stream/told-apps.ts";
-import { type Entry, likeliestOf } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { likeliestOf } from "../../pull-requests/ledger.ts";
 import type { BundleOnCluster, Rollout } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { unsettledIn } from "./held-apps.ts";

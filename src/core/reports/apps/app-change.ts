@@ -1,7 +1,8 @@
 import { slowFromMs } from "../waiting.ts";
 import { type ToldApp, isUnsettled } from "../../delivery/stream/told-apps.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { type Entry, hasLeft, idOf } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { hasLeft, idOf } from "../../pull-requests/ledger.ts";
 import { differenceOf } from "../../verdict/bundles/bundle-difference.ts";
 import { changesWithChild } from "../../verdict/bundles/parent-bundle.ts";
 import type { TargetBundle } from "../../verdict/rollout.ts";

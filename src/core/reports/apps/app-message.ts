@@ -8,7 +8,7 @@ import { withoutVersion } from "../../message/sentences/app-words.ts";
 import { changesSince } from "../../message/changes.ts";
 import { reportedRollout, reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
-import type { Entry } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
 import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
 import type { Failure } from "../../verdict/rollout.ts";
 import { type AppChange, type AppPass, harmIn } from "./app-pass.ts";

@@ -3,7 +3,7 @@ import type { Knowledge } from "../../state/knowledge.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import type { ToldApp } from "../../delivery/stream/told-apps.ts";
 import type { AppNews } from "../../message/app-news.ts";
-import type { Entry } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
 import type { Alarm } from "../../verdict/alarm.ts";
 import type { Rollout, TargetBundles } from "../../verdict/rollout.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";

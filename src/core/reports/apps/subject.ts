@@ -1,7 +1,8 @@
 import { type AppHealth, isOnlyEdited, healthOf } from "../../app/health.ts";
 import type { ToldApp } from "../../delivery/stream/told-apps.ts";
 import { shortHash } from "../../fleet/short-hash.ts";
-import { type Entry, hasLeft, idOf } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { hasLeft, idOf } from "../../pull-requests/ledger.ts";
 import { differenceOf, differenceOfStamps } from "../../verdict/bundles/bundle-difference.ts";
 import type { BundleFacts, TargetBundle } from "../../verdict/rollout.ts";
 import { readDigest, writeStamp } from "../../verdict/bundles/stamp.ts";

@@ -1,7 +1,8 @@
 import { findingChanges } from "../../app/changes.ts";
 import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
 import { isSoonAfterSuccess } from "../../pull-requests/failures.ts";
-import { type Entry, type Ledger, hasLeft, isGreen, likeliestOf, withEntries } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { type Ledger, hasLeft, isGreen, likeliestOf, withEntries } from "../../pull-requests/ledger.ts";
 import { said } from "../../pull-requests/words.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { causeLine } from "./own-cause.ts";

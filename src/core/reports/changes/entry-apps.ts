@@ -3,7 +3,8 @@ import type { AppName } from "../../fleet/record.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { withoutVersion } from "../../message/sentences/app-words.ts";
 import { bundlesWithFiles } from "../../pull-requests/bundle-folders.ts";
-import { type Entry, type Ledger, hasLeft, isOpen, sharesBundle, withEntries } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { type Ledger, hasLeft, isOpen, sharesBundle, withDetails, withEntries } from "../../pull-requests/ledger.ts";
 import { unreadableBundlesOf, unwrittenBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
 import { said } from "../../pull-requests/words.ts";
 import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
@@ -26,14 +27,19 @@ export function withApps(before: Ledger, sources: Sources & { readonly now: numb
     const isNow = isOpen(state) || (version > before.version && state.commit === rollout.key.commit);
     if (!isNow || (number === 0 && !namesPushes) || entry.impact === "none" || hasLeft(entry)) return entry;
     // What undoes a change can bring back an app that it removed, or remove one that it added.
-    if (entry.content === "undone" && state.word !== "changed" && entry.apps !== undefined) return entry;
+    if (entry.content === "undone" && state.word !== "changed" && entry.details.apps !== undefined) return entry;
     // An upgrade must not write the status of a failure again, only because an app has another name now.
-    if (state.word !== "open" && version <= before.version && isFromEarlierVersion(entry.apps)) return entry;
+    if (state.word !== "open" && version <= before.version && isFromEarlierVersion(entry.details.apps)) return entry;
     const former = before.entries.find((it) => it.commit === entry.commit && it.number === number);
     const hasFailedBefore = state.word === "failed" && former?.state.word === "failed" && version <= before.version;
-    if (hasFailedBefore && entry.apps !== undefined) return withFurtherApps(entry, before, sources);
+    if (hasFailedBefore && entry.details.apps !== undefined) return withFurtherApps(entry, before, sources);
     // Fleet's Job for a later commit hides the versions for a moment.
-    if (isOpen(state) && entry.apps !== undefined && entry.folders === undefined && rollout.targetBundles?.isWritten === false)
+    if (
+      isOpen(state) &&
+      entry.details.apps !== undefined &&
+      entry.matching === undefined &&
+      rollout.targetBundles?.isWritten === false
+    )
       return entry;
     return naming(entry, { bundles: bundlesToName(entry, rollout), before }, sources);
   });
@@ -46,7 +52,7 @@ function bundlesToName(entry: Entry, rollout: Rollout): readonly string[] {
   const own = ownBundles(entry, rollout);
   const unwritten = jobError === undefined ? undefined : unwrittenBundlesOf(entry, { rollout, error: jobError });
   if (unwritten?.length && isPartlyApplied(rollout)) return unwritten;
-  const faulty = word === "open" && entry.cause?.podFault !== undefined ? troubledBundleOf(entry, rollout) : undefined;
+  const faulty = word === "open" && entry.details.cause?.podFault !== undefined ? troubledBundleOf(entry, rollout) : undefined;
   const isFailing = word === "failed" || (word === "heldUp" && by === undefined);
   const troubled = isFailing ? [failingBundles(rollout), failedApps(rollout).map((it) => it.name)] : [[faulty?.facts.name]];
   return troubled.map((some) => own.filter((it) => some.includes(it))).find((it) => it.length > 0) ?? own;
@@ -68,9 +74,9 @@ function naming(entry: Entry, { bundles, before }: { bundles: readonly string[];
   // A change that was replaced names the version that is deployed instead.
   const hasLaterVersion = word !== "changed" && (isEdited || isOvertaken(entry, sources));
   const apps = hasLaterVersion ? withOwnVersions(current, entry) : current;
-  return isSameValue([apps, ownChanges], [entry.apps, entry.changes])
+  return isSameValue([apps, ownChanges], [entry.details.apps, entry.details.changes])
     ? entry
-    : { ...entry, apps, ...(ownChanges && { changes: ownChanges }) };
+    : withDetails(entry, { apps, ...(ownChanges && { changes: ownChanges }) });
 }
 
 /** The apps of one change fail within seconds of each other. Those after the first are told together, after this time. */
@@ -85,14 +91,15 @@ export function furtherAppsDueMs({ entries }: Ledger): readonly number[] {
 /** A failed entry keeps every app that has failed for it, also one that is mended since. A further one is news. */
 function withFurtherApps(entry: Entry, before: Ledger, sources: Sources & { readonly now: number }): Entry {
   const { rollout, ledger, now } = sources;
-  const { state, apps } = entry;
+  const { state } = entry;
+  const { apps } = entry.details;
   const named = apps?.listed.flatMap((it) => it.bundle || []) ?? [];
   const failing = failedApps(rollout)
     .filter((it) => hasBroken(entry, it, ledger))
     .map((it) => it.name);
   const mayGrow = now >= state.ms + furtherAppsMs;
   const next = naming(entry, { bundles: [...new Set([...named, ...(mayGrow ? failing : [])])], before }, sources);
-  const growth = countOf(next.apps) - countOf(apps);
+  const growth = countOf(next.details.apps) - countOf(apps);
   if (growth > 0) return said(next, { ...state, ms: now }, ledger.version + 1);
   return growth === 0 && state.commit === rollout.key.commit ? next : entry;
 }
@@ -114,7 +121,8 @@ function isFromEarlierVersion(apps: NamedApps | undefined): boolean {
 
 /** The ledger forgets a removed bundle before the removal has its outcome. The entry has the name by then. */
 function formerName(bundle: string, { entry, before }: { entry: Entry; before: Ledger }): AppName | undefined {
-  const app = before.bundles?.find((it) => it.name === bundle)?.app ?? entry.apps?.listed.find((it) => it.bundle === bundle);
+  const app =
+    before.bundles?.find((it) => it.name === bundle)?.app ?? entry.details.apps?.listed.find((it) => it.bundle === bundle);
   return app && { name: app.name, ...(app.stage && { stage: app.stage }) };
 }
 
@@ -129,7 +137,7 @@ function isOvertaken(entry: Entry, { ledger: { entries }, rollout }: Sources): b
  * An outcome names a version only if the entry had that before it was overtaken. Until then the entry keeps its own versions, under
  * the commit that had them, to compare them.
  */
-function withOwnVersions(current: NamedApps, { apps, state, cameWith }: Entry): NamedApps {
+function withOwnVersions(current: NamedApps, { details: { apps }, state, cameWith }: Entry): NamedApps {
   const isSame = (one: NamedApp, other: NamedApp) =>
     one.bundle === undefined ? one.name === other.name : one.bundle === other.bundle;
   const ownOf = (app: NamedApp): NamedApp =>
@@ -142,13 +150,13 @@ function withOwnVersions(current: NamedApps, { apps, state, cameWith }: Entry): 
 
 /** Until its matches are final, they may have the bundles of a later commit that its Job has cloned. Its files tell them apart. */
 function ownBundles(entry: Entry, rollout: Rollout): readonly string[] {
-  const { bundles, folders } = entry;
-  const withFiles = folders === undefined && bundles !== undefined ? [] : (bundlesWithFiles(entry, rollout) ?? []);
+  const { bundles, matching } = entry;
+  const withFiles = matching === undefined && bundles !== undefined ? [] : (bundlesWithFiles(entry, rollout) ?? []);
   return [bundles?.filter((it) => withFiles.includes(it))].find((it) => it?.length) ?? bundles ?? withFiles;
 }
 
 /** An entry's changes can be final before its Pods are ready. The rollout's are its own if the commit before it has run. */
-function withRunningImages({ changes, cameWith }: Entry, sources: Sources): Changes | undefined {
+function withRunningImages({ details: { changes }, cameWith }: Entry, sources: Sources): Changes | undefined {
   const { rollout, journal } = sources;
   const corrected = (own: BundleChange): BundleChange => {
     const facts = rollout.targetBundles?.byName.get(own.name)?.facts;

@@ -3,7 +3,8 @@ import { reportedText } from "../../message/compose.ts";
 import type { ForHistory, HistoryLandings } from "../../message/history/for-history.ts";
 import type { Message } from "../../message/message.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
-import { type Entry, changesNoBundle, hasLeft, impactOf, isCertain, isOpen, mayHaveChanged } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { changesNoBundle, copiedAs, hasLeft, impactOf, isCertain, isOpen, mayHaveChanged } from "../../pull-requests/ledger.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Draft } from "../pass.ts";
 import { namedPullRequests, newsIn, withoutState } from "./pull-request-news.ts";
@@ -78,7 +79,7 @@ export function hasGap({ ledger, received }: Pick<Draft, "ledger" | "received">)
 function lastChangeIn(draft: Draft): Entry | undefined {
   const { ledger, rollout } = draft;
   if (ledger.commit !== rollout.key.commit) return undefined;
-  const present = ledger.entries.filter((it) => !hasLeft(it) && it.copiedAs === undefined);
+  const present = ledger.entries.filter((it) => !hasLeft(it) && copiedAs(it) === undefined);
   if (hasGap(draft)) return present.findLast((it) => it.commit === ledger.commit && it.place === "inside");
   const changing = present.filter((it) => mayHaveChanged(it) && !changesNoBundle(it));
   const newest = changing.at(-1);

@@ -10,7 +10,8 @@ import { cutToCause } from "../../message/errors/cut-to-cause.ts";
 import { errorLine } from "../../message/errors/error-text.ts";
 import { withFailedJob, withoutFailedJob } from "../../pull-requests/failed-job.ts";
 import { type Trouble, withCulprits, withHeldUp } from "../../pull-requests/failures.ts";
-import type { Departure, Ledger, Moment } from "../../pull-requests/ledger.ts";
+import type { Departure, Moment } from "../../pull-requests/entry-state.ts";
+import type { Ledger } from "../../pull-requests/ledger.ts";
 import type { Stages } from "../../pull-requests/stage-files.ts";
 import { type MatchContext, withCutFolders, withMatchedBundles } from "../../pull-requests/match-bundles.ts";
 import { withTrouble } from "../../pull-requests/trouble.ts";
@@ -115,7 +116,7 @@ function runningPart({ byName, leaving }: TargetBundles): Pick<Success, "hasSett
   const runs = (name: string) => !leaving.has(name) && (byName.get(name)?.phase ?? "ready") === "ready";
   const failing = [...byName].flatMap(([name, it]) => (it.phase === "failed" && !it.isSkipped ? name : [])).sort();
   return {
-    hasSettled: ({ impact, folders, bundles }) => impact === "own" && folders === undefined && bundles?.every(runs) === true,
+    hasSettled: ({ impact, matching, bundles }) => impact === "own" && matching === undefined && bundles?.every(runs) === true,
     failingBeside:
       failing.length === 0 ? undefined : { count: failing.length, names: failing.slice(0, limits.namesInDescriptionMax) },
   };

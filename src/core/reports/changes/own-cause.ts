@@ -6,7 +6,8 @@ import { cutToCause } from "../../message/errors/cut-to-cause.ts";
 import { failureSentence } from "../../message/sentences/failure-sentence.ts";
 import type { MessageRollout } from "../../message/message.ts";
 import { progress } from "../../message/sentences/progress.ts";
-import { type Entry, type Ledger, type OwnCause, hasLeft, isOpen, withEntries } from "../../pull-requests/ledger.ts";
+import type { Entry, OwnCause } from "../../pull-requests/entry.ts";
+import { type Ledger, hasLeft, isOpen, withDetails, withEntries } from "../../pull-requests/ledger.ts";
 import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { oneLine } from "../../text/one-line.ts";
 import { withoutRestarts } from "../../verdict/reasons/pod-cause-text.ts";
@@ -21,10 +22,10 @@ export function withOwnCauses(ledger: Ledger, rollout: Rollout): Ledger {
     if (!isOpen(entry.state) || hasLeft(entry)) return entry;
     const found = causeNow(entry, rollout, isShown);
     // Once a later change has overwritten some of its lines, another cause may be that change's.
-    const isOwn = entry.content === "whole" || found?.text === entry.cause?.text;
-    const kept = entry.cause && (isShown ? { text: entry.cause.text } : entry.cause);
+    const isOwn = entry.content === "whole" || found?.text === entry.details.cause?.text;
+    const kept = entry.details.cause && (isShown ? { text: entry.details.cause.text } : entry.details.cause);
     const cause = (isOwn && found) || kept;
-    return isSameValue(cause, entry.cause) ? entry : { ...entry, cause };
+    return isSameValue(cause, entry.details.cause) ? entry : withDetails(entry, { cause });
   });
 }
 
@@ -53,7 +54,7 @@ export function causeLine(text: string): string {
 }
 
 /** The verdict on the entry's bundles: on the first that fails or waits, or else their counts. */
-export function verdictOn({ bundles, state, apps }: Entry, rollout: Rollout): MessageRollout {
+export function verdictOn({ bundles, state, details: { apps } }: Entry, rollout: Rollout): MessageRollout {
   const { targetBundles } = rollout;
   if (bundles === undefined || state.jobError !== undefined || targetBundles?.isWritten !== true) return reportedRollout(rollout);
   // The cause should be that of an app which the text names.

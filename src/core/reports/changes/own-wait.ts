@@ -4,15 +4,9 @@ import { pendingAfterMs } from "../../message/status/pending-from.ts";
 import { isConfirming, progress } from "../../message/sentences/progress.ts";
 import type { Sentence } from "../../message/sentences/sentence.ts";
 import { type Rule, marksByApp } from "../../notification/rule.ts";
-import {
-  type Entry,
-  type Ledger,
-  type OwnWait,
-  changesNoBundle,
-  hasLeft,
-  isReplacedByTroubled,
-  withEntries,
-} from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import type { OwnWait } from "../../pull-requests/entry-state.ts";
+import { type Ledger, changesNoBundle, hasLeft, isReplacedByTroubled, withEntries } from "../../pull-requests/ledger.ts";
 import { said } from "../../pull-requests/words.ts";
 import { slowStartMs } from "../../verdict/bundles/bundle-trouble.ts";
 import { isPodCause, withoutCounts } from "../../verdict/reasons/pod-cause-text.ts";
@@ -45,7 +39,7 @@ export function withOwnWaits(ledger: Ledger, { rule, rollout, journal, now }: Wa
   const isLong = waitingTimes({ rule, rollout, journal }).longMs <= now;
   return withEntries(ledger, (entry) => {
     const joinsLongWait = isLong && entry.state.wait === undefined;
-    const mayBeDue = joinsLongWait || entry.cause?.podFault !== undefined || now >= dueMs(entry, rollout);
+    const mayBeDue = joinsLongWait || entry.details.cause?.podFault !== undefined || now >= dueMs(entry, rollout);
     const sentence = isWaiting(entry, rule) && mayBeDue ? waitSentence(entry, { ledger, rollout }, now) : undefined;
     if (sentence === undefined) return entry;
     const { opening, names = [], count = names.length, reason = "" } = sentence;
@@ -82,7 +76,7 @@ function dueMs({ state: { wait, ms, commit } }: Entry, { key, startedMs }: Rollo
 
 function isNews({ reason, ms }: OwnWait, entry: Entry, rollout: Rollout): boolean {
   const told = entry.state.wait?.reason;
-  const [isPodFault, wasPodFault] = [entry.cause?.podFault !== undefined && isPodCause(reason), isPodCause(told ?? "")];
+  const [isPodFault, wasPodFault] = [entry.details.cause?.podFault !== undefined && isPodCause(reason), isPodCause(told ?? "")];
   // A crashing Pod shows no fault between its crashes.
   if (isPodFault !== wasPodFault) return isPodFault;
   const isOther = told === undefined || (reason !== "" && withoutCounts(reason) !== withoutCounts(told));
@@ -96,12 +90,12 @@ function waitSentence(
   now: number,
 ): Sentence | undefined {
   const { targetBundles, failure, startedMs } = rollout;
-  const mayBeOfOthers = entry.place !== "inside" && entry.folders !== undefined;
+  const mayBeOfOthers = entry.place !== "inside" && entry.matching !== undefined;
   if (targetBundles?.isWritten !== true && (mayBeOfOthers || now < startedMs + pendingAfterMs)) return undefined;
   const isSkipped = entry.bundles?.some((it) => targetBundles?.byName.get(it)?.isSkipped === true) === true;
   const verdict = verdictOn(entry, rollout);
   if (failure !== null && (isSkipped || !verdict.applied))
-    return { opening: "No outcome while Fleet cannot apply a later commit", reason: entry.cause?.text ?? "" };
+    return { opening: "No outcome while Fleet cannot apply a later commit", reason: entry.details.cause?.text ?? "" };
   const { ready, total } = verdict.clusters;
   const isRelabelling = verdict.applied && verdict.waitingFor[0]?.code === "ClusterCommit";
   if (isRelabelling || (verdict.applied && ready === total && isConfirming(verdict))) return undefined;

@@ -7,10 +7,11 @@ import type { Fate, Message, NamedPullRequest } from "../../message/message.ts";
 import { fateOfState } from "../../message/pull-request-view.ts";
 import { type EventType, type Rule, marksByApp } from "../../notification/rule.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
 import {
-  type Entry,
   type Ledger,
   changesNoBundle,
+  copiedAs,
   hasLeft,
   hasWord,
   impactOf,
@@ -205,7 +206,8 @@ export function settlingIn({ entries }: Ledger, { rule, rollout }: Pick<Draft, "
 
 /** The pull requests among the entries. null: an answer is missing. */
 export function namedPullRequests(entries: readonly Entry[], knowledge: Knowledge): readonly NamedPullRequest[] | null {
-  const found = entries.flatMap(({ number, commit, pullRequest, impact, copiedAs, state }) => {
+  const found = entries.flatMap((entry) => {
+    const { number, commit, pullRequest, impact, state } = entry;
     if (number === 0) return [];
     const known = pullRequest ?? knowledge.pullRequest(number);
     if (known === "unknownYet") return [null];
@@ -216,7 +218,7 @@ export function namedPullRequests(entries: readonly Entry[], knowledge: Knowledg
         ...reportedPullRequest({ ...details, mergeCommit: commit }),
         impact: impactOf({ impact, state }),
         state,
-        ...(copiedAs && { copiedAs }),
+        ...(copiedAs(entry) && { copiedAs: copiedAs(entry) }),
       },
     ];
   });
@@ -227,7 +229,7 @@ export function namedPullRequests(entries: readonly Entry[], knowledge: Knowledg
 export function withEvidence(fates: readonly Fate[], { entries }: Ledger): readonly Fate[] {
   return fates.map((fate) => {
     if (fate.fate !== "deployed" && fate.fate !== "ran") return fate;
-    const lacking = entries.find((it) => it.commit === fate.commit && it.copiedAs === undefined && lacksEvidence(it));
+    const lacking = entries.find((it) => it.commit === fate.commit && copiedAs(it) === undefined && lacksEvidence(it));
     if (lacking === undefined) return fate;
     return { ...fate, ...(isOpen(lacking.state) ? { fate: "unconfirmed" } : fateOfState(lacking.state)) };
   });

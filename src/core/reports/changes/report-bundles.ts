@@ -9,7 +9,8 @@ import type { BundleReport, BundlesReport, Content, Edit } from "../../message/h
 import { reportedRollout } from "../../message/compose.ts";
 import { wholeError } from "../../message/history/for-history.ts";
 import { placedClusters } from "../../message/history/placement.ts";
-import { type Entry, idOf, isEdited, isGreen, isOpen } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { idOf, isEdited, isGreen, isOpen } from "../../pull-requests/ledger.ts";
 import { withoutCounts } from "../../verdict/reasons/pod-cause-text.ts";
 import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { runningImages, versionsOnCluster } from "../../verdict/bundles/running-images.ts";

@@ -4,7 +4,8 @@ import { byName } from "../../message/comment/comment.ts";
 import type { CommentRow } from "../../message/comment/comment-row.ts";
 import type { Message, NamedPullRequest } from "../../message/message.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
-import { type Entry, impactOf } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { copiedAs, impactOf } from "../../pull-requests/ledger.ts";
 import { isAskedFor, showsProgress } from "../changes/pull-request-news.ts";
 import { isPreview, sourceNameIn } from "../../delivery/stream/followed.ts";
 import { sharesComment } from "../../delivery/stream/shares-comment.ts";
@@ -38,7 +39,7 @@ export function commentRows(
   const others = siblings.flatMap((other) => {
     const entry = other.ledger.entries.find((it) => it.number === number);
     const latest = entry !== undefined && isShown(entry, other) ? shownRow(other) : null;
-    return entry && latest ? finished(rowWithWord(entry, latest, other.deployedRow), other, entry.copiedAs) : [];
+    return entry && latest ? finished(rowWithWord(entry, latest, other.deployedRow), other, copiedAs(entry)) : [];
   });
   // Its row may have shown progress before its bundles proved to be unchanged. That row goes, unless it is the only one.
   if (impact === "none" && stream.rule?.unchanged === "skip" && others.length > 0) return others.sort(byName);

@@ -8,11 +8,10 @@ import { offlineText } from "../../message/sentences/progress.ts";
 import { namesText } from "../../message/pull-request-view.ts";
 import { writeSentence } from "../../message/sentences/sentence.ts";
 import { moveOutOf } from "../../pull-requests/bundle-folders.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import type { EntryState, Moment } from "../../pull-requests/entry-state.ts";
 import {
-  type Entry,
-  type EntryState,
   type Ledger,
-  type Moment,
   hasLeft,
   impactOf,
   isHeldUpByJob,
@@ -128,8 +127,8 @@ function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, entr
 
 /** The stream's row may be about a later commit, or about another bundle. The entry knows what was wrong with its own change. */
 function withOwnCause(row: CommentRow, entry: Entry | undefined): CommentRow {
-  if (entry?.cause === undefined) return row;
-  const { text, podFault } = entry.cause;
+  if (entry?.details.cause === undefined) return row;
+  const { text, podFault } = entry.details.cause;
   const { word, commit, ready, total, jobError } = entry.state;
   if (row.state === "inProgress") return podFault === undefined ? row : { ...row, podFault, headline: waitingOpening + text };
   if (row.state !== "failed") return { ...row, formerCause: text };
@@ -141,7 +140,7 @@ function withOwnCause(row: CommentRow, entry: Entry | undefined): CommentRow {
 function withOwnBundles(whole: CommentRow, { entries }: Ledger, number: number): CommentRow {
   const entry = entries.find((it) => it.number === number);
   const remedies = whole.remedies?.filter((it) => entry?.bundles?.includes(it.bundle) !== false);
-  const row = { ...whole, ...(entry?.apps && { apps: entry.apps }), ...(remedies && { remedies }) };
+  const row = { ...whole, ...(entry?.details.apps && { apps: entry.details.apps }), ...(remedies && { remedies }) };
   if (entry?.bundles === undefined || hasLeft(entry)) return row;
   if (entry.state.word === "heldUp" || (row.state === "failed" && entry.state.failure === undefined))
     return { ...row, changes: undefined };
@@ -158,13 +157,13 @@ function withOwnBundles(whole: CommentRow, { entries }: Ledger, number: number):
         it.state.commit === entry.state.commit &&
         sharesBundle(it, entry),
     );
-  return { ...row, owners: together.map((it) => it.number), changes: isOvertaken ? undefined : entry.changes };
+  return { ...row, owners: together.map((it) => it.number), changes: isOvertaken ? undefined : entry.details.changes };
 }
 
 /** A move out of `paths` looks harmless in a diff. The row says that it has uninstalled the app, in place of a success. */
 function withMovesOut(row: CommentRow, entry: Entry | undefined): CommentRow {
-  const { removed = [], added = [] } = entry?.changes ?? {};
-  if (entry?.movedOut === undefined || row.state !== "deployed") return row;
+  const { removed = [], added = [] } = entry?.details.changes ?? {};
+  if (entry?.details.movedOut === undefined || row.state !== "deployed") return row;
   const gitRepo = gitRepoName(row);
   const gone = removed.flatMap(({ name: bundle, app = { name: bundle }, keepsResources }) => {
     const move = moveOutOf(entry, { gitRepo, bundle });

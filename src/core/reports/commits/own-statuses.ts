@@ -4,7 +4,8 @@ import { marksByApp } from "../../notification/rule.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import { isOpen as isOpenTurn, type SeenCommit } from "../../delivery/stream/journal.ts";
-import { type Entry, changesNoBundle, hasLeft, hasWord, isOpen, mayHaveChanged, narrowed } from "../../pull-requests/ledger.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { changesNoBundle, copiedAs, hasLeft, hasWord, isOpen, mayHaveChanged, narrowed } from "../../pull-requests/ledger.ts";
 import { verdictOn } from "../changes/own-cause.ts";
 import { isAskedFor } from "../changes/pull-request-news.ts";
 import type { Draft } from "../pass.ts";
@@ -18,7 +19,7 @@ function statusOn(commit: string, sources: Sources): OwnStatus | undefined {
   const { rollout, journal, ledger } = sources;
   // A pinned commit is a release, and stands for all that came with it.
   const isOfIt = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && it.cameWith === commit);
-  const entries = ledger.entries.filter((it) => isOfIt(it) && it.copiedAs === undefined);
+  const entries = ledger.entries.filter((it) => isOfIt(it) && copiedAs(it) === undefined);
   const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
   if (isUnapplied && entries.every((it) => it.state.jobError === undefined)) return undefined;
   if (entries.some((it) => hasLeft(it) && it.state.word !== "rolledBack")) return undefined;
@@ -43,7 +44,8 @@ function isIdle(entry: Entry): boolean {
 function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources): OwnStatus {
   const turn = journal.turns.find((it) => it.commit === commit);
   const entries = ledger.entries.filter((it) => it.commit === commit);
-  const isKnownOf = (it: Entry) => !isOpen(it.state) || it.impact === "none" || (it.impact === "own" && it.folders === undefined);
+  const isKnownOf = (it: Entry) =>
+    !isOpen(it.state) || it.impact === "none" || (it.impact === "own" && it.matching === undefined);
   const isKnown = entries.length === 0 ? turn?.change === "none" : entries.every(isKnownOf);
   // Until Fleet's commit is confirmed, its ids may be those of another.
   const isSettled = commit !== rollout.key.commit || rollout.targetBundles?.isSettled === true;
