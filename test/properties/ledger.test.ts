@@ -36,8 +36,16 @@ function landingOf(history: readonly Values[], number: number): Landing {
   return { commit: `${number}`, pullRequest, files, carries: [] };
 }
 
+interface Visit {
+  readonly at: number;
+  readonly isReady: boolean;
+  readonly ms: number;
+  /** What Fleet's ids show. */
+  readonly change?: "some" | "none";
+}
+
 /** Takes the ledger to a commit and its outcome, and through the store. */
-function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms }: { at: number; isReady: boolean; ms: number }) {
+function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms, change = "some" }: Visit) {
   const range = (base: number, head: number) =>
     history.flatMap((_, it) => (it > base && it <= head ? [landingOf(history, it)] : []));
   const [from, to] = [Number(ledger.commit), { commit: `${at}`, ms, ready: 1, total: 1 }];
@@ -45,7 +53,7 @@ function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms }:
   const arrived =
     from === at ? ledger : moved(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
   const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold: true });
-  const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change: "some", mingledWith: [] });
+  const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change, mingledWith: [] });
   const trouble = {
     standingSinceMs: undefined,
     causeCommit: undefined,
@@ -121,6 +129,18 @@ test("an undoing is noticed for 30 landings and for seven days, and a ledger sta
     wordAfter(150, 0),
   ];
   expect(words).toEqual(["reverted", "deployed", "deployed", undefined]);
+});
+
+test.each([
+  ["a revert that came with its change is rolled back by a pin between them", [0, 1, 0], 1, "rolledBack"],
+  ["a revert that came with its change is reverted by a later landing", [0, 1, 0, 1], 3, "reverted"],
+  ["a change for other targets loses nothing by a pin", [0, 1, 2], 1, "unchanged"],
+  ["a change for other targets loses nothing by its revert", [0, 1, 2, 1], 3, "unchanged"],
+])("%s", (_, values, at, word) => {
+  const history = values.map((it) => [it]);
+  const together = played(start, history, { at: 2, isReady: true, ms: 0, change: "none" });
+  const later = played(together, history, { at, isReady: true, ms: 1 });
+  expect([together, later].map((it) => it.entries[1]?.state.word)).toEqual(["unchanged", word]);
 });
 
 test("entries that were cut or edited by hand are refused, and do not throw", () => {

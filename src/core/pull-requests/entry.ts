@@ -26,6 +26,11 @@ export interface Entry extends Trace {
 
   /** Whether the landing changed the target. Absent until Fleet has shown that; `mayHaveChanged` then goes by `place`. */
   readonly impact?: "own" | "none" | undefined;
+  /**
+   * Set if `impact` was judged for a group of landings in which one undid another. Two such landings leave Fleet's ids as they were,
+   * although each is a change. So "unchanged" is then known only of the group, and not of this entry.
+   */
+  readonly isJudgedInGroup?: true | undefined;
   /** Set while `bundles` and `isShared` are provisional. It is removed when Fleet has shown all that its commit does. */
   readonly matching?: Matching | undefined;
   /** The bundles that the landing changed on the target. Empty means none. Absent means all, as in a GitRepo of one bundle. */

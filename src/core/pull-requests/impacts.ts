@@ -1,6 +1,6 @@
 import { type FilePlace, isCleared, nearest } from "./folders.ts";
 import type { Entry } from "./entry.ts";
-import { type Ledger, isOpen, withEntries } from "./ledger.ts";
+import { type Ledger, hasLeft, isOpen, isUndone, withEntries } from "./ledger.ts";
 
 export interface ShownChange {
   readonly commit: string;
@@ -14,8 +14,12 @@ export interface ShownChange {
  * Says which of the new landings changed the target. Fleet's ids speak for all that came together. Files clear one only if
  * something else explains the change, because a link can reach into any folder.
  */
-export function withImpacts(ledger: Ledger, { commit, change, mingledWith }: ShownChange): Ledger {
+export function withImpacts(before: Ledger, { commit, change, mingledWith }: ShownChange): Ledger {
   const isNew = (it: Entry) => it.impact === undefined || (it.state.word === "open" && mingledWith.includes(it.cameWith));
+  const ledger = withGroupNoted(
+    before,
+    before.entries.filter((it) => isNew(it) || it.cameWith === commit),
+  );
   if (change === "none") return withEntries(ledger, (it) => (it.impact ? it : { ...it, impact: "none" }));
   const suspects = ledger.entries.filter((it) => isNew(it) || (it.impact === "own" && isUnsettled(it)));
   const closest = nearest(suspects.map((it) => it.place));
@@ -23,6 +27,12 @@ export function withImpacts(ledger: Ledger, { commit, change, mingledWith }: Sho
     isNew(it) ? { ...it, impact: isCleared(it.place, closest) ? "none" : "own", cameWith: commit } : it,
   );
   return placed.lastChange === commit ? placed : { ...placed, lastChange: commit };
+}
+
+/** Sets `isJudgedInGroup` on the entries that are judged together, if one of them is undone already. */
+function withGroupNoted(ledger: Ledger, group: readonly Entry[]): Ledger {
+  if (!group.some((it) => isUndone(it) && !hasLeft(it))) return ledger;
+  return withEntries(ledger, (it) => (group.includes(it) && it.isJudgedInGroup !== true ? { ...it, isJudgedInGroup: true } : it));
 }
 
 /** Fleet cannot show what its commit changes. So each new landing with files in one of these places counts as a change. */

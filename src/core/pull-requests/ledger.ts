@@ -137,6 +137,11 @@ export function isReplacedByTroubled(entry: Entry, { entries }: Ledger): boolean
   return entry.details.cause === undefined && isOverwritten(entry) && entries.some(isTroubled);
 }
 
+/** True if later landings have undone a change that concerns this GitRepo. A change of another app's files does not count. */
+export function isUndone({ content, impact, place }: Entry): boolean {
+  return content === "undone" && (impact === "own" || place === "inside");
+}
+
 /** True if the entry is the inverse of an earlier one. */
 export function isRevert(entry: Entry, { entries }: Ledger, numberPrefix: string): boolean {
   return entries.some((it) => it.loss === "inverse" && it.changedBy === nameOf(entry, numberPrefix));

@@ -10,6 +10,7 @@ import {
   isEdited,
   isGreen,
   isOpen,
+  isUndone,
   nameOf,
   sharesBundle,
   withDetails,
@@ -38,7 +39,7 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
     const { word, hasFailed, wasDeployed } = entry.state;
     if (hasLeft(entry) || hasReturnedOverwritten(entry)) return entry;
     const version = ledger.version + 1;
-    if (isReverted(entry) && !isForOthers(entry, ledger, moment))
+    if (isReverted(entry) && !isForOtherTargets(entry, moment))
       return word === "reverted" ? entry : said(entry, { ...moment, ...revertedBy(entry), isUnderWay: true }, version);
     // A later change that repeats only some lines of a reverted one is a change of its own.
     const hadLost = word === "changed" || word === "unconfirmed" || word === "reverted" || entry.state.changedSince !== undefined;
@@ -75,7 +76,7 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
   const wordFor = (entry: Entry): Said | undefined => {
     const { state, leftWith } = entry;
     const { word, hasFailed } = state;
-    if ((leftWith !== undefined || entry.content === "undone") && isForOthers(entry, ledger, moment))
+    if ((leftWith !== undefined || entry.content === "undone") && isForOtherTargets(entry, moment))
       return isOpen(state) ? { word: "unchanged" } : undefined;
     if (leftWith !== undefined) {
       const departure = word === "rolledBack" ? undefined : departureFrom(leftWith);
@@ -163,22 +164,13 @@ function revertedBy({ changedBy, state }: Entry): Said {
   return { word: "reverted", hasFailed: state.hasFailed, by: changedBy === undefined ? undefined : [changedBy] };
 }
 
-/** The files of another app say nothing here. */
-function isUndone({ content, impact, place }: Entry): boolean {
-  return content === "undone" && (impact === "own" || place === "inside");
-}
-
 /**
  * True if the entry was seen to leave this target alone, so that taking it back takes nothing from here. One that came and went
  * with the same commit was never seen.
  */
-function isForOthers(entry: Entry, { entries }: Ledger, { commit }: Moment): boolean {
-  const { state, impact, cameWith } = entry;
-  // Two landings that cancel each other in one poll leave the ids as they were, although each is a change. The first of them then
-  // reads "reverted", and it is open again once Fleet goes back to a commit between the two.
-  const isCancelled = (it: Entry) => it.cameWith === cameWith && it.state.word === "reverted" && it.state.commit === cameWith;
-  const isBack = (it: Entry) => hasLeft(entry) && !hasLeft(it) && it.cameWith === commit && isOpen(it.state);
-  if (entries.some((it) => isCancelled(it) || isBack(it))) return false;
+function isForOtherTargets(entry: Entry, { commit }: Moment): boolean {
+  const { state, impact, cameWith, isJudgedInGroup } = entry;
+  if (isJudgedInGroup === true) return false;
   if (state.word === "unchanged") return true;
   const isWaiting = state.word === "open" || state.word === "heldUp";
   return isWaiting && cameWith !== commit && (impact === "none" || changesNoBundle(entry));

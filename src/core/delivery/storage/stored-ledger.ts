@@ -42,6 +42,7 @@ const unusual = z.object({
   copiedAs: text.optional(),
   place: z.enum(places).optional(),
   impact: z.enum(["own", "none"]).nullish(),
+  isJudgedInGroup: z.literal(true).optional(),
   cameWith: text.optional(),
   leftWith: text.optional(),
   ran: z.object({ version: number, ms: number }).nullish(),
