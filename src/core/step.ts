@@ -1,5 +1,5 @@
 import { afterSend } from "./reports/after-send.ts";
-import { judgeWithMore, relabelledDueMs, relabelledRow, takeRelabelled } from "./reconcile/await-more.ts";
+import { judgeWithMore, takeDueWakes } from "./reconcile/await-more.ts";
 import { type DeliveryInput, dueMs as deliveryDueMs, dueEffects, take as takeDelivery } from "./delivery/step.ts";
 import { takeWorkloadAnswer } from "./reconcile/explain-judgements.ts";
 import { isOfCluster, reportClusters, touchClusters } from "./reports/events/cluster-news.ts";
@@ -75,8 +75,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   if (inputs.some((it) => reportedInputs.has(it.kind))) state.isReportDue = true;
   if (inputs.some((it) => it.kind === "notification")) state.reportAtMs = Math.min(state.reportAtMs, now + reportSoonMs);
   if (!state.isSynced) return effects;
-  for (const uid of state.wakes.due(now)) state.toJudge.add(uid);
-  takeRelabelled(state, now);
+  takeDueWakes(state, now);
   effects.push(...askForArrivals(state, now));
   // Each verdict may begin or end a wait.
   if (state.toJudge.size > 0) state.isReportDue = true;
@@ -98,7 +97,6 @@ export function dueMs(state: CoreState): number {
   if (state.toJudge.size > 0) return 0;
   return Math.min(
     state.wakes.soonestMs,
-    relabelledDueMs(state),
     state.clusterWatch.dueMs,
     deliveryDueMs(state.delivery),
     state.knownGit.nextDueMs(),
@@ -209,10 +207,10 @@ function takeFleetChange(state: CoreState, change: FleetChange, now: number): vo
 function takeRecordChange(state: CoreState, change: RecordChange, now: number): void {
   const kind = change.kind === "put" ? change.record.kind : change.recordKind;
   const checkedIn = routineCheckinOf(change, state.inventory);
-  const row = relabelledRow(state.inventory.recordOf(change), change);
+  const before = state.inventory.recordOf(change);
   for (const uid of state.inventory.apply(change)) {
     if (kind === "GitRepo") takeGitRepo(state, uid, now);
-    else if (kind === "Bundle" || kind === "BundleDeployment") judgeWithMore(state, { uid, row }, now);
+    else if (kind === "Bundle" || kind === "BundleDeployment") judgeWithMore(state, { uid, before, change }, now);
     else if (checkedIn === null || awaitsCheckin(state.memories.get(uid), checkedIn)) state.toJudge.add(uid);
   }
   if (kind === "Cluster" || kind === "ClusterGroup") touchClusters(state);

@@ -1,6 +1,6 @@
-import { Wakes } from "../delivery/stream/wakes.ts";
+import type { GitRepoView } from "../fleet/inventory.ts";
 import type { FleetRecord, RecordChange } from "../fleet/record.ts";
-import { isSameRecord } from "../fleet/same-record.ts";
+import { isSameValue } from "../fleet/same-record.ts";
 import type { CoreState } from "../state/core-state.ts";
 
 // Fleet labels every Bundle and BundleDeployment anew for each commit, one by one. A verdict reads them all, so a verdict for each
@@ -12,45 +12,55 @@ const pauseForBundleMs = 20;
 /** No outcome is later than this for it. Deadlines, and changes of any other kind, are judged at once. */
 const pauseMaxMs = 1_000;
 
-/**
- * The labels that Fleet is working through: those of the Bundles (""), or those on one cluster. undefined unless the change only
- * gives a healthy object another commit's label. Such a change can be news only if it is the last of its row.
- */
-export function relabelledRow(before: FleetRecord | undefined, change: RecordChange): string | undefined {
-  const after = change.kind === "put" ? change.record : undefined;
-  if (after?.kind === "Bundle" && before?.kind === "Bundle")
-    return after.ready?.reason !== "Error" && isSameRecord({ ...before, commit: after.commit }, after) ? "" : undefined;
-  if (after?.kind !== "BundleDeployment" || before?.kind !== "BundleDeployment") return undefined;
-  const isHealthy = after.isReady && after.nonModified && after.appliedDeploymentId === after.stagedDeploymentId;
-  return isHealthy && isSameRecord({ ...before, commit: after.commit }, after) ? after.namespace : undefined;
+/** A change of a Bundle or a BundleDeployment of the GitRepo `uid`. */
+interface BundleEvent {
+  readonly uid: string;
+  readonly before: FleetRecord | undefined;
+  readonly change: RecordChange;
 }
 
-/** Has a GitRepo judged after a change of one of its Bundles or BundleDeployments, together with those that follow soon. */
-export function judgeWithMore(state: CoreState, { uid, row }: { uid: string; row: string | undefined }, now: number): void {
-  const { inventory, decided, wakes, toJudge, relabelled } = state;
+/** Has a GitRepo judged after a change of one of its Bundles or BundleDeployments, together with the changes that follow soon. */
+export function judgeWithMore({ inventory, decided, wakes, toJudge }: CoreState, event: BundleEvent, now: number): void {
+  const { uid } = event;
   const bundles = inventory.view(uid)?.bundles.size ?? 0;
   const pauseMs = bundles < bundlesMin ? 0 : Math.min(bundles * pauseForBundleMs, pauseMaxMs);
   const dueMs = (decided.get(uid) ?? -Infinity) + pauseMs;
-  if (row !== undefined && pauseMs > 0) {
-    // Each further label of the row shows that the one before was not the last.
-    const rows = relabelled.get(uid) ?? new Wakes();
-    rows.replace(row, now + pauseMs);
-    relabelled.set(uid, rows);
-  } else if (dueMs <= now) toJudge.add(uid);
+  const namespace = pauseMs === 0 ? undefined : relabelledNamespace(event);
+  // Only the last new label in a namespace can end a rollout, so each further one postpones the verdict.
+  if (namespace !== undefined) wakes.replace(relabellingKey(uid, namespace), now + pauseMs);
+  else if (dueMs <= now) toJudge.add(uid);
   else wakes.setSooner(uid, dueMs);
 }
 
-/** The time at which the first row of labels will have been quiet for long enough; Infinity if there is none. */
-export function relabelledDueMs({ relabelled }: CoreState): number {
-  let dueMs = Infinity;
-  for (const rows of relabelled.values()) dueMs = Math.min(dueMs, rows.soonestMs);
-  return dueMs;
+/** The namespace of a healthy object, if the change only gives it the label of another commit. Each cluster has a namespace. */
+function relabelledNamespace({ before, change }: BundleEvent): string | undefined {
+  const after = change.kind === "put" ? change.record : undefined;
+  if (before === undefined || (after?.kind !== "Bundle" && after?.kind !== "BundleDeployment")) return undefined;
+  const isHealthy =
+    after.kind === "Bundle"
+      ? after.ready?.reason !== "Error"
+      : after.isReady && after.nonModified && after.appliedDeploymentId === after.stagedDeploymentId;
+  return isHealthy && isSameValue({ ...before, commit: after.commit }, after) ? after.namespace : undefined;
 }
 
-export function takeRelabelled({ relabelled, toJudge }: CoreState, now: number): void {
-  for (const [uid, rows] of relabelled) {
-    if (rows.soonestMs > now) continue;
-    relabelled.delete(uid);
+/** A key of `CoreState.wakes`. No uid has a line break. */
+function relabellingKey(uid: string, namespace: string): string {
+  return `${uid}\n${namespace}`;
+}
+
+/** Has each GitRepo and group judged whose time has come. The verdict sets the next time under the uid itself. */
+export function takeDueWakes({ wakes, toJudge }: CoreState, now: number): void {
+  for (const key of wakes.due(now)) {
+    const [uid = key] = key.split("\n", 1);
     toJudge.add(uid);
+    if (key !== uid) wakes.delete(key);
   }
+}
+
+/** A verdict sees all labels that have come, so they need no further verdict. */
+export function cancelRelabellingWakes({ wakes }: CoreState, { gitRepo, bundles, bundleDeployments }: GitRepoView): void {
+  if (bundles.size < bundlesMin) return;
+  const namespaces = new Set([gitRepo.namespace]);
+  for (const it of bundleDeployments.values()) namespaces.add(it.namespace);
+  for (const it of namespaces) wakes.delete(relabellingKey(gitRepo.uid, it));
 }

@@ -5,6 +5,7 @@ import { withAppNames } from "../state/app-names.ts";
 import type { CoreEffect } from "../state/core-effect.ts";
 import { type CoreState, recheckRules } from "../state/core-state.ts";
 import { considerConcerned } from "../reports/origins/concerned.ts";
+import { cancelRelabellingWakes } from "./await-more.ts";
 import { decideGate, gateTimeFor } from "./decide-gate.ts";
 import { healthyForMsOf } from "../gate/gate-times.ts";
 import { knownGitOf } from "../state/known-git-of.ts";
@@ -65,7 +66,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     return [];
   }
   state.decided.set(uid, now);
-  state.relabelled.delete(uid);
+  cancelRelabellingWakes(state, seen);
   state.references.forget(uid);
   const rules = rulesInOrder(state, gitRepo);
   const memory = remember(state, gitRepo);

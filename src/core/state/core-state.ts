@@ -67,14 +67,13 @@ export interface CoreState {
   readonly handover: Handover;
   /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which makes their messages wait. */
   readonly toJudge: Set<string>;
+  /** When to judge a GitRepo although nothing changes. A key is its uid, or a `relabellingKey` (reconcile/await-more.ts). */
   readonly wakes: Wakes;
   readonly watched: Watched;
   /** The verdicts on grouped GitRepos. Uids of groups appear beside those of GitRepos in `toJudge` and `wakes`. */
   readonly repositoryGroups: RepositoryGroups;
   /** When a GitRepo was judged last, by uid. */
   readonly decided: Map<string, number>;
-  /** By uid: when each row of new labels that no verdict has seen will have been quiet for long enough (reconcile/await-more.ts). */
-  readonly relabelled: Map<string, Wakes>;
   isSynced: boolean;
   /** False if HelmOps cannot be read here: then it is unknown which of them are deleted. */
   seesHelmOps: boolean;
@@ -143,7 +142,6 @@ export function newCoreState({
     watched: nothingWatched(),
     repositoryGroups: new RepositoryGroups(),
     decided: new Map(),
-    relabelled: new Map(),
     isSynced: false,
     seesHelmOps: true,
     toCheckForOrphans: [],
