@@ -41,7 +41,7 @@ test("removals come first and stand out, and versions are named if they moved", 
   expect(lists({ changes })).toMatchInlineSnapshot(`
     "Rollout:
     - 🗑️ **removes \`shop-db\`**
-    - ⚠️ **leaves \`shop-crds\` no longer managed**: its resources stay on the clusters
+    - ⚠️ **stops managing \`shop-crds\`**: its resources stay on the clusters
     - 🗑️ **removes 1 more bundle**
     - adds \`shop-cache\`: chart \`7.0.0\`
     - changes \`shop-web\`: chart \`1.2.0\` → \`1.3.0\`, cart \`1d0c3e2\` → \`4f2a91c\`

@@ -55,7 +55,7 @@ function appNaming(all: readonly BundleChange[]): (change: BundleChange) => stri
 
 function removal({ keepsResources }: BundleChange, app: string): string {
   if (keepsResources !== true) return `🗑️ **removes ${app}**`;
-  return `⚠️ **leaves ${app} no longer managed**: its resources stay on the clusters`;
+  return `⚠️ **stops managing ${app}**: its resources stay on the clusters`;
 }
 
 /** `: chart 1.2.0 → 1.3.0, image web 2.0 → 2.1, cart 1d0c3e2 → 4f2a91c`, with only the values that differ. */

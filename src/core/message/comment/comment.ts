@@ -77,7 +77,7 @@ function smallPrint(facts: readonly string[]): string {
 
 const unconfirmedNote = "Signalman cannot show that this change runs. A later change may have removed it, or switched it off.\n";
 
-const replacedNote = "By the end of this rollout, later changes had left only a part of its lines.\n";
+const replacedNote = "Later changes overwrote a part of this pull request before the rollout ended.\n";
 
 const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "removed"]);
 
