@@ -82,7 +82,7 @@ test("without a name it lists every GitRepo, and with an object's name one targe
     2026-11-02 11:00:00 UTC  pay      -        78b3ba1  deployed  #2      Take cards
     2026-11-02 10:00:00 UTC  shop     prod     0f98b1f  deployed  #1      Add search
     2026-11-02 10:00:00 UTC  shop     staging  0f98b1f  deployed  #1      Add search
-    In every row: TOOK 60 s, AUTHOR The Octocat
+    Same for all: TOOK 60 s, AUTHOR The Octocat
     What ran before 2026-11-02 10:00:00 UTC is not known, and for some stages before 2026-11-02
       11:00:00 UTC."
   `);

@@ -131,8 +131,8 @@ describe("where a change is", () => {
       APP   STAGE    STATE    SINCE       DETAIL
       shop  staging  runs     89 min ago  came with 224f844
       shop  prod     not yet  -           the stage runs 6ee34ae
-      In every row: NAMESPACE fleet-default
-      No rollout of this repository's other app names it.
+      Same for all: NAMESPACE fleet-default
+      This change is not known to affect the repository's other app.
 
       gitlab.example.com/team/web/blog !12 Blog
       NAMESPACE  APP   STATE  SINCE       DETAIL
@@ -150,18 +150,18 @@ describe("where a change is", () => {
       APP   STAGE    STATE
       shop  staging  reverted
       shop  prod     reverted
-      In every row: SINCE 3 h ago, DETAIL with 6ee34ae
-      No rollout of this repository's other app names it.
+      Same for all: SINCE 3 h ago, DETAIL with 6ee34ae
+      This change is not known to affect the repository's other app.
 
       github.com/acme/shop #13 Rename web
       APP  STATE   SINCE       DETAIL
       pay  failed  29 min ago  with 3ae9238; 1/3 clusters failed: c1: spec.selector: field is immutable
-      No rollout of this repository's other app names it.
+      This change is not known to affect the repository's other app.
 
-      #7: not known. No rollout since 2026-11-02 10:00:00 UTC names it.
+      #7: not known. No rollout since 2026-11-02 10:00:00 UTC lists this change.
       It may be older than the history, not be deployed yet, or have changed nothing.
 
-      abcdef0: not known. No rollout since 2026-11-02 10:00:00 UTC names it.
+      abcdef0: not known. No rollout since 2026-11-02 10:00:00 UTC lists this change.
       It may be older than the history, not be deployed yet, have changed nothing, or have come with a
         later commit.
       For a commit of a pull request, use --pull-request."

@@ -72,7 +72,7 @@ export function* repeatsName(text: string, { truth, name }: Described): Iterable
 }
 
 export interface StatusRow {
-  /** With those of the line "In every row". An empty cell is "". */
+  /** With those of the line "Same for all". An empty cell is "". */
   readonly cells: Readonly<Record<string, string>>;
   readonly notes: string;
 }
@@ -80,7 +80,7 @@ export interface StatusRow {
 export function statusTable(text: string): { readonly titles: readonly string[]; readonly rows: readonly StatusRow[] } {
   const [head = "", ...blocks] = text.trimEnd().split(/\n(?=\S)/);
   const columns = [...head.matchAll(/\S+/g)];
-  const common = blocks.find((it) => it.startsWith("In every row: ")) ?? "";
+  const common = blocks.find((it) => it.startsWith("Same for all: ")) ?? "";
   const shared = [...common.matchAll(/[:,] ([A-Z]+) (.*?)(?=, [A-Z]+ |$)/g)].map(([, title, cell]) => [title!, cell!] as const);
   const rows = blocks
     .filter((it) => it !== common && !it.startsWith("-o wide"))

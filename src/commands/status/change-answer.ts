@@ -76,7 +76,9 @@ function notKnownText(asked: AskedChange, since: string, { width }: View): strin
     "number" in asked
       ? "It may be older than the history, not be deployed yet, or have changed nothing."
       : "It may be older than the history, not be deployed yet, have changed nothing, or have come with a later commit.\nFor a commit of a pull request, use --pull-request.";
-  return [`${name}: not known. No rollout since ${since} names it.`, ...causes.split("\n")].map((it) => line(it, width)).join("");
+  return [`${name}: not known. No rollout since ${since} lists this change.`, ...causes.split("\n")]
+    .map((it) => line(it, width))
+    .join("");
 }
 
 function followedText({ change, places, otherApps }: Followed, view: View): string {
@@ -90,7 +92,7 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
     },
     notes: [unreadyText(it.stage), it.stage.trouble ?? ""],
   }));
-  const others = `No rollout of this repository's ${otherApps === 1 ? "other app" : `${otherApps} other apps`} names it.`;
+  const others = `This change is not known to affect the repository's ${otherApps === 1 ? "other app" : `${otherApps} other apps`}.`;
   const heading = line(`${change.repository} ${changeName(change)} ${change.title}`, view.width);
   return `${heading}${table(rows, view.width)}${otherApps === 0 ? "" : line(others, view.width)}`;
 }

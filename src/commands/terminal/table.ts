@@ -54,7 +54,7 @@ export function table(rows: readonly Row[], width: number): string {
       columns.map((it) => cutEnd(it.name, it.width)),
     ),
     ...body,
-    shared.length === 0 ? "" : line(`In every row: ${shared.join(", ")}`, width),
+    shared.length === 0 ? "" : line(`Same for all: ${shared.join(", ")}`, width),
     lacking.length === 0 ? "" : line(`-o wide also shows ${lacking.join(", ")}.`, width),
   ].join("");
 }
