@@ -1,4 +1,4 @@
-import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
+import { deliveryBytesMax } from "../../src/core/delivery/stream/delivery.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /** Checks that each Delivery stays within its size limit. */

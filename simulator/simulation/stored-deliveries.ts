@@ -1,5 +1,5 @@
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
-import { bytesOf } from "../../src/core/delivery/storage/part-write.ts";
+import { bytesOf } from "../../src/core/delivery/storage/delivery-write.ts";
 import type { DeliveryStore, SaveAnswer } from "../../src/ports/ports.ts";
 import type { FaultPlan } from "./fault-plan.ts";
 import type { Ledger } from "./ledger.ts";

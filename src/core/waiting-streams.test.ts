@@ -22,9 +22,9 @@ function visitsTo(objects: Iterable<object>): ReadonlySet<object> {
 
 test("a message visits no stream, orphan or Delivery that waits for a dead receiver, and all are sent when it is back", () => {
   const player = new DeadReceiver(99);
-  const { streams, partOf } = player.state.delivery;
+  const { streams, deliveryOf } = player.state.delivery;
   // A write serializes the whole Delivery, so the streams that share one with the busy GitRepo do not count.
-  const parts = [...new Set(partOf.values())].filter((it) => ![...it.streams.keys()].some((key) => key.includes("/busy:")));
+  const parts = [...new Set(deliveryOf.values())].filter((it) => ![...it.streams.keys()].some((key) => key.includes("/busy:")));
   const waiting = parts.flatMap((it) => [...it.streams.values()]).filter((it) => it.queue.length > 0);
   expect([waiting.length, waiting.filter((it) => it.orphanedFor === "removed").length]).toEqual([80, 40]);
   // The first step makes the periodic report on Notifications, which reads every stream. The next ones let the busy streams grow:

@@ -7,7 +7,7 @@ import { secretName } from "../../src/commands/setup/app-secret.ts";
 import { limits } from "../../src/core/limits.ts";
 import { seenCommitsMax } from "../../src/core/delivery/stream/journal.ts";
 import { queuedMessagesMax, queuedBytesMax } from "../../src/core/delivery/stream/queue.ts";
-import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
+import { deliveryBytesMax } from "../../src/core/delivery/stream/delivery.ts";
 import { retryMaxMs } from "../../src/core/delivery/stream/front.ts";
 import { unknownHostInFlightMax, breakerFailures } from "../../src/core/delivery/stream/endpoint.ts";
 import { shutdownMs } from "../../src/engine/engine.ts";

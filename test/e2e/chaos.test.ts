@@ -6,7 +6,7 @@ import type { ObservedWorld } from "../../simulator/checkers/observed-world.ts";
 import { oneSender } from "../../simulator/checkers/one-sender.ts";
 import { Dice } from "../../simulator/simulation/dice.ts";
 import { type Entry, type Hook, Ledger, type Status } from "../../simulator/simulation/ledger.ts";
-import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
+import { deliveryBytesMax } from "../../src/core/delivery/stream/delivery.ts";
 import { ChaosWorld } from "./chaos/chaos-world.ts";
 import { observe, storyOf } from "./chaos/observe.ts";
 import { Replicas } from "./chaos/replicas.ts";

@@ -7,7 +7,7 @@ import { namespace, notificationName } from "../../simulator/simulation/simulate
 import { play } from "../../simulator/simulation/play.ts";
 import { type GitRepoOfWorld, startMs } from "../../simulator/simulation/simulated-world.ts";
 import { openStream } from "../../src/core/delivery/stream/state.ts";
-import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
+import { deliveryBytesMax } from "../../src/core/delivery/stream/delivery.ts";
 import { doctoredWorld } from "./doctored-world.ts";
 
 const saved = {

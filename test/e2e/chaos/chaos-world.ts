@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { bytesOf } from "../../../src/core/delivery/storage/part-write.ts";
+import { bytesOf } from "../../../src/core/delivery/storage/delivery-write.ts";
 import { fromDeliveryObject } from "../../../src/kubernetes/delivery-object.ts";
 import type { KubernetesObject } from "../../../src/kubernetes/kubernetes-object.ts";
 import { contexts } from "../../../simulator/checkers/contexts.ts";

@@ -4,7 +4,7 @@ import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { limits } from "../../limits.ts";
-import { acknowledgementFlushMs } from "../stream/part.ts";
+import { acknowledgementFlushMs } from "../stream/delivery.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { RolloutPhase } from "../../verdict/rollout.ts";
 import { consider } from "../../reports/commits/consider.ts";

@@ -2,7 +2,7 @@ import { isAboutRollouts } from "../stream/followed.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
-import { digest, type Part } from "../stream/part.ts";
+import { digest, type Delivery } from "../stream/delivery.ts";
 import { append, isSameEvent, dropQueue, forgetUnanswered, adoptMerged } from "../stream/queue.ts";
 import { addRestored, type DeliveryState } from "../stream/state.ts";
 import { adoptApps } from "../stream/told-apps.ts";
@@ -23,7 +23,7 @@ import { adoptThread } from "../stream/thread.ts";
  */
 export function adopt(
   state: DeliveryState,
-  { part, stored }: { part: Part; stored: DeliveryDocument | null },
+  { part, stored }: { part: Delivery; stored: DeliveryDocument | null },
   now: number,
 ): void {
   if (stored !== null && part.ours.includes(digest(stored.spec.streams))) return;

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
 import { limits } from "../../limits.ts";
-import { deliveryBytesMax } from "../stream/part.ts";
+import { deliveryBytesMax } from "../stream/delivery.ts";
 import { consider } from "../../reports/commits/consider.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
@@ -126,7 +126,7 @@ describe("the packing of streams into parts of a Delivery", () => {
       for (const it of story) piled.happen(it);
       piled.restart();
       const revisions = new Map<string, number>();
-      for (const part of new Set(piled.state.partOf.values())) {
+      for (const part of new Set(piled.state.deliveryOf.values())) {
         for (const stream of part.streams.values()) {
           expect(revisions.has(stream.identity.gitRepoName)).toBe(false);
           revisions.set(stream.identity.gitRepoName, stream.revision);

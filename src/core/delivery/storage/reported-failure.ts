@@ -24,9 +24,9 @@ export function reportedFailureOf(state: DeliveryState, stream: StreamState): st
 }
 
 /** The reason why the front cannot be stored, and so is not sent; "" if the write has failed only a few times, or never. */
-export function refusedWriteOf({ partOf }: DeliveryState, stream: StreamState): string {
+export function refusedWriteOf({ deliveryOf }: DeliveryState, stream: StreamState): string {
   if (!isPending(stream) || stream.front.phase !== "storing") return "";
-  let part = partOf.get(stream.key);
+  let part = deliveryOf.get(stream.key);
   while (part !== undefined && part.after !== null) part = part.after;
   if (part === undefined || !isRefused(part)) return "";
   return `Delivery ${part.namespace}/${part.name} cannot be written: ${part.refusal}`;

@@ -1,9 +1,17 @@
 import { adopt } from "./adopt.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
-import { type Part, digest, isOverfull, newPart, saveDueMs as partDueMs, split } from "../stream/part.ts";
-import { beginSave, bytesOf, saved, saveFailed, storeStreams } from "./part-write.ts";
-import { markDirty, type DeliveryState, addPart, addRestored, closeStream, putPart, removePart } from "../stream/state.ts";
+import { type Delivery, digest, isOverfull, newDelivery, saveDueMs as deliveryDueMs, split } from "../stream/delivery.ts";
+import { beginSave, bytesOf, saved, saveFailed, storeStreams } from "./delivery-write.ts";
+import {
+  markDirty,
+  type DeliveryState,
+  addDelivery,
+  addRestored,
+  closeStream,
+  putDelivery,
+  removeDelivery,
+} from "../stream/state.ts";
 import { hasUnreadError } from "./stored-errors.ts";
 import { restoreStream } from "./stored-stream.ts";
 import { isLater } from "../stream/stream.ts";
@@ -23,13 +31,13 @@ export type SaveInput =
   | { readonly kind: "saveFailed"; readonly namespace: string; readonly name: string; readonly reason: string };
 
 /**
- * Returns a `save` or `remove` for each Delivery (`Part`) that is due, the longest due first, up to `savesInFlightMax` in
+ * Returns a `save` or `remove` for each Delivery (`Delivery`) that is due, the longest due first, up to `savesInFlightMax` in
  * each namespace. One write has all that has changed in the Delivery by then.
  */
 export function saveDue(state: DeliveryState, now: number): DeliveryEffect[] {
   const roomIn = roomForSaves(state);
-  const due = [...state.unwritten].filter((part) => partDueMs(part, state) <= now);
-  due.sort((one, other) => partDueMs(one, state) - partDueMs(other, state) || one.place - other.place);
+  const due = [...state.unwritten].filter((part) => deliveryDueMs(part, state) <= now);
+  due.sort((one, other) => deliveryDueMs(one, state) - deliveryDueMs(other, state) || one.place - other.place);
   const chosen = [...Map.groupBy(due, (it) => it.namespace)].flatMap(([namespace, parts]) => parts.slice(0, roomIn(namespace)));
   return chosen.map((part) => save(state, part, now));
 }
@@ -38,7 +46,7 @@ export function saveDue(state: DeliveryState, now: number): DeliveryEffect[] {
 export function saveDueMs(state: DeliveryState): number {
   const roomIn = roomForSaves(state);
   let next = Infinity;
-  for (const part of state.unwritten) if (roomIn(part.namespace) > 0) next = Math.min(next, partDueMs(part, state));
+  for (const part of state.unwritten) if (roomIn(part.namespace) > 0) next = Math.min(next, deliveryDueMs(part, state));
   return next;
 }
 
@@ -61,7 +69,7 @@ export function learnSave(state: DeliveryState, input: SaveInput, now: number): 
       for (const stream of part.streams.values()) state.active.add(stream);
       for (const other of state.unwritten) if (other.after === part) other.after = null;
       if (part.dirtySinceMs === Infinity) state.unwritten.delete(part);
-      if (part.streams.size === 0 && part.dirtySinceMs === Infinity) removePart(state, part);
+      if (part.streams.size === 0 && part.dirtySinceMs === Infinity) removeDelivery(state, part);
       return [{ kind: "note", note: { kind: "saved", delivery, failures } }];
     }
     case "saveFailed":
@@ -77,7 +85,7 @@ export function learnSave(state: DeliveryState, input: SaveInput, now: number): 
 }
 
 /** An overfull part is split. The new part is written first, and may be split again. The old part follows once that is stored. */
-function save(state: DeliveryState, part: Part, now: number): DeliveryEffect {
+function save(state: DeliveryState, part: Delivery, now: number): DeliveryEffect {
   const texts = storeStreams(part);
   if (isOverfull(part)) return save(state, moveHalf(state, part, now), now);
   const document = beginSave(part, texts);
@@ -86,11 +94,11 @@ function save(state: DeliveryState, part: Part, now: number): DeliveryEffect {
 }
 
 /** Returns the new part. */
-function moveHalf(state: DeliveryState, part: Part, now: number): Part {
-  const to = addPart(state, part);
+function moveHalf(state: DeliveryState, part: Delivery, now: number): Delivery {
+  const to = addDelivery(state, part);
   split(part, to);
   for (const it of [to, part]) markDirty(state, it, { isUrgent: true, now });
-  for (const key of to.streams.keys()) state.partOf.set(key, to);
+  for (const key of to.streams.keys()) state.deliveryOf.set(key, to);
   return to;
 }
 
@@ -100,7 +108,7 @@ function moveHalf(state: DeliveryState, part: Part, now: number): Part {
  */
 export function load(state: DeliveryState, { namespace, name, spec }: DeliveryDocument, now: number): void {
   const { notification, destination, part: number } = spec;
-  const part = putPart(state, { ...newPart({ notification, destination, namespace, shard: state.shard }, number), name });
+  const part = putDelivery(state, { ...newDelivery({ notification, destination, namespace, shard: state.shard }, number), name });
   for (const stream of spec.streams.flatMap((text) => restoreStream(text) ?? [])) {
     const known = state.streams.get(stream.key);
     if (known !== undefined && !isLater(stream, known)) {

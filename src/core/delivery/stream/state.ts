@@ -1,5 +1,13 @@
 import { type Address, Endpoints } from "./endpoint.ts";
-import { type Part, type PartGroup, acknowledgementFlushMs, hasSpace, newPart, partGroup, unhurriedFlushMs } from "./part.ts";
+import {
+  type Delivery,
+  type DeliveryGroup,
+  acknowledgementFlushMs,
+  hasSpace,
+  newDelivery,
+  deliveryGroup,
+  unhurriedFlushMs,
+} from "./delivery.ts";
 import { postponeGivingUp, becomeQueued } from "./front.ts";
 import { type StreamIdentity, type StreamState, gitRepoNameOf, isUnhurried, newStream, streamKey } from "./stream.ts";
 import { StreamIndex } from "./stream-index.ts";
@@ -13,7 +21,7 @@ import { otherRequestMs } from "./thread.ts";
  * Streams of one part. A message waits for the write of its whole part, and larger parts are slower (p50 from change to
  * request: 27.5 ms with 90 streams, 17.2 ms with 20). A burst still needs only one write for 20 messages.
  */
-const streamsInPartMax = 20;
+const streamsInDeliveryMax = 20;
 
 /** The whole state of core/delivery. Only `step` and the functions that it calls mutate it. */
 export interface DeliveryState {
@@ -26,13 +34,13 @@ export interface DeliveryState {
   /** The orphans that have changed since `sweepOrphans` ran, and the time when each of the others can be forgotten. */
   readonly orphans: { readonly changed: Set<StreamState>; readonly ends: Wakes<StreamState> };
   /** The part that holds each stream, by the stream's key. */
-  readonly partOf: Map<string, Part>;
+  readonly deliveryOf: Map<string, Delivery>;
   /** The parts of a group, in the order of their numbers. */
-  readonly groups: Map<string, Part[]>;
+  readonly groups: Map<string, Delivery[]>;
   /** The parts with changes that are not known to be stored. Every step checks each for a due write. */
-  readonly unwritten: Set<Part>;
+  readonly unwritten: Set<Delivery>;
   /** The number of parts that were ever made or loaded. */
-  partsMade: number;
+  deliveriesMade: number;
   readonly endpoints: Endpoints;
   /** The address of each message in flight, by stream key. The stream may be gone or have a new address when the answer comes. */
   readonly inFlight: Map<string, Address>;
@@ -63,10 +71,10 @@ export function newDeliveryState(shard: string): DeliveryState {
     streamsAbout: new StreamIndex(),
     streamsIn: new StreamIndex(),
     orphans: { changed: new Set(), ends: new Wakes() },
-    partOf: new Map(),
+    deliveryOf: new Map(),
     groups: new Map(),
     unwritten: new Set(),
-    partsMade: 0,
+    deliveriesMade: 0,
     endpoints,
     inFlight: new Map(),
     active: new ActiveStreams(endpoints),
@@ -85,13 +93,13 @@ export function openStream(state: DeliveryState, identity: StreamIdentity): Stre
   return stream;
 }
 
-export function addStream(state: DeliveryState, stream: StreamState, part: Part): void {
+export function addStream(state: DeliveryState, stream: StreamState, part: Delivery): void {
   state.streams.set(stream.key, stream);
   state.streamsAbout.add(aboutOf(gitRepoNameOf(stream)), stream);
   state.streamsIn.add(repositoryKeyOf(stream.repo), stream);
   recheckOrphan(state, stream);
   followChanges(state, stream);
-  state.partOf.set(stream.key, part);
+  state.deliveryOf.set(stream.key, part);
   part.streams.set(stream.key, stream);
   if (stream.queue.length > 0) state.active.add(stream);
 }
@@ -125,7 +133,7 @@ export function streamsNamed(state: DeliveryState, name: string): StreamState[] 
 }
 
 /** Adds a stored stream. If a request may have been in flight, the stream waits for it to end before it sends again. */
-export function addRestored(state: DeliveryState, { stream, part }: { stream: StreamState; part: Part }, now: number): void {
+export function addRestored(state: DeliveryState, { stream, part }: { stream: StreamState; part: Delivery }, now: number): void {
   if (stream.front.verify) becomeQueued(stream, now + otherRequestMs(stream));
   postponeGivingUp(stream, now);
   addStream(state, stream, part);
@@ -141,14 +149,14 @@ export function receiveStream(state: DeliveryState, stream: StreamState, now: nu
 
 /** Forgets a stream; its part is written without it. */
 export function closeStream(state: DeliveryState, stream: StreamState, now: number): void {
-  const part = state.partOf.get(stream.key);
+  const part = state.deliveryOf.get(stream.key);
   state.streams.delete(stream.key);
   stopListening(stream);
   state.streamsAbout.delete(aboutOf(gitRepoNameOf(stream)), stream);
   state.streamsIn.delete(repositoryKeyOf(stream.repo), stream);
   state.orphans.changed.delete(stream);
   state.orphans.ends.delete(stream);
-  state.partOf.delete(stream.key);
+  state.deliveryOf.delete(stream.key);
   state.active.delete(stream);
   part?.streams.delete(stream.key);
   if (part !== undefined) markDirty(state, part, { isUrgent: false, now });
@@ -162,7 +170,7 @@ interface Urgency {
 }
 
 export function markUnsaved(state: DeliveryState, stream: StreamState, urgency: Urgency): void {
-  const part = state.partOf.get(stream.key);
+  const part = state.deliveryOf.get(stream.key);
   if (part !== undefined) markDirty(state, part, urgency);
 }
 
@@ -179,7 +187,11 @@ export function flushMsOf(stream: StreamState): number {
   return isUnhurried(stream) ? unhurriedFlushMs : acknowledgementFlushMs;
 }
 
-export function markDirty(state: DeliveryState, part: Part, { isUrgent, flushMs = acknowledgementFlushMs, now }: Urgency): void {
+export function markDirty(
+  state: DeliveryState,
+  part: Delivery,
+  { isUrgent, flushMs = acknowledgementFlushMs, now }: Urgency,
+): void {
   if (now + flushMs < part.dirtySinceMs + part.flushMs) {
     part.dirtySinceMs = now;
     part.flushMs = flushMs;
@@ -189,28 +201,28 @@ export function markDirty(state: DeliveryState, part: Part, { isUrgent, flushMs 
 }
 
 /** A new part at the end of its group. */
-export function addPart(state: DeliveryState, group: PartGroup): Part {
-  const parts = state.groups.get(partGroup(group)) ?? [];
-  return putPart(state, newPart(group, 1 + Math.max(0, ...parts.map((it) => it.part))));
+export function addDelivery(state: DeliveryState, group: DeliveryGroup): Delivery {
+  const parts = state.groups.get(deliveryGroup(group)) ?? [];
+  return putDelivery(state, newDelivery(group, 1 + Math.max(0, ...parts.map((it) => it.part))));
 }
 
-export function putPart(state: DeliveryState, made: Omit<Part, "place">): Part {
-  const part = { ...made, place: state.partsMade++ };
-  const key = partGroup(part);
+export function putDelivery(state: DeliveryState, made: Omit<Delivery, "place">): Delivery {
+  const part = { ...made, place: state.deliveriesMade++ };
+  const key = deliveryGroup(part);
   state.groups.set(key, [...(state.groups.get(key) ?? []), part]);
   return part;
 }
 
-export function removePart(state: DeliveryState, part: Part): void {
-  const key = partGroup(part);
+export function removeDelivery(state: DeliveryState, part: Delivery): void {
+  const key = deliveryGroup(part);
   const rest = (state.groups.get(key) ?? []).filter((it) => it !== part);
   if (rest.length === 0) state.groups.delete(key);
   else state.groups.set(key, rest);
 }
 
-function roomFor(state: DeliveryState, { notification, destination, gitRepoNamespace }: StreamIdentity): Part {
+function roomFor(state: DeliveryState, { notification, destination, gitRepoNamespace }: StreamIdentity): Delivery {
   const group = { notification, destination, namespace: gitRepoNamespace, shard: state.shard };
-  const parts = state.groups.get(partGroup(group)) ?? [];
+  const parts = state.groups.get(deliveryGroup(group)) ?? [];
   // A part's bytes are known after its first write: until then its streams are counted.
-  return parts.find((it) => hasSpace(it) && it.streams.size < streamsInPartMax) ?? addPart(state, group);
+  return parts.find((it) => hasSpace(it) && it.streams.size < streamsInDeliveryMax) ?? addDelivery(state, group);
 }

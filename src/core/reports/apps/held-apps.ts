@@ -1,4 +1,4 @@
-import { acknowledgementFlushMs } from "../../delivery/stream/part.ts";
+import { acknowledgementFlushMs } from "../../delivery/stream/delivery.ts";
 import { type DeliveryState, closeStream, markUnsaved, streamsNamed } from "../../delivery/stream/state.ts";
 import { type StreamIdentity, type StreamState, gitRepoNameOf, streamKey } from "../../delivery/stream/stream.ts";
 import { type ToldApp, appPrefix, isUnsettled, putApps } from "../../delivery/stream/told-apps.ts";
@@ -76,7 +76,7 @@ export function release(held: HeldApps, alarm: Alarm): void {
   if (own === undefined) return;
   // A change that can wait for an hour is none of these records.
   const isStored = ({ key }: StreamState) => {
-    const { saving = null, dirtySinceMs = Infinity, flushMs = 0, isUrgent = false } = state.partOf.get(key) ?? {};
+    const { saving = null, dirtySinceMs = Infinity, flushMs = 0, isUrgent = false } = state.deliveryOf.get(key) ?? {};
     return saving === null && !isUrgent && (dirtySinceMs === Infinity || flushMs > acknowledgementFlushMs);
   };
   for (const stream of holders) {

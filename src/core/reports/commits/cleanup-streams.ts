@@ -16,7 +16,7 @@ import { replaceAccount } from "../../delivery/stream/attachment.ts";
  * any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in flight.
  */
 export function handMarksToCleanup(state: DeliveryState, stream: StreamState, now: number): void {
-  const part = state.partOf.get(stream.key);
+  const part = state.deliveryOf.get(stream.key);
   if (part === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
   const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;
   const identity = cleanupIdentityOf(stream.identity, place);

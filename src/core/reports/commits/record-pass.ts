@@ -12,7 +12,7 @@ import { noteReady } from "./running-unreported.ts";
 import type { Draft } from "../pass.ts";
 import { recordJournal, recordLedger, beginAt, recordMemory } from "../../delivery/stream/observed.ts";
 import { differsOnlyInProgress } from "../../verdict/tracking/stored-memory.ts";
-import { acknowledgementFlushMs, unhurriedFlushMs } from "../../delivery/stream/part.ts";
+import { acknowledgementFlushMs, unhurriedFlushMs } from "../../delivery/stream/delivery.ts";
 import { limits } from "../../limits.ts";
 
 interface Remembered extends Decided {

@@ -4,7 +4,7 @@ import { asksFor } from "../../message/asks-for.ts";
 import { receivedBy, assumeReceived, forgetPositions } from "../../delivery/stream/received.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { type DeliveryEffect, noteUnsent } from "../../delivery/stream/effect.ts";
-import { partGroup } from "../../delivery/stream/part.ts";
+import { deliveryGroup } from "../../delivery/stream/delivery.ts";
 import { enqueue } from "../../delivery/stream/queue.ts";
 import { endWithoutReport } from "../commits/running-unreported.ts";
 import { type DeliveryState, closeStream, openStream, markUnsaved } from "../../delivery/stream/state.ts";
@@ -74,7 +74,7 @@ export function noteUndecided(
   state: DeliveryState,
   { identity, rule, message, error }: CertainNews & { error: string },
 ): DeliveryEffect[] {
-  const key = partGroup({ ...identity, namespace: identity.gitRepoNamespace, shard: state.shard });
+  const key = deliveryGroup({ ...identity, namespace: identity.gitRepoNamespace, shard: state.shard });
   if (state.undecided.has(key)) return [];
   state.undecided.set(key, { identity, conditionError: error });
   return [{ kind: "note", note: { kind: "undecided", stream: streamKey(identity), message, rule, reason: error } }];

@@ -2,7 +2,7 @@ import { limits } from "../../limits.ts";
 import { backoffMs } from "../stream/backoff.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import { failureOf } from "./reported-failure.ts";
-import { type Part, digest } from "../stream/part.ts";
+import { type Delivery, digest } from "../stream/delivery.ts";
 import { type StreamState, isPending, isUnhurried } from "../stream/stream.ts";
 import { storedNow, storeStream } from "./stored-stream.ts";
 import { raiseRevision, beginWrite, confirmWrite } from "../stream/saves.ts";
@@ -11,7 +11,7 @@ import { raiseRevision, beginWrite, confirmWrite } from "../stream/saves.ts";
 const ownWritesMax = 8;
 
 /** Serializes the part's streams in order, and updates their revisions and `part.bytes`. */
-export function storeStreams(part: Part): readonly string[] {
+export function storeStreams(part: Delivery): readonly string[] {
   const texts = [...part.streams.values()].map((stream) => {
     // A moved stream keeps its revision, so that this copy never looks later than the other shard's copy.
     if (stream.orphanedFor !== "moved") raiseRevision(stream, stream.revision + 1);
@@ -27,7 +27,7 @@ export function bytesOf(texts: readonly string[]): number {
 }
 
 /** Begins a write of the texts from `storeStreams`. Returns the document, and keeps its intents in `part.saving`. */
-export function beginSave(part: Part, texts: readonly string[]): DeliveryDocument {
+export function beginSave(part: Delivery, texts: readonly string[]): DeliveryDocument {
   const saving = new Map<string, StreamState["stored"]>();
   for (const [key, stream] of part.streams) {
     const written = storedNow(stream);
@@ -62,7 +62,7 @@ export function beginSave(part: Part, texts: readonly string[]): DeliveryDocumen
 }
 
 /** Records a successful write. Its intents cover the streams' messages from now on. */
-export function saved(part: Part): void {
+export function saved(part: Delivery): void {
   for (const [key, stored] of part.saving ?? []) {
     const stream = part.streams.get(key);
     if (stream !== undefined) confirmWrite(stream, stored);
@@ -74,7 +74,7 @@ export function saved(part: Part): void {
 }
 
 /** Delays the retry of a write that is not known to be stored. Messages that depend on it keep waiting. */
-export function saveFailed(part: Part, reason: string, now: number): void {
+export function saveFailed(part: Delivery, reason: string, now: number): void {
   part.saving = null;
   part.failures += 1;
   part.refusal = reason;

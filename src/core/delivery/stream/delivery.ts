@@ -19,7 +19,7 @@ export const unhurriedFlushMs = 3_600_000;
  * wait. Only one write is in flight (`saving`), and a change during it makes the part dirty again. A failed write is retried with
  * backoff, and the messages that depend on it wait.
  */
-export interface Part extends PartGroup {
+export interface Delivery extends DeliveryGroup {
   readonly name: string;
   readonly part: number;
   /** Grows with each part in this process. Of two parts that are due at the same time, the older is written first. */
@@ -40,7 +40,7 @@ export interface Part extends PartGroup {
   /** Digests of content that this process loaded or may have written. A conflict with such content has nothing to adopt. */
   ours: readonly string[];
   /** The part that took streams from this part. It must be stored before this part is written without those streams. */
-  after: Part | null;
+  after: Delivery | null;
 }
 
 /**
@@ -58,7 +58,7 @@ export function digest(streams: readonly string[]): string {
   return hash("sha256", streams.join("\n"), "base64url");
 }
 
-export interface PartGroup {
+export interface DeliveryGroup {
   readonly notification: NotificationIdentity;
   readonly destination: string;
   readonly namespace: string;
@@ -66,13 +66,13 @@ export interface PartGroup {
 }
 
 /** The key of a group of parts: one Notification × destination × GitRepo namespace × shard. */
-export function partGroup({ notification, destination, namespace, shard }: PartGroup): string {
+export function deliveryGroup({ notification, destination, namespace, shard }: DeliveryGroup): string {
   return [notification.kind, notification.namespace, notification.name, destination, namespace, shard].join("/");
 }
 
-export function newPart(group: PartGroup, part: number): Omit<Part, "place"> {
+export function newDelivery(group: DeliveryGroup, part: number): Omit<Delivery, "place"> {
   const { notification, destination, namespace, shard } = group;
-  const shortHash = hash("sha256", partGroup(group), "hex").slice(0, 8);
+  const shortHash = hash("sha256", deliveryGroup(group), "hex").slice(0, 8);
   const readable = `${notification.name}-${destination}`
     .toLowerCase()
     .replaceAll(/[^a-z0-9-]/g, "-")
@@ -100,7 +100,7 @@ export function newPart(group: PartGroup, part: number): Omit<Part, "place"> {
 }
 
 /** Moves the newer half of the streams to a new part, which is stored first: a crash in between leaves two copies, never none. */
-export function split(part: Part, to: Part): void {
+export function split(part: Delivery, to: Delivery): void {
   for (const [key, stream] of [...part.streams].slice(Math.ceil(part.streams.size / 2))) {
     part.streams.delete(key);
     to.streams.set(key, stream);
@@ -109,20 +109,20 @@ export function split(part: Part, to: Part): void {
 }
 
 /** True if a part's streams are to be divided. A single stream always fits (`queuedBytesMax`). */
-export function isOverfull(part: Part): boolean {
+export function isOverfull(part: Delivery): boolean {
   return (part.bytes > deliveryBytesMax || hasLargeStreams(part)) && part.streams.size > 1;
 }
 
-export function hasSpace(part: Part): boolean {
+export function hasSpace(part: Delivery): boolean {
   return part.bytes < fillBytes && !hasLargeStreams(part);
 }
 
-function hasLargeStreams({ bytes, streams }: Part): boolean {
+function hasLargeStreams({ bytes, streams }: Delivery): boolean {
   return bytes > Math.max(streams.size, 1) * sharedStreamBytesMax;
 }
 
 /** The time to write the part; Infinity if it is clean or must wait for a write. `isEnding` makes every write urgent. */
-export function saveDueMs(part: Part, { isEnding }: { isEnding: boolean }): number {
+export function saveDueMs(part: Delivery, { isEnding }: { isEnding: boolean }): number {
   if (part.saving !== null || part.dirtySinceMs === Infinity || part.after !== null) return Infinity;
   const quietMs = part.isUrgent || isEnding ? 0 : part.flushMs;
   return Math.max(part.dirtySinceMs + quietMs, part.notBeforeMs);
