@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import manifest from "../../package.json" with { type: "json" };
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
@@ -13,4 +14,13 @@ test("the clone, its lock file and both stages of the image pin the same Node", 
 
 test("the pinned Node has the fixes of 24.22.1 for the Brotli decoder and for TLS host names", () => {
   expect(pinned.localeCompare("24.22.1", "en", { numeric: true })).toBeGreaterThanOrEqual(0);
+});
+
+test("Dependabot raises Node in package.json and in the image with one pull request", () => {
+  const config = parse(read(".github/dependabot.yml")) as { updates: object[]; "multi-ecosystem-groups": object };
+  const [group = ""] = Object.keys(config["multi-ecosystem-groups"]);
+  for (const ecosystem of ["npm", "docker"])
+    expect(config.updates).toContainEqual(
+      expect.objectContaining({ "package-ecosystem": ecosystem, "multi-ecosystem-group": group, patterns: ["*"] }),
+    );
 });
