@@ -2,15 +2,16 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { hasRealServer } from "./api-server.ts";
 import { measureBurst } from "./burst.ts";
+import { compiledProgram } from "./compiled.ts";
 import { percentile } from "./figure.ts";
-import { largeFleet, smallFleet } from "./figures/scale.ts";
+import { largeFleet } from "./figures/scale.ts";
 import { describeMachine } from "./machine.ts";
 import { measureScale } from "./scale.ts";
 
 /**
  * Runs one figure with several versions of Signalman in turns, so that all meet the same load, and prints the medians.
  *
- *   node bench/compare.ts scale|burst PROGRAM…   each PROGRAM is the `bin/signalman` of a clone
+ *   node bench/compare.ts scale|burst CLONE…     each CLONE is a folder in which `npm ci` has run
  *   --rounds 9                                   how often each program runs
  *   --simulated                                  the burst on the simulated API server, even if a real one is available
  */
@@ -37,13 +38,11 @@ const [name = "", ...paths] = positionals;
 const measure = figures[name];
 const rounds = Number(values.rounds);
 if (measure === undefined || paths.length === 0 || !Number.isInteger(rounds) || rounds < 1) {
-  console.error("Name a figure and the programs: node bench/compare.ts scale|burst [--rounds 9] [--simulated] PROGRAM…");
+  console.error("Name a figure and the clones: node bench/compare.ts scale|burst [--rounds 9] [--simulated] CLONE…");
   process.exit(2);
 }
 
-const runs = paths.map((path) => ({ program: resolve(path), results: [] as Result[] }));
-// A first start fills the compile cache. Without it, the type stripper would count as memory.
-for (const { program } of runs) await measureScale(smallFleet, program);
+const runs = paths.map((path) => ({ program: compiledProgram(resolve(path)), results: [] as Result[] }));
 for (let round = 0; round < rounds; round += 1) {
   for (const { program, results } of round % 2 === 0 ? runs : runs.toReversed()) {
     const result = await measure(program);

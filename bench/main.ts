@@ -2,6 +2,7 @@ import { trickle } from "./figures/trickle.ts";
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { hasRealServer } from "./api-server.ts";
+import { compiledProgram } from "./compiled.ts";
 import type { Figure, FigureResult } from "./figure.ts";
 import { aged } from "./figures/aged.ts";
 import { manyBundles, mostBundles } from "./figures/bundles.ts";
@@ -54,6 +55,8 @@ const { values } = parseArgs({
 });
 const chosen = values.only === "" ? figures : values.only.split(",").map(figureNamed);
 const server: "real" | "simulated" = hasRealServer() && !values.simulated && !values.quick ? "real" : "simulated";
+// Compiling comes first, so that no figure includes its time.
+compiledProgram();
 const results: { name: string; title: string; result: FigureResult }[] = [];
 for (const { name, title, run } of chosen) {
   process.stderr.write(`${name} …\n`);

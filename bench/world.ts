@@ -1,6 +1,7 @@
 import type { ProductProcess } from "../simulator/product-process.ts";
 import { startProduct } from "../test/e2e/product.ts";
 import { startApiServer, type ApiServer } from "./api-server.ts";
+import { compiledProgram } from "./compiled.ts";
 import { startReceiver, type Receiver } from "./receiver.ts";
 import { notification, workspace } from "./rollout-objects.ts";
 import { create, createNamespace } from "./write-objects.ts";
@@ -41,7 +42,7 @@ export async function withWorld<T>(kind: ApiServer["kind"], work: (world: World)
 }
 
 /** BENCH_NODE_OPTIONS="--cpu-prof --cpu-prof-dir=DIR" leaves a profile of each process. */
-export function startProductOn(kubeconfigPath: string, gitHubUrl: string, program?: string): ProductProcess {
+export function startProductOn(kubeconfigPath: string, gitHubUrl: string, program = compiledProgram()): ProductProcess {
   const nodeOptions = process.env["BENCH_NODE_OPTIONS"];
   const env = nodeOptions === undefined ? {} : { NODE_OPTIONS: nodeOptions };
   return startProduct({ kubeconfigPath, gitHubUrl, gitHubToken: "bench-token", podUid: "", env, program });

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { until } from "../../test/e2e/until.ts";
 import { type Figure, type Measure, atMost } from "../figure.ts";
 import { readFigures } from "../product-figures.ts";
-import { compiledCommand, firstView, status } from "../readers.ts";
+import { firstView, status } from "../readers.ts";
 import { bundle, cluster, gitRepo, job, notification, type Rollout, shaOf, workspace } from "../rollout-objects.ts";
 import { type Stand, objectAt, showReady, withStand } from "../scale.ts";
 import { startProductOn } from "../world.ts";
@@ -17,7 +17,6 @@ export const mostBundles = figureOf("most-bundles", { bundles: 1_500, clusters: 
 interface Size {
   readonly bundles: number;
   readonly clusters: number;
-  readonly isQuick?: boolean;
 }
 
 function figureOf(name: string, size: Size): Figure {
@@ -26,7 +25,7 @@ function figureOf(name: string, size: Size): Figure {
     title: `One GitRepo of ${size.bundles.toLocaleString("en")} bundles on ${size.clusters} clusters; a pull request changes one`,
     run: async ({ isQuick }) => ({
       setting: "a status, a comment and a history; simulated API server that floods",
-      measures: await withStand((stand) => measure(stand, isQuick ? { bundles: 3, clusters: 2, isQuick } : size)),
+      measures: await withStand((stand) => measure(stand, isQuick ? { bundles: 3, clusters: 2 } : size)),
     }),
   };
 }
@@ -71,11 +70,11 @@ async function measure(stand: Stand, size: Size): Promise<readonly Measure[]> {
   }
 }
 
-async function ofReaders({ api }: Stand, { bundles, isQuick = false }: Size): Promise<readonly Measure[]> {
+async function ofReaders({ api }: Stand, { bundles }: Size): Promise<readonly Measure[]> {
   const scope = ["-A", `--kubeconfig=${api.kubeconfigPath}`];
   const listed = (await status([...scope, "-o", "wide"])).stdout.match(/:[\d.]+ .* deployed/g)?.length;
   if (listed !== bundles) throw new Error(`status shows the versions of ${listed} of ${bundles} apps`);
-  const boardMb = await firstView(scope, isQuick ? [] : await compiledCommand());
+  const boardMb = await firstView(scope);
   const timed = async (what: string, work: () => Promise<unknown>) => {
     const begunMs = performance.now();
     await work();
@@ -85,7 +84,7 @@ async function ofReaders({ api }: Stand, { bundles, isQuick = false }: Size): Pr
     await timed("`status`", () => status(scope)),
     await timed("`status --pull-request`", () => status([...scope, "--pull-request=1"])),
     await timed("`board`, from its start to the data of the first view", () => firstView(scope)),
-    measureOf("RSS of `board`, compiled as in the image", [boardMb, "MB"], 157),
+    measureOf("RSS of `board`", [boardMb, "MB"], 157),
   ];
 }
 

@@ -1,14 +1,9 @@
 import { execFileSync } from "node:child_process";
-import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { nodeFlags } from "../../simulator/product-process.ts";
 import { atMost, type Figure } from "../figure.ts";
 import { readFigures } from "../product-figures.ts";
 import { withWorld, type World } from "../world.ts";
-
-const root = resolve(import.meta.dirname, "../..");
-/** The compile cache, as in bin/signalman. The first start fills it. */
-const compileCache = resolve(root, "node_modules/.cache/signalman");
 
 /**
  * Figure 6: the time from process start to `/readyz`, and the resources of an idle process. Takes the best of a few runs, because
@@ -27,15 +22,11 @@ export const start: Figure = {
       const cpuMs = Math.min(...starts.map((it) => it.cpuMs));
       const bare = "process.stdout.write(JSON.stringify([performance.now(), process.memoryUsage.rss() / 1e6]))";
       const [bareMs = 0, bareMb = 0] = best(rounds, bare);
-      const load =
-        'const began = performance.now(); await import("./src/commands/run.ts"); process.stdout.write(JSON.stringify([performance.now() - began]))';
-      const [importMs = 0] = best(rounds, load);
       return {
-        setting: `the best of ${rounds} with the compile cache of those before, ${server} API server; the floor is Node with an empty program`,
+        setting: `the best of ${rounds}, ${server} API server; the floor is Node with an empty program`,
         measures: [
           { what: "ready", value: readyMs, unit: "ms", floor: bareMs, aim: atMost(readyMs, 1_000, "1,000") },
           { what: "CPU until ready", value: cpuMs, unit: "ms", floor: null, aim: null },
-          { what: "import of `run`", value: importMs, unit: "ms", floor: null, aim: null },
           { what: "RSS, idle", value: rssMb, unit: "MB", floor: bareMb, aim: atMost(rssMb, 110, "110") },
         ],
       };
@@ -57,11 +48,7 @@ async function startOnce(world: World, idleMs: number): Promise<{ readyMs: numbe
 /** Runs a program that prints a list of numbers `rounds` times, and returns the smallest number at each index. */
 function best(rounds: number, program: string): readonly number[] {
   const lists = Array.from({ length: rounds }, () => {
-    const output = execFileSync(process.execPath, [...nodeFlags, "--input-type=module", "-e", program], {
-      cwd: root,
-      encoding: "utf8",
-      env: { ...process.env, NODE_COMPILE_CACHE: compileCache },
-    });
+    const output = execFileSync(process.execPath, [...nodeFlags, "--input-type=module", "-e", program], { encoding: "utf8" });
     return JSON.parse(output) as number[];
   });
   return (lists[0] ?? []).map((_, index) => Math.min(...lists.map((list) => list[index] ?? Infinity)));
