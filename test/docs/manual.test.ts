@@ -7,6 +7,12 @@ import { root } from "./markdown.ts";
 const textsOf = (...patterns: string[]) => globSync(patterns, { cwd: root }).map((it) => readFileSync(join(root, it), "utf8"));
 const pages = textsOf("README.md", "docs/**/*.{md,yaml}").join("\n");
 
+/** The files whose text matches, wherever its lines are broken. */
+function filesWith(words: RegExp, ...patterns: string[]): string[] {
+  const files = globSync(patterns, { cwd: root }).toSorted();
+  return files.filter((it) => words.test(textsOf(it).join("").replaceAll(/\s+/g, " ")));
+}
+
 test("the promises have at most 1,500 words", () => {
   expect(textsOf("docs/guarantees.md").join("").split(/\s+/).length).toBeLessThanOrEqual(1_500);
 });
@@ -22,15 +28,17 @@ test("pages run and install only the reader's own copy, at this version", () => 
   expect(new Set(pinned)).toEqual(new Set([`YOUR-ORG v${version}`]));
 });
 
-test("the README installs with the commands that the first hour begins with", () => {
-  const commandsOf = (file: string) => {
-    const commands =
-      textsOf(file)
-        .join("")
-        .match(/(?<=```sh\n)[^`]+/g) ?? [];
-    return commands.filter((it) => !it.startsWith("npm "));
-  };
-  expect(commandsOf("README.md")).toEqual(commandsOf("docs/guide/first-hour.md").slice(0, 3));
+test("the install stands only in the README, and the first hour goes on from it", () => {
+  expect(filesWith(/docker build|bin\/signalman setup --/, "README.md", "docs/**/*.md")).toEqual(["README.md"]);
+  expect(textsOf("docs/guide/first-hour.md").join("")).toContain("README.md#install");
+});
+
+test("one page explains the label of Secrets, and only the commands of a first setup repeat it", () => {
+  expect(filesWith(/signalman\.dev\/secret/, "README.md", "docs/guide/*.md")).toEqual([
+    "docs/guide/first-hour.md",
+    "docs/guide/other-hosts.md",
+    "docs/guide/security.md",
+  ]);
 });
 
 const forUsers = [
@@ -57,7 +65,7 @@ test("only the page about upgrading speaks of earlier versions", () => {
 
 test("every install of the guide uses the recommended settings, and none of their single values", () => {
   const installs = forUsers.match(/^helm upgrade --install[^`]+/gm) ?? [];
-  expect(installs.length).toBeGreaterThan(3);
+  expect(installs).toHaveLength(3);
   expect(installs.filter((it) => !it.includes("--set recommended=byApp") || /clusterNotification|secrets\./.test(it))).toEqual(
     [],
   );

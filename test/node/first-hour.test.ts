@@ -51,11 +51,12 @@ async function merge(number: number): Promise<string> {
   return sha;
 }
 
-test("the page leads from a clone to a status and a comment", async () => {
-  await page.runs("docker build");
-  await page.runs("bin/signalman setup");
+test("the page leads from the README's install to a status and a comment", async () => {
+  const readme = new Reader("README.md", "Install", { GITHUB_API_URL: stage.gitHubUrl });
+  await readme.runs("docker build");
+  await readme.runs("bin/signalman setup");
   stage.github.install("acme/shop");
-  await page.runs("helm upgrade --install");
+  await readme.runs("helm upgrade --install");
   await page.runs("kubectl wait");
   firstCommit = await merge(1);
   expect(await page.runs("bin/signalman explain")).toContain(firstCommit.slice(0, 7));
