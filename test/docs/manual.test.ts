@@ -57,10 +57,15 @@ test.each([
   expect(forUsers.match(other)).toBeNull();
 });
 
-test("only the page about upgrading speaks of earlier versions", () => {
-  const files = globSync(["README.md", "docs/{.,guide,reference}/*.md", "deploy/chart/templates/NOTES.txt"], { cwd: root });
-  const mention = /earlier\s+(?:version|release)|upgrade\s+from|\b0\.1\.0\s+(?:could|to)\b/i;
-  expect(files.filter((it) => mention.test(textsOf(it).join("")))).toEqual(["docs/guide/upgrading.md"]);
+test("only the pages about upgrading speak of earlier versions", () => {
+  const mention = /earlier (?:version|release)|upgrade from|\b0\.1\.0 (?:could|to)\b/i;
+  const files = filesWith(mention, "README.md", "docs/{.,guide,reference}/*.md", "deploy/chart/templates/NOTES.txt");
+  expect(files).toEqual(["docs/guide/upgrading.md", "docs/reference/upgrading-from-0.1.md"]);
+});
+
+test("the guide names 0.1.0 only to link to its page", () => {
+  const paragraphs = textsOf("docs/guide/*.md").flatMap((it) => it.split("\n\n"));
+  expect(paragraphs.filter((it) => it.includes("0.1.0"))).toEqual([expect.stringContaining("upgrading-from-0.1.md")]);
 });
 
 test("every install of the guide uses the recommended settings, and none of their single values", () => {
