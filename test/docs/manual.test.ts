@@ -87,3 +87,16 @@ test("install.md has the chart's recommended settings", () => {
   );
   expect(told).toEqual(textsOf("deploy/chart/files/auto-values.yaml").join("").match(/^\w.*/gm));
 });
+
+test("the guide begins with apps and presets", () => {
+  const listed = textsOf("docs/README.md")
+    .join("")
+    .match(/(?<=\(guide\/)[\w-]+/g);
+  expect(listed?.slice(0, 4)).toEqual(["demo", "first-hour", "monorepo", "chat-and-paging"]);
+});
+
+test.each(["chat-and-paging", "edge-fleet", "workloads"])("%s.md tells a chat of rollouts by app events", (name) => {
+  const text = textsOf(`docs/guide/${name}.md`).join("");
+  expect(text).toContain("`AppWaiting`");
+  expect(text.match(/GitRepo(?:`|Deploying|Waiting|Ready|Failed|Degraded)/g)).toBeNull();
+});
