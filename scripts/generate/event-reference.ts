@@ -1,6 +1,5 @@
 import { eventBody } from "../../src/core/message/event-document.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
-import { type EventType, eventTypes } from "../../src/core/notification/rule.ts";
 import {
   commentDataSchema,
   eventDataSchema,
@@ -24,15 +23,13 @@ export function eventReference(): string {
     introduction,
     table(withoutRepeats(data)),
     aroundText,
-    table(around),
+    table(withoutRepeats(around, data)),
     statusText,
     table(fieldRows(statusContextSchema, "").filter(([name = ""]) => name.startsWith("`status."))),
     commentText,
     table(withoutRepeats(fieldRows(commentDataSchema, ""), data)),
     examplesText,
-    `\`\`\`json\n${shownJson(example("GitRepoFailed"))}\n\`\`\``,
-    summariesText,
-    ["| event | `summary` |", "|---|---|", ...eventTypes.map(summaryRow)].join("\n"),
+    `\`\`\`json\n${shownJson(JSON.parse(eventBody(sampleMessage("GitRepoFailed"), stream)))}\n\`\`\``,
   ].join("\n\n");
 }
 
@@ -54,19 +51,9 @@ const commentText = `## In a pull request's comment
 
 \`pullRequestComment.body\` has only the fields below, because a comment shows the latest state of all GitRepos and targets.`;
 
-const examplesText = `## Examples
+const examplesText = `## Example
 
-This is a failure, as \`format: event\` sends it:`;
-
-const summariesText = "Every event has these fields. `signalman render FILE --event EVENT` prints a whole sample of any of them.";
-
-function example(type: EventType): { readonly data: { readonly summary: string } } {
-  return JSON.parse(eventBody(sampleMessage(type), stream)) as { data: { summary: string } };
-}
-
-function summaryRow(type: EventType): string {
-  return tableRow([`\`${type}\``, example(type).data.summary]);
-}
+This is a failure, as \`format: event\` sends it. \`signalman render FILE --event EVENT\` prints a sample of any other event.`;
 
 function table(rows: readonly (readonly string[])[]): string {
   return ["| field | | |", "|---|---|---|", ...rows.map(tableRow)].join("\n");

@@ -1,5 +1,6 @@
 import { customResourceDefinition } from "./custom-resource-definition.ts";
 import { dashboard } from "./dashboard.ts";
+import { withLinkedEvents } from "./event-list.ts";
 import { eventReference } from "./event-reference.ts";
 import { notificationReference } from "./notification-reference.ts";
 import { customResources } from "./resources.ts";
@@ -14,8 +15,8 @@ export function generatedFiles(): ReadonlyMap<string, string> {
   return new Map([
     ...definitions,
     ["deploy/chart/files/dashboard.json", dashboard()],
-    ["docs/reference/events.md", `${eventReference()}\n`],
-    ["docs/reference/notification.md", notificationReference()],
-    ["docs/reference/settings.md", settingsReference()],
+    ["docs/reference/events.md", `${withLinkedEvents(eventReference())}\n`],
+    ["docs/reference/notification.md", withLinkedEvents(notificationReference())],
+    ["docs/reference/settings.md", withLinkedEvents(settingsReference())],
   ]);
 }

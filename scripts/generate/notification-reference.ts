@@ -33,34 +33,10 @@ ${table(rowsOf(notification.status ?? {}, "status"))}
 const introduction = `<!-- Made by \`npm run generate\` from the schema in src/core/notification. Do not edit. -->
 # Notification and ClusterNotification
 
-Group \`signalman.dev\`, version \`v1alpha1\`. A ClusterNotification is the default for the GitRepos of all namespaces; a Notification is for
-the GitRepos of its own namespace. A Notification overrides the ClusterNotification of the same name, for the GitRepos that it selects, destination by
-destination (by \`name\`) and field by field; a list or a map is one field. An override that changes the \`url\`,
-\`urlSecretRef\`, \`remember\` or \`followUp\` of a webhook does not inherit \`auth\`, \`headers\`, \`signing\` or \`tls\`. An override that changes the
-destination's type inherits nothing.
-
-\`signalman check FILE\` lists the problems in a file before you apply it; [troubleshooting](troubleshooting.md) explains each code.
+Group \`signalman.dev\`, version \`v1alpha1\`. [Configuration](configuration.md) explains how the fields work together.
 
 Fields in bold are required. A reference to a Secret has the Secret's \`name\` and, where the table shows it, a \`key\` in that
 Secret. In a ClusterNotification it also needs the Secret's \`namespace\`.
-
-\`\`\`yaml
-apiVersion: signalman.dev/v1alpha1
-kind: Notification
-metadata: { name: deployments, namespace: fleet-default }
-spec:
-  gitRepos: { names: ["shop-*"] }
-  destinations:
-    - name: status
-      github: { commitStatus: {} }
-    - name: chat
-      events: [GitRepoReady, GitRepoFailed]
-      webhook:
-        url: https://hooks.example.com/deploys
-        format: template
-        body: '{"text": {{json summary}}}'
-        auth: { bearer: { secretRef: { name: hook, key: token } } }
-\`\`\`
 `;
 
 function table(rows: readonly FieldRow[]): string {
@@ -77,11 +53,16 @@ function rowsOf(schema: StructuralSchema, path: string): readonly FieldRow[] {
     const shownPath = `${mark}\`${fieldPath}\`${mark}`;
     const meaning = field.description ?? "";
     if (isDescribedAbove(fieldPath)) return [[shownPath, typeOf(field), `${meaning} ${sameFields}`]];
+    if (name === "overridable") return [[shownPath, overridableType, meaning]];
     if (/secretRef$/i.test(name)) return [[shownPath, secretReferenceType(field), meaning]];
     const row = [shownPath, typeOf(field), meaning];
     return [row, ...rowsOf(field, fieldPath), ...(field.items === undefined ? [] : rowsOf(field.items, `${fieldPath}[]`))];
   });
 }
+
+/** Its values would repeat the paths of the table above it. */
+const overridableType =
+  "list of fields of `webhook` or of a git host's type, such as `webhook.body` or `github.commitStatus.context`";
 
 const sameFields = "The same fields as in `spec`.";
 

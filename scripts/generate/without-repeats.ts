@@ -4,9 +4,12 @@ export type FieldRow = readonly string[];
 /** Fewer fields than this are quicker to read in place than to look up. */
 const sharedFieldsMin = 3;
 
+/** So is a meaning of fewer characters than this. */
+const sharedMeaningMin = 60;
+
 /**
  * Leaves out the fields of an object if an earlier object has them all, with the same types and meanings. The object's row then
- * names that one. The rows of an earlier table count too.
+ * names that one, and so does a row that repeats a long meaning. The rows of an earlier table count too.
  */
 export function withoutRepeats(rows: readonly FieldRow[], earlierRows: readonly FieldRow[] = []): FieldRow[] {
   const all = [...earlierRows, ...rows];
@@ -17,13 +20,15 @@ export function withoutRepeats(rows: readonly FieldRow[], earlierRows: readonly 
     if (shortened.some((it) => isBelow(path, it))) return [];
     const own = fieldsOf(all, path);
     const note = listed.map((it) => sameFieldsNote(own, it)).find((it) => it !== null);
+    const [name = "", type = "", meaning = ""] = row;
+    const first = all.find((it) => it[2] === meaning) ?? row;
+    const isRepeated = first !== row && meaning.length >= sharedMeaningMin;
     if (note === undefined) {
       listed.push(own);
-      return [row];
+      return [isRepeated ? [name, type, `See \`${pathOf(first)}\`.`] : row];
     }
     shortened.push(path);
-    const [name = "", type = "", meaning = ""] = row;
-    return [[name, type, `${meaning.replace(/\.$/, "")}. ${note}`]];
+    return [[name, type, isRepeated ? note : `${meaning.replace(/\.$/, "")}. ${note}`]];
   });
 }
 

@@ -4,12 +4,7 @@ import { ownStatusOf } from "../../src/core/message/status/own-status.ts";
 import { cloudEvent } from "../../src/core/message/webhook/cloud-event.ts";
 import { commentBody } from "../../src/core/message/comment/comment.ts";
 import { commentMarker } from "../../src/core/message/comment/comment-marker.ts";
-import { eventBody, templateContext } from "../../src/core/message/event-document.ts";
-
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
-
-import { renderTemplate } from "../../src/core/template/evaluate.ts";
-import { compileTemplate } from "../../src/core/template/parse-template.ts";
 import { replay } from "../../src/commands/replay.ts";
 import type { ReplayedRequest } from "../../src/commands/replay/replay-recording.ts";
 import { metricDefinitions, type MetricDefinition } from "../../src/telemetry/metric-definitions.ts";
@@ -30,10 +25,7 @@ const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:"
 export const made: Readonly<Record<string, () => string | Promise<string>>> = {
   statuses: () => fenced("text", statuses()),
   comment: () => fenced("markdown", comment()),
-  chat: () => fenced("json", rendered('{"text": {{json summary}}}')),
-  event: () => fenced("json", pretty(JSON.parse(eventBody(sampleMessage("GitRepoFailed"), stream)))),
   cloudEvent: () => fenced("json", cloudEventShown()),
-  rollback: () => fenced("json", rollback()),
   replay: async () => fenced("json", await replayed()),
   memory: () => table(["what happens", "`acknowledged`", "`possible`", "`journal`: seen, shown"], streamMemory()),
   metrics: () => table(["metric", "type", "labels", ""], metricRows()),
@@ -103,20 +95,9 @@ function comment(): string {
   return commentBody({ marker, rows: [stageRow("dev"), failedRow("prod")] });
 }
 
-function rendered(template: string): string {
-  const context = templateContext(sampleMessage("GitRepoReady"), stream);
-  return renderTemplate(compileTemplate(template), { context, escaping: "json" });
-}
-
 function cloudEventShown(): string {
   const event = JSON.parse(cloudEvent(sampleMessage("GitRepoReady"), stream)) as { data: unknown };
-  return pretty({ ...event, data: { "…": "as above" } });
-}
-
-function rollback(): string {
-  const { data } = JSON.parse(eventBody(sampleMessage("GitRepoRolledBack"), stream)) as { data: Record<string, unknown> };
-  const told = ["type", "summary", "commit", "previousCommit", "relation", "rolledBackTo", "rolledBackFrom"];
-  return pretty(Object.fromEntries(told.map((name) => [name, data[name]])));
+  return pretty({ ...event, data: { "…": "the event" } });
 }
 
 /** The failure of a recording, as `replay` prints it, without the request's headers. */
