@@ -1,6 +1,5 @@
 import type { Answer } from "../../src/commands/terminal/view.ts";
 import { type Asked, askHistory } from "../samples/ask-history.ts";
-import { platformHistory } from "../samples/bundled-histories.ts";
 import { busyWeeks, sampleFleetCounts } from "../samples/busy-weeks.ts";
 import { stagedHistories, stagedNowMs } from "../samples/staged-histories.ts";
 
@@ -12,13 +11,9 @@ const shown = (call: string, answer: Answer) => `$ bin/signalman ${call}\n${answ
 
 /** Calls of `status` and `history`, each with what it prints for the sample histories. */
 export const terminalExamples = {
-  bundles: () => shown("status", askHistory("status", [platformHistory], { view })),
-  changeOfBundle: () => shown("status --pull-request 11", askHistory("status", [platformHistory], { pullRequest: 11, view })),
   whatRunsWhere: () => shown("status --pull-request 59", status({ pullRequest: 59 })),
   appsAndStages: () => shown("status", status({})),
   lackingChanges: () => shown("status website", status({ name: "website" })),
-  lackingVersions: () => shown("status search", status({ name: "search" })),
-  onCluster: () => shown("status --cluster berlin", status({ cluster: "berlin" })),
   rollouts: () => shown("history shop.staging", askHistory("history", stagedHistories, { name: "shop.staging", view })),
   ranAt: () => shown("history --at 10:30", askHistory("history", stagedHistories, { at: "10:30", view })),
 };
