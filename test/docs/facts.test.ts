@@ -69,18 +69,20 @@ describe("configuration.md", () => {
     expect(typesWith("GitRepoWaiting")).toEqual(["pullRequestComment"]);
   });
 
-  test("the defaults of timing", () => {
-    for (const [name, ms] of Object.entries(timingDefaults)) {
-      expect([name, rows.get(name.replace(/Ms$/, ""))?.[0]]).toEqual([name, formatDuration(ms)]);
-    }
-  });
-
   function standing(
     event: EventType,
     { allowed, byDefault }: { allowed: readonly EventType[]; byDefault: readonly EventType[] },
   ): string {
     if (byDefault.includes(event)) return "default";
     return allowed.includes(event) ? "on request" : "never";
+  }
+});
+
+test("notification.md has the defaults of timing", () => {
+  const rows = rowsOf("docs/reference/notification.md");
+  for (const [name, ms] of Object.entries(timingDefaults)) {
+    const [, meaning = ""] = rows.get(`spec.timing.${name.replace(/Ms$/, "")}`) ?? [];
+    expect([name, /Default (\w+)/.exec(meaning)?.[1]]).toEqual([name, formatDuration(ms)]);
   }
 });
 
@@ -161,7 +163,7 @@ describe("bounds are those of the code", () => {
     ],
     ["docs/reference/configuration.md", `for ${orphanKeptMs / 3_600_000} h`],
     ["docs/reference/configuration.md", `at most every ${seconds(limits.pendingUpdateMs)}`],
-    ["docs/reference/configuration.md", `at least ${seconds(limits.errorGraceMinMs)}`],
+    ["docs/reference/notification.md", `count as ${formatDuration(limits.errorGraceMinMs)}`],
   ])("%s: %s", (file, text) => {
     expect(textOf(file).replaceAll(/\s+/g, " ")).toContain(text);
   });

@@ -15,5 +15,4 @@ export const terminalExamples = {
   appsAndStages: () => shown("status", status({})),
   lackingChanges: () => shown("status website", status({ name: "website" })),
   rollouts: () => shown("history shop.staging", askHistory("history", stagedHistories, { name: "shop.staging", view })),
-  ranAt: () => shown("history --at 10:30", askHistory("history", stagedHistories, { at: "10:30", view })),
 };
