@@ -69,6 +69,20 @@ function shown({ url, headers, body }: HttpRequest): string {
   return [url, headers["authorization"] ?? [], words].flat().join(" · ");
 }
 
+function statusesOf(sha: string): string[] {
+  return [...github.latestStatuses("acme/shop", sha)].map(([name, it]) => `${name}: ${it.state}, ${it.description}`).toSorted();
+}
+
+function checksAndDeploymentsOf(sha: string): string[] {
+  const { checkRuns, deployments } = github.repository("acme/shop");
+  return [
+    ...checkRuns.list(sha).map((it) => `check run ${it.name}: ${it.conclusion ?? it.status}, ${it.title}`),
+    ...deployments
+      .list({ sha, task: null, environment: null })
+      .map((it) => `deployment to ${it.environment}: ${it.statuses[0]?.state}, ${it.statuses[0]?.description}`),
+  ].toSorted();
+}
+
 /** Plays the page, and replaces each block with the actual output. */
 class Page {
   #text = readFileSync(page, "utf8");
@@ -96,16 +110,8 @@ class Page {
 
   /** Writes the commit's statuses, and then its check runs and deployments. */
   shows(sha: string): void {
-    const statuses = [...github.latestStatuses("acme/shop", sha)].map(([name, it]) => `${name}: ${it.state}, ${it.description}`);
-    this.#write(this.next("text statuses"), statuses.toSorted());
-    const { checkRuns, deployments } = github.repository("acme/shop");
-    const lines = [
-      ...checkRuns.list(sha).map((it) => `check run ${it.name}: ${it.conclusion ?? it.status}, ${it.title}`),
-      ...deployments
-        .list({ sha, task: null, environment: null })
-        .map((it) => `deployment to ${it.environment}: ${it.statuses[0]?.state}, ${it.statuses[0]?.description}`),
-    ];
-    this.#write(this.next("text github"), lines.toSorted());
+    this.#write(this.next("text statuses"), statusesOf(sha));
+    this.#write(this.next("text github"), checksAndDeploymentsOf(sha));
   }
 
   #write({ text, start }: { text: string; start: number }, lines: readonly string[]): void {
@@ -138,7 +144,13 @@ test("docs/reference/story.md shows the real messages about a GitRepo, its bundl
 
   const mended = await fleet.commit("shop");
   await story.hears();
-  story.shows(mended);
+  const marks = ["fleet/fleet-default/shop (STAGE)", "check run fleet/fleet-default/shop (STAGE) rollout", "deployment to STAGE"];
+  const counts = Object.entries({ dev: "1/1", prod: "2/2", staging: "1/1" });
+  expect([...statusesOf(mended), ...checksAndDeploymentsOf(mended)]).toEqual(
+    marks.flatMap((mark) =>
+      counts.map(([stage, count]) => `${mark.replace("STAGE", stage)}: success, Deployed to ${count} clusters`),
+    ),
+  );
   const { dispatches } = github.repository("acme/shop");
   expect(dispatches.filter(({ payload }) => JSON.stringify(payload).includes(mended))).toHaveLength(3);
 
