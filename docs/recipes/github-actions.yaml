@@ -1,5 +1,5 @@
 # GitHub Actions: repository_dispatch starts a workflow in the GitRepo's repository whenever a commit is deployed.
-# The App (or token) needs Contents: read and write. Put this workflow on the default branch:
+# The GitHub App (or token) needs Contents: read and write. Put this workflow on the default branch:
 #
 #   on:
 #     repository_dispatch:

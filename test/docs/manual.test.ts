@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { overview } from "../../src/settings/settings-help.ts";
-import { root } from "./markdown.ts";
+import { readDocuments, root } from "./markdown.ts";
 
 const textsOf = (...patterns: string[]) => globSync(patterns, { cwd: root }).map((it) => readFileSync(join(root, it), "utf8"));
 const pages = textsOf("README.md", "docs/**/*.{md,yaml}").join("\n");
@@ -99,4 +99,26 @@ test.each(["chat-and-paging", "edge-fleet", "workloads"])("%s.md tells a chat of
   const text = textsOf(`docs/guide/${name}.md`).join("");
   expect(text).toContain("`AppWaiting`");
   expect(text.match(/GitRepo(?:`|Deploying|Waiting|Ready|Failed|Degraded)/g)).toBeNull();
+});
+
+/** The words of these pages come from the source, or name what is in it. */
+const aboutSource = /\/(?:events|notification|settings|performance|architecture|code-map)\.md$/;
+const writtenPages = readDocuments().filter(({ file }) => !aboutSource.test(file));
+
+test.each([
+  ["the GitHub App", /^(?:README|docs)/, /(?<!GitHub |`)\bApp\b/g],
+  ["app events", /^(?:README|docs)/, /App`? events?/g],
+  ["stage", /^(?:README|docs\/(?!internals))/, /\b(?:a|and|each|no|one|or|that|the) \[?targets?\b(?!'s `kustomize)/gi],
+  ["held back only of a rolloutStrategy", /^docs\/(?!guide\/(?:stages|red))/, /(?<!")\bh[eo]lds? back(?! behind)/gi],
+  [
+    "rollback, Delivery and other plain words",
+    /^docs\/internals/,
+    /step back|leftover|fingerprint|app's holder|\bties\b|\b(?:a|each) part\b/gi,
+  ],
+])("the pages say %s", (_, files, other) => {
+  const found = writtenPages.flatMap(({ file, prose }) => {
+    const text = files.test(file) ? prose.map((it) => it.text.trim()).join(" ") : "";
+    return (text.match(other) ?? []).map((it) => `${file}: ${it}`);
+  });
+  expect(found).toEqual([]);
 });
