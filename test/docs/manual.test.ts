@@ -13,6 +13,10 @@ function filesWith(words: RegExp, ...patterns: string[]): string[] {
   return files.filter((it) => words.test(textsOf(it).join("").replaceAll(/\s+/g, " ")));
 }
 
+test("the manual has at most 70,400 words", () => {
+  expect(textsOf("docs/**/*.md").join("").split(/\s+/).length).toBeLessThanOrEqual(70_400);
+});
+
 test("the promises have at most 1,500 words", () => {
   expect(textsOf("docs/guarantees.md").join("").split(/\s+/).length).toBeLessThanOrEqual(1_500);
 });
