@@ -135,7 +135,7 @@ describe("bounds are those of the code", () => {
 
   test.each([
     ["docs/reference/webhooks.md", `${amount(limits.templateSourceMax)} characters of source`],
-    ["docs/internals/delivery.md", `At most ${savesInFlightMax} parts`],
+    ["docs/internals/delivery.md", `At most ${savesInFlightMax} Deliveries`],
     ["docs/reference/webhooks.md", `${amount(templateOutputMax)} of output`],
     ["docs/reference/webhooks.md", `${amount(templateStepsMax)} steps`],
     [

@@ -112,7 +112,7 @@ const writtenPages = readDocuments().filter(({ file }) => !aboutSource.test(file
 test.each([
   ["the GitHub App", /^(?:README|docs)/, /(?<!GitHub |`)\bApp\b/g],
   ["app events", /^(?:README|docs)/, /App`? events?/g],
-  ["stage", /^(?:README|docs\/(?!internals))/, /\b(?:a|and|each|no|one|or|that|the) \[?targets?\b(?!'s `kustomize)/gi],
+  ["stage", /^(?:README|docs\/(?!internals))/, /\b(?:a|and|each|no|one|or|that|the) \[?targets?\b/gi],
   ["held back only of a rolloutStrategy", /^docs\/(?!guide\/(?:stages|red))/, /(?<!")\bh[eo]lds? back(?! behind)/gi],
   [
     "rollback, Delivery and other plain words",
