@@ -53,7 +53,7 @@ async function answer(request: IncomingMessage, { project, locks }: Pick<Call, "
   const body = JSON.parse((await readBody(request, 2 ** 22)) || "{}") as Call["body"];
   const [, api, name = "", rest = ""] = /^(.*\/api\/v4)\/(?:user|projects\/([^/]+)(.*))$/.exec(pathname) ?? [];
   if (api === undefined) throw new GitLabError(404, "404 Not Found");
-  const user = users.get(request.headers.authorization?.replace("Bearer ", "") ?? "");
+  const user = userOf(request);
   if (user === undefined) throw new GitLabError(401, "401 Unauthorized");
   const waitSeconds = project.admit(`${request.method} ${pathname}${search}`, Date.now());
   if (waitSeconds > 0) return { status: 429, headers: { "retry-after": String(waitSeconds) }, body: { message: "Retry later" } };
@@ -64,14 +64,27 @@ async function answer(request: IncomingMessage, { project, locks }: Pick<Call, "
   if (age > 0)
     return { status: isRead ? 301 : 405, headers: { location: `${api}/projects/${project.id}${rest}${search}` }, body: {} };
   if (!isRead && user.username === "reader") throw new GitLabError(403, "403 Forbidden");
-  if (project.disabled.has("mergeRequests") && rest.includes("/merge_requests")) throw new GitLabError(403, "403 Forbidden");
-  if (project.disabled.has("builds") && rest.startsWith("/deployments")) throw new GitLabError(403, "403 Forbidden");
+  if (needsDisabledFeature(project, rest)) throw new GitLabError(403, "403 Forbidden");
+  return await answerByRoute(request, rest, { project, user, query, body, locks });
+}
+
+function userOf({ headers }: IncomingMessage): GitLabUser | undefined {
+  return users.get(headers.authorization?.replace("Bearer ", "") ?? "");
+}
+
+function needsDisabledFeature({ disabled }: GitLabProject, path: string): boolean {
+  if (disabled.has("mergeRequests") && path.includes("/merge_requests")) return true;
+  return disabled.has("builds") && path.startsWith("/deployments");
+}
+
+/** Runs the first of `routes` that matches. `path` is relative to the project's URL. */
+async function answerByRoute({ method }: IncomingMessage, path: string, call: Call): Promise<Answer> {
   for (const [route, handle] of Object.entries(routes)) {
-    const match = new RegExp(`^${route.replaceAll("*", "([^/]+)")}$`).exec(`${request.method} ${rest}`);
+    const match = new RegExp(`^${route.replaceAll("*", "([^/]+)")}$`).exec(`${method} ${path}`);
     if (match === null) continue;
     const [first = "", second = ""] = match.slice(1).map(decodeURIComponent);
-    const result = await handle({ project, user, query, body, locks }, first, second);
-    return Array.isArray(result) ? paged(result, query) : { status: request.method === "POST" ? 201 : 200, body: result };
+    const result = await handle(call, first, second);
+    return Array.isArray(result) ? paged(result, call.query) : { status: method === "POST" ? 201 : 200, body: result };
   }
   throw new GitLabError(404, "404 Not Found");
 }

@@ -40,28 +40,42 @@ export function* agentPass(context: FleetContext, deployment: BundleDeploymentSt
     const awaited = isApplied ? [] : notReadyBefore(context, deployment);
     yield isApplied || awaited.length > 0 ? timings.reconcile : timings.agentApply;
     if (!cluster.isOnline || deployment.isGone || deployment.spec.deploymentID !== deploymentID) continue;
-    const { outcome } = content;
-    const fails = outcome.kind === "applyFails" && (outcome.clusters?.includes(cluster.name) ?? true);
     if (awaited.length > 0) {
       const message = `dependent bundle(s) are not ready: [${awaited.join(", ")}]`;
       reportStatus(context, deployment, failed(deployment, agenda.nowMs, message));
       agenda.after(timings.dependencyRetry, () => context.wake.agent(deployment));
     } else if (isApplied) {
       reportStatus(context, deployment, monitored(deployment, agenda.nowMs, cluster.live.get(key)));
-    } else if (fails) {
-      const before = cluster.live.get(key);
-      if (outcome.partly === true && before !== undefined) cluster.live.set(key, { ...before, isWhole: false });
-      yield timings.agentReport;
-      if (cluster.isOnline) reportStatus(context, deployment, failed(deployment, agenda.nowMs, outcome.message));
     } else {
-      const live = { manifest: content.manifest, sha: content.sha, isHealthy: isHealthy(content.outcome.kind), isWhole: true };
-      cluster.live.set(key, live);
-      yield timings.agentReport;
-      if (cluster.isOnline) report(context, deployment, { deploymentID, live });
-      if (outcome.kind === "crashesSoon") turnLater(context, deployment, { applied: live, span: timings.crash });
-      if (outcome.kind === "startsSlowly") turnLater(context, deployment, { applied: live, span: slowStart });
+      yield* applyContent(context, deployment, { deploymentID, content });
     }
     if (deployment.spec.deploymentID === deploymentID) return;
+  }
+}
+
+/** Applies the content with Helm, and reports the success or the error a moment later. */
+function* applyContent(
+  context: FleetContext,
+  deployment: BundleDeploymentState,
+  { deploymentID, content }: Pick<BundleDeploymentState["spec"], "deploymentID" | "content">,
+): Process {
+  const { agenda, timings } = context;
+  const { cluster, bundle } = deployment;
+  const key = liveKey(bundle.gitRepo, bundle.path);
+  const { outcome } = content;
+  const fails = outcome.kind === "applyFails" && (outcome.clusters?.includes(cluster.name) ?? true);
+  if (fails) {
+    const before = cluster.live.get(key);
+    if (outcome.partly === true && before !== undefined) cluster.live.set(key, { ...before, isWhole: false });
+    yield timings.agentReport;
+    if (cluster.isOnline) reportStatus(context, deployment, failed(deployment, agenda.nowMs, outcome.message));
+  } else {
+    const live = { manifest: content.manifest, sha: content.sha, isHealthy: isHealthy(content.outcome.kind), isWhole: true };
+    cluster.live.set(key, live);
+    yield timings.agentReport;
+    if (cluster.isOnline) report(context, deployment, { deploymentID, live });
+    if (outcome.kind === "crashesSoon") turnLater(context, deployment, { applied: live, span: timings.crash });
+    if (outcome.kind === "startsSlowly") turnLater(context, deployment, { applied: live, span: slowStart });
   }
 }
 
