@@ -170,13 +170,20 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
         memory.set(shown === null ? remembered : JSON.stringify(shown));
         return outcome;
       }
-      // If the host refuses an update in place, the object may be deleted or belong to another account.
-      const isGone = isWrite && outcome.kind === "park" && shown !== null && shown.id !== 0;
-      const isKnown = outcome.kind !== "unknown" && (!isWrite || mark.writesOnce) && shown !== null && !isGone;
+      const isKnown = shown !== null && isStillShown(shown, outcome, { mark, isWrite });
       memory.set(isKnown ? JSON.stringify(shown) : writing);
       return ofThisCommit(failure, outcome, { message: attempt.message, now: io.now() });
     }
   });
+}
+
+/** True if the host is known to show the same mark after a failed request as before it. */
+function isStillShown(shown: Shown, outcome: Outcome, { mark, isWrite }: { mark: CommitMark; isWrite: boolean }): boolean {
+  if (outcome.kind === "unknown") return false;
+  if (!isWrite) return true;
+  // If the host refuses an update in place, the object may be deleted or belong to another account.
+  const isGone = outcome.kind === "park" && shown.id !== 0;
+  return mark.writesOnce && !isGone;
 }
 
 /** The priority of a write. GitHub limits writes per hour, so a commit's own outcome goes before the fates of older commits. */

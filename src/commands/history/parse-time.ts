@@ -42,10 +42,10 @@ function calendarTime(text: string, { now, offsetAt }: Clock): number | null {
   const [, day, hours, minutes = "00", seconds = "00", fraction = "", half, utc, sign, zoneHours = "0", zoneMinutes = "0"] =
     dayAndClock.exec(text) ?? [];
   if (day === undefined && hours === undefined) return null;
-  if ((half !== undefined && Number(hours) > 12) || Number(zoneHours) > 14 || Number(zoneMinutes) > 59) return null;
-  const written = (sign === "-" ? -1 : 1) * (Number(zoneHours) * 60 + Number(zoneMinutes));
+  const hour = hourOfDay(hours, half);
+  const written = offsetMinutes(sign, Number(zoneHours), Number(zoneMinutes));
+  if (hour === null || written === null) return null;
   const offsetMs = (ms: number) => (utc === undefined && sign === undefined ? offsetAt(ms) : written) * minuteMs;
-  const hour = half === undefined ? Number(hours ?? 0) : (Number(hours) % 12) + (half === "pm" ? 12 : 0);
   const on = (date: string) => {
     const wall = `${date}T${String(hour).padStart(2, "0")}:${minutes}:${seconds}`;
     const wallMs = Date.parse(`${wall}${fraction.replace(",", ".")}Z`);
@@ -57,6 +57,19 @@ function calendarTime(text: string, { now, offsetAt }: Clock): number | null {
   if (day !== undefined) return day === "today" ? daysAgo(0) : day === "yesterday" ? daysAgo(1) : on(day);
   // A clock time alone is the last time that the clock showed it.
   return (daysAgo(0) ?? now) > now ? daysAgo(1) : daysAgo(0);
+}
+
+/** The hour on a 24-hour clock. `half` is "am" or "pm", if one was typed. null for an hour such as 13 pm. */
+function hourOfDay(hours: string | undefined, half: string | undefined): number | null {
+  if (half === undefined) return Number(hours ?? 0);
+  if (Number(hours) > 12) return null;
+  return (Number(hours) % 12) + (half === "pm" ? 12 : 0);
+}
+
+/** A zone's offset from UTC, such as -210 for -03:30. null if it is out of range. */
+function offsetMinutes(sign: string | undefined, hours: number, minutes: number): number | null {
+  if (hours > 14 || minutes > 59) return null;
+  return (sign === "-" ? -1 : 1) * (hours * 60 + minutes);
 }
 
 /** What `git log`, `date -u` and mail headers print. Date.parse makes a time of almost any text, so the form is checked first. */

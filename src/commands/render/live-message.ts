@@ -58,18 +58,7 @@ async function sayingOf(
 ): Promise<{ readonly content: MessageContent; readonly unknown: string }> {
   const { branch, repo } = rollout.gitRepo;
   const head = rollout.key.commit;
-  const acknowledged = stream?.acknowledged ?? null;
-  const first: MessageContent = {
-    event,
-    epoch: acknowledged?.epoch ?? 0,
-    relation: acknowledged === null ? "first" : acknowledged.commit === head ? "same" : "unknownYet",
-    previousCommit: acknowledged?.commit ?? "",
-    rolledBackFrom: "",
-    pullRequests: [],
-    mayHaveOutcome: false,
-    isRestated: false,
-    fates: [],
-  };
+  const first = contentWithoutHost(event, head, stream);
   const repository = parseRepository(repo);
   if (repository === null) return { content: first, unknown: "the GitRepo's URL does not name a repository" };
   if (host === null) return { content: first, unknown: `namespace ${rollout.gitRepo.namespace} has no grant for the repository` };
@@ -86,5 +75,21 @@ async function sayingOf(
       ...(found.kind === "pullRequests" && { pullRequests: pullRequestsIn(found.landings), commitText: found.headText ?? null }),
     },
     unknown: found.kind === "pullRequests" ? "" : "reason" in found ? found.reason : "the git host does not know the commit",
+  };
+}
+
+/** What a message about the commit `head` can say before the git host is asked. */
+function contentWithoutHost(event: LiveEvent, head: string, stream: StreamState | null): MessageContent {
+  const acknowledged = stream?.acknowledged ?? null;
+  return {
+    event,
+    epoch: acknowledged?.epoch ?? 0,
+    relation: acknowledged === null ? "first" : acknowledged.commit === head ? "same" : "unknownYet",
+    previousCommit: acknowledged?.commit ?? "",
+    rolledBackFrom: "",
+    pullRequests: [],
+    mayHaveOutcome: false,
+    isRestated: false,
+    fates: [],
   };
 }

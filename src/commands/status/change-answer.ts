@@ -116,21 +116,19 @@ function detailOf(place: Whereabouts, view: View): string {
   const { running, current } = history;
   const commit = shortSha(place.rollout?.commit ?? "");
   const named = (words: string) => (commit === "" ? "" : `${words} ${commit}`);
-  const now =
-    current.state === "deployed"
-      ? ""
-      : `${shortSha(current.commit)} ${current.state === "failed" ? "has" : "is"} ${current.state}`;
+  const now = currentStateText(current);
+  const failureCause = place.rollout?.failure?.cause;
   const runs = running === undefined ? "" : `the stage runs ${shortSha(running.commit)}`;
   const details: Readonly<Record<PresenceState, readonly string[]>> = {
     runs: [place.sinceMs === undefined ? `in ${shortSha(running?.commit ?? "")}` : named("came with"), now],
-    degraded: [current.state === "degraded" ? current.cause : (place.rollout?.failure?.cause ?? "")],
+    degraded: [current.state === "degraded" ? current.cause : (failureCause ?? "")],
     ran: [place.by === undefined ? "a later commit may have undone it" : `changed since by ${place.by}`, runs],
     superseded: [`replaced by ${place.by} before it was seen running`, runs],
-    heldUp: [named("with"), place.rollout?.failure?.cause ?? current.cause],
+    heldUp: [named("with"), failureCause ?? current.cause],
     unchanged: [`it changed nothing here`, runs, now],
     leaving: [`${commit} takes it away, and has not reached every cluster`],
     deploying: [named("with"), current.cause],
-    failed: [named("with"), place.rollout?.failure?.cause ?? current.cause],
+    failed: [named("with"), failureCause ?? current.cause],
     replaced: [named("by"), now],
     rolledBack: [named("to")],
     reverted: [named("with")],
@@ -142,6 +140,12 @@ function detailOf(place: Whereabouts, view: View): string {
     unknown: [doubtOf(place, view)],
   };
   return details[place.state].filter((it) => it !== "").join("; ");
+}
+
+/** The state of a stage's current commit, such as "1a2b3c4 has failed"; "" if that commit is deployed. */
+function currentStateText({ commit, state }: RolloutHistory["current"]): string {
+  if (state === "deployed") return "";
+  return `${shortSha(commit)} ${state === "failed" ? "has" : "is"} ${state}`;
 }
 
 function doubtOf({ doubt, rollout, stage: { history } }: Whereabouts, view: View): string {

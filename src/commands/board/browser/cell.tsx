@@ -30,7 +30,6 @@ export function Cell({ stages }: { stages: readonly StageNow[] }) {
   const { state, current, bundle, target, unseenSinceMs, troubledCommit = current.commit } = stage;
   const hasEnded = state === "removed" || state === "unknown";
   const versions = hasEnded ? [] : (current.versions ?? []);
-  const shown = hasEnded ? undefined : stage.ownVersion;
   const names = stages.map((it) => it.name).join(", ");
   const isOne = stages.length === 1;
   return (
@@ -41,20 +40,26 @@ export function Cell({ stages }: { stages: readonly StageNow[] }) {
         "\n",
       )}
     >
-      <span class="runs">
-        <Mark state={state} text="" />
-        <span class={shown === undefined && state !== "deploying" ? "word" : "spoken"}>{wordOf(state)}</span>
-        {shown?.of && <small class="owner">{shown.of} </small>}
-        {shown && (
-          <strong class="version">
-            {shown.version.split(/(?=[+@])/).flatMap((part, index) => (index === 0 ? part : [<wbr key={index} />, part]))}
-            {shown.isSetInValues && "*"}
-          </strong>
-        )}
-      </span>
+      <StateAndVersion state={state} shown={hasEnded ? undefined : stage.ownVersion} />
       <span class="stage-name">{names && `on ${stages.length > 2 ? `${stages.length} stages` : names}`}</span>
       {!hasEnded && <Hints stage={stages.find((it) => it.lacks?.count) ?? stage} />}
     </a>
+  );
+}
+
+function StateAndVersion({ state, shown }: { state: StageNow["state"]; shown: StageNow["ownVersion"] }) {
+  return (
+    <span class="runs">
+      <Mark state={state} text="" />
+      <span class={shown === undefined && state !== "deploying" ? "word" : "spoken"}>{wordOf(state)}</span>
+      {shown?.of && <small class="owner">{shown.of} </small>}
+      {shown && (
+        <strong class="version">
+          {shown.version.split(/(?=[+@])/).flatMap((part, index) => (index === 0 ? part : [<wbr key={index} />, part]))}
+          {shown.isSetInValues && "*"}
+        </strong>
+      )}
+    </span>
   );
 }
 

@@ -10,16 +10,13 @@ import { Mark } from "./marks.tsx";
 import { useAddress } from "./navigation.ts";
 import { Rollout } from "./rollout.tsx";
 import { Time, timeText } from "./texts.tsx";
-import { useAnswer } from "./use-answer.ts";
+import { type Asked, useAnswer } from "./use-answer.ts";
 
 function Page() {
   const address = useAddress();
-  const { answer, question, answeredMs, failure } = useAnswer<Answer>(`view.json${queryOf(address)}`);
-  const problem = failure || (answer?.problem ?? "");
-  const currentAtMs = answer?.lastHeardMs ?? answeredMs;
-  const { silent = [], doubt = "" } = (problem === "" && answer?.writers) || {};
-  const isUnseen = silent.some((it) => it.gitRepos === "");
-  const isCurrent = problem === "" && silent.length === 0;
+  const asked = useAnswer<Answer>(`view.json${queryOf(address)}`);
+  const { answer, question } = asked;
+  const { problem, currentAtMs, silent, doubt, isUnseen, isCurrent } = freshnessOf(asked);
   const main = useRef<HTMLElement>(null);
   // The former view stays until the next has come, so titles and the focus follow the answer and not the address.
   const shown = new URLSearchParams(question.split("?")[1]);
@@ -70,6 +67,16 @@ function Page() {
       </main>
     </>
   );
+}
+
+/** Whether the answer is up to date. It is not if the request has a problem, or if a writer of the histories is silent. */
+function freshnessOf({ answer, answeredMs, failure }: Asked<Answer>) {
+  const problem = failure || (answer?.problem ?? "");
+  const currentAtMs = answer?.lastHeardMs ?? answeredMs;
+  const { silent = [], doubt = "" } = (problem === "" && answer?.writers) || {};
+  const isUnseen = silent.some((it) => it.gitRepos === "");
+  const isCurrent = problem === "" && silent.length === 0;
+  return { problem, currentAtMs, silent, doubt, isUnseen, isCurrent };
 }
 
 function Shown({ view, address, ...rest }: { view: View; address: Address; answered: Address; isCurrent: boolean }) {

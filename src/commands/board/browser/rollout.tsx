@@ -11,35 +11,11 @@ import { Mark } from "./marks.tsx";
 import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
 
 export function Rollout({ view }: { view: RolloutView }) {
-  const { appName, stage, rollout, older, newer } = view;
-  const { commit, title: own, lastChange, versions } = rollout ?? stage.current;
-  const title = plainTitle(lastChange ?? { title: own }) || own;
-  const author = lastChange?.author ?? rollout?.author;
+  const { stage, rollout } = view;
+  const { commit } = rollout ?? stage.current;
   return (
     <>
-      <div class="heading">
-        <div>
-          <nav class="soft" aria-label="Path">
-            <a href={linkTo({})}>All apps</a> / <a href={linkTo({ app: stage.app, bundle: stage.bundle })}>{appName}</a> /{" "}
-            {stage.name}
-          </nav>
-          <h1>{title || <Sha commit={commit} />}</h1>
-          <Versions versions={versions} listedMax={Infinity} />
-          <p class="row" id="outcome">
-            <Mark state={rollout ? shownOutcome(rollout) : stage.state} />
-            <Outside url={rollout?.commitUrl ?? ""}>
-              <Sha commit={commit} />
-            </Outside>
-            {lastChange?.number !== undefined && <Outside url={lastChange.url}>{numberText(lastChange)}</Outside>}
-            {author && <bdi>{author}</bdi>}
-            {rollout?.compareUrl && <Outside url={rollout.compareUrl}>Compare</Outside>}
-          </p>
-        </div>
-        <nav class="row" aria-label="Other rollouts">
-          {older && <a href={linkTo(older)}>← Older</a>}
-          {newer && <a href={linkTo(newer)}>Newer →</a>}
-        </nav>
-      </div>
+      <Heading view={view} />
       <Remarks view={view} />
       {view.isCurrent && stage.trouble && <p class="trouble">{stage.trouble}</p>}
       {rollout && <Times rollout={rollout} ranUntilMs={view.ranUntilMs} />}
@@ -59,6 +35,38 @@ export function Rollout({ view }: { view: RolloutView }) {
       )}
       {view.isCurrent && <Clusters key={`${stage.app} ${stage.target}`} stage={stage} commit={commit} />}
     </>
+  );
+}
+
+function Heading({ view }: { view: RolloutView }) {
+  const { appName, stage, rollout, older, newer } = view;
+  const { commit, title: own, lastChange, versions } = rollout ?? stage.current;
+  const title = plainTitle(lastChange ?? { title: own }) || own;
+  const author = lastChange?.author ?? rollout?.author;
+  return (
+    <div class="heading">
+      <div>
+        <nav class="soft" aria-label="Path">
+          <a href={linkTo({})}>All apps</a> / <a href={linkTo({ app: stage.app, bundle: stage.bundle })}>{appName}</a> /{" "}
+          {stage.name}
+        </nav>
+        <h1>{title || <Sha commit={commit} />}</h1>
+        <Versions versions={versions} listedMax={Infinity} />
+        <p class="row" id="outcome">
+          <Mark state={rollout ? shownOutcome(rollout) : stage.state} />
+          <Outside url={rollout?.commitUrl ?? ""}>
+            <Sha commit={commit} />
+          </Outside>
+          {lastChange?.number !== undefined && <Outside url={lastChange.url}>{numberText(lastChange)}</Outside>}
+          {author && <bdi>{author}</bdi>}
+          {rollout?.compareUrl && <Outside url={rollout.compareUrl}>Compare</Outside>}
+        </p>
+      </div>
+      <nav class="row" aria-label="Other rollouts">
+        {older && <a href={linkTo(older)}>← Older</a>}
+        {newer && <a href={linkTo(newer)}>Newer →</a>}
+      </nav>
+    </div>
   );
 }
 
