@@ -72,6 +72,31 @@ function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms, c
 
 const start: Ledger = { ...emptyLedger, commit: "0", runs: "0" };
 
+/** Whether Fleet moves forward to the commit right after pull request `number`, and that commit restores all earlier values. */
+function bringsExactRevert(history: readonly Values[], number: number, { from, at }: { from: number; at: number }): boolean {
+  return at === number + 1 && from < at && history[at]!.join() === history[number - 1]!.join();
+}
+
+type State = Ledger["entries"][number]["state"] | undefined;
+
+/** The truth about a pull request whose commit has arrived, but whose values later commits have edited. */
+interface Edited {
+  /** Each value that the pull request set is again what it was before. */
+  readonly isUndone: boolean;
+  /** The next commit is its exact revert, and has just arrived. */
+  readonly isTakenBack: boolean;
+  readonly hasRun: boolean;
+}
+
+function expectWordOfEdited(was: State, is: State, { isUndone, isTakenBack, hasRun }: Edited): void {
+  const [former, word] = [was?.word, is?.word];
+  if (isUndone && isTakenBack) expect(word).toBe("reverted");
+  else if (former === "reverted" || (isUndone && former !== "deployed")) expect(isGreen(is!) && former !== "changed").toBe(false);
+  else if (former === "failed") expect(word !== "deployed" && !isGreen(is!)).toBe(true);
+  // A change that has run was deployed, also if it returns from a rollback with later edits.
+  else if (former !== "deployed" && !(hasRun && is?.changedSince)) expect(["changed", "reverted", "unconfirmed"]).toContain(word);
+}
+
 test("after each success, every word agrees with the values that run", () => {
   const walks = fc.array(fc.record({ place: fc.nat(), isReady: fc.boolean() }), { minLength: 1, maxLength: 8 });
   const seen = new Set<string>();
@@ -91,20 +116,10 @@ test("after each success, every word agrees with the values that run", () => {
         // A change whose values an older commit has too can be there without its own commit.
         const hasTwin = history.slice(0, number).some((values) => keys.every((key) => values[key] === history[number]![key]));
         if (hasTwin && is !== undefined && walk.some((it) => it.place % history.length < number)) continue;
-        const isTakenBack =
-          at === number + 1 &&
-          Number(before.commit) < at &&
-          was?.word !== "rolledBack" &&
-          history[at]!.join() === history[number - 1]!.join();
+        const isTakenBack = was?.word !== "rolledBack" && bringsExactRevert(history, number, { from: Number(before.commit), at });
         if (number > at) expect(is?.word ?? "rolledBack").toBe("rolledBack");
         else if (isLike(number)) expect(is?.word).toBe("deployed");
-        else if (isLike(number - 1) && isTakenBack) expect(is?.word).toBe("reverted");
-        else if (was?.word === "reverted" || (isLike(number - 1) && was?.word !== "deployed"))
-          expect(isGreen(is!) && was?.word !== "changed").toBe(false);
-        else if (was?.word === "failed") expect(is?.word !== "deployed" && !isGreen(is!)).toBe(true);
-        // A change that has run was deployed, also if it returns from a rollback with later edits.
-        else if (was?.word !== "deployed" && !(ran.has(number) && is?.changedSince))
-          expect(["changed", "reverted", "unconfirmed"]).toContain(is?.word);
+        else expectWordOfEdited(was, is, { isUndone: isLike(number - 1), isTakenBack, hasRun: ran.has(number) });
       }
     }
   });

@@ -160,24 +160,27 @@ function expectedDeployments(walk: readonly Step[]): readonly string[] {
     const last = made.findLast((it) => it.sha === sha);
     if (last?.state === "pending") last.state = state;
   };
+  const deactivate = (sha: string) => {
+    const last = made.findLast((it) => it.sha === sha);
+    if (last !== undefined) last.state = "inactive";
+  };
+  const applyFate = ({ commit, fate }: Fate) => {
+    if (fate === "deployed") close(commit, "inactive");
+    if (fate === "failed") close(commit, "failure");
+    if (fate === "rolledBack") deactivate(commit);
+  };
   for (const { message } of messagesOf(walk)) {
     const { event, commit, rolledBackTo, rolledBackFrom, epoch } = message;
     const sha = rolledBackTo || commit;
     const state = event === "GitRepoDeploying" ? "pending" : event === "GitRepoFailed" ? "failure" : "success";
-    const gone = made.findLast((it) => it.sha === commit);
-    if (rolledBackTo !== "" && gone !== undefined) gone.state = "inactive";
+    if (rolledBackTo !== "") deactivate(commit);
     const last = made.findLast((it) => it.sha === sha && it.epoch === epoch);
     if (state === "pending" && rolledBackFrom !== "" && last?.state === "success") continue;
     if (last === undefined) close(sha, "inactive");
     if (state === "success") for (const it of made) if (it !== last && it.state === "success") it.state = "inactive";
     if (last === undefined) made.push({ sha, epoch, state });
     else last.state = state;
-    for (const it of message.fates) {
-      if (it.fate === "deployed") close(it.commit, "inactive");
-      if (it.fate === "failed") close(it.commit, "failure");
-      const former = made.findLast(({ sha }) => sha === it.commit);
-      if (it.fate === "rolledBack" && former !== undefined) former.state = "inactive";
-    }
+    for (const it of message.fates) applyFate(it);
   }
   return made.map(({ sha, state }) => `${sha} ${state}`);
 }

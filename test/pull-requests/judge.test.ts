@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
+import type { Rule } from "./complaints.ts";
 import { bump, change, mend, nextRelease, promote, revert, stack, trunk } from "./acts.ts";
-import { countDoubts, judge, type Rule } from "./judge.ts";
+import { countDoubts, judge } from "./judge.ts";
 import type { Played } from "./play.ts";
 import { playVirtually, simulatedHosts } from "./play-virtually.ts";
 import type { GitRepoRecord, Rest, Said } from "./record.ts";

@@ -1,34 +1,22 @@
 import { type Case, caseOf, isReplacedAfterFailure, listing } from "./case.ts";
+import type { Complaints, Rule } from "./complaints.ts";
 import { isBroken, pathIn } from "./files.ts";
-import { areSame, type GitRepoRecord, type Merged, type Rest } from "./record.ts";
-import { changeIn, hasFaultOf } from "./standing.ts";
+import { areSame, type GitRepoRecord, type Merged, type Rest, type Row } from "./record.ts";
+import { changeIn } from "./standing.ts";
 import { sharedFolder } from "./story.ts";
 import type { Status } from "./team-host.ts";
-import { green, isAfter, isChangedSince, namedIn, says, shown, wordOf } from "./words.ts";
+import { untold } from "./untold.ts";
+import { green, isAfter, isChangedSince, namedIn, quoted, says, shown, wordOf } from "./words.ts";
 
 /**
  * Holds what Signalman said against the files: a pull request runs in a GitRepo as far as its lines are in the tree that runs
  * there. It reads no commit's message, and imports nothing from the product.
  */
 
-export type Rule =
-  | "false green"
-  | "false red"
-  | "silence"
-  | "twice"
-  | "bystander"
-  | "blame"
-  | "revert"
-  | "rollback"
-  | "wrong word"
-  | "needless doubt";
-
 export interface Finding {
   readonly rule: Rule;
   readonly text: string;
 }
-
-type Complaints = Iterable<readonly [Rule, string]>;
 
 /** Judges the last rest of the record. */
 export function judge(record: GitRepoRecord): readonly Finding[] {
@@ -106,48 +94,6 @@ function* denied(it: Case): Complaints {
   }
 }
 
-function* untold(it: Case): Complaints {
-  const { owedSince, rows, request, record, onOwnHead, exitCode, before, now } = it;
-  const isOwed = owedSince !== null || it.isOwedAsCopy;
-  if (isOwed && rows.length === 0) yield ["silence", "its change has arrived, but it has no row"];
-  // A revert that arrives together with what it reverts does change nothing.
-  if (isOwed && it.running !== "gone" && it.hasRun && says(rows, "unchanged"))
-    yield ["silence", `its change runs, but ${shown(rows)}`];
-  if (it.isHealthy && says(rows, "inProgress")) yield ["silence", `the rollout is over, but ${shown(rows)}`];
-  if (owedSince === null || says(rows, "unconfirmed")) return;
-  if (!it.isHealthy) {
-    const isFirst = !isBroken(before.wanted.markers) && !before.wanted.arrived.has(request.name);
-    if (isFirst && hasFaultOf(now.wanted, request.adds) && rows.length > 0 && !says(rows, "failed"))
-      yield ["silence", `it broke the GitRepo, but ${shown(rows)}`];
-    return;
-  }
-  if (it.hasFailed || (it.mayHaveFailed && isReplacedAfterFailure(it))) {
-    if (exitCode === 3)
-      yield ["silence", `it failed and was replaced, but wait still waits; its commit has ${quoted(it.onCommit)}`];
-    return;
-  }
-  // A rollback has no GitRepoReady, and its event lists only the pull requests that it takes away.
-  const hasReturned = record.rests
-    .slice(owedSince)
-    .some((rest) => rest.webhooks.some(({ type }) => type === "GitRepoRolledBack"));
-  // If its revert never ran, what the receiver heard before is still true.
-  const runsSince = record.rests.findLastIndex((rest) => it.contentIn(rest.running) !== "whole") + 1;
-  const isListed = record.rests
-    .slice(Math.min(owedSince, runsSince))
-    .some((rest) => listing(rest, request, "GitRepoReady").length > 0);
-  if (!hasReturned && !isListed) yield ["silence", "it runs, but no GitRepoReady has listed it"];
-  // No commit of a stack's upper part need be on the branch.
-  if (request.kind === "stacked") return;
-  const hasOwnHead = record.hasHeadStatuses && record.merged.every(({ commit }) => commit !== request.head);
-  if (hasOwnHead && onOwnHead?.state !== "success") yield [ruleFor(onOwnHead), `it runs, but its head has ${quoted(onOwnHead)}`];
-  // A commit keeps its own failure, also if another pull request had put the fault into its tree.
-  if (exitCode !== undefined && exitCode !== 0 && !request.brokenApps.includes(record.app))
-    yield [
-      exitCode === 1 ? "false red" : "silence",
-      `it runs, but wait exits ${exitCode}; its commit has ${quoted(it.onCommit)}`,
-    ];
-}
-
 function* repeated({ rows, now, request, record, owedSince, contentIn, wanted }: Case): Complaints {
   if (rows.filter((it) => !it.words.includes("(as ")).length > 1) yield ["twice", shown(rows)];
   // Since the last success it may have gone and come back, or become whole again. Both are news.
@@ -170,16 +116,9 @@ function* blamed({ breaks, rows, onOwnHead }: Case): Complaints {
 
 /** Each green word has a meaning of its own, and a row has no other words than those of the manual. */
 function* misworded(it: Case): Complaints {
-  const { rows, record, request, before, now, contentIn } = it;
+  const { rows, record, request, before } = it;
   const former = before.said.get(request.name)?.rows ?? [];
-  const hadPassedInPart = says(former, "replaced") && !isReplacedAfterFailure(before.said.get(request.name));
-  const wasFinal = says(former, "deployed") || (hadPassedInPart && now.offered.every((tree) => contentIn(tree) === "part"));
-  const isStillReplaced = hadPassedInPart && says(rows, "replaced") && !isReplacedAfterFailure(it);
-  const isOther = it.isHealthy
-    ? says(rows, "replaced") || (isAfter(rows) && !isAfter(former))
-    : !says(rows, ...green, "unconfirmed");
-  const isRevised = isOther && !isStillReplaced;
-  if (wasFinal && it.hasStayed && isRevised) yield ["wrong word", `its success was a past fact, but ${shown(rows)}`];
+  if (revisesSuccess(it, former)) yield ["wrong word", `its success was a past fact, but ${shown(rows)}`];
   else if (isAfter(rows) && !it.mayHaveFailed) yield ["wrong word", `it never failed, but ${shown(rows)}`];
   if (isChangedSince(rows) && it.isHealthy && it.wanted === "whole") yield ["wrong word", `it is whole, but ${shown(rows)}`];
   if (says(rows, "other")) yield ["wrong word", `${shown(rows)}, which no row should say here`];
@@ -187,6 +126,19 @@ function* misworded(it: Case): Complaints {
   // A pin can end a failure without any merge that could be named.
   const hasRecovered = says(former, "failed") && it.hasRun && record.branch !== "";
   if (hasRecovered && says(rows, "deployed") && !isAfter(rows)) yield ["wrong word", `it had failed, but ${shown(rows)}`];
+}
+
+/** Whether the rows take back a success that the `former` rows had reported as final, although the change has stayed. */
+function revisesSuccess(it: Case, former: readonly Row[]): boolean {
+  const { rows, request, before, now, contentIn } = it;
+  const hadPassedInPart = says(former, "replaced") && !isReplacedAfterFailure(before.said.get(request.name));
+  const wasFinal = says(former, "deployed") || (hadPassedInPart && now.offered.every((tree) => contentIn(tree) === "part"));
+  const isStillReplaced = hadPassedInPart && says(rows, "replaced") && !isReplacedAfterFailure(it);
+  const isOther = it.isHealthy
+    ? says(rows, "replaced") || (isAfter(rows) && !isAfter(former))
+    : !says(rows, ...green, "unconfirmed");
+  const isRevised = isOther && !isStillReplaced;
+  return wasFinal && it.hasStayed && isRevised;
 }
 
 /** Whoever a row names has done what it says. */
@@ -274,5 +226,3 @@ function isPlainFailure(status: Status | undefined): boolean {
 }
 
 const isShared = (words: string) => words.includes("in one rollout with");
-const ruleFor = (status: Status | undefined): Rule => (status?.state === "failure" ? "false red" : "silence");
-const quoted = (status: Status | undefined) => (status === undefined ? "no status" : `${status.state} "${status.description}"`);

@@ -1,4 +1,5 @@
 import type { Merged, Row } from "./record.ts";
+import type { Status } from "./team-host.ts";
 
 /** The words of a row's cell "State". More can follow them, such as "(in one rollout with #6)". */
 const openings = {
@@ -50,4 +51,8 @@ export function namedIn({ words }: Row, merged: readonly Merged[]): readonly Mer
 
 export function shown(rows: readonly Row[]): string {
   return `its row says ${rows.map((it) => `"${it.words}"`).join(" and ")}`;
+}
+
+export function quoted(status: Status | undefined): string {
+  return status === undefined ? "no status" : `${status.state} "${status.description}"`;
 }

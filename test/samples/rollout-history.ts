@@ -53,10 +53,7 @@ export function samplePastRollout(number: number, changes: Partial<PastRollout> 
 /** The history of fleet-default/shop. `current`, `running` and `knownSinceMs` follow from `rollouts`, which are newest first. */
 export function sampleHistory(changes: Partial<RolloutHistory> = {}): RolloutHistory {
   const { rollouts = [samplePastRollout(2), samplePastRollout(1)] } = changes;
-  const { commit, title, outcome, startedMs, endedMs, failure } = rollouts[0] ?? samplePastRollout(0);
   const ran = rollouts.find((it) => it.deployedMs !== undefined);
-  const state = outcome === "deploying" || outcome === "failed" || outcome === "degraded" ? outcome : "deployed";
-  const failed = state === "failed" || state === "degraded" ? 1 : 0;
   return {
     namespace: "fleet-default",
     gitRepo: "shop",
@@ -65,17 +62,24 @@ export function sampleHistory(changes: Partial<RolloutHistory> = {}): RolloutHis
     repo: web,
     branch: "main",
     knownSinceMs: rollouts.at(-1)?.startedMs ?? firstRolloutMs,
-    current: {
-      commit,
-      title,
-      state,
-      sinceMs: failure?.untilMs ?? failure?.sinceMs ?? endedMs ?? startedMs,
-      clusters: { total: 3, ready: state === "deploying" ? 0 : 3 - failed, failed, offline: 0 },
-      cause: failed === 0 ? "" : (failure?.cause ?? ""),
-    },
+    current: currentAfter(rollouts[0] ?? samplePastRollout(0)),
     ...(ran && { running: { commit: ran.commit, title: ran.title, sinceMs: ran.deployedMs ?? 0 } }),
     rollouts,
     ...changes,
+  };
+}
+
+/** The state of a stage of three clusters after its newest rollout. */
+function currentAfter({ commit, title, outcome, startedMs, endedMs, failure }: PastRollout): RolloutHistory["current"] {
+  const state = outcome === "deploying" || outcome === "failed" || outcome === "degraded" ? outcome : "deployed";
+  const failed = state === "failed" || state === "degraded" ? 1 : 0;
+  return {
+    commit,
+    title,
+    state,
+    sinceMs: failure?.untilMs ?? failure?.sinceMs ?? endedMs ?? startedMs,
+    clusters: { total: 3, ready: state === "deploying" ? 0 : 3 - failed, failed, offline: 0 },
+    cause: failed === 0 ? "" : (failure?.cause ?? ""),
   };
 }
 

@@ -20,7 +20,7 @@ export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], op
   if (outcome === "same" && parent !== undefined) return tree;
   const kind = (outcome === "same" ? "ok" : outcome) as BundleOutcome["kind"];
   const result = { kind, message: `it is ${kind}` };
-  const values = (options.get("for")?.split(",") ?? []).map((stage) => ({
+  const values = listOf(options, "for").map((stage) => ({
     matchLabels: { stage },
     values: sha,
     outcome: result,
@@ -31,8 +31,13 @@ export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], op
     const content = { labels, manifest: `${path} ${sha} ${kind}`, outcome: result, ...(rollout && { rollout }) };
     tree.set(path, before && values.length > 0 ? { ...before, options: [...values, ...(before.options ?? [])] } : content);
   }
-  for (const path of options.get("drops")?.split(",") ?? []) tree.delete(path);
+  for (const path of listOf(options, "drops")) tree.delete(path);
   return tree;
+}
+
+/** The values of an option such as `drops web,api`; none if the option is absent. */
+function listOf(options: NewCommit["options"], name: string): readonly string[] {
+  return options.get(name)?.split(",") ?? [];
 }
 
 /** `atOnce N`: Fleet lets N clusters be unavailable. `partitions a,b`: one for each stage, in this order. */

@@ -156,29 +156,37 @@ interface Stage {
   readonly timings: { -readonly [Key in keyof FleetTimings]: FleetTimings[Key] };
 }
 
+/** The acts whose text is always the same. */
+const fixedActs: Readonly<Record<string, (stage: Stage) => void>> = {
+  "GitRepo created": ({ fleet, story }) =>
+    fleet.addGitRepo({ name: story.gitRepo, repo: address(story.gitRepo), pollingIntervalMs: pollingMs(story) }),
+  "GitRepo deleted": ({ fleet, story }) => fleet.removeGitRepo(story.gitRepo),
+  "GitRepoRestriction created": ({ fleet }) => fleet.restrict(String.raw`^https://allowed\.example\.test/.*`),
+  "restriction deleted": ({ fleet }) => fleet.restrict(null),
+  paused: ({ fleet, story }) => fleet.setPaused(story.gitRepo, true),
+  unpaused: ({ fleet, story }) => fleet.setPaused(story.gitRepo, false),
+  "spec.revision=first, branch removed": ({ fleet, story }) => fleet.setRevision(story.gitRepo, story.commits[0]!.sha),
+  "back to branch main": ({ fleet, story }) => fleet.setRevision(story.gitRepo, ""),
+  "job runner slow: 7 s before fleet apply": ({ timings }) => (timings.apply = 7_000),
+  "runner slow before clone": ({ timings }) => Object.assign(timings, { podStart: [4_400, 4_800], apply: recordedTimings.apply }),
+  "git server stopped": ({ git }) => (git.isDown = true),
+  "git server started": ({ git }) => (git.isDown = false),
+};
+
 /** Throws for an act that it does not know, so that no story is played in part. */
-function perform({ act, sha, targets }: Act, { story, fleet, git, timings }: Stage): void {
+function perform({ act, sha, targets }: Act, stage: Stage): void {
+  const { story, fleet, git } = stage;
   const { gitRepo, commits } = story;
   const agent = /^agent (d\d) (started|stopped)$/.exec(act);
   const health = /^deployment web on (d\d) ready=(true|false)$/.exec(act);
   const hook = /^webhook for (\w+) posted/.exec(act);
   if (sha !== undefined) git.commit(sha, treeOf(story, sha));
   else if (act === "targets") for (const name of targets ?? []) fleet.addCluster({ name, labels: { name } });
-  else if (act === "GitRepo created")
-    fleet.addGitRepo({ name: gitRepo, repo: address(gitRepo), pollingIntervalMs: pollingMs(story) });
+  else if (Object.hasOwn(fixedActs, act)) fixedActs[act]!(stage);
   else if (agent !== null) fleet.setClusterOnline(agent[1]!, agent[2] === "started");
   else if (health !== null) fleet.setHealthy({ gitRepo, path: "a", cluster: health[1]! }, health[2] === "true");
-  else if (act === "GitRepoRestriction created") fleet.restrict(String.raw`^https://allowed\.example\.test/.*`);
-  else if (act === "restriction deleted") fleet.restrict(null);
   else if (hook !== null)
     fleet.webhook(gitRepo, commits[["first", "second", "third", "fourth"].indexOf(hook[1]!.toLowerCase())]!.sha);
-  else if (act === "paused" || act === "unpaused") fleet.setPaused(gitRepo, act === "paused");
-  else if (act === "spec.revision=first, branch removed") fleet.setRevision(gitRepo, commits[0]!.sha);
-  else if (act === "back to branch main") fleet.setRevision(gitRepo, "");
-  else if (act === "job runner slow: 7 s before fleet apply") timings.apply = 7_000;
-  else if (act === "runner slow before clone") Object.assign(timings, { podStart: [4_400, 4_800], apply: recordedTimings.apply });
-  else if (act === "GitRepo deleted") fleet.removeGitRepo(gitRepo);
-  else if (act === "git server stopped" || act === "git server started") git.isDown = act === "git server stopped";
   else if (!/^(reached|end|TIMEOUT)/.test(act)) throw new Error(`The act "${act}" has no counterpart in the simulator.`);
 }
 
