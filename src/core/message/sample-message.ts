@@ -70,18 +70,16 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}, app
   const { rollout: rolloutChanges = {}, ...messageChanges } = changes;
   const sampled = { ...sampleRollout(event), ...(withChanges.has(event) && { changes: sampleChanges }) };
   const isOfRollout = withChanges.has(event) || event === "GitRepoDeploying" || event === "GitRepoRolledBack";
-  const isOfBundle = event.startsWith("Bundle");
-  const isOfCluster = event.startsWith("Cluster");
   return {
     id: "msg_0aZ3kQp7vXn1sYbR2cTdUe4fGhJ",
     sequence: 1_795_435_207,
     event,
     epoch: 1,
     commit,
-    previousCommit: event === "GitRepoRolledBack" ? commit : olderCommit,
+    previousCommit: olderCommit,
     ...(isOfRollout && { lastDeployedCommit: olderCommit }),
-    relation: event === "GitRepoRolledBack" ? "behind" : "ahead",
-    rolledBackTo: event === "GitRepoRolledBack" ? olderCommit : "",
+    relation: "ahead",
+    rolledBackTo: "",
     rolledBackFrom: "",
     createdMs: startedMs + 60_000,
     gitRepo: {
@@ -110,26 +108,25 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}, app
     ],
     commitText: { author: "Ada Lovelace", firstLine: "Raise the memory limit (#12)" },
     fates: [],
-    ...(event === "GitRepoCaughtUp" && { endsFailure: true }),
-    ...((event === "GitRepoBehind" || event === "GitRepoCaughtUp") && {
-      previousCommit: event === "GitRepoBehind" ? olderCommit : "",
-      relation: event === "GitRepoBehind" ? "unknownEver" : "same",
-      pullRequests: [],
-      commitText: { author: "", firstLine: "" },
-    }),
-    ...(isOfCluster && {
-      commit: "",
-      previousCommit: "",
-      relation: "same",
-      pullRequests: [],
-      commitText: { author: "", firstLine: "" },
-      gitRepo: { uid: "", namespace: "", name: "", repo: "", branch: "", revision: "" },
-    }),
-    ...((isOfBundle || isOfCluster) && { cluster: { namespace: "fleet-default", name: "c7" } }),
-    ...(isOfBundle && { bundle: { namespace: "fleet-default", name: "shop-web" } }),
+    ...specialFieldsOf(event),
     ...messageChanges,
     rollout: { ...sampled, ...rolloutChanges, clusters: { ...sampled.clusters, ...rolloutChanges.clusters } },
   };
+}
+
+/** The fields in which an event's sample differs from the sample of an ordinary rollout. */
+function specialFieldsOf(event: EventType): Partial<Message> {
+  const withoutGit = { pullRequests: [], commitText: { author: "", firstLine: "" } };
+  const cluster = { namespace: "fleet-default", name: "c7" };
+  if (event === "GitRepoRolledBack") return { previousCommit: commit, relation: "behind", rolledBackTo: olderCommit };
+  if (event === "GitRepoBehind") return { ...withoutGit, relation: "unknownEver" };
+  if (event === "GitRepoCaughtUp") return { ...withoutGit, previousCommit: "", relation: "same", endsFailure: true };
+  if (event.startsWith("Bundle")) return { cluster, bundle: { namespace: "fleet-default", name: "shop-web" } };
+  if (event.startsWith("Cluster")) {
+    const gitRepo = { uid: "", namespace: "", name: "", repo: "", branch: "", revision: "" };
+    return { ...withoutGit, commit: "", previousCommit: "", relation: "same", gitRepo, cluster };
+  }
+  return {};
 }
 
 /** The events of a GitRepo whose rollouts look like those of these events. */

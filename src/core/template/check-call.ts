@@ -32,26 +32,39 @@ export function resultOf(helper: HelperName, [one = null]: Shapes): ValueShape |
 }
 
 /** The error message for a helper's arguments; "" if they are valid. The last parameter has their text in the template. */
-export function callComplaint(
-  { helper, parameters }: CallExpression,
-  [one = null, other = null]: Shapes,
-  [name = ""]: readonly string[],
-): string {
+export function callComplaint(call: CallExpression, [one = null, other = null]: Shapes, [name = ""]: readonly string[]): string {
+  const { helper } = call;
   if (one === null || helper === "json") return "";
   if (one.kind === "object") {
     const [field = "…"] = fieldNames(one);
     return `${helper} takes ${takes[helper] ?? "a string"}, but "${name}" is an object. Name one of its fields: ${name}.${field}.`;
   }
+  if (helper === "cut" || helper === "more") return cutComplaint(call, { one, other, name });
+  if (helper === "eq" || helper === "lt" || helper === "gt") return comparisonComplaint(call, { one, other, name });
+  return "";
+}
+
+interface TwoArguments {
+  readonly one: ValueShape;
+  /** null if the second argument was already refused. */
+  readonly other: ValueShape | null;
+  /** The first argument as the template writes it. */
+  readonly name: string;
+}
+
+/** Checks `cut x n` and `more x n`: x must be a value that the helper can shorten, and n a count. */
+function cutComplaint({ helper, parameters }: CallExpression, { one, other, name }: TwoArguments): string {
   if (helper === "more" && one.kind !== "list") return `more takes a list, but "${name}" is ${aKind(one)}.`;
   if (helper === "cut" && one.kind !== "list" && one.kind !== "text")
     return `cut takes a string or a list, but "${name}" is ${aKind(one)}.`;
-  if (helper === "cut" || helper === "more") {
-    const [, count] = parameters;
-    const isCount =
-      count?.kind === "literal" ? Number.isInteger(count.value) && Number(count.value) >= 0 : other?.kind === "number";
-    return isCount || other === null ? "" : `${helper} takes a whole number after "${name}", like ${helper} ${name} 10.`;
-  }
-  if (helper !== "eq" && helper !== "lt" && helper !== "gt") return "";
+  if (other === null) return "";
+  const [, count] = parameters;
+  const isCount = count?.kind === "literal" ? Number.isInteger(count.value) && Number(count.value) >= 0 : other.kind === "number";
+  return isCount ? "" : `${helper} takes a whole number after "${name}", like ${helper} ${name} 10.`;
+}
+
+/** Checks `eq`, `lt` and `gt`: both arguments must be of one kind. Only `eq` may also compare a value with null. */
+function comparisonComplaint({ helper }: CallExpression, { one, other, name }: TwoArguments): string {
   if (one.kind === "list") return `${helper} does not compare lists. Compare ${name}.length with a number.`;
   const isNothing = helper === "eq" && (one.kind === "nothing" || other?.kind === "nothing");
   if (other === null || isNothing || one.kind === other.kind) return "";

@@ -23,25 +23,20 @@ export function shortLabel(row: CommentRow): string {
 
 function stateWords(row: CommentRow): string {
   const headline = escapeMarkdown(row.headline ?? "");
-  // Escaping would keep "#2" from becoming a link.
-  const by = row.by === undefined ? "" : ` by ${row.by}`;
-  const since = row.remarks?.changedSince === undefined ? "" : `; changed since by ${row.remarks.changedSince}`;
   switch (row.state) {
     case "reverted":
-      return `↩️ Reverted${by}${row.isUnderWay === true ? ", which does not run everywhere yet" : ""}`;
+      return `↩️ Reverted${byText(row)}${row.isUnderWay === true ? ", which does not run everywhere yet" : ""}`;
     case "replaced":
-      return `↪️ Replaced${by}; ${deployedInstead(row)}`;
+      return `↪️ Replaced${byText(row)}; ${deployedInstead(row)}`;
     case "unconfirmed":
       return "⚠️ Not confirmed";
     case "deployed":
-      return (headline || "Deployed").replace(/^Deployed/, deployedWords(row)) + since;
+      return (headline || "Deployed").replace(/^Deployed/, deployedWords(row)) + changedSinceText(row);
     case "inProgress":
       if (row.podFault !== undefined) return `⚠️ ${headline.replace(/^Waiting/, podFaultWords[row.podFault])}`;
       return `⏳ ${headline || "In progress"}`;
     case "failed":
-      if (row.isDrift === true) return `⚠️ Deployed, then changed on ${clustersText(row.failed)}`;
-      if (by !== "") return `⚠️ Held up${by}`;
-      return headline === "" ? "❌ Failed" : `⚠️ ${headline}`;
+      return failedWords(row, headline);
     case "rolledBack":
       return `↩️ Rolled back to ${commitText(row.rolledBackTo)}`;
     case "rewritten":
@@ -50,6 +45,21 @@ function stateWords(row: CommentRow): string {
     case "removed":
       return headline === "" ? "🗑️ Removed" : `⚠️ ${headline}`;
   }
+}
+
+/** ` by #2`, or "". The text is not escaped, because escaping would keep "#2" from becoming a link. */
+function byText({ by }: CommentRow): string {
+  return by === undefined ? "" : ` by ${by}`;
+}
+
+function changedSinceText({ remarks }: CommentRow): string {
+  return remarks?.changedSince === undefined ? "" : `; changed since by ${remarks.changedSince}`;
+}
+
+function failedWords(row: CommentRow, escapedHeadline: string): string {
+  if (row.isDrift === true) return `⚠️ Deployed, then changed on ${clustersText(row.failed)}`;
+  if (row.by !== undefined) return `⚠️ Held up${byText(row)}`;
+  return escapedHeadline === "" ? "❌ Failed" : `⚠️ ${escapedHeadline}`;
 }
 
 function deployedWords({ changed, previewOf, by }: CommentRow): string {

@@ -1,5 +1,5 @@
 import { type ReasonCode, isConfirmation, isMissingDependency } from "../../verdict/reasons/reason-codes.ts";
-import type { Reason } from "../../verdict/rollout.ts";
+import type { ClusterCounts, Reason } from "../../verdict/rollout.ts";
 import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
 import type { MessageRollout } from "../message.ts";
 import { limits } from "../../limits.ts";
@@ -16,28 +16,46 @@ export function isConfirming({ confirming, waitingFor }: Pick<MessageRollout, "c
 export function progress(rollout: MessageRollout): Sentence {
   const { clusters, waitingFor } = rollout;
   const has = (code: ReasonCode) => waitingFor.some((it) => it.code === code);
-  const isAllReady = clusters.total > 0 && clusters.ready === clusters.total;
   const cause = waitingFor.find((it) => causeOf(it) !== "");
   const why = cause === undefined ? {} : { reason: causeOf(cause) };
-  if (isAllReady && isConfirming(rollout)) return { opening: `${countReady(rollout)}, confirming` };
+  if (isAllReady(clusters) && isConfirming(rollout)) return { opening: `${countReady(rollout)}, confirming` };
   if (has("BranchAndRevision"))
     return { opening: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
   if (has("AwaitingVersion")) return { opening: "Waiting for Fleet's next poll to choose a version of the chart" };
   if (has("BundlesElsewhere")) return { opening: "Bundles stay in another shard until the next commit or forced sync" };
-  if (!rollout.applied && !(isConfirming(rollout) && waitingFor.length > 0))
-    return { opening: "Waiting for Fleet to apply this commit", ...(has("NotAccepted") && why) };
+  if (awaitsApply(rollout)) return { opening: "Waiting for Fleet to apply this commit", ...(has("NotAccepted") && why) };
   if (has("NoBundles")) return { opening: "No bundles in the paths of this GitRepo" };
   if (has("BundleError")) return { opening: "Fleet cannot update a bundle", ...why };
   if (clusters.total === 0) return { opening: "No clusters match this GitRepo" };
-  if (isAllReady) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
-  if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { opening: paused(clusters.paused) };
+  if (isAllReady(clusters)) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
+  if (awaitsOnlyPaused(clusters)) return { opening: paused(clusters.paused) };
   // A Pod's cause names its own cluster.
   if (isPodCause(why.reason ?? "")) return { opening: countReady(rollout), ...why };
-  // The names of offline, paused or failing clusters would seem to belong to another cluster's error.
-  const namesOthers = clusters.offline + clusters.paused > 0 || clusters.failedNames.some((it) => it !== cause?.cluster);
-  const isAmbiguous = cause?.checkinMs === undefined ? namesOthers : clusters.total - clusters.ready > 1;
-  const isMixed = cause !== undefined && cause.cluster !== "" && isAmbiguous;
-  return { ...clusterGroups(rollout), ...why, ...(isMixed && { reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` }) };
+  if (cause !== undefined && needsClusterName(cause, clusters))
+    return { ...clusterGroups(rollout), reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` };
+  return { ...clusterGroups(rollout), ...why };
+}
+
+function isAllReady({ ready, total }: ClusterCounts): boolean {
+  return total > 0 && ready === total;
+}
+
+/** True if Fleet has not applied the commit yet. A rollout that only waits for a confirmation does not count. */
+function awaitsApply(rollout: MessageRollout): boolean {
+  if (rollout.applied) return false;
+  const awaitsOnlyConfirmation = isConfirming(rollout) && rollout.waitingFor.length > 0;
+  return !awaitsOnlyConfirmation;
+}
+
+function awaitsOnlyPaused(clusters: ClusterCounts): boolean {
+  return clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total;
+}
+
+/** True if the sentence may name other clusters before the cause. The cause would then seem to be about those clusters. */
+function needsClusterName(cause: Reason, clusters: ClusterCounts): boolean {
+  if (cause.cluster === "") return false;
+  if (cause.checkinMs !== undefined) return clusters.total - clusters.ready > 1;
+  return clusters.offline + clusters.paused > 0 || clusters.failedNames.some((it) => it !== cause.cluster);
 }
 
 /** `31/40 clusters ready`. */
@@ -78,40 +96,35 @@ function clusterGroups(rollout: MessageRollout): Sentence {
 
 /** Tells a reader without access to the clusters what a pending commit waits for; "" if the counts say it all. */
 function causeOf(reason: Reason): string {
-  const { code, message, checkinMs } = reason;
+  const { code, checkinMs } = reason;
   if (checkinMs !== undefined)
     return checkinMs === 0 ? "its agent has never checked in" : `last check-in at ${dayMinute(checkinMs)}`;
-  switch (code) {
-    case "NotAccepted":
-    case "BundleError":
-    case "ErrApplied":
-    case "NotInstalled":
-    case "NotMonitored":
-    case "WaitApplied":
-      return bundleErrorLine(reason);
-    case "NotReady":
-      // The counts of Pods change all the time, and each change would be another status.
-      return bundleErrorLine({ ...reason, message: message.replace(podCounts, ": Pods are not ready") });
-    case "Modified":
-      return bundleErrorLine(reason) || "live resources differ";
-    case "AwaitingAgent":
-      return message === "" ? "" : `last error, from before this commit: ${errorLine(message)}`;
-    case "DependencyWait":
-      return oneLine(dependencyOf(message));
-    case "OffSchedule":
-      return "outside of the schedule";
-    case "WaitingForValues":
-      return "waiting for Helm values";
-    case "OutOfSync":
-    case "ContentNotCurrent":
-      return errorLine(message) || "held back by the rolloutStrategy";
-    case "ClusterMissing":
-      return errorLine(message);
-    case "BundlePartitions":
-      return `may be ${errorLine(message)}`;
-    default:
-      return "";
-  }
+  return causeTexts[code]?.(reason) ?? "";
+}
+
+/** The text for each reason that says more than the counts of clusters do. */
+const causeTexts: Readonly<Partial<Record<ReasonCode, (reason: Reason) => string>>> = {
+  NotAccepted: bundleErrorLine,
+  BundleError: bundleErrorLine,
+  ErrApplied: bundleErrorLine,
+  NotInstalled: bundleErrorLine,
+  NotMonitored: bundleErrorLine,
+  WaitApplied: bundleErrorLine,
+  // The counts of Pods change all the time, and each change would be another status.
+  NotReady: ({ bundle, message }) => bundleErrorLine({ bundle, message: message.replace(podCounts, ": Pods are not ready") }),
+  Modified: (reason) => bundleErrorLine(reason) || "live resources differ",
+  AwaitingAgent: ({ message }) => (message === "" ? "" : `last error, from before this commit: ${errorLine(message)}`),
+  DependencyWait: ({ message }) => oneLine(dependencyOf(message)),
+  OffSchedule: () => "outside of the schedule",
+  WaitingForValues: () => "waiting for Helm values",
+  OutOfSync: heldBackText,
+  ContentNotCurrent: heldBackText,
+  ClusterMissing: ({ message }) => errorLine(message),
+  BundlePartitions: ({ message }) => `may be ${errorLine(message)}`,
+};
+
+function heldBackText({ message }: Reason): string {
+  return errorLine(message) || "held back by the rolloutStrategy";
 }
 
 const podCounts = /: (?:Deployment does not have minimum availability, )?(?:Replicas|Available|Ready|Current): \d+\/\d+$/;

@@ -2,7 +2,7 @@ import { followedBranch } from "../../fleet/followed-branch.ts";
 import { rewordForHelmOp, sourceKindOf } from "../../fleet/helm-op.ts";
 import { limits } from "../../limits.ts";
 import { cut } from "../../text/cut.ts";
-import { isAppEvent } from "../../event-schema/event-types.ts";
+import { type AppEvent, type EventType, isAppEvent } from "../../event-schema/event-types.ts";
 import { oneLine } from "../../text/one-line.ts";
 import { errorLine } from "../errors/error-text.ts";
 import { degradedSentence, failureSentence } from "./failure-sentence.ts";
@@ -45,58 +45,56 @@ function subject({ gitRepo, cluster, target }: Message): string {
 }
 
 function happened(message: Message): Sentence {
-  const { rollout, event } = message;
-  if (isAppEvent(event)) return happenedToApps(message);
+  const { event } = message;
+  return isAppEvent(event) ? happenedToApps(message) : sentences[event](message);
+}
+
+/** What the summary says after its subject, for each event that is not about apps. */
+const sentences: Readonly<Record<Exclude<EventType, AppEvent>, (message: Message) => Sentence>> = {
+  GitRepoAdded: (it) => ({ opening: `${sourceKindOf(it.gitRepo.name)} added` }),
+  GitRepoRemoved: (it) => ({ opening: removed(it) }),
+  GitRepoDeploying: (it) => ({ opening: `deploying ${shortSha(it.commit)}`, ...asReason(it, progress(it.rollout)) }),
+  GitRepoWaiting: (it) => ({ opening: `${shortSha(it.commit)} is still waiting`, ...asReason(it, progress(it.rollout)) }),
+  GitRepoReady: deployed,
+  GitRepoFailed: failed,
+  GitRepoDegraded: (it) => ({ opening: `${shortSha(it.commit)} degraded`, ...asReason(it, degradedSentence(it.rollout)) }),
+  GitRepoRolledBack: rolledBack,
+  BundleDeployed: (it) => ({ opening: `bundle ${bundleOn(it)} runs ${shortSha(it.commit)}` }),
+  BundleFailed: (it) => ({ opening: `bundle ${bundleOn(it)} failed`, ...reasonOf(it) }),
+  BundleRemoved: (it) => ({ opening: `bundle ${bundleOn(it)} ${it.endsFailure === true ? "no longer fails: it " : ""}is gone` }),
+  BundleDrifted: (it) => ({ opening: `bundle ${bundleOn(it)} was modified`, ...reasonOf(it) }),
+  ClusterOffline: (it) => ({ opening: `offline; its agent's last check-in was on ${isoMinute(it.rollout.startedMs)}` }),
+  ClusterOnline: () => ({ opening: "its agent checks in again" }),
+  GitRepoUnreadable: (it) => ({ opening: "Fleet cannot read the repository, and sees no new commits", ...reasonOf(it) }),
+  GitRepoReadable: () => ({ opening: "Fleet reads the repository again" }),
+  GitRepoBehind: behind,
+  GitRepoCaughtUp: caughtUp,
+};
+
+function deployed({ commit, rollout }: Message): Sentence {
   const { ready, total } = rollout.clusters;
-  const commit = shortSha(message.commit);
-  switch (event) {
-    case "GitRepoAdded":
-      return { opening: `${sourceKindOf(message.gitRepo.name)} added` };
-    case "GitRepoRemoved":
-      return { opening: removed(message) };
-    case "GitRepoDeploying":
-      return { opening: `deploying ${commit}`, ...asReason(message, progress(rollout)) };
-    case "GitRepoWaiting":
-      return { opening: `${commit} is still waiting`, ...asReason(message, progress(rollout)) };
-    case "GitRepoReady":
-      return {
-        opening: rollout.changed
-          ? `${commit} deployed to ${ready}/${total} clusters${offlineText(rollout)}`
-          : `${commit} changes nothing; ${countReady(rollout)}${offlineText(rollout)}`,
-      };
-    case "GitRepoFailed":
-      return failed(message);
-    case "GitRepoDegraded":
-      return { opening: `${commit} degraded`, ...asReason(message, degradedSentence(rollout)) };
-    case "BundleDeployed":
-      return { opening: `bundle ${bundleOn(message)} runs ${commit}` };
-    case "BundleFailed":
-      return { opening: `bundle ${bundleOn(message)} failed`, ...reasonOf(message) };
-    case "BundleRemoved":
-      return { opening: `bundle ${bundleOn(message)} ${message.endsFailure === true ? "no longer fails: it " : ""}is gone` };
-    case "BundleDrifted":
-      return { opening: `bundle ${bundleOn(message)} was modified`, ...reasonOf(message) };
-    case "ClusterOffline":
-      return { opening: `offline; its agent's last check-in was on ${isoMinute(rollout.startedMs)}` };
-    case "ClusterOnline":
-      return { opening: "its agent checks in again" };
-    case "GitRepoUnreadable":
-      return { opening: "Fleet cannot read the repository, and sees no new commits", ...reasonOf(message) };
-    case "GitRepoReadable":
-      return { opening: "Fleet reads the repository again" };
-    case "GitRepoBehind":
-      return {
-        opening: `Fleet has not seen ${commit}, the head of ${branchOf(message)}, and is behind since ${isoMinute(rollout.startedMs)}`,
-        ...reasonOf(message),
-      };
-    case "GitRepoCaughtUp":
-      if (message.gitRepo.revision !== "") return { opening: "no longer behind a branch: it is pinned to a revision" };
-      return { opening: `Fleet follows ${branchOf(message)} again, and has seen ${commit}` };
-    case "GitRepoRolledBack":
-      return {
-        opening: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${offlineText(rollout)}`,
-      };
-  }
+  const outcome = rollout.changed ? `deployed to ${ready}/${total} clusters` : `changes nothing; ${countReady(rollout)}`;
+  return { opening: `${shortSha(commit)} ${outcome}${offlineText(rollout)}` };
+}
+
+function rolledBack({ commit, rolledBackTo, rollout }: Message): Sentence {
+  const { ready, total } = rollout.clusters;
+  return {
+    opening: `${shortSha(commit)} rolled back to ${shortSha(rolledBackTo)} on ${ready}/${total} clusters${offlineText(rollout)}`,
+  };
+}
+
+function behind(message: Message): Sentence {
+  const since = isoMinute(message.rollout.startedMs);
+  return {
+    opening: `Fleet has not seen ${shortSha(message.commit)}, the head of ${branchOf(message)}, and is behind since ${since}`,
+    ...reasonOf(message),
+  };
+}
+
+function caughtUp(message: Message): Sentence {
+  if (message.gitRepo.revision !== "") return { opening: "no longer behind a branch: it is pinned to a revision" };
+  return { opening: `Fleet follows ${branchOf(message)} again, and has seen ${shortSha(message.commit)}` };
 }
 
 /** The headline for a chat, without its icon, and the cause. */

@@ -46,13 +46,10 @@ export function verdictIn(message: Message): AppVerdict | undefined {
 }
 
 function verdictOfEvent(message: Message): AppVerdict | undefined {
-  const { event, rollout, endsFailure, appNews } = message;
+  const { event, rollout, appNews } = message;
   const { ready, total } = countsOf(message);
-  // Only an app that was seen well or was removed is known to have stopped failing.
-  const ending = appNews?.removal === "unreported" ? "; its alert is closed" : "; the failure is over";
-  const over = endsFailure === true ? ending : "";
-  const remark = appNews?.remark === undefined ? undefined : { opening: appNews.remark };
-  const success = { count: ready, rest: `${offlineText(rollout)}${over}`, cause: remark };
+  const remark = remarkIn(message);
+  const success = { count: ready, rest: `${offlineText(rollout)}${failureEndText(message)}`, cause: remark };
   switch (event) {
     case "GitRepoDeploying":
     case "AppDeploying":
@@ -81,10 +78,25 @@ function verdictOfEvent(message: Message): AppVerdict | undefined {
     case "AppWarning":
       return { icon: "⚠️", verb: podFaultVerb(appNews?.podFault ?? "crash"), count: total - ready, cause: podCauseIn(rollout) };
     case "AppRemoved":
-      return { icon: "🗑️", verb: removalVerbs[appNews?.removal ?? "unreported"], count: 0, rest: over, cause: remark };
+      return { ...removalIn(message), cause: remark };
     default:
       return undefined;
   }
+}
+
+/** The words that say that a failure has ended; "" if the message ends none. */
+function failureEndText({ endsFailure, appNews }: Message): string {
+  if (endsFailure !== true) return "";
+  // An app that is only no longer reported may still fail.
+  return appNews?.removal === "unreported" ? "; its alert is closed" : "; the failure is over";
+}
+
+function remarkIn({ appNews }: Message): Sentence | undefined {
+  return appNews?.remark === undefined ? undefined : { opening: appNews.remark };
+}
+
+function removalIn(message: Message): AppVerdict {
+  return { icon: "🗑️", verb: removalVerbs[message.appNews?.removal ?? "unreported"], count: 0, rest: failureEndText(message) };
 }
 
 function recoveryIn({ appNews }: Message): Omit<AppVerdict, "count"> & { readonly count?: 0 } {

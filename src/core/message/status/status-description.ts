@@ -68,7 +68,7 @@ export function ownStatusOn(commit: string, { own }: Pick<Message, "own">): OwnS
 
 /** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its fate. */
 export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: Message): CommitState {
-  const now = shortSha(message.rolledBackTo || message.commit);
+  const now = currentShortSha(message);
   switch (fate) {
     case "waiting":
       return commitState("pending", { opening: `Replaced by ${now}; waiting for it` });
@@ -77,13 +77,7 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
     case "ran":
       return commitState("success", { opening: `Deployed before ${successorText(message)}` });
     case "failed":
-      if (message.rollout.failure?.isDrift === true && hasFailed !== true)
-        return commitState("failure", { opening: `Deployed with ${now}, ${driftText(message.rollout)}` });
-      if (standingOpening(message) !== "" && (hasFailed === true || !isBeforeCause(commit, message)))
-        return statusDescription(asSeenBy(commit, message));
-      return commitState("failure", {
-        opening: hasFailed === true ? `Rollout failed; replaced by ${now}` : `${now}, which contains this commit, failed`,
-      });
+      return failedStatus({ commit, hasFailed: hasFailed === true }, message);
     case "rolledBack":
       return commitState("failure", { opening: rolledBack(message) });
     case "reverted":
@@ -112,6 +106,23 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
   }
 }
 
+/** The status of a replaced commit while the commit that replaced it fails. `hasFailed`: see `Fate.hasFailed`. */
+function failedStatus({ commit, hasFailed }: { commit: string; hasFailed: boolean }, message: Message): CommitState {
+  const now = currentShortSha(message);
+  const hasOnlyDrifted = message.rollout.failure?.isDrift === true && !hasFailed;
+  if (hasOnlyDrifted) return commitState("failure", { opening: `Deployed with ${now}, ${driftText(message.rollout)}` });
+  const showsStandingFailure = standingOpening(message) !== "" && (hasFailed || !isBeforeCause(commit, message));
+  if (showsStandingFailure) return statusDescription(asSeenBy(commit, message));
+  return commitState("failure", {
+    opening: hasFailed ? `Rollout failed; replaced by ${now}` : `${now}, which contains this commit, failed`,
+  });
+}
+
+/** The commit that Fleet has now. In a GitRepoRolledBack, `commit` is the commit that Fleet has left. */
+function currentShortSha({ rolledBackTo, commit }: Message): string {
+  return shortSha(rolledBackTo || commit);
+}
+
 /** The status of a commit whose lines did not run. `running` is "" if no commit is known to run. */
 export function lostLinesStatus(
   fate: "reverted" | "replaced" | "unconfirmed",
@@ -137,7 +148,7 @@ function successorText({ event, commit }: Message): string {
 
 /** `Rolled back to 1d0c3e2 on 40/40 clusters`. */
 function rolledBack(message: Message): string {
-  return `Rolled back to ${shortSha(message.rolledBackTo || message.commit)} ${onClusters(message, "on")}`;
+  return `Rolled back to ${currentShortSha(message)} ${onClusters(message, "on")}`;
 }
 
 function deployed(message: Message): Sentence {
