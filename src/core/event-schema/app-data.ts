@@ -6,7 +6,7 @@ const listedApp = z.strictObject({
   bundle: z.string().describe('The name of its Bundle; "" if the message is about the whole GitRepo'),
 });
 
-/** See `Harm` in app/health.ts. */
+/** How bad an app's failure is. See `Harm` in core/app/health.ts. */
 export const harms = ["edited", "down", "blocked"] as const;
 
 export const harmSchema = z

@@ -8,33 +8,33 @@ import type { AppData } from "../event-schema/app-data.ts";
 import type { SeenData } from "../event-schema/event-data.ts";
 import { openRecord } from "../template/open-record.ts";
 
-/** The apps that a message lists. They take a third of the room that a queue has. */
+/** The most apps that one message lists. So many apps take a third of the bytes that a queue may have. */
 export const listedAppsMax = 200;
 
 /**
  * Why an app has left a stage.
  *
  * - uninstalled: Fleet has taken it off the clusters.
- * - unmanaged: Fleet has let go of it, and its resources stay (`keepResources`).
+ * - unmanaged: Fleet no longer manages it, and its resources stay (`keepResources`).
  * - unreported: the stage is gone, or no longer has the app's clusters.
  */
 export const removals = ["uninstalled", "unmanaged", "unreported"] as const;
 
-/** What only a message about apps has. */
+/** The fields that only a message about apps has. */
 export interface AppNews {
   readonly alertKey: string;
-  /** Never empty, and all in one stage. Only the first has its labels. */
+  /** The message's apps. The list is never empty, and all apps are in one stage. Only the first app has its labels. */
   readonly listed: readonly AppIdentity[];
   readonly count: number;
   /** The commits without a pull request that changed the apps. */
   readonly pushes: readonly (CommitText & { readonly commit: string })[];
-  /** Set if a failure or a warning is that of content which has run before. */
+  /** Set if the failure or the warning came later: the app's content had already run well. */
   readonly isLater?: true | undefined;
-  /** Set if the message tells a failure, or ends one. */
+  /** How bad the failure is. Set if the message reports a failure, or ends a failure. */
   readonly harm?: Harm | undefined;
   /** Set with AppWarning, and with the AppRecovered that takes a warning back. */
   readonly podFault?: PodFault | undefined;
-  /** Set with an AppRecovered whose apps run again, but are not well: their resources differ from git. */
+  /** Set with an AppRecovered whose apps run again, while their resources still differ from git. */
   readonly isStillEdited?: true | undefined;
   /** Set with AppRemoved. */
   readonly removal?: (typeof removals)[number] | undefined;
@@ -53,7 +53,7 @@ export function appData({ alertKey = "", listed = [], count = 0 }: Partial<AppNe
   };
 }
 
-/** What a filter can read of an app before its message is made. */
+/** The fields of an app that a `when` condition can read before the app's message is composed. */
 export function filteredOf(app: AppIdentity, { target }: { readonly target: string }): Pick<SeenData, "app" | "stage"> {
   return { app: appData({ listed: [app] }).app, stage: stageOn(target, app.stage) };
 }
@@ -61,7 +61,7 @@ export function filteredOf(app: AppIdentity, { target }: { readonly target: stri
 /** PagerDuty takes 255 characters, and its preset puts the installation's name before the key. */
 const alertKeyMax = 180;
 
-/** `name` tells the alerts of one GitRepo and target apart. */
+/** The key by which a receiver matches a failure and its end. `name` tells the alerts of one GitRepo and target apart. */
 export function alertKeyOf(
   { gitRepoNamespace, gitRepoName, target }: Readonly<Record<"gitRepoNamespace" | "gitRepoName" | "target", string>>,
   name: string,

@@ -15,7 +15,7 @@ export function mayAskFor({ events, when, installation = "" }: Rule, known: Pick
   return events.has(known.type) && when?.ask({ ...known, installation }).kind !== "no";
 }
 
-/** False if the rule refuses the message whatever git history says. The host need not be asked then. */
+/** False if the rule refuses the message, whatever its pull requests and commit text are. The git host need not be asked then. */
 export function mayAskWithGit(rule: Rule, message: Message): boolean {
   if (rule.when === null) return rule.events.has(message.event);
   const {

@@ -12,7 +12,7 @@ import { oneLine } from "../text/one-line.ts";
 const listedBundlesMax = 10;
 export const imagesMax = 3;
 
-/** The target as it last ran well, and the names of the bundles that its clusters have got a change of since. */
+/** The target's bundles when it last ran well. `touched` names the bundles that have changed on its clusters since then. */
 export interface Baseline {
   readonly bundles: readonly BundleFacts[];
   readonly touched: readonly string[];
@@ -80,9 +80,12 @@ function changeOf({ name, before, after }: Sides): BundleChange {
   };
 }
 
-/** One cluster may get the version that another had already. So only the variants that have changed are compared. */
+/**
+ * The versions before and after, from only the variants that have changed. A comparison of all variants together would miss that
+ * a cluster gets a version which another cluster already had.
+ */
 function versionsThatDiffer(before?: BundleFacts, after?: BundleFacts): [readonly Version[], readonly Version[]] {
-  // Workloads show more images than files do, so they are compared only with workloads.
+  // Running workloads show more images than the files in git do. So both sides come from workloads, or neither side does.
   const isRead = after?.running !== undefined && (before === undefined || before.running !== undefined);
   const of = (facts: BundleFacts | undefined, key: string) =>
     facts && isRead ? versionsReadOn(facts, key) : (ofVariant(facts?.byVariant, key) ?? facts?.versions ?? []);
@@ -93,7 +96,10 @@ function versionsThatDiffer(before?: BundleFacts, after?: BundleFacts): [readonl
   return [listedVersions(changed.flatMap((it) => of(before, it))), listedVersions(changed.flatMap((it) => of(after, it)))];
 }
 
-/** An image that two containers have in different versions shows only those that differ from the other side. */
+/**
+ * The images that have a new version. If containers use several versions of one image, each side lists only the versions that the
+ * other side lacks.
+ */
 export function imageChanges(before: readonly Version[], after: readonly Version[]): NonNullable<BundleChange["images"]> {
   const only = (side: readonly Version[], other: readonly Version[], name: string) => {
     const versionsIn = (all: readonly Version[]) =>

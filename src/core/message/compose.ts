@@ -8,7 +8,7 @@ import { oneLine } from "../text/one-line.ts";
 import { shortenError } from "./errors/error-text.ts";
 import type { Fate, Message, MessageGitRepo, MessageRollout } from "./message.ts";
 
-/** The content that core/delivery chose for a message, before the message has a place in its stream. */
+/** The content that core/reports chose for a message, before the message has a place in its stream. */
 export interface MessageContent {
   readonly event: EventType;
   readonly epoch: number;
@@ -20,7 +20,7 @@ export interface MessageContent {
   readonly fates: readonly Fate[];
   /** Author and first line of the message's commit; null if not known. */
   readonly commitText?: CommitText | null;
-  /** See Message. */
+  /** See `Message.mayHaveOutcome` and `Message.isRestated`. */
   readonly mayHaveOutcome: boolean;
   readonly isRestated: boolean;
   /** True for a GitRepoWaiting that comes before the wait is long. */
@@ -64,7 +64,7 @@ export function reportedText({ author, firstLine }: CommitText): CommitText {
   return { author: cut(oneLine(author), titleMax), firstLine: cut(oneLine(firstLine), titleMax) };
 }
 
-/** Most GitRepos have no labels and annotations, so empty maps are left out to save storage. */
+/** The GitRepo as a message stores it. Most GitRepos have no labels and annotations, so empty maps are left out. */
 export function reportedGitRepo(gitRepo: MessageGitRepo): MessageGitRepo {
   const { labels = {}, annotations = {} } = gitRepo;
   const hasSome = (texts: object) => Object.keys(texts).length > 0;
@@ -115,7 +115,7 @@ export function reportedRollout(rollout: Rollout, { event, isOnlySlow = false }:
     waitingFor: rollout.waitingFor.slice(0, reasonsInMessage).map(({ checkinMs, ...reason }) => ({
       ...reason,
       message: shortenError(reason.message, messageTextMax / 2),
-      // Agents check in only every 15 minutes, so a silence says something only in a long wait.
+      // Agents check in only every 15 minutes, so the time of the last check-in can explain only a long wait.
       ...(event === "GitRepoWaiting" && !isOnlySlow && checkinMs !== undefined && { checkinMs }),
     })),
     ...(gitRepos !== undefined && {

@@ -38,7 +38,7 @@ export function eventDocument(message: Message, installation = message.installat
  */
 export function sentDocument(message: Message): EventData {
   const { gitRepo, rollout, installation = "" } = message;
-  // A message that an earlier version may have sent is repeated without the field.
+  // A message without `app` was stored by an earlier version, which sent no `stage`. A retry must have the same body.
   const stage = gitRepo.app === undefined ? "" : stageOf(message);
   return {
     type: message.event,

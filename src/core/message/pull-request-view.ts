@@ -5,12 +5,12 @@ import { listNames } from "./sentences/names.ts";
 import type { Sentence } from "./sentences/sentence.ts";
 import { asOwnFailure } from "./sentences/standing-failure.ts";
 
-/** Every pull request that the message has a word for. */
+/** Every pull request that the message reports on. */
 export function concernedBy({ pullRequests, alsoConcerned = [] }: Message): readonly NamedPullRequest[] {
   return [...pullRequests, ...alsoConcerned];
 }
 
-/** The message as it concerns one of its pull requests: whether that one changed something, and whose failure it is. */
+/** The message from the view of one pull request: whether that pull request changed something, and is blamed for the failure. */
 export function asSeenByPullRequest({ impact, state }: Pick<NamedPullRequest, "impact" | "state">, message: Message): Message {
   const changed = impact === undefined ? message.rollout.changed : impact === "own";
   const seen = { ...message, rollout: { ...message.rollout, changed }, sharedWith: namesText(state?.sharedWith) };
@@ -18,7 +18,7 @@ export function asSeenByPullRequest({ impact, state }: Pick<NamedPullRequest, "i
   return impact === "none" ? { ...seen, blamed: undefined } : seen;
 }
 
-/** What a mark says of an entry's state while the rollout is in `phase`; undefined if the mark stays as it is. */
+/** The fate that a mark shows for an entry's state while the rollout is in `phase`; undefined if the mark stays as it is. */
 export function fateOfState(
   state: EntryState,
   { phase }: Pick<MessageRollout, "phase"> = { phase: "ready" },
@@ -37,7 +37,7 @@ export function heldUpSentence({ by, jobError }: Pick<EntryState, "by" | "jobErr
   return { opening: `Held up by ${namesText(by)}, which ${why}`, reason: jobError ?? "" };
 }
 
-/** `#6, 4f2a91c`. These are our own words, and need no escaping. */
+/** Lists landings: `#6, 4f2a91c`. Signalman makes these names itself, so they need no escaping. */
 export function namesText(names: readonly string[] | undefined): string | undefined {
   return names && listNames(names, names.length);
 }
@@ -47,7 +47,7 @@ export function sharedWithText(sharedWith: string | undefined): string {
   return sharedWith === undefined ? "" : ` (in one rollout with ${sharedWith})`;
 }
 
-/** The message's pull requests, without those of other apps than it names. */
+/** The message's pull requests. If the message names only some apps, the pull requests of the other apps are left out. */
 export function ownPullRequests({ pullRequests, apps }: Message): readonly NamedPullRequest[] {
   return pullRequests.filter((it) => apps?.landings?.includes(it.number) !== false);
 }

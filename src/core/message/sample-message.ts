@@ -129,7 +129,7 @@ function specialFieldsOf(event: EventType): Partial<Message> {
   return {};
 }
 
-/** The events of a GitRepo whose rollouts look like those of these events. */
+/** For each app event, the GitRepo event whose sample serves as the basis. */
 const likeEvents = {
   AppDeploying: "GitRepoDeploying",
   AppWaiting: "GitRepoWaiting",

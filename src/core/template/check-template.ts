@@ -27,7 +27,7 @@ export function checkTemplate(
   return checker.problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
 }
 
-/** `contexts[0]` is `this`; null: not known, because it was refused already. */
+/** `contexts[0]` is the shape of `this`. A shape is null if its expression was already refused. */
 interface Scope {
   readonly contexts: readonly (ValueShape | null)[];
   readonly isInEach: number;

@@ -173,7 +173,7 @@ class Evaluation {
 
 const start: TextPosition = { line: 1, column: 1 };
 
-/** The scope of a body that keeps the context; as Handlebars does, an empty object stands in for a null one. */
+/** The scope of a body that keeps the context. As in Handlebars, an empty object replaces a context that is null. */
 function sameContext(scope: Scope): Scope {
   if (isPresent(scope.contexts[0])) return scope;
   return { ...scope, contexts: [nullContext, ...scope.contexts.slice(1)] };

@@ -6,7 +6,9 @@ import { type ParsedTemplate, readTree } from "./read-tree.ts";
 import { type TextPosition, positionAt, type Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";
 
-/** Blocks open at once, counted before parsing: Handlebars' parser copies its stack for every token. */
+/**
+ * The limit on blocks that are open at once. It is checked before parsing: Handlebars' parser copies its stack for every token.
+ */
 const templateOpenBlocksMax = 200;
 /** The nesting depth of blocks and subexpressions. Real templates need 5, and the evaluator is recursive. */
 const templateDepthMax = 50;

@@ -63,7 +63,7 @@ export interface PathExpression {
   /** How many `../`. */
   readonly depth: number;
   readonly parts: readonly string[];
-  /** As it was written. */
+  /** The path as the template writes it. */
   readonly text: string;
   readonly position: TextPosition;
 }

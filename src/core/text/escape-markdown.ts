@@ -17,17 +17,17 @@ export function escapeMarkdown(text: string): string {
   );
 }
 
-/** The same for Discord, whose Markdown has no entities. */
+/** As `escapeMarkdown`, but for Discord, whose Markdown has no HTML entities. */
 export function escapeDiscord(text: string): string {
   return withPlainStart(breakReferences(oneLine(text)).replaceAll(/[\\`*_[\]|~<>]/g, "\\$&"));
 }
 
-/** For the field `text` of a Slack message, which a notification shows. It can make no mention and no link. */
+/** Escapes text for the field `text` of a Slack message, which a notification shows. The result has no mention and no link. */
 export function escapeSlack(text: string): string {
   return breakReferences(oneLine(text)).replaceAll(/[<>&]/g, (character) => htmlEntities[character] ?? "");
 }
 
-/** The start of a line can make a heading, a list, or one of GitLab's quick actions. */
+/** Escapes the start of a line, which could make a heading, a list, or one of GitLab's quick actions. */
 function withPlainStart(line: string): string {
   return line
     .replace(/^(?=[#+\-=])/, "\\")
@@ -46,7 +46,7 @@ export function fencedBlock(text: string, language: "text" | "yaml" = "text"): s
   return `${fence}${language}\n${text.replaceAll("<!--", `<!${zeroWidthSpace}--`)}\n${fence}`;
 }
 
-/** An address without the characters that would end a link or a table's cell. */
+/** A URL for a Markdown link. The characters that would end the link or a table's cell are percent-encoded. */
 export function linkTarget({ href }: URL): string {
   return href.replaceAll(/[()|\\]/g, (it) => `%${it.charCodeAt(0).toString(16).toUpperCase()}`);
 }

@@ -1,9 +1,13 @@
 const joiner = String.raw`[\u200C\u200D]`;
 /** What a joiner can shape: a letter or a mark outside ASCII, or a part of an emoji. */
 const shaped = String.raw`[[\p{L}\p{M}\p{Extended_Pictographic}\p{Emoji_Modifier}]--\p{ASCII}]`;
-/** The flags of England, Scotland and Wales are spelled with invisible tags. The group keeps those. */
+/**
+ * Matches invisible characters. The group keeps the flags of England, Scotland and Wales, which are spelled with invisible tags.
+ */
 const invisible = new RegExp(String.raw`(\p{RGI_Emoji_Tag_Sequence})|[[\p{Cc}\p{Cf}\p{Cs}]--${joiner}--[\n\t]]`, "gv");
-/** Persian, the scripts of India and emoji need joiners. Anywhere else a joiner only hides something. */
+/**
+ * Matches a joiner that shapes nothing, and so can only hide something. Persian, the scripts of India and emoji need the others.
+ */
 const idleJoiner = new RegExp(String.raw`${joiner}(?<!${shaped}.)(?!(?<=\S.)${shaped})`, "gv");
 
 /**

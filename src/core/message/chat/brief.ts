@@ -15,7 +15,7 @@ import { asReason, summary, trialMark } from "../sentences/summary.ts";
 import { appsOf, statementOf, verdictIn } from "../sentences/verdict.ts";
 import { workloadLinkTitle } from "../links/workload-link.ts";
 
-/** The message for a chat. */
+/** Builds `brief`, from which chat templates take their text: a headline, a cause, the apps and the links. */
 export function briefOf(message: Message): Brief {
   const { gitRepo, installation = "" } = message;
   const named = appsOf(message);
@@ -52,13 +52,16 @@ export function briefOf(message: Message): Brief {
   };
 }
 
-/** Without a version or a link, only the commit tells two messages apart. Fleet's commit may have nothing to do with an app. */
+/**
+ * ` (4f2a91c)` after a headline that has neither a version nor a link, because only the commit then tells two messages apart. An
+ * app event never gets it, because Fleet's commit may have nothing to do with the app.
+ */
 function commitAfter(message: Message, { apps }: AppsInStage): string {
   const isBare = apps.every((it) => it.version === undefined) && changesOf(message).every((it) => it.url === "");
   return isBare && message.appNews === undefined ? ` (${shortSha(message.commit)})` : "";
 }
 
-/** The apps of a message whose headline only counts some of them. */
+/** The names of the message's apps if the headline cannot name them all; else empty. */
 function namesOf({ appNews, apps }: Message): readonly string[] {
   if (appNews === undefined || apps?.more === undefined || appNews.count === 1) return [];
   return appNews.listed.map((it) => it.name);
@@ -78,7 +81,7 @@ function changesOf(message: Message): Brief["links"] {
   return [...listed, ...(more > 0 ? [{ title: `and ${more} more`, url: compareUrl || commitUrl }] : [])].map(linkOf);
 }
 
-/** In a message about a rollout, the commit stands in for missing pull requests. */
+/** The commits to link beside the pull requests. A message about a rollout links its commit only if it links no pull request. */
 function pushesOf(message: Message): AppNews["pushes"] {
   const { appNews, apps, commit, commitText: { firstLine = "", author = "" } = {} } = message;
   if (appNews !== undefined) return appNews.pushes;
@@ -86,7 +89,7 @@ function pushesOf(message: Message): AppNews["pushes"] {
   return isOwn && (firstLine !== "" || commitUrls(message).commitUrl !== "") ? [{ commit, firstLine, author }] : [];
 }
 
-/** The address comes from the git host. No character of it may end a link. */
+/** Makes a safe link. The URL comes from the git host, so the characters that would end a link are encoded. */
 function linkOf({
   title,
   url,

@@ -3,8 +3,8 @@ import { cut } from "../../text/cut.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
 import { listNames } from "../sentences/names.ts";
 
-// A brief fits the strictest receiver, so no template needs to cut it. Lengths count after Markdown's escaping, which makes a text
-// longer than that of any other receiver does.
+// A brief fits the strictest receiver, so no template needs to cut it. Lengths are counted after escaping for Markdown, because
+// no other receiver's escaping makes a text longer.
 
 /** Discord takes 2,000 characters. The rest is for ten mentions, and for the markup of the first lines. */
 const briefMax = 1_750;
@@ -18,12 +18,12 @@ const namesMax = 900;
 const linkMarkup = 16;
 
 interface Parts extends Pick<Brief, "headline" | "cause" | "links"> {
-  /** The apps to list below the cause, and their whole number. */
+  /** The apps to list below the cause. `nameCount` also counts the apps that are not in this list. */
   readonly names: readonly string[];
   readonly nameCount: number;
 }
 
-/** Shortens the parts of a message until they fit. The list of apps gives way first, and then the links. */
+/** Shortens the parts of a message until they fit. The list of apps is shortened first, and then links are dropped. */
 export function fitBrief(parts: Parts): Pick<Brief, "headline" | "cause" | "links" | "names"> {
   const [headline, cause] = [cutEscaped(parts.headline, headlineMax), cutEscaped(parts.cause, causeMax)];
   let room = briefMax - escapedLength(headline) - escapedLength(cause);

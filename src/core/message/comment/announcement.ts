@@ -7,8 +7,8 @@ import { nameText } from "./comment-words.ts";
 type People = Pick<PullRequest, "author" | "isByApp" | "mergedBy">;
 
 /**
- * The short comment that tells an author of a failure, because a host notifies nobody of an edit. It has the verdict on the alarming
- * rows, and one cause. It is never edited, so it speaks in the past.
+ * The extra comment that tells an author of a failure, because a git host notifies nobody when a comment is edited. It has the
+ * verdict on the rows with `isAlarming`, and one cause. It is never edited, so it uses the past tense.
  */
 export function announcementBody({ marker, installation = "", rows, targets }: Comment, pullRequest: People): string {
   const sorted = inOrder(rows, targets);
@@ -24,7 +24,7 @@ export function announcementBody({ marker, installation = "", rows, targets }: C
   ].join("\n");
 }
 
-/** The login comes from the host's record of the pull request. Only the characters of a login may stand unescaped. */
+/** `@ada `, or "". A mention cannot be escaped, so the login from the git host is used only if all its characters are safe. */
 function mention({ author = "", isByApp, mergedBy }: People): string {
   const login = mergedBy ?? (isByApp === true ? "" : author);
   return /^\w[\w.-]{0,254}$/.test(login) ? `@${login} ` : "";

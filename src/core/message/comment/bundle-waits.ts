@@ -14,7 +14,10 @@ export interface BundleWait extends Pick<CommentRow, "headline" | "workloadUrl">
   readonly bundle: string;
 }
 
-/** A rollout's text has room for one cause. An author must not read a neighbour's wrong tag in the place of their own. */
+/**
+ * What each deploying bundle waits for; undefined unless Pods show a cause. The text of the whole rollout has only one cause, so
+ * an author could read the wrong image tag of another app there, and miss the fault of their own app.
+ */
 export function bundleWaits(rollout: Rollout): readonly BundleWait[] | undefined {
   if (!hasPodCause(rollout.waitingFor)) return undefined;
   return verdictsApart(rollout)
@@ -27,7 +30,9 @@ export function bundleWaits(rollout: Rollout): readonly BundleWait[] | undefined
     }));
 }
 
-/** What a change waits for whose lines are gone. The cause of its app's rollout is the later change's. */
+/**
+ * The wait of a change whose lines were overwritten. The rollout's cause is not shown, because it belongs to the later change.
+ */
 export const overwrittenText = "A later change has replaced this one, and is on its way";
 
 export function waitingHeadline(rollout: MessageRollout): string {

@@ -11,26 +11,26 @@ import { bundleErrorLine, errorBlock } from "../errors/error-text.ts";
 import { listNames } from "../sentences/names.ts";
 import { workloadLink } from "../links/workload-link.ts";
 
-/** Some three lines of a comment. */
+/** About three lines of a comment. */
 const causeMax = 240;
 
 type Rows = [CommentRow, ...CommentRow[]];
 
-/** What stands above a note. */
+/** What a note needs to know of the text above it. */
 interface Above {
   readonly nameOf: RowNaming;
   /** The comment's first line. */
   readonly verdict: string;
 }
 
-/** Why rows fail or wait, in Markdown. Rows with the same cause share a note. One about all rows names none. */
+/** The notes on why rows fail or wait, in Markdown. Rows with the same cause share a note. A note about all rows names no row. */
 export function causeNotes(rows: readonly CommentRow[], { nameOf, verdict }: Above): string[] {
   const troubled = rows.filter((it) => causeOf(it) !== undefined);
   const alike = Map.groupBy(troubled, (it) => JSON.stringify([it.state, it.isDrift, it.failed > 0, causeForms(it).at(-1)]));
   return [...alike.values()].map((same) => causeNote(same as Rows, same.length < rows.length ? nameOf : undefined, verdict));
 }
 
-/** The cause stands unfolded, and the whole error is folded. */
+/** One note: a title and the cause. The whole error follows in a folded block, if it says more than the cause. */
 function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): string {
   const [first] = rows;
   const title = titleOf(sumOf(rows), nameOf === undefined ? "" : ` in ${enumerated(rows.map(nameOf))}`);
@@ -57,7 +57,7 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): 
 interface Said {
   readonly seenOn: readonly string[];
   readonly rows: readonly CommentRow[];
-  /** In Markdown. */
+  /** The comment's first line, in Markdown. */
   readonly verdict: string;
   readonly title?: string;
 }
@@ -85,13 +85,13 @@ export function failedAppsNotes(rows: readonly CommentRow[]): string[] {
     : [`Failed: ${escapeMarkdown(listNames(names, count, names.length))}\n`];
 }
 
-/** Why apps were uninstalled. */
+/** The notes on apps that were uninstalled because their folder moved out of the GitRepo's `paths`. */
 export function moveNotes(rows: readonly CommentRow[]): string[] {
   const texts = rows.flatMap((row) => row.moves?.map((it) => movedOutText(it, gitRepoName(row))) ?? []);
   return [...new Set(texts)].map((it) => `> ${escapeMarkdown(it)}\n`);
 }
 
-/** What was wrong with a change that is no longer there. */
+/** The notes on what was wrong with a change that is no longer there, such as a change that failed and was reverted. */
 export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): string[] {
   const causes = rows.flatMap((it) => (it.formerCause === undefined ? [] : aboutApps(it.formerCause, it))).map(readCause);
   return [...Map.groupBy(causes, (it) => it.cause)].map(([cause, same]) => {
@@ -108,7 +108,7 @@ function titleOf({ state, failed, failedNames, isDrift, hasRun }: CommentRow, wh
   return [what + where, listNames(failedNames, failed)].filter(Boolean).join(": ");
 }
 
-/** A quotation wraps, which a block of code does not. */
+/** The cause as a Markdown quotation. Long lines wrap in a quotation, but not in a code block. */
 export function quoted(cause: string): string {
   return `> ${escapeMarkdown(cutToCause(cause, causeMax))}`;
 }
@@ -117,7 +117,10 @@ export function folded(summary: string, content: string): string {
   return `<details><summary>${summary}</summary>\n\n${content}\n\n</details>\n`;
 }
 
-/** The targets of a GitRepo have different clusters. Two GitRepos may have the same. */
+/**
+ * One row with the failed clusters of all rows. The targets of a GitRepo have different clusters, so their counts are added. Two
+ * GitRepos may share clusters, so only the greatest sum counts.
+ */
 function sumOf(rows: Rows): CommentRow {
   const failedNames = [...new Set(rows.flatMap((it) => it.failedNames))];
   const ofGitRepos = [...Map.groupBy(rows, (it) => it.gitRepo).values()];
@@ -134,7 +137,7 @@ function remedyNote(rows: Rows): string[] {
     : [folded("If a controller owns these fields", [remedyAdvice, ...new Set(entries)].join("\n\n"))];
 }
 
-/** Explains why the commit's status is red beside a green row. */
+/** The notes on other apps that were failing. They explain why the commit's status is red although the row is green. */
 export function neighbourNotes(rows: readonly CommentRow[], nameOf: RowNaming): string[] {
   const beside = rows.filter((it) => it.remarks?.failingBeside !== undefined);
   return [...Map.groupBy(beside, (it) => JSON.stringify(it.remarks?.failingBeside)).values()].map((same) => {
@@ -145,13 +148,13 @@ export function neighbourNotes(rows: readonly CommentRow[], nameOf: RowNaming): 
   });
 }
 
-/** As plain text; undefined if the row neither fails nor says what it waits for. */
+/** Why the row fails or waits, as plain text; undefined if the row neither fails nor says what it waits for. */
 export function causeOf(row: CommentRow): string | undefined {
   const cause = bundleCauseOf(row);
   return cause && aboutApps(cause, row);
 }
 
-/** The same with the Bundle's name, which shows where the clusters end and the cause begins. */
+/** As `causeOf`, but the Bundle's name stays. That name shows where the list of clusters ends and the cause begins. */
 function bundleCauseOf(row: CommentRow): string | undefined {
   return row.state === "failed" ? bundleErrorLine(errorOf(row)) || "Fleet gave no reason." : waitOf(row);
 }
@@ -162,8 +165,8 @@ function aboutApps(cause: string, row: CommentRow): string {
 }
 
 /**
- * The cause, and then ever less of it. Stages with the same trouble differ in their counts and clusters, in the minute at which it
- * began, in a resource's namespace, and in the bundle's name.
+ * Four forms of the row's cause, from the exact one to the most general. Stages with the same trouble can then share a note,
+ * although their texts differ in counts and clusters, in the start time, in a resource's namespace, and in the bundle's name.
  */
 function causeForms(row: CommentRow): readonly string[] {
   const [{ cause }, gitRepo] = [readCause(bundleCauseOf(row) ?? ""), gitRepoName(row)];
@@ -177,7 +180,7 @@ function causeForms(row: CommentRow): readonly string[] {
   return [cause, timeless, anywhere, hasBundle ? anywhere.slice(anywhere.indexOf(": ") + 1).trimStart() : anywhere];
 }
 
-/** The error of a cluster begins with its bundle's name. */
+/** Splits the row's error into bundle and message. Only an error from a cluster begins with the name of its bundle. */
 function errorOf({ failed, failureMessage }: CommentRow): { bundle: string; message: string } {
   const [start = "", bundle = ""] = (failed > 0 && /^([a-z0-9][-a-z0-9.]{0,252}): /.exec(failureMessage)) || [];
   return { bundle, message: failureMessage.slice(start.length) };

@@ -9,8 +9,8 @@ import { type RowNaming, codeText, nameText } from "./comment-words.ts";
 import { shortSha } from "../sentences/names.ts";
 
 /**
- * What changes beyond what the first line says, in Markdown. Rows that got the same share a list. The verbs are in the present,
- * which is also true of a rollout that fails or waits.
+ * Lists the changes that the first line does not show, in Markdown. Rows with equal changes share a list. The verbs are in the
+ * present tense ("adds"), so that they also fit a rollout that fails or waits.
  */
 export function changeLists(rows: readonly CommentRow[], nameOf: RowNaming): string[] {
   const listed = rows.flatMap((row) => {
@@ -46,7 +46,7 @@ function itemsOf({ added, changed, removed, addedCount, changedCount, removedCou
   ];
 }
 
-/** Names each bundle by its app. If two would read the same, as when an app's folder has moved, their Bundles tell them apart. */
+/** Names each bundle by its app. If two names would be equal, as when an app's folder has moved, the Bundle's name is added. */
 function appNaming(all: readonly BundleChange[]): (change: BundleChange) => string {
   const textOf = ({ name, app }: BundleChange) => codeText(app?.name ?? name) + (app?.stage ? ` in ${nameText(app.stage)}` : "");
   const hasTwin = (change: BundleChange) => all.some((it) => it.name !== change.name && textOf(it) === textOf(change));

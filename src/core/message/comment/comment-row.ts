@@ -19,7 +19,7 @@ export interface CommentRow {
   readonly state: CommentData["rows"][number]["state"];
   /** Plain text that replaces the words for `state`, such as what the rollout waits for. Untrusted. */
   readonly headline?: string | undefined;
-  /** See `Drifted.isDrift`. It chooses the words for the state "failed". */
+  /** Set if the commit was deployed, and its live resources were changed afterwards. It chooses the label of a "failed" row. */
   readonly isDrift?: true | undefined;
   /** The commit that Fleet deployed, or tries to deploy. It contains this pull request. */
   readonly commit: string;
@@ -27,9 +27,12 @@ export interface CommentRow {
   readonly rolledBackTo: string;
   /** Chooses the words for the state "rewritten": set if the GitRepo follows another branch or pin now. */
   readonly isSwitched?: true;
-  /** Set if the pull request came as a copy, or as a part of an application: the name of that, which needs no escaping. */
+  /**
+   * Set if the pull request came as a cherry-picked copy, or from an application's source repository: the name of the landing
+   * with the copy, or of the source. The name needs no escaping.
+   */
   readonly deployedAs?: string | undefined;
-  /** These are set in the row of one pull request, from its `EntryState`. They are our own words, and never stored. */
+  /** The next four fields come from the pull request's `EntryState`. Signalman writes their texts itself. Never stored. */
   readonly sharedWith?: string | undefined;
   readonly by?: string | undefined;
   readonly isUnderWay?: true | undefined;
@@ -45,11 +48,11 @@ export interface CommentRow {
   readonly moves?: readonly MovedFolder[];
   /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */
   readonly owners?: readonly number[] | undefined;
-  /** What the rollout does to the bundles. Only `owners` are shown it: to others it is the change of a later commit. */
+  /** What the rollout does to the bundles. Only `owners` see this, because for other pull requests it is a later change. */
   readonly changes?: Changes | undefined;
-  /** Those of the pull request, or of a preview. Absent if they are not known: the GitRepo then stands for them. */
+  /** The apps that the pull request changed, or that its preview runs. If they are not known, texts name the GitRepo instead. */
   readonly apps?: NamedApps | undefined;
-  /** Set in the row of one pull request: what its GitRepo is called as an app, and the apps of its bundles. Never stored. */
+  /** The GitRepo's name as an app; `appNameOf` names the app of a bundle. Set in the row of one pull request. Never stored. */
   readonly whole?: AppName | undefined;
   readonly appNameOf?: ((bundle: string) => string | undefined) | undefined;
   /** Set in the row of one pull request if its own change failed or was rolled back, and the stream announces that. Never stored. */
@@ -68,7 +71,7 @@ export interface CommentRow {
   readonly remedies?: readonly Remedy[] | undefined;
   /** False if the rollout moved no deploymentID of this GitRepo and target. */
   readonly changed: boolean;
-  /** Set in the row of one pull request if the board shows its rollout. Never stored. */
+  /** The rollout's page on the board, if the board shows it. Set in the row of one pull request. Never stored. */
   readonly link?: string;
   readonly updatedMs: number;
 }
@@ -90,7 +93,7 @@ export function failureCells({
   workloadUrl,
 }: MessageRollout): Omit<OwnFailure, "isDrift"> {
   return {
-    // Other apps may fail on some clusters meanwhile. The Job's error is not theirs.
+    // A failed Job counts no clusters. Other apps may fail on some clusters meanwhile, but the Job's error is not the cause.
     ...(failure?.kind === "job" ? { failed: 0, failedNames: [] } : { failed, failedNames }),
     failureMessage: failure === null ? "" : failureText(failure),
     ...(remedies && { remedies }),

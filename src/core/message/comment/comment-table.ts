@@ -5,7 +5,7 @@ import { codeText, commitText, nameText, namespaceOf, rowNaming, shortLabel } fr
 
 type Column = readonly [title: string, cell: (row: CommentRow) => string];
 
-/** Rows in Markdown. What is equal in all of them stands once. */
+/** A comment's rows in Markdown. A value that is equal in all rows is shown once, in `facts`. */
 export interface RowsText {
   /** The lines of a table; none if `facts` say all. */
   readonly table: readonly string[];
@@ -15,7 +15,7 @@ export interface RowsText {
   readonly hasVersions?: boolean;
 }
 
-/** A phone has room for three columns. So the facts after the state share one cell, which can wrap. */
+/** Lays out the rows. Only three columns fit on a phone, so version, clusters and commit share one cell, which can wrap. */
 export function rowsText(rows: readonly CommentRow[], { showsState }: { showsState: boolean }): RowsText {
   const [first] = rows;
   if (first === undefined) return { table: [], facts: [] };
@@ -50,7 +50,7 @@ export function rowsText(rows: readonly CommentRow[], { showsState }: { showsSta
   };
 }
 
-/** The row's line at its longest. */
+/** The row's table line with every cell. The comment's size limit is checked with it, before the columns are chosen. */
 export function wholeLine(row: CommentRow): string {
   const name = linked(`${row.gitRepo} (${row.target || "other clusters"})`, row);
   return tableLine([name, shortLabel(row), `${versionOf(row)}–`, clusters(row), commitOf(row)]);

@@ -18,7 +18,9 @@ import {
 import { type CommentRow, shownApps } from "./comment-row.ts";
 import { appsOfRow, hasOneOwner, rowNaming, shortLabel, waitOf } from "./comment-words.ts";
 
-/** The verb for the words with which a row's label begins. The rest of the label follows the places. */
+/**
+ * Turns the start of a row's label into the verb of the first line. The rest of the label is put after the stages or clusters.
+ */
 const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
   [/^Deployed(?=, then changed|.*; changed since)/, "was deployed to"],
   [/^Deployed/, "is deployed to"],
@@ -37,47 +39,48 @@ const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
   ...podFaults.map((it) => [new RegExp(`^${podFaultWords[it]}`), podFaultVerb(it)] as const),
 ];
 
-interface Part extends AppsInStage {
+/** What one row would say in the first line. */
+interface Clause extends AppsInStage {
   readonly row: CommentRow;
   /** See `rowNaming`. */
   readonly name: string;
   readonly icon: string;
   readonly verb: string;
-  /** In Markdown. */
+  /** What the row's label says after the words that `verb` replaces, in Markdown. */
   readonly rest: string;
 }
 
 /**
- * The first line of a comment, in Markdown: `✅ shop 2.4.1 is deployed to dev and test`. It is made from the labels of the rows that
- * matter most, so it never says more than they do. It is green only if none of its changes is in trouble or under way. `about` limits it
- * to some of the rows.
+ * The first line of a comment, in Markdown: `✅ shop 2.4.1 is deployed to dev and test`. The line is made from the labels of the
+ * most urgent rows, so it never says more than those rows do. It is green only if no change of the pull request is in trouble or
+ * under way. `about` limits the line to some of the rows.
  */
 export function verdictLine(rows: readonly CommentRow[], about = rows): string {
-  const parts = partsOf(rows);
+  const clauses = clausesOf(rows);
   const asked = new Set(about);
-  const candidates = parts.filter((it) => asked.has(it.row));
+  const candidates = clauses.filter((it) => asked.has(it.row));
   const [first] = candidates.toSorted((one, other) => urgencyOf(one.row) - urgencyOf(other.row));
   if (first === undefined) return "Nothing is deployed";
   const alike = candidates.filter((it) => isAlike(it, first));
   const leading = alike.every(isStageInDoubt) ? alike : alike.filter((it) => !isStageInDoubt(it));
   const rest = leading.every((it) => it.rest === leading[0]?.rest) ? (leading[0]?.rest ?? "") : "";
-  const statement = { ...statementOf(leading, parts), ...(leading.every(isStageInDoubt) && { places: [] }) };
+  const statement = { ...statementOf(leading, clauses), ...(leading.every(isStageInDoubt) && { places: [] }) };
   const line = `${escapeMarkdown(statementText(statement))}${rest}`;
   if (first.row.state !== "deployed") return `${first.icon} ${line}`;
-  const open = parts.filter((it) => it.row.state === "inProgress");
-  if (open.length > 0) return `⏳ ${line}; ${escapeMarkdown(openText(open, parts))}`;
+  const open = clauses.filter((it) => it.row.state === "inProgress");
+  if (open.length > 0) return `⏳ ${line}; ${escapeMarkdown(openText(open, clauses))}`;
   const lacksOffline = !rest.includes("; offline") && rows.some((it) => it.changed && it.offline > 0);
   return `${first.icon} ${line}${lacksOffline ? "; some clusters are offline" : ""}`;
 }
 
 /** True if the stage runs the pull request's commit, but what has changed there may be another pull request's alone. */
-function isStageInDoubt({ row, stage }: Part): boolean {
+function isStageInDoubt({ row, stage }: Clause): boolean {
   return row.state === "deployed" && row.sharedWith !== undefined && stage !== "";
 }
 
-/** A lower value matters more. */
+/** Ranks a row for the first line. A lower value is more urgent. */
 export function urgencyOf({ state, changed, previewOf, headline, by, isDrift, podFault }: CommentRow): number {
-  // The older failure of a GitRepo that the pull request left alone is a remark, and not its outcome.
+  // An older failure of a GitRepo that the pull request did not change is only a remark, and not the pull request's outcome.
   if (state === "failed" && by === undefined && headline?.startsWith("No changes") === true) return 5;
   if (state === "failed") return (headline ?? by ?? isDrift) === undefined ? 0 : 1;
   if (state === "deployed") return changed || previewOf !== undefined ? 3 : 6;
@@ -85,7 +88,7 @@ export function urgencyOf({ state, changed, previewOf, headline, by, isDrift, po
   return state === "inProgress" ? 4 : 2;
 }
 
-function partsOf(rows: readonly CommentRow[]): readonly Part[] {
+function clausesOf(rows: readonly CommentRow[]): readonly Clause[] {
   const nameOf = rowNaming(rows);
   return rows.map((row) => {
     const [, icon = "", words = ""] = /^(\S+) (.*)$/s.exec(shortLabel(row)) ?? [];
@@ -95,20 +98,23 @@ function partsOf(rows: readonly CommentRow[]): readonly Part[] {
   });
 }
 
-function isAlike(one: Part, other: Part): boolean {
+function isAlike(one: Clause, other: Clause): boolean {
   // A later edit in one stage does not take the other stages out of the first line.
   if (one.icon === "✅") return other.icon === "✅";
   return one.icon === other.icon && one.verb === other.verb && (one.verb !== "in" || one.rest === other.rest);
 }
 
 interface Placing {
-  readonly placesOf: (part: Part) => readonly string[];
+  readonly placesOf: (clause: Clause) => readonly string[];
   readonly isOnClusters: boolean;
 }
 
-/** "A and B in X and Y" speaks of all four pairs. If that is not true, the versions go first, and then the rows are named one by one. */
-function statementOf(leading: readonly Part[], all: readonly Part[]): Statement {
-  const [first] = leading as [Part];
+/**
+ * One statement about the leading rows. "A and B in X and Y" claims all four pairs of app and place. If a pair is missing, the
+ * statement is tried without versions. If a pair is still missing, the rows are named one by one.
+ */
+function statementOf(leading: readonly Clause[], all: readonly Clause[]): Statement {
+  const [first] = leading as [Clause];
   const { verb, row, more } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
   const prefix = row.previewOf !== undefined ? "The preview of " : isOfChange(row) ? "This change of " : "";
   for (const textOf of [appText, (app: NamedApp) => appText(withoutVersion(app))])
@@ -122,11 +128,11 @@ function statementOf(leading: readonly Part[], all: readonly Part[]): Statement 
   return { subjects: ["This pull request"], more: 0, verb, places: leading.map((it) => it.name), isOnClusters: false };
 }
 
-/** The ways to say where rows are, the best first: by their stages, and without any, by their few clusters or by their number. */
-function placings(leading: readonly Part[], all: readonly Part[]): readonly Placing[] {
+/** The ways to say where the rows are, the best first: by stage, or if there is none, by the names or the number of clusters. */
+function placings(leading: readonly Clause[], all: readonly Clause[]): readonly Placing[] {
   const hasNoStage = all.every((it) => it.stage === "");
-  const namesOf = ({ row }: Part) => namedClusters(row.apps, concernedCount(row), row.total);
-  const ownNamesOf = ({ row }: Part) => namedClusters(row.apps, row.total, row.total);
+  const namesOf = ({ row }: Clause) => namedClusters(row.apps, concernedCount(row), row.total);
+  const ownNamesOf = ({ row }: Clause) => namedClusters(row.apps, row.total, row.total);
   const hasNames = hasNoStage && leading.every((it) => namesOf(it).length > 0) && areDistinct(all, ownNamesOf);
   const byNames = hasNames ? [{ placesOf: namesOf, isOnClusters: true }] : [];
   const isDistinct = areDistinct(all, (it) => [it.stage]);
@@ -136,16 +142,19 @@ function placings(leading: readonly Part[], all: readonly Part[]): readonly Plac
   return [...byNames, { placesOf: () => [others.length === 0 ? counted : ""], isOnClusters: true }];
 }
 
-/** False if an app stands in two rows of one place, as with a GitRepo for each cluster of a stage. The rows' own names then tell them apart. */
-function areDistinct(parts: readonly Part[], placesOf: (part: Part) => readonly string[]): boolean {
-  const keys = parts.flatMap((part) => {
-    const apps = [...new Set(part.apps.map((it) => `${it.name}\n${it.stage}`))];
-    return apps.flatMap((app) => placesOf(part).map((place) => `${app}\n${place}`));
+/**
+ * True if app and place tell the rows apart. That fails, for example, if each cluster of a stage has its own GitRepo. The caller
+ * then needs the rows' names.
+ */
+function areDistinct(clauses: readonly Clause[], placesOf: (clause: Clause) => readonly string[]): boolean {
+  const keys = clauses.flatMap((clause) => {
+    const apps = [...new Set(clause.apps.map((it) => `${it.name}\n${it.stage}`))];
+    return apps.flatMap((app) => placesOf(clause).map((place) => `${app}\n${place}`));
   });
-  return new Set(keys).size === keys.length && hasOneOwner(parts.map((it) => it.row));
+  return new Set(keys).size === keys.length && hasOneOwner(clauses.map((it) => it.row));
 }
 
-/** True if the row's state is that of the change alone. Its app may run well. */
+/** True if the row's state describes only the change, and not the app: an app may run well after a revert. */
 function isOfChange({ state }: CommentRow): boolean {
   return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state);
 }
@@ -163,7 +172,7 @@ function clustersOf(row: CommentRow): string {
 }
 
 /** `prod is in progress`. */
-function openText(open: readonly Part[], all: readonly Part[]): string {
+function openText(open: readonly Clause[], all: readonly Clause[]): string {
   const isByStage = new Set(all.map((it) => it.stage)).size === all.length;
   const subjects = open.map((it) => (isByStage && cut(it.stage, limits.nameInTextMax)) || it.name);
   const state = open.every((it) => waitOf(it.row) !== undefined) ? "waiting" : "in progress";

@@ -7,7 +7,7 @@ import { type AppsInStage, appText, appsInStage, clustersText, enumerated, podFa
 import type { CommentRow } from "./comment-row.ts";
 import { sharedWithText } from "../pull-request-view.ts";
 
-/** A cell of a comment: `namespace/name` of Kubernetes' usual 63 each, and some room. */
+/** The longest name in a comment. `namespace/name` fits easily, with Kubernetes' usual 63 characters each. */
 const nameMax = 160;
 
 /** `✅ Deployed`, in Markdown. */
@@ -16,7 +16,7 @@ export function stateLabel(row: CommentRow): string {
   return `${stateWords(row)}${deployedAs === undefined ? "" : ` (as ${deployedAs})`}${sharedWithText(row.sharedWith)}`;
 }
 
-/** The label in the default comment. What a row waits for is a whole sentence, and stands apart. */
+/** The label in the default comment. It leaves out what the row waits for, because that sentence is shown in a note. */
 export function shortLabel(row: CommentRow): string {
   return stateLabel(waitOf(row) === undefined ? row : { ...row, headline: "Waiting" });
 }
@@ -69,7 +69,7 @@ function deployedWords({ changed, previewOf, by }: CommentRow): string {
   return by === undefined ? "✅ Deployed" : `✅ Deployed, after ${by}`;
 }
 
-/** `cart 2.0.0 is deployed`. The commit stands for apps without a version. */
+/** What runs in place of a replaced change: `cart 2.0.0 is deployed`. If a version is not known, the commit is named instead. */
 function deployedInstead(row: CommentRow): string {
   const { apps, more } = appsOfRow(row);
   const isKnown = (it: NamedApp) => it.isRemoved === true || it.version !== undefined;
@@ -107,7 +107,7 @@ export function stageNaming(rows: readonly CommentRow[]): RowNaming {
   return isDistinct && hasOneOwner(rows) ? stageOf : rowNaming(rows);
 }
 
-/** False if a tenant's "prod" could be taken for another namespace's. */
+/** True if all rows belong to one tenant, or all to the platform. Otherwise "prod" could mean the stage of another tenant. */
 export function hasOneOwner(rows: readonly CommentRow[]): boolean {
   return new Set(rows.map(namespaceOf).map((it) => (isPlatformNamespace(it) ? "" : it))).size === 1;
 }

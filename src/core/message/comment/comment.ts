@@ -25,7 +25,7 @@ export interface Comment {
  * left out to fit, failed rows last, and a line counts them.
  */
 export function commentBody({ marker, installation = "", rows, targets }: Comment): string {
-  const { quiet, concerned } = parted(inStageOrder(inOrder(rows, targets)));
+  const { quiet, concerned } = splitRows(inStageOrder(inOrder(rows, targets)));
   const verdict = verdictLine(concerned.length > 0 ? concerned : quiet);
   const heading = `### ${verdict}${installation === "" ? "" : ` · ${nameText(installation)}`}`;
   const budget = new Budget(limits.commentBodyMax - marker.length - heading.length - reservedForNotes);
@@ -33,7 +33,7 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
     const shown = notes.filter((it) => budget.take(it));
     return [...shown, ...notShown(notes.length - shown.length, what)];
   };
-  // Urgency decides which rows fit, and a success gives way first. The table itself keeps its order.
+  // If not all rows fit, the most urgent are kept, and deployed rows are dropped first. The table itself keeps its order.
   const rank = (row: CommentRow) => (row.state === "deployed" ? Number.MAX_SAFE_INTEGER : urgencyOf(row));
   const shown = new Set(concerned.toSorted((a, b) => rank(a) - rank(b)).filter((row) => budget.take(wholeLine(row))));
   const nameOf = stageNaming(concerned);
@@ -63,8 +63,11 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
   ].join("\n");
 }
 
-/** The targets of a GitRepo stay together, so that one without changes is not taken for one that the rollout has not reached. */
-function parted(rows: readonly CommentRow[]): Record<"quiet" | "concerned", readonly CommentRow[]> {
+/**
+ * Splits the rows into those that are shown (`concerned`) and those that are folded (`quiet`). The targets of a GitRepo stay
+ * together, because a reader would think that the rollout has not reached a target that is missing.
+ */
+function splitRows(rows: readonly CommentRow[]): Record<"quiet" | "concerned", readonly CommentRow[]> {
   const isCrowded = new Set(rows.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
   const isQuiet = (row: CommentRow) => (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state));
   const gitRepos = new Set(rows.filter((row) => !isQuiet(row)).map((row) => row.gitRepo));
@@ -84,7 +87,7 @@ const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"
 /** A few GitRepos that may still change are shown, such as the next stages. The many others of a monorepo are folded. */
 const undecidedShownMax = 3;
 
-/** More folded rows are only counted. Nobody reads them, and each of their streams would render them all. */
+/** Above this number, folded rows are only counted. Nobody reads so many, and each row's stream would render all rows. */
 const foldedListedMax = 100;
 
 function isUndecided({ state, changed }: CommentRow): boolean {
@@ -119,7 +122,6 @@ function inStageOrder(rows: readonly CommentRow[]): CommentRow[] {
   return [...Map.groupBy(rows, placeOf)].sort(([one], [other]) => one - other).flatMap(([, same]) => same);
 }
 
-/** By GitRepo and target. */
 export function byName(a: CommentRow, b: CommentRow): number {
   return (
     compare(a.gitRepo, b.gitRepo) ||
@@ -129,7 +131,7 @@ export function byName(a: CommentRow, b: CommentRow): number {
   );
 }
 
-/** By code unit: the same on every machine, whatever its locale. */
+/** Compares by code unit, so the order is the same on every machine, whatever its locale. */
 function compare(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;

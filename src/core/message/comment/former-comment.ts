@@ -3,7 +3,10 @@ import type { CommentRow } from "./comment-row.ts";
 import { clusters } from "./comment-table.ts";
 import { commitText, nameText, shortLabel } from "./comment-words.ts";
 
-/** True if `body` has the layout of releases up to 6f65138b, and says what the rows say. Another layout alone is not worth an edit. */
+/**
+ * True if `body` has the layout of releases up to 6f65138b, and says what the rows say. A comment is not edited only to change
+ * its layout.
+ */
 export function isFormerLayoutOf(body: string, rows: readonly CommentRow[]): boolean {
   if (!/^### (?:Deployments|Previews) of this pull request/m.test(body)) return false;
   const shown = (body.match(/^\| (?!GitRepo \|).*\|/gm) ?? []).map((line) =>

@@ -12,13 +12,15 @@ const fieldPath = /(?<=^| )(?:spec|metadata)(?:\.[\w[\]]+)+\.([\w[\]]+\.[\w[\]]+
 const refused =
   /(?:(?<=\w "[^"]{0,253}": )|(?<=^| )(?=(?:…|spec\.|metadata\.)\w))[^\s:]+: (?:(?:"(?:[^"\\]|\\.)*"|-?\d+|\[withheld\]): )?|(?<= is forbidden: )exceeded quota: /u;
 
-/** A cause up to this length is worth more than the name of the object. A longer one explains a rule, and its start is enough. */
+/**
+ * A cause up to this length is kept in preference to the object's name. A longer cause explains a rule, and its start is enough.
+ */
 const wholeCauseMax = 60;
 const causeStartMin = 24;
 
 /**
- * Cuts an error to at most `max` code points. The start of a field's path goes first. An error that names a field keeps it and
- * its value. Any other begins with where it happened and ends with its cause, so it loses its middle.
+ * Cuts an error to at most `max` code points. The start of a field's path is dropped first. An error that names a field keeps the
+ * field and its value. Any other error begins with where it happened and ends with its cause, so it loses its middle.
  */
 export function cutToCause(error: string, max: number): string {
   if (lengthOf(error) <= max) return error;
@@ -27,16 +29,16 @@ export function cutToCause(error: string, max: number): string {
   return errors.length > 1 ? cutErrors(errors, max) : cutError(error, max);
 }
 
-/** The middle of a Pod's cause has the wrong tag. So the image's registry goes first, and then the bundle's name. */
+/** Cuts a Pod's cause, whose middle may name a wrong image tag. So the registry is dropped first, and then the bundle's name. */
 function cutPodCause(error: string, max: number): string {
   const short = error.replace(/(?<= image )\S+\//, "");
   return lengthOf(short) <= max ? short : cutError(short.replace(/^[^:]*: /, ""), max);
 }
 
-/** Places are named for this many of the errors that have no room. */
+/** Of the errors that do not fit, this many still show their place: the text before the first colon, such as a folder. */
 const placesMax = 2;
 
-/** Keeps the first errors whole, and of the next ones their places. No cut may put one error's cause behind another's place. */
+/** Keeps the first errors whole, and only the places of the next errors. No cut may put a cause behind another error's place. */
 function cutErrors(errors: readonly string[], max: number): string {
   const restFrom = (index: number) => {
     const places = errors.slice(index, index + placesMax).map((it) => placeOf(it) + ellipsis);
@@ -49,7 +51,7 @@ function cutErrors(errors: readonly string[], max: number): string {
     fitting = text;
   }
   if (fitting !== "") return fitting;
-  // A field that is refused twice is not worth the room of its first cause.
+  // If the second error is about the same field, the field is not named again. That leaves more space for the first cause.
   const isRepeated = errors[0]?.includes(` ${placeOf(errors[1] ?? "")}`) === true;
   const rest = [...(isRepeated ? [] : [restFrom(1)]), betweenErrors + ellipsis].find((it) => lengthOf(it) <= max / 4) ?? "";
   return cutError(errors[0] ?? "", max - lengthOf(rest)) + rest;
@@ -82,7 +84,10 @@ function withShortValue(field: string, max: number): string {
   });
 }
 
-/** The first part of a place names the bundle, or says that the error is an old one. So it may take room from the cause. */
+/**
+ * Shortens the text before a field. Its first part names the bundle, or says that the error is old. So that part may be longer
+ * than `wanted`, at the cost of the cause.
+ */
 function shortPlace(place: string, { wanted, max }: { wanted: number; max: number }): string {
   const first = place.slice(0, place.indexOf(": ") + 2);
   if (lengthOf(place) <= wanted) return place;

@@ -38,7 +38,7 @@ export function errorLine(message: string): string {
   return joined.map(({ place, error }) => (place === "" ? causeOf(error) : `${place}: ${causeOf(error)}`)).join(betweenErrors);
 }
 
-/** Each error is shortened alone, so that no pattern reaches from the field of one to the cause of the next. */
+/** Shortens each error of a list separately, so that no pattern matches from one error's field to the next error's cause. */
 function causeOf(error: string): string {
   return listedErrors(withoutAdvice(error))
     .map((it) => rephrase(unwrap(it)))
@@ -53,7 +53,10 @@ export function bundleErrorLine({ bundle, message }: { bundle: string; message: 
   return line === "" || bundle === "" || isNamed ? line : `${cut(oneLine(bundle), limits.nameInTextMax)}: ${line}`;
 }
 
-/** The whole message for a fenced block, with line ends, in at most `max` code points. The command that shows the rest is extra. */
+/**
+ * The whole message for a fenced block, with line ends, in at most `max` code points. The hint at its end, a command that shows
+ * the withheld text, does not count towards `max`.
+ */
 export function errorBlock(message: string, max: number = limits.conditionMessageMax): string {
   const [error, hint] = splitHint(message);
   return cut(printable(error.slice(0, 4 * max)).trim(), max) + printable(hint);

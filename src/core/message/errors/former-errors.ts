@@ -3,8 +3,9 @@ import { readError, safeText } from "../../fleet/errors/read-error.ts";
 import { reasonCodes } from "../../verdict/reasons/reason-codes.ts";
 
 /*
- * Versions up to 18933d9d stored Fleet's errors as they came, within sentences of their own. Nothing stored says whether a Secret
- * fed the bundle, so each error of a cluster is read as if one had. Signalman's own words around it stay.
+ * Versions up to 18933d9d stored Fleet's errors unfiltered, inside Signalman's sentences. This file filters those stored texts.
+ * Nothing stored says whether a bundle took values from a Secret, so each error of a cluster is treated as if it could quote a
+ * Secret. Signalman's own words around the error stay.
  */
 
 const name = String.raw`[a-z0-9][-a-z0-9.]{0,252}`;
@@ -31,7 +32,7 @@ const ownReason = new RegExp(
 /** The openings of failures that come from a poll, a Job or Fleet's controller. These never see a Secret's values. */
 const beforeClusters = /^Fleet (?:could not apply this|uninstalled |cannot update a bundle)/;
 
-/** An error of a cluster, with or without Signalman's words before it. */
+/** Filters a stored error of a cluster, with or without Signalman's words before it. */
 export function rereadClusterError(text: string): string {
   const start = ownStart.exec(text)?.[0] ?? "";
   const error = text.slice(start.length);
@@ -42,14 +43,14 @@ function isOverdueSentence(text: string): boolean {
   return Object.values(reasonCodes).some((it) => it.overdue === text);
 }
 
-/** `opening: names: reason`, as `writeSentence` writes it. */
+/** Filters a stored sentence of the form `opening: names: reason`, as `writeSentence` writes it. */
 export function rereadSentence(sentence: string): string {
   const end = sentence.indexOf(": ") + 2;
   if (end < 2 || onlyNames.test(sentence.slice(end)) || beforeClusters.test(sentence)) return safeText(sentence, false);
   return sentence.slice(0, end) + rereadClusterError(sentence.slice(end));
 }
 
-/** The text of `wholeError`. `cause` is the sentence about the same failure, if that is known. */
+/** Filters a stored text of `wholeError`. `cause` is the sentence about the same failure, if that is known. */
 export function rereadWholeError(error: string, cause = ""): string {
   if (beforeClusters.test(cause)) return safeText(error, false);
   const blocks = error.split(new RegExp(String.raw`\n\n(?=${name} on [^\n]{1,2000}:\n)`)).map((block) => {

@@ -2,23 +2,23 @@ import { oneLine } from "../../text/one-line.ts";
 
 // From version 0.17, Fleet's Job goes on after a bundle that it cannot read or write, and joins the errors with line ends.
 
-/** Stands between the errors in one line. A semicolon would not do, because errors have their own. */
+/** Separates the errors in one line. A semicolon would be ambiguous, because errors contain semicolons. */
 export const betweenErrors = " • ";
 
 /** The folder that could not be read. */
 const folder = /^([^\s:][^:\n]{0,500}): (?=failed to process bundle: )/;
-/** A folder or a bundle before any other error. The labels in the output of git and Helm are neither. */
+/** The folder or bundle at the start of any other error. Prefixes of git and Helm, such as "fatal:", do not match. */
 const place = /^(?!(?:error|fatal|warning|remote|hint|ssh|yaml|template): )([-\w./]{1,500}): (?=\S)/i;
 /** The errors that name their folder themselves. */
 const ofPath = /^(?:invalid path glob|failed walking path|checking for bundle in path) /;
 
 export interface PlacedError {
-  /** "" if the error names it. */
+  /** The folder or bundle that the error is about; "" if the error's text names the folder. */
   readonly place: string;
   readonly error: string;
 }
 
-/** Parts the text of a Job into its errors, each of which may have several lines. null if it is no such text. */
+/** Splits a Job's message into its errors, each of which may have several lines. null if the message is not such a list. */
 export function joinedErrors(text: string): readonly PlacedError[] | null {
   const errors: { place: string; error: string }[] = [];
   for (const line of text.split("\n")) {

@@ -4,7 +4,9 @@ import { betweenErrors } from "./joined-errors.ts";
 
 const { raw } = String;
 
-/** How the error of one object begins. `&&` alone would not do, because a policy's rule may have it. */
+/**
+ * How the error of one object begins. `&&` alone is no safe separator, because the rule of an admission policy may contain it.
+ */
 const objectStart = raw`server-side apply failed |cannot (?:patch|create|update|delete|replace) |failed to (?:create|replace) |admission webhook "|[\w.-]{1,253} "[^"]{0,253}" is (?:invalid|forbidden): `;
 /** How the errors begin that kubectl's libraries list in brackets. */
 const manifestStart = raw`resource mapping not found |unable to recognize "|error validating "|ValidationError\(`;
@@ -17,7 +19,7 @@ const betweenObjects = outsideQuotes(raw`${betweenErrors}|\n\t\* |(?: && |\n)(?=
 const betweenItems = outsideQuotes(`${beforeNextField.source}|, (?=${manifestStart})`);
 const listStart = new RegExp(raw`(?<= is invalid: )\[(?!withheld\])|\[(?=${manifestStart})`);
 
-/** Parts the error of one release into a line for each object that Helm lists, and each field that Kubernetes lists. */
+/** Splits the error of one release into a line for each object that Helm lists, and each field that Kubernetes lists. */
 export function listedErrors(error: string): readonly string[] {
   // The first item of a list stays with the words that lead to it.
   return split(error.replace(":\n\t* ", ": "), betweenObjects).flatMap((it) => itemsOf(oneLine(it)));
@@ -26,7 +28,7 @@ export function listedErrors(error: string): readonly string[] {
 function itemsOf(line: string): readonly string[] {
   const start = line.search(listStart);
   if (start < 0) return [line];
-  // The closing bracket may have been withheld or cut off, and then the last one belongs to an item.
+  // The list's closing bracket may have been withheld or cut off. A final "]" then belongs to an item, and must stay.
   const list = line.slice(start + 1).replace(/(?<!\[[^[\]]{0,253})\]$/, "");
   const [first = "", ...others] = split(list, betweenItems);
   return [line.slice(0, start) + first, ...others];

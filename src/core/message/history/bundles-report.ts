@@ -5,11 +5,11 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import type { PlacedCluster } from "./placement.ts";
 
-/** What a history is told of a target's bundles. It is not stored with a waiting message, because it would fill its Delivery. */
+/** A target's bundles, as reported to a history. The report is not stored with a waiting message: it would fill the Delivery. */
 export interface BundlesReport {
-  /** Differs between two reports if the second is worth a message. Absent if this one is not. */
+  /** A hash of the bundles' state. When it changes, a new message is sent. Absent if this report alone needs no message. */
   readonly text: string | undefined;
-  /** The GitRepo's bundles on all targets. Absent until Fleet has written those of the commit. */
+  /** The number of the GitRepo's bundles on all targets. Absent until Fleet has written the commit's Bundles. */
   readonly count: number | undefined;
   /** See `Ledger.isDivided`. */
   readonly isDivided?: true | undefined;
@@ -20,13 +20,13 @@ export interface BundlesReport {
   readonly whole: Content;
   readonly each: readonly BundleReport[];
   readonly leaving: ReadonlySet<string>;
-  /** The landings that are open or have a new word, oldest first. A push has the number 0. */
+  /** The landings that are open or have a new state, oldest first. A push has the number 0. */
   readonly landings: readonly (PullRequest &
     Pick<Entry, "impact" | "state" | "bundles" | "isShared"> & { readonly copiedAs?: string | undefined })[];
   readonly edits: readonly Edit[];
 }
 
-/** What the clusters of a target are to run of one bundle, or of all. */
+/** What the clusters of a target should run, either of one bundle or of all bundles. */
 export interface Content {
   /** `BundleFacts.revision`, a colon, and the digest. Absent while Fleet has not shown it. */
   readonly stamp?: string | undefined;
@@ -35,7 +35,7 @@ export interface Content {
   readonly groups?: readonly VersionGroup[] | undefined;
 }
 
-/** Clusters of a target that have other versions than the rest. The largest group is last, and names no clusters. */
+/** Clusters of a target that have the same versions. The largest group is last, and names no clusters. */
 export interface VersionGroup {
   readonly versions: readonly Version[];
   readonly clusters?: readonly string[] | undefined;
@@ -44,7 +44,7 @@ export interface VersionGroup {
 export interface BundleNames {
   /** The Bundle's name. */
   readonly name: string;
-  /** The same without the GitRepo and the folder that all its bundles share. */
+  /** The Bundle's name without the GitRepo's name, and without the folder that all bundles of the GitRepo share. */
   readonly shortName: string;
   /** See `BundleRecord.releaseName`. */
   readonly releaseName?: string | undefined;
@@ -63,7 +63,7 @@ export interface BundleReport extends Content {
   /** The verdict on this bundle alone. */
   readonly rollout: Pick<Rollout, "phase" | "failure" | "clusters" | "waitingFor">;
   readonly error: string;
-  /** Set if it fails during another commit than its own (`Failed.during`). */
+  /** Set if the bundle fails, but the failure is no verdict on Fleet's current commit (`Failed.during` in core/app/health.ts). */
   readonly failed?: { readonly verdict: FailureVerdict; readonly error: string } | undefined;
   /** See `TargetBundle.isSkipped`. */
   readonly isSkipped?: boolean;
@@ -71,18 +71,18 @@ export interface BundleReport extends Content {
   readonly runsWellMeanwhile?: boolean;
   /** See `BundleFacts.revision`. */
   readonly revision?: string;
-  /** True if it shows a problem that is no failure yet. */
+  /** True if the bundle shows a problem that is not a failure yet. */
   readonly isUnready: boolean;
-  /** Absent if it is on all clusters of the target, and none of them is behind. */
+  /** The bundle's clusters. Absent if the bundle is on all clusters of the target, and no cluster is behind. */
   readonly clusters: readonly PlacedCluster[] | undefined;
 }
 
 /** What has become of the lines of a landing that ran. */
 export interface Edit {
-  /** See `idOf`. */
+  /** Identifies the landing. See `idOf` in core/pull-requests/ledger.ts. */
   readonly id: string;
-  /** The landing that changed them; "" if they are whole. */
+  /** The later landing that changed the lines; "" if all lines are still there. */
   readonly by: string;
-  /** Set if that came before the landing was seen running. */
+  /** Set if the lines were changed before this landing was seen running. */
   readonly isSuperseded?: true | undefined;
 }

@@ -9,7 +9,7 @@ import { errorBlock } from "../errors/error-text.ts";
 import { listNames } from "../sentences/names.ts";
 import type { PlacedCluster } from "./placement.ts";
 
-/** Room for two of the longest messages that are kept of a Fleet object. */
+/** Enough for two error messages of Fleet, each of the greatest length that Signalman keeps. */
 const errorMax = 2 * limits.conditionMessageMax + 400;
 
 /** What the ledger has for a history, beside the message's pull requests. A push is a pull request with the number 0. */
@@ -36,7 +36,7 @@ export interface ForHistory extends HistoryLandings {
   readonly readyMs?: number | undefined;
   /** Set if the git host could not name the pull requests. */
   readonly mayLackPullRequests?: true | undefined;
-  /** Set if the ledger has begun late, at this commit. Only the rollouts after it have all their pull requests. */
+  /** The commit at which the ledger began, if it began late. Only the rollouts after that commit have all their pull requests. */
   readonly listedAfter?: string | undefined;
   /** Absent until Fleet's objects show all of the commit. */
   readonly versions?: readonly Version[] | undefined;
@@ -46,28 +46,28 @@ export interface ForHistory extends HistoryLandings {
   /** Set by the history itself, if the commit has other files than at its last outcome. */
   readonly isOtherContent?: true;
   readonly bundles?: BundlesReport | undefined;
-  /** Set while anything fails. It differs between two messages if a failure has other clusters or another cause. Never stored. */
+  /** A hash of the failures, which changes with their clusters and causes. Absent if nothing fails. Never stored. */
   readonly causes?: string | undefined;
   /** See `GitRepoRecord.paths`. */
   readonly paths?: readonly string[] | undefined;
 }
 
-/** Without the parts that are not stored with a waiting message. */
+/** Drops the fields that are not stored with a waiting message. */
 export function storedPartOf({ clusters: _clusters, bundles: _bundles, causes: _causes, ...stored }: ForHistory): ForHistory {
   return stored;
 }
 
 export interface GateTime {
   readonly commit: string;
-  /** Only "passed" means that the gate is open. A time that has gone by does not. */
+  /** The gate is open only in the state "passed". It is not enough that `opensAtMs` lies in the past. */
   readonly state: "pending" | "passed" | "failed";
   readonly healthyForMs: number;
-  /** Both are absent while no time counts, and after the gate has passed. */
+  /** This and `opensAtMs` are absent while the soak time is not running, and after the gate has passed. */
   readonly healthySinceMs?: number | undefined;
   readonly opensAtMs?: number | undefined;
 }
 
-/** All that a history is told again when it changes, although the event stays the same. */
+/** A text to compare two reports by. When it changes, the history gets another message, although the event is the same. */
 export function restatedText({
   change,
   gate,
@@ -79,7 +79,7 @@ export function restatedText({
   return JSON.stringify([change === "some", gate?.state, gate?.healthyForMs, gate?.opensAtMs, ...ofVersions, ...ofPending]);
 }
 
-/** Each of Fleet's messages once, below the bundle and the clusters that it is about. */
+/** The full text of a failure: each of Fleet's messages once, below the bundle and the clusters that it is about. */
 export function wholeError(failure: Failure | null): string {
   if (failure === null) return "";
   const alike = Map.groupBy(failure.clusters, ({ bundle, message }) => JSON.stringify([bundle, message]));

@@ -3,7 +3,7 @@ import { type Labelled, stageLabelsOf } from "../../app/labels.ts";
 import type { AppName } from "../../fleet/record.ts";
 import type { ClusterVerdict } from "../../verdict/clusters/count-clusters.ts";
 
-/** At some 80 bytes each, they leave a history far below etcd's limit. */
+/** A cluster takes about 80 bytes, so this many keep a history far below etcd's size limit. */
 const clustersMax = 2_000;
 
 export interface PlacedCluster {
@@ -11,7 +11,7 @@ export interface PlacedCluster {
   readonly name: string;
   /** NAMESPACE/NAME of Fleet's Cluster. Absent if that is `name` in the GitRepo's namespace. */
   readonly key?: string | undefined;
-  /** Set if it did not run the current commit well when this was written. */
+  /** Set if the cluster was not ready with the current commit when the history was written. */
   readonly isBehind?: true | undefined;
 }
 
@@ -30,7 +30,10 @@ export function placedClusters(
     }));
 }
 
-/** One short text each for the labels and the app, for the names of the clusters, and for those that are behind. */
+/**
+ * Three short hashes that show whether a history needs an update: of the GitRepo's stage labels and app, of the names of the
+ * clusters, and of the clusters that are behind.
+ */
 export function placementTexts(
   gitRepo: Labelled & { readonly app?: AppName | undefined },
   clusters: readonly PlacedCluster[] = [],

@@ -4,7 +4,7 @@ import { parseRepository } from "../../git/parse-repository.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Message } from "../message.ts";
 
-/** A message keeps the pages that its rule knew, so that a repetition has the same body. */
+/** Copies the address of the git host's web pages from the rule into the message, so that a retry has the same links. */
 export function withPagesOf(rule: Rule | null, message: Message): Message {
   return rule?.pages === undefined ? message : { ...message, pages: rule.pages };
 }

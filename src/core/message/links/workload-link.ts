@@ -2,7 +2,7 @@ import { linkTarget } from "../../text/escape-markdown.ts";
 
 export const workloadLinkTitle = "Open the workload in Rancher";
 
-/** A paragraph of Markdown, or none. */
+/** The link to the workload in Rancher, as a paragraph of Markdown; empty without a valid URL. */
 export function workloadLink({ workloadUrl = "" }: { readonly workloadUrl?: string | undefined }): readonly string[] {
   const url = URL.parse(workloadUrl);
   return url === null ? [] : [`[${workloadLinkTitle}](${linkTarget(url)})\n`];

@@ -1,17 +1,17 @@
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import type { Sentence } from "./sentence.ts";
 
-// A cause about a whole GitRepo begins with the Bundle that has it. A text about apps has named them already. Stored rows have their
-// causes only as text, so the names are exchanged there.
+// The cause of a GitRepo's failure or wait names Bundles, but a text about apps should name apps. Stored rows have their causes
+// only as text, so this file replaces the names in the finished text.
 
 const prefix = /(?<=^|[:,] )([a-z0-9][-a-z0-9.]{0,252}): /g;
-/** See `overdueSentence`. */
+/** The Bundle's name in a text of `overdueSentence` (core/verdict/reasons/reason-sentence.ts). */
 const overdue = /\(bundle ([-a-z0-9.]{1,253})(?=[,)])/;
 const lists = /(?<=Fleet uninstalled |waiting for )[-a-z0-9.]{1,253}(?:, [-a-z0-9.]{1,253}){0,9}/;
 
 /**
- * The cause without the name of the only app that `said` has, and with the name of any other app in place of its Bundle's.
- * `otherNameOf` knows the bundles that `said` lacks.
+ * Replaces each Bundle's name in a cause by the name of its app. `said` has the apps that the text has named already. If that is
+ * only one app, its name is not repeated before the cause. `otherNameOf` names the apps that `said` lacks.
  */
 export function causeAbout(
   cause: string,

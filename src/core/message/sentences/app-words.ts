@@ -13,17 +13,17 @@ import { oneLine } from "../../text/one-line.ts";
 interface Deployed {
   /** The GitRepo's name, without its namespace. */
   readonly gitRepo: string;
-  /** What the GitRepo is called as an app. It stands for apps that are not known. */
+  /** The GitRepo's name as an app. It is shown if `apps` is not known. */
   readonly whole: AppName;
   readonly target: string;
   readonly apps?: NamedApps | undefined;
 }
 
 export interface AppsInStage {
-  /** Each has a `stage` only if they are not all in one. */
+  /** An app has its own `stage` only if the apps are not all in one stage. */
   readonly apps: readonly NamedApp[];
   readonly more: number;
-  /** "" if nothing names one. */
+  /** The stage or target that all the apps share; "" if none is known. */
   readonly stage: string;
 }
 
@@ -37,7 +37,7 @@ export function appsInStage(deployed: Deployed): AppsInStage {
   return { apps: apps.map((it) => ({ ...it, stage: undefined })), more, stage: stageText(target, stage) };
 }
 
-/** An earlier version stored names that still have their stage. */
+/** The apps to name, or else the GitRepo. An earlier version stored names such as `shop-prod`, whose stage is split off here. */
 function listedIn({ gitRepo, whole, apps }: Deployed): readonly NamedApp[] {
   return (apps?.listed ?? [{ name: gitRepo }]).map((app) => {
     if (app.bundle !== undefined) return app;
@@ -47,7 +47,7 @@ function listedIn({ gitRepo, whole, apps }: Deployed): readonly NamedApp[] {
   });
 }
 
-/** The clusters of these apps, if they are few and `count` is the number of all of them; else none. */
+/** The names of the apps' clusters, if all names are known and the statement is about all clusters (`count`); else empty. */
 export function namedClusters(apps: NamedApps | undefined, count: number, total: number): readonly string[] {
   const names = apps?.cluster === undefined ? (apps?.clusters ?? []) : [apps.cluster];
   return names.length === count && count === total ? names : [];
@@ -67,7 +67,7 @@ export function withoutVersion({ name, stage, bundle, isRemoved }: NamedApp): Na
 }
 
 export function versionText({ version = "", before, of }: NamedApp): string {
-  // A tag says enough. Its digest counts only if nothing else has changed.
+  // The tag is usually enough. The image's digest is shown only if the tag has not changed.
   const [tag = "", formerTag] = [version, before].map((it) => it?.split("@")[0]);
   const sides = tag === formerTag ? [before, version] : [formerTag, tag];
   return [of && shortText(of), sides.flatMap((it) => (it ? shortText(it) : [])).join(" → ")].filter(Boolean).join(" ");
@@ -100,7 +100,7 @@ export function podFaultVerb(fault: PodFault): string {
 }
 
 export interface Statement {
-  /** Makes one subject of all: `The preview of `. */
+  /** Words before the subjects, such as `The preview of `. With a prefix, the verb stays in the singular. */
   readonly prefix?: string;
   readonly subjects: readonly string[];
   readonly more: number;
@@ -122,7 +122,7 @@ export function statementText({ prefix = "", subjects, more, verb, places, isOnC
   return `${isOnClusters ? said.replace(/ in$/, " on") : said} ${enumerated(places.map(shortText))}`;
 }
 
-/** A move out of `paths` looks harmless in a diff, and uninstalls the app. */
+/** Explains why an app was uninstalled. A move out of the GitRepo's `paths` looks harmless in a diff. */
 export function movedOutText({ from, to }: MovedFolder, gitRepo: string): string {
   return `Its folder moved from ${shortText(from)} to ${shortText(to)}, which is outside the paths of the GitRepo ${gitRepo}`;
 }

@@ -29,7 +29,7 @@ export function progress(rollout: MessageRollout): Sentence {
   if (clusters.total === 0) return { opening: "No clusters match this GitRepo" };
   if (isAllReady(clusters)) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
   if (awaitsOnlyPaused(clusters)) return { opening: paused(clusters.paused) };
-  // A Pod's cause names its own cluster.
+  // A Pod's cause already names the cluster on which it was seen, so no clusters are listed.
   if (isPodCause(why.reason ?? "")) return { opening: countReady(rollout), ...why };
   if (cause !== undefined && needsClusterName(cause, clusters))
     return { ...clusterGroups(rollout), reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` };

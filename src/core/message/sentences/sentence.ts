@@ -4,7 +4,7 @@ import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
 import { cutToCause } from "../errors/cut-to-cause.ts";
 import { listNames } from "./names.ts";
 
-/** The minimum room for an error in a description. Names are dropped first. */
+/** The code points that a description reserves for an error. Names are dropped before the error gets less. */
 const errorInDescriptionMin = 80;
 
 /** A sentence of three parts: `opening: names: reason`. Names and reason are shortened before the opening. */
@@ -18,8 +18,9 @@ export interface Sentence {
 }
 
 /**
- * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the middle of the reason, then the
- * last name. A name is shown only if the reason keeps `errorInDescriptionMin` code points, or all of them if it names its own cluster.
+ * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the middle of the reason, then
+ * the last name. A name is shown only if the reason keeps `errorInDescriptionMin` code points. A Pod's cause already names its
+ * cluster, so it is never cut for the sake of a name.
  */
 export function writeSentence({ opening, names = [], count = names.length, reason = "" }: Sentence, max: number): string {
   let start = opening;

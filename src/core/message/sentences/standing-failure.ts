@@ -14,7 +14,7 @@ export function standingOpening({ rollout: { failure, changed, applied }, blamed
   return changed ? `Change deployed; other parts failing ${since}` : `No changes; failing ${since}`;
 }
 
-/** The commit whose own failure the message reports; undefined if it only meets an older one. */
+/** The commit that the message blames for its failure; undefined if the failure is older than the message's commits. */
 export function failedCommit(message: Message): string | undefined {
   const { rollout, commit, blamed = [] } = message;
   return standingOpening(message) === "" ? commit : blamed.find((it) => it === rollout.failure?.causeCommit);
@@ -26,7 +26,7 @@ export function withoutBlame(message: Message, sentence: Sentence): Sentence {
   return opening === "" ? sentence : { ...sentence, opening, reason: sentence.reason?.replace(/ since \d\d:\d\d UTC/, "") ?? "" };
 }
 
-/** The message as it concerns `commit`: for a commit that caused the standing failure, that failure is its own. */
+/** The message from the view of `commit`. A commit that is blamed for a standing failure sees an ordinary failure. */
 export function asSeenBy(commit: string, message: Message): Message {
   return message.blamed?.includes(commit) === true ? asOwnFailure(message) : message;
 }
@@ -37,7 +37,7 @@ export function asOwnFailure(message: Message): Message {
   return { ...message, rollout: { ...rollout, failure: adopted(rollout.failure) } };
 }
 
-/** True if `commit` only shares the standing failure: it came in with the commit that caused it. */
+/** True if `commit` is blamed for the standing failure only because it came in with the commit that caused the failure. */
 export function isBeforeCause(commit: string, { rollout, blamed = [] }: Message): boolean {
   return blamed.includes(commit) && commit !== rollout.failure?.causeCommit;
 }

@@ -33,7 +33,7 @@ export function summary(message: Message): string {
   return text + pending;
 }
 
-/** The start of a trial's texts, so that no reader takes it for news. */
+/** The prefix for the texts of `signalman send`, so that no reader takes a trial for a real event. */
 export function trialMark({ isTrial }: Message): string {
   return isTrial === true ? "Trial: " : "";
 }
@@ -112,7 +112,10 @@ function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string
   return endsFailure === true ? `${sha} no longer fails here: the ${kind} or the target is gone` : `${kind} deleted`;
 }
 
-/** A failure that falls due after its commit was replaced is announced under that commit's name. */
+/**
+ * The sentence for GitRepoFailed. It names the commit that caused the failure, even if a later commit has replaced that commit
+ * before the failure was reported.
+ */
 function failed(message: Message): Sentence {
   const { rollout, commit } = message;
   const sentence = failureSentence(rollout);

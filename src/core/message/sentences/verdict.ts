@@ -25,7 +25,7 @@ export interface AppVerdict {
   readonly icon: string;
   /** See `Statement.verb`. */
   readonly verb: string;
-  /** The number of clusters that it is true of. */
+  /** The number of clusters that the verdict applies to. */
   readonly count: number;
   /** See `Statement.prefix`. */
   readonly prefix?: string;
@@ -39,7 +39,7 @@ const removalVerbs = {
   unreported: "is no longer reported in",
 } as const;
 
-/** undefined for an event that is about neither apps nor a rollout. */
+/** The verdict for a message's first line; undefined for an event that is about neither apps nor a rollout. */
 export function verdictIn(message: Message): AppVerdict | undefined {
   const verdict = verdictOfEvent(message);
   return verdict?.cause === undefined ? verdict : { ...verdict, cause: sentenceAbout(verdict.cause, message.apps) };
@@ -114,7 +114,7 @@ function countsOf({ apps, rollout }: Message): NonNullable<NamedApps["counts"]> 
   return apps?.counts ?? rollout.clusters;
 }
 
-/** True for trouble that comes later. It is about the version that runs, and not about the step to it. */
+/** True for trouble that began after a successful rollout. The text then names only the running version, and not `1.0 → 1.1`. */
 function isLaterTrouble({ event, rollout, appNews }: Message): boolean {
   return event === "GitRepoDegraded" || rollout.failure?.isDrift === true || appNews?.isLater === true;
 }
@@ -136,7 +136,9 @@ function troubleIn(message: Message): AppVerdict {
   return { icon: "⚠️", verb: "is failing in", count, cause: withoutBlame(message, cause) };
 }
 
-/** The clusters on which other bundles fail must not stand before the cause of this one. */
+/**
+ * The rollout with only the failed clusters of the bundle whose cause is shown. Other clusters would seem to share that cause.
+ */
 function ofNamedApps({ rollout, apps }: Message): MessageRollout {
   const { failure } = rollout;
   if (failure === null || apps?.counts?.failed === undefined) return rollout;
@@ -150,8 +152,8 @@ const statementMax = 200;
 const shortNameMax = 30;
 
 /**
- * `shop 2.4.0 → 2.4.1 is deployed to prod`. A long statement loses its versions, and then the ends of its names. A cut at its end
- * would take away what has happened, and where.
+ * `shop 2.4.0 → 2.4.1 is deployed to prod`. A long statement loses its versions, and then the ends of the apps' names. The
+ * statement is not cut at its end, because the end says what has happened, and where.
  */
 export function statementOf(message: Message, said: AppVerdict & AppsInStage): string {
   const fits = (statement: string) => statement.length + (said.rest ?? "").length <= statementMax;

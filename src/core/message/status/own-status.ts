@@ -13,9 +13,9 @@ import { offlineText, progress } from "../sentences/progress.ts";
 import { heldUpSentence, namesText, sharedWithText } from "../pull-request-view.ts";
 import type { Sentence } from "../sentences/sentence.ts";
 import { type CommitState, commitState, leftStatus, lostLinesStatus } from "./status-description.ts";
-// The texts of a status that is about the apps of one landing. Its word in the ledger decides, as it does for a comment's row.
+// The texts of a status that is about the apps of one landing. They follow the landing's entry in the ledger, as a comment does.
 
-/** What stands beside an entry while its status is written. */
+/** What an entry's status needs to know about the current rollout. */
 export interface Surroundings {
   /** The verdict on the entry's own bundles now. */
   readonly verdict: MessageRollout;
@@ -27,7 +27,7 @@ export interface Surroundings {
 export function ownStatusOf(entry: Entry, surroundings: Surroundings): OwnStatus {
   const { state } = entry;
   const by = namesText(state.by) ?? shortSha(state.commit);
-  // A success that the commit has had was true, and stays.
+  // A success that the commit already shows was true at its time, so these statuses do not replace it.
   const unlessSuccess = (it: CommitState): OwnStatus => ({ ...it, over: "unlessSuccess" });
   if (isGreen(state)) return { ...commitState("success", { opening: successText(entry) }), over: "anything" };
   if (state.word === "open") return unlessSuccess(commitState("pending", pendingSentence(entry, surroundings)));
@@ -56,12 +56,12 @@ function successText(entry: Entry): string {
   return apps === "" ? start + (start === "" ? `D${end.slice(2)}` : end.trimStart()) : start + apps + end;
 }
 
-/** An error needs most of a description. */
+/** The apps' names get only this many code points, because an error needs most of a description. */
 const appsBeforeCauseMax = 45;
 
 function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Sentence {
   const apps = appsText(entry, { commit: entry.commit, max: appsBeforeCauseMax });
-  // The text of an earlier commit has no counts, because each change of them would cost a write for each such commit.
+  // The status of an earlier commit has no current counts, because each new count would cost one write for each such commit.
   const later = entry.state.wait ?? { opening: "On the way with a later commit", reason: entry.details.cause?.text ?? "" };
   const sentence = isCurrent ? progress(verdict) : later;
   if (apps === "" || (isCurrent && !verdict.applied)) return sentence;
@@ -84,12 +84,12 @@ function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   return { ...sentence, opening: `${apps} ${isDrift ? "deployed, then changed" : "failed"}${where}${shared}` };
 }
 
-/** An earlier version did not store the Bundle of an app. An entry with only one shows it. */
+/** The entry's apps. An earlier version did not store an app's Bundle, which is filled in if the entry has only one bundle. */
 function withBundle({ details: { apps }, bundles = [] }: Entry): NamedApps | undefined {
   return apps && bundles.length === 1 ? { ...apps, listed: apps.listed.map((it) => ({ bundle: bundles[0], ...it })) } : apps;
 }
 
-/** `cart 1.2.0 and pay`; "" if the apps are not known. Versions are shown if they are those of `commit`, and go first to fit. */
+/** `cart 1.2.0 and pay`; "" if the apps are not known. Versions are shown only if they belong to `commit` and fit into `max`. */
 function appsText({ details: { apps } }: Entry, { commit, max }: { readonly commit: string; readonly max: number }): string {
   if (apps === undefined) return "";
   const { listed, more = 0 } = apps;

@@ -55,7 +55,7 @@ export function statusDescription(message: Message): CommitState {
   }
 }
 
-/** Set if the commit's Job fails as that of an earlier commit did. */
+/** "Held up by …" if Fleet's Job fails for this commit as it did for an earlier commit; else undefined. */
 function heldUpByJob({ rollout: { failure, gitRepos } }: Message): Sentence | undefined {
   if (failure?.kind !== "job" || failure.standingSinceMs === undefined || failure.causeCommit === undefined || gitRepos)
     return undefined;
@@ -123,7 +123,7 @@ function currentShortSha({ rolledBackTo, commit }: Message): string {
   return shortSha(rolledBackTo || commit);
 }
 
-/** The status of a commit whose lines did not run. `running` is "" if no commit is known to run. */
+/** The status of a commit whose change was undone, or may have been. `running` is "" if no commit is known to run. */
 export function lostLinesStatus(
   fate: "reverted" | "replaced" | "unconfirmed",
   { by, running }: { readonly by: string; readonly running: string },
@@ -134,7 +134,7 @@ export function lostLinesStatus(
   return commitState("error", { opening: `Not confirmed: ${subject} may no longer have this change` });
 }
 
-/** The status of a commit that Fleet has left for another history. */
+/** The status of a commit that Fleet has left after a force-push, or for another branch or pin. */
 export function leftStatus(fate: "rewritten" | "switched", now: string): CommitState {
   const why =
     fate === "rewritten" ? `history was rewritten, now ${now}` : `Fleet switched to ${now}, which does not contain this commit`;

@@ -5,7 +5,7 @@ import type { CommitState } from "../status/status-description.ts";
 import { renderField } from "../../template/render-field.ts";
 import { hasBody, type WebhookConfig } from "../../destination/kinds/webhook-config.ts";
 
-/** "" and null for a request that has no body. */
+/** For a request without a body, `contentType` is null and `body` is "". */
 export interface WebhookBody {
   readonly contentType: string | null;
   readonly body: string;

@@ -20,14 +20,14 @@ export function followUpBody(config: WebhookConfig, { request, message, stream, 
   return templateBody(config, { source: request.body, context: { ...templateContext(message, stream, config), remembered } });
 }
 
-/** A path is rendered behind this, so that it is held to the rules of a URL. It is never requested. */
+/** A placeholder origin that is put before a path, so that `renderUrl` can check the path. No request is sent to it. */
 const anyOrigin = "https://receiver.invalid/";
 
 /** @throws TemplateError as `renderUrl` does. */
 export function followUpPath(config: WebhookConfig, { request, message, stream, remembered }: FollowUpContent): string {
   const context = { ...templateContext(message, stream, config), remembered };
   const path = renderUrl(config, { source: anyOrigin + request.path, context }).slice(anyOrigin.length);
-  // An empty value at the start must not turn a path that is appended into one that replaces.
+  // An empty value in `{{id}}/x` would give a leading "/". The path would then replace the webhook's path (`withPath`).
   return request.path.startsWith("/") ? path : path.replace(/^\/+/, "");
 }
 

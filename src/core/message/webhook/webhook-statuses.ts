@@ -13,8 +13,9 @@ export interface WebhookStatus {
 const outcomes: ReadonlySet<EventType> = new Set(["GitRepoReady", "GitRepoFailed", "GitRepoDegraded"] as const);
 
 /**
- * The statuses that a message sets, with that of Fleet's current commit last. `pending` are the commits that the receiver may show
- * as pending. A replaced one is closed at once: without the host's history, no later outcome says anything about it.
+ * The statuses that a message sets. The status of Fleet's current commit is last. `pending` are the commits that the receiver may
+ * show as pending. A replaced commit gets its final status at once, because without git history a later outcome says nothing
+ * about that commit.
  */
 export function webhookStatuses(message: Message, pending: readonly string[] = []): readonly WebhookStatus[] {
   const own = ownStatuses(message);

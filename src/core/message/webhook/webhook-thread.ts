@@ -9,10 +9,10 @@ export type Remembered = Readonly<Record<string, string>>;
 
 /** What a webhook's first request made at its receiver, such as a chat message or an issue, and what later messages continue. */
 export interface Thread {
-  /** A hash of the configuration that the values belong to. No other address ever gets them. */
+  /** A hash of the configuration that `remembered` belongs to, so that the values are never sent to another address. */
   readonly place: string;
   readonly per: FollowUp["per"];
-  /** The commit whose outcome it shows. "" if the next message continues it, whatever its commit. */
+  /** The commit whose outcome the thread shows; "" if the next message continues the thread, whatever its commit. */
   readonly commit: string;
   readonly remembered: Remembered;
 }
@@ -23,7 +23,7 @@ export function hasFollowUp(config: WebhookConfig): config is Following {
   return config.followUp !== null;
 }
 
-/** True for a webhook that keeps one message for each commit current. */
+/** True for a webhook that posts one message for each commit, and then keeps that message up to date. */
 export function isLivingMessage(config: DestinationConfig): boolean {
   return "followUp" in config && config.followUp?.per === "commit";
 }
@@ -40,8 +40,8 @@ export function mayBegin({ per }: FollowUp, message: Message): boolean {
 }
 
 /**
- * The thread that a delivered message leaves; null if it ends a failure. A commit without an outcome passes its thread on to the
- * commit that replaces it, or the thread would say "deploying" for ever.
+ * The thread after a message is delivered; null if the thread followed a failure that is over. A commit without an outcome passes
+ * its thread on to the commit that replaces it, or the thread would say "deploying" for ever.
  */
 export function threadAfter(config: Following, message: Message, remembered: Remembered): Thread | null {
   const { per } = config.followUp;
@@ -57,7 +57,9 @@ function isFailure({ event, rollout }: Message): boolean {
   return rollout.failure !== null || event === "ClusterOffline";
 }
 
-/** A rollback belongs to the older commit, as the messages before and after it do. */
+/**
+ * The commit whose thread a message belongs to. A rollback belongs to the older commit, as the messages before and after it do.
+ */
 function runningCommitOf({ commit, rolledBackTo }: Message): string {
   return rolledBackTo || commit;
 }

@@ -5,7 +5,7 @@ import type { Message } from "../message.ts";
 import { renderUrl } from "./render-url.ts";
 
 /**
- * The URL of a webhook that has one (no `urlSecret`).
+ * Renders the `url` of a webhook that does not use `urlSecret`.
  *
  * @throws TemplateError as `renderUrl` does.
  */
