@@ -82,7 +82,7 @@ async function complete(code: string, { settings, secret, gitHub }: Registering)
   } catch (error) {
     return failed(
       `${app.name} is registered (${app.url}), but its keys could not be stored in Secret ${secret.name}: ${problemOf(error)}. ` +
-        "The keys are lost. Generate a new private key and webhook secret in the App's settings on GitHub and create the Secret by hand (docs/reference/github.md#the-app), " +
+        "The keys are lost. Generate a new private key and webhook secret in the App's settings on GitHub and create the Secret by hand (docs/reference/github.md#the-github-app), " +
         "or delete the App there and run setup again.",
     );
   }
