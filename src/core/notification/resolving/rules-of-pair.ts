@@ -45,13 +45,13 @@ interface InTarget extends Merging {
   readonly target: Target;
 }
 
-function rulesOfTarget([upper, lower]: Pair, { targets, target, conditionOf, trust }: InTarget): Rule[] {
+function rulesOfTarget(pair: Pair, { targets, target, conditionOf, trust }: InTarget): Rule[] {
+  const [upper, lower] = pair;
   const { name } = target;
   const spec = lower?.spec ?? null;
-  const isTargetSuspended = targetOf(spec, name)?.suspend ?? targetOf(upper?.spec ?? null, name)?.suspend;
   const frame: RuleFrame = {
     generation: (upper?.generation ?? 0) + (lower?.generation ?? 0),
-    suspend: (spec?.suspend ?? upper?.spec.suspend ?? false) || (isTargetSuspended ?? false),
+    suspend: isSuspended(pair, name),
     target,
     targets,
     timings: levelsOfTarget({ upper: upper?.spec ?? null, lower: spec }, name).map((it) => it?.timing),
@@ -68,4 +68,12 @@ function rulesOfTarget([upper, lower]: Pair, { targets, target, conditionOf, tru
   });
   const own = destinationsIn(spec, name).filter((it) => above.every((other) => other.name !== it.name));
   return [...inherited, ...own.flatMap((it) => rulesOf(lower, it))];
+}
+
+/** True if `suspend` of the spec or of the target mutes the target. In both places, the Notification's value wins. */
+function isSuspended([upper, lower]: Pair, target: string): boolean {
+  const [above, below] = [upper?.spec ?? null, lower?.spec ?? null];
+  const isSpecSuspended = below?.suspend ?? above?.suspend ?? false;
+  const isTargetSuspended = targetOf(below, target)?.suspend ?? targetOf(above, target)?.suspend ?? false;
+  return isSpecSuspended || isTargetSuspended;
 }
