@@ -25,7 +25,7 @@ export const storedAccount = z.object({
 export type HostAccount = Readonly<z.output<typeof storedAccount>>;
 export type HostCredentials = HostAccount["credentials"];
 
-/** True if Signalman's own account is on the server that has this host's repositories. Always false without an App or token. */
+/** True if Signalman's own account is on the server with this host's repositories. False without a GitHub App or token. */
 export type IsOwnHost = (host: string) => boolean;
 
 /** The account of a destination; null if it names none. `namespace` is the default for its Secrets. */

@@ -1,5 +1,5 @@
 /**
- * The behaviour of streams to one type of destination. From these traits core/delivery decides what to store, ask and send. The
+ * The behaviour of streams to one type of destination. From these traits the core decides what to store, ask and send. The
  * writing itself is done by `apply` in src/destinations/.
  */
 export interface DestinationTraits {
@@ -19,8 +19,8 @@ export interface DestinationTraits {
   readonly followsText: "closely" | "loosely" | "rarely" | "never";
   /**
    * The receiver cannot be asked which messages it got. A retry sends the same bytes under the same id, so the whole message is
-   * stored before it is sent. Other destinations store only the commit and the event, and a coarse intent covers the coming
-   * outcome.
+   * stored before it is sent. Other destinations store only the commit and the event, and one stored intent also covers the
+   * commit's coming outcome.
    */
   readonly repeatsMessage: boolean;
   /** The destination shows a row in a pull request's comment. The row is kept with the stream. */
@@ -30,8 +30,8 @@ export interface DestinationTraits {
   /** The default for `unchanged` is "skip", because a report says that something was deployed. */
   readonly skipsUnchanged?: true;
   /**
-   * The destination keeps a record of the rollouts. So it also hears of what runs at first sight, of the gate's time and of the
-   * end of each target. It ignores what it has had before, so an acknowledgement need not be stored soon.
+   * The destination keeps a record of the rollouts. So it is also sent what runs when a GitRepo is first seen, the gate's time,
+   * and the end of each target. It ignores a repeated message, so an acknowledgement need not be stored soon.
    */
   readonly keepsRollouts?: true;
 }

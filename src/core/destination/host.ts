@@ -9,11 +9,11 @@ export interface Host {
   readonly title: string;
   /** The character before a pull request's number in a text. */
   readonly numberPrefix: "#" | "!";
-  /** The name of its maker's own server: "gitlab.com". */
+  /** The name of the vendor's public server: "gitlab.com". */
   readonly publicHost: string;
-  /** What stands between a repository's address and `/commit/SHA` or `/compare/A...B`. */
+  /** The path between a repository's address and `/commit/SHA` or `/compare/A...B`. */
   readonly pagesPath: "" | "/-";
-  /** What can be written to it, by the field's name in a Notification. */
+  /** The kinds of destination that the host offers, by their field's name in a Notification. */
   readonly kinds: Readonly<Record<string, OfferedKind>>;
   /** True if Signalman's settings can hold an account, so that a destination needs neither `apiUrl` nor `auth`. */
   readonly hasOwnAccount: boolean;
@@ -26,7 +26,7 @@ interface OfferedKind extends Pick<HostKind<z.ZodType, HostConfig>, "schema" | "
   readonly config: (written: never) => HostConfig;
 }
 
-/** One server. */
+/** The addresses of one git server. */
 export interface Site {
   /** Base of the REST API, without a slash at its end. */
   readonly apiUrl: string;

@@ -14,13 +14,16 @@ export function publicPagesOf({ host: hostname }: Repository): Pages | undefined
   return host && { host, webUrl: `https://${hostname}` };
 }
 
-/** A server can be installed below a path. Its HTTPS addresses then begin with that path, and its SSH addresses do not. */
+/**
+ * The repository's path on its server, such as `acme/shop`. A server can be installed below a prefix, which is removed: its HTTPS
+ * addresses begin with that prefix, and its SSH addresses do not.
+ */
 export function pathOf({ owner, name }: Repository, { webUrl }: Pick<Site, "webUrl">): string {
   const prefix = `${new URL(webUrl).pathname.slice(1)}/`;
   return `${owner.startsWith(prefix) ? owner.slice(prefix.length) : owner}/${name}`;
 }
 
-/** The page of one commit, or with two the page of what the second adds to the first. "" unless all are full SHAs. */
+/** The URL of one commit's page, or of the page that compares two commits. "" unless all are full SHAs. */
 export function pageOf(commits: readonly string[], { repository, pages }: { repository: Repository; pages: Pages }): string {
   if (!commits.every(isFullSha)) return "";
   const page = commits.length === 1 ? "commit" : "compare";

@@ -10,8 +10,8 @@ export function statusContext({ name, place }: { name: string; place: string }):
 }
 
 /**
- * A key that is equal for two marks that a host may take for one; "" for a mark without a name. Upper case comes first, because
- * some letters, such as "ſ", have only their capital in common with a Latin letter.
+ * A key that is equal for two marks whose names a host may treat as the same; "" for a mark without a name. The name is first put
+ * in upper case, because some letters, such as "ſ", have only their capital in common with a Latin letter.
  */
 export function contextKey(installation: string, place: string): string {
   return place === "" ? "" : statusContext({ name: installation, place }).toUpperCase().toLowerCase();

@@ -1,11 +1,11 @@
 import { isGuest, removalOf } from "./cluster-namespaces.ts";
 import type { BundleDeploymentRecord, FleetRecord, RecordChange } from "./record.ts";
 
-/** What is known of one Bundle. */
+/** The counts that decide whether the guests of one Bundle are admitted. */
 interface Tally {
-  /** The number of clusters that it targets, by its status. */
+  /** The number of clusters that the Bundle targets, according to its status. */
   desired: number;
-  /** Its BundleDeployments that are neither guests nor being deleted. */
+  /** The number of the Bundle's BundleDeployments that are neither guests nor being deleted. */
   certain: number;
   /** By uid. */
   readonly guests: Map<string, BundleDeploymentRecord>;
@@ -13,17 +13,19 @@ interface Tally {
 }
 
 /**
- * Decides which BundleDeployments belong to the Bundle that their labels name, because anybody who may write one can set those.
+ * Decides which BundleDeployments belong to the Bundle that their labels name. Anybody who may write a BundleDeployment can set
+ * these labels.
  *
- * Fleet makes guests for a BundleNamespaceMapping, but the tenant's agent can write the labels too. So guests belong only while the
- * Bundle targets more clusters than the others cover.
+ * A guest is a BundleDeployment on a tenant's cluster that names a Bundle of another namespace. Fleet makes guests for a
+ * BundleNamespaceMapping, but the tenant's agent can write the labels too. So guests are admitted only while the Bundle targets
+ * more clusters than its other BundleDeployments cover.
  */
 export class GuestAdmission {
   readonly #tallies = new Map<string, Tally>();
-  /** By uid, admitted or not. */
+  /** All guests by uid, admitted or not. */
   readonly #guests = new Map<string, BundleDeploymentRecord>();
 
-  /** The changes that the inventory makes for one that was observed. `held` is its record of that object. */
+  /** Turns an observed change into the changes to apply. `held` is the inventory's record of the changed object. */
   changesFor(change: RecordChange, held: FleetRecord | undefined): readonly RecordChange[] {
     const uid = change.kind === "put" ? change.record.uid : change.uid;
     const before = this.#guests.get(uid) ?? held;
@@ -35,7 +37,7 @@ export class GuestAdmission {
     return [isRefused ? removalOf(uid) : change, ...others];
   }
 
-  /** Returns the key of the record's Bundle; "" if it has none. */
+  /** Adds the record to its Bundle's tally, or subtracts it. Returns the tally's key; "" if the record has no Bundle. */
   #count(record: FleetRecord | undefined, by: 1 | -1): string {
     if (record?.kind !== "Bundle" && record?.kind !== "BundleDeployment") return "";
     const [namespace, name] =
@@ -54,7 +56,7 @@ export class GuestAdmission {
     return key;
   }
 
-  /** Lets a Bundle's guests in or out, if its counts have come to say so. */
+  /** Decides again whether a Bundle admits guests. If the decision is new, returns the changes that add or remove them. */
   #settle(key: string): readonly RecordChange[] {
     const tally = this.#tallies.get(key);
     if (tally === undefined) return [];
@@ -66,7 +68,7 @@ export class GuestAdmission {
   }
 }
 
-/** True for nearly every change: an agent's report about a BundleDeployment that was admitted. */
+/** True if an update changes no tally. Nearly every update is like that: an agent reports on an admitted BundleDeployment. */
 function isCountedAlike(record: BundleDeploymentRecord, before: FleetRecord | undefined): boolean {
   return before?.kind === "BundleDeployment" && !isGuest(record) && countedFields.every((it) => record[it] === before[it]);
 }

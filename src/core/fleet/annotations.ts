@@ -2,7 +2,7 @@ import type { Metadata } from "./metadata.ts";
 import { textsOf } from "./raw-value.ts";
 import { withoutCredentials } from "./without-credentials.ts";
 
-/** Count and length of a GitRepo's annotations in messages: a channel, an address, a person. Longer ones come from tools. */
+/** Limits for a GitRepo's annotations in messages. People write a channel, an address or a name; long values come from tools. */
 const annotationsMax = 10;
 const annotationMax = 200;
 

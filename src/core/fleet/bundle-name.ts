@@ -2,7 +2,10 @@ import { hash } from "node:crypto";
 
 const nameMax = 53;
 
-/** The name that Fleet gives the Bundle of a folder. It ends in a hash if it had other characters, or was cut (fleet-facts §1.7). */
+/**
+ * The name that Fleet gives the Bundle of a folder. The name ends in a hash if the path has characters that a name may not have,
+ * or is too long (fleet-facts §1.7).
+ */
 export function bundleNameOf(gitRepo: string, folder: string): string {
   const digest = (text: string, length: number) => hash("md5", text, "hex").slice(0, length);
   const path = folder === "" ? gitRepo : `${gitRepo}-${folder.replaceAll("/", "-")}`;
@@ -14,7 +17,7 @@ export function isCutName(name: string): boolean {
   return name.length >= nameMax - 1 && /-[0-9a-f]{5}$/.test(name);
 }
 
-/** A text in the letters that a Bundle's name may have. */
+/** Reduces a text to the characters that a Bundle's name may have: `Apps/My_Shop` becomes `apps-my-shop`. */
 export function plainName(text: string): string {
   return text
     .toLowerCase()

@@ -1,6 +1,4 @@
-/**
- * Changed objects remembered for each GitRepo, so that tracking reads only those. A reader further behind reads all objects.
- */
+/** The number of changes that the log of one GitRepo keeps. */
 const changesMax = 4_096;
 
 /**

@@ -8,7 +8,7 @@ export function silenceMaxMs({ checkinIntervalMs }: ClusterRecord): number {
   return Math.max(3 * checkinIntervalMs, offlineMinMs);
 }
 
-/** `backMs` of a cluster's new record; `before` is its previous record. */
+/** The time at which a cluster last came back from being offline (`ClusterRecord.backMs`). `before` is its previous record. */
 export function backMsOf({ lastSeenMs }: ClusterRecord, before: ClusterRecord | undefined): number {
   if (before === undefined || before.lastSeenMs === 0) return 0;
   return lastSeenMs - before.lastSeenMs >= silenceMaxMs(before) ? lastSeenMs : before.backMs;

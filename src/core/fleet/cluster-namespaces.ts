@@ -8,26 +8,30 @@ const namespaceMax = 63;
 const hashedKeyMax = 100;
 
 /**
- * Passes on only the BundleDeployments that lie in the namespace of the cluster that their labels name. No agent reads another.
+ * Passes on only the BundleDeployments that are in the namespace of the cluster that their labels name. A cluster's agent reads
+ * no other namespace.
  *
- * Fleet computes that namespace's name, but keeps one that it finds in the Cluster's status. A tenant can write its own Clusters, so
- * their status is not believed for a guest.
+ * Fleet computes that namespace's name, but keeps a different name if the Cluster's status already has one. A tenant can write
+ * its own Clusters, so their status is not trusted for a guest (`isGuest`).
  */
 export class ClusterNamespaces {
-  /** The Clusters whose status has another name than the computed one, by `namespace/name`. */
+  /** The Clusters whose `status.namespace` is not the computed name, by `namespace/name`. */
   readonly #renamed = new Map<string, ClusterRecord>();
-  /** The BundleDeployments that depend on their Cluster's status, which may arrive later: by the cluster's key, then by uid. */
+  /**
+   * The BundleDeployments outside their cluster's computed namespace, by the cluster's key, then by uid. They are kept because
+   * the Cluster's status, which can confirm their namespace, may arrive later.
+   */
   readonly #strays = new Map<string, Map<string, BundleDeploymentRecord>>();
   readonly #clusterOfStray = new Map<string, string>();
 
-  /** The changes to pass on for one that was observed. `held` is the inventory's record of that object. */
+  /** Turns an observed change into the changes to pass on. `held` is the inventory's record of the changed object. */
   changesFor(change: RecordChange, held: FleetRecord | undefined): readonly RecordChange[] {
     const record = change.kind === "put" ? change.record : undefined;
     if (record?.kind === "Cluster") return [change, ...this.#rename(record, record)];
     if (held?.kind === "Cluster") return [change, ...this.#rename(held, undefined)];
     const wasStray = this.#forgetStray(change.kind === "put" ? change.record.uid : change.uid);
     if (record?.kind !== "BundleDeployment") return [change];
-    // An agent's report, which is nearly every change, costs no hash.
+    // Nearly every change is an agent's report on a known BundleDeployment, so the hash is not computed again for these.
     const isKnown = !wasStray && held?.kind === "BundleDeployment" && isPlacedAlike(record, held);
     if (isKnown || isComputedNamespace(record.namespace, record.clusterNamespace, record.clusterName)) return [change];
     if (isGuest(record)) return [removalOf(record.uid)];
@@ -37,7 +41,7 @@ export class ClusterNamespaces {
     return [this.#changeOfStray(record)];
   }
 
-  /** `present` is undefined if the Cluster was deleted. */
+  /** Notes a Cluster's `status.namespace`, and returns the changes for its strays. `present` is undefined after a deletion. */
   #rename({ namespace, name, uid }: ClusterRecord, present: ClusterRecord | undefined): readonly RecordChange[] {
     const key = keyOf(namespace, name);
     const former = this.#renamed.get(key);
@@ -68,7 +72,7 @@ export function removalOf(uid: string): RecordChange {
   return { kind: "remove", recordKind: "BundleDeployment", uid };
 }
 
-/** A guest is on a tenant's cluster, and names a Bundle of another namespace. */
+/** A guest is a BundleDeployment on a tenant's cluster that names a Bundle of another namespace. */
 export function isGuest({ clusterNamespace, bundleNamespace }: BundleDeploymentRecord): boolean {
   return clusterNamespace !== bundleNamespace && !isPlatformNamespace(clusterNamespace);
 }

@@ -2,7 +2,7 @@ import { type ErrorSource, noError, readError } from "./errors/read-error.ts";
 import { type RawObject, listOf, nameOf, objectOf, timeMsOf } from "./raw-value.ts";
 import type { ConditionRecord } from "./record.ts";
 
-// Most conditions are bare: 25,000 BundleDeployments share these instead of holding 100,000 of their own.
+// Most conditions have no reason and no message. 25,000 BundleDeployments share these three objects instead of holding 100,000.
 const bare: Readonly<Record<string, ConditionRecord>> = {
   True: { status: "True", reason: "", message: noError },
   False: { status: "False", reason: "", message: noError },

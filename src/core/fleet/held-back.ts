@@ -9,7 +9,7 @@ export interface HeldBack {
   readonly partition: string;
   /** `namespace/name` of the clusters that are known to wait. */
   readonly clusters: readonly string[];
-  /** The unreached clusters that are known to have applied what Fleet wants. Another id that is staged there is outdated. */
+  /** The unreached clusters that are known to have applied what Fleet wants. A different staged id on them is outdated. */
   readonly current: readonly string[];
   /** The unreached clusters that are known to have no BundleDeployment yet. */
   readonly missing: readonly string[];
@@ -17,7 +17,7 @@ export interface HeldBack {
   readonly isComplete: boolean;
 }
 
-/** null if the staged id of every cluster is the one that Fleet wants there. */
+/** Reads from a Bundle which clusters are held back; null if every cluster has the staged id that Fleet wants there. */
 export function heldBackOf({ spec, status }: { spec: RawObject; status: RawObject }): HeldBack | null {
   const partitions = listOf(status["partitions"]).map(objectOf);
   const stop = stopOf(status, partitions);
@@ -45,7 +45,7 @@ function stopOf(status: RawObject, partitions: readonly RawObject[]): number {
   const allowed = numberOf(status["maxUnavailablePartitions"]);
   if (numberOf(status["unavailablePartitions"]) <= allowed) return Infinity;
   const unavailable = partitions.flatMap((it, index) => (isUnavailable(it) ? [index] : []));
-  // Counts that do not explain the stop are outdated. Fleet cannot have stopped before it passed the allowed number.
+  // If too few partitions look unavailable, their counts are outdated. Fleet staged at least `allowed + 1` before it stopped.
   return unavailable[allowed] ?? allowed;
 }
 
@@ -60,7 +60,7 @@ interface Waiting {
   readonly total: number;
   readonly count: number;
   readonly names: readonly string[];
-  /** Both as in `HeldBack`. */
+  /** `current` and `missing` mean the same as in `HeldBack`. */
   readonly current: readonly string[];
   readonly missing: readonly string[];
 }

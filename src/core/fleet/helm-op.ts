@@ -44,7 +44,7 @@ export function helmOpRecordName(name: string): string {
   return `${prefix}${name}`;
 }
 
-/** `metadata.name` of the HelmOp that a record's name stands for; null if that is a GitRepo's. */
+/** `metadata.name` of the HelmOp that a record's name stands for; null for the name of a GitRepo. */
 export function helmOpNameOf(recordName: string): string | null {
   return recordName.startsWith(prefix) ? recordName.slice(prefix.length) : null;
 }

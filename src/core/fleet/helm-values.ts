@@ -15,7 +15,7 @@ export function gitValuesOf(spec: RawObject): GitValues | undefined {
   return listOf(spec["targets"]).some((it) => objectOf(it)["helm"] !== undefined) ? "byTarget" : "shared";
 }
 
-/** Both kinds override the values of git. */
+/** True if the spec has `valuesFrom` or `templateValues`. Both override the values from git. */
 function hasValuesFromCluster(spec: RawObject): boolean {
   return helmOptionsOf(spec).some((it) => listOf(it["valuesFrom"]).length > 0 || Boolean(it["templateValues"]));
 }

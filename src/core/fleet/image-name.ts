@@ -1,4 +1,4 @@
-// The board's page imports this, so it must need nothing of Node.
+// The board's page imports this file and runs in a browser, so the file must not import Node's modules.
 
 /** `shop` for `ghcr.io/acme/shop`. */
 export function shortImageName(name: string): string {

@@ -33,11 +33,11 @@ export interface GitRepoView {
   readonly changes: Pick<ChangeLog, "version" | "since">;
   /** The cluster of a BundleDeployment; null if it is not known (yet). */
   clusterOf(deployment: DeploymentPlace): ClusterRecord | null;
-  /** The clusters that the GitRepo could target: the platform's, and those of the namespaces that it is seen to reach. */
+  /** The clusters that the GitRepo could target: all in the platform's namespaces and in `namespacesReached`. */
   clusters(): Iterable<ClusterRecord>;
 }
 
-/** The objects under a GitRepo's name: Fleet ties Bundles and BundleDeployments to it by namespace and name, not by uid. */
+/** The objects under a GitRepo's name: Fleet links Bundles and BundleDeployments to it by namespace and name, not by uid. */
 interface Scope {
   gitRepo: GitRepoRecord | null;
   readonly bundles: Map<string, BundleRecord>;
@@ -58,7 +58,7 @@ export class Inventory {
   readonly #jobs = new JobIndex();
   readonly #clusterNamespaces = new ClusterNamespaces();
   readonly #admission = new GuestAdmission();
-  /** By namespace, then by name. Every BundleDeployment looks for its cluster, and a joined key would be made and hashed each time. */
+  /** By namespace, then by name. A joined key would have to be built and hashed for the look-up of every BundleDeployment. */
   readonly #clusters = new Map<string, Map<string, ClusterRecord>>();
   /** By namespace, then by uid. */
   readonly #clusterGroups = new Map<string, Map<string, ClusterGroupRecord>>();
@@ -119,7 +119,7 @@ export class Inventory {
     for (const { gitRepo } of this.#scopes.values()) if (gitRepo !== null) yield gitRepo;
   }
 
-  /** null if it is not known (yet, or any more). */
+  /** null if the Cluster is not known (yet, or any more). */
   cluster(namespace: string, name: string): ClusterRecord | null {
     return this.#clusters.get(namespace)?.get(name) ?? null;
   }
@@ -220,11 +220,11 @@ export class Inventory {
 
   #putGitRepo(record: GitRepoRecord, touched: Set<string>): void {
     const scope = this.#scope(keyOf(record.namespace, record.name));
-    const holder = scope.gitRepo;
+    const current = scope.gitRepo;
     touched.add(record.uid);
     // After a gap in the watch, the old GitRepo's last state may arrive after a new GitRepo of the same name.
-    if (holder !== null && holder.uid !== record.uid && holder.creationMs > record.creationMs) return;
-    if (holder !== null) touched.add(holder.uid);
+    if (current !== null && current.uid !== record.uid && current.creationMs > record.creationMs) return;
+    if (current !== null) touched.add(current.uid);
     scope.gitRepo = record;
   }
 
@@ -280,7 +280,10 @@ export class Inventory {
   }
 }
 
-/** A BundleNamespaceMapping is not watched. It shows in the clusters that have a BundleDeployment, or that a Bundle says lack one. */
+/**
+ * The namespaces whose clusters a GitRepo is seen to target. BundleNamespaceMappings are not watched, so this goes by the
+ * clusters that have a BundleDeployment, and by the clusters for which a Bundle says that one is missing.
+ */
 function namespacesReached({ gitRepo, bundles, bundleDeployments }: Scope): ReadonlySet<string> {
   const named = [...bundles.values()].flatMap((it) => it.heldBack?.missing ?? []).map((key) => key.slice(0, key.indexOf("/")));
   return new Set([gitRepo?.namespace ?? "", ...named, ...Array.from(bundleDeployments.values(), (it) => it.clusterNamespace)]);

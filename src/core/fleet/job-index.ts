@@ -41,7 +41,7 @@ export class JobIndex {
     this.#jobs.get(keyOf(namespace, gitRepoUid))?.present.delete(uid);
   }
 
-  /** Forgets the ended Jobs of a GitRepo that does not exist, once none is present. */
+  /** Forgets the ended Jobs of a GitRepo that does not exist. Does nothing while one of its Jobs still exists. */
   forget(namespace: string, gitRepoUid: string): void {
     if (this.of(namespace, gitRepoUid).present.size === 0) this.#jobs.delete(keyOf(namespace, gitRepoUid));
   }

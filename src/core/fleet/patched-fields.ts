@@ -50,7 +50,7 @@ function isObject(value: unknown): value is object {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** The keys that lead to each value of a patch that `hasFields` does not look into. */
+/** The path of keys to each leaf of a patch. A leaf is a value for which `hasFields` is false. */
 function pathsOf(patch: unknown, hasFields: (value: unknown) => boolean): readonly (readonly string[])[] {
   const leaves = (value: unknown, path: readonly string[]): readonly (readonly string[])[] => {
     if (!hasFields(value)) return path.length === 0 ? [] : [path];

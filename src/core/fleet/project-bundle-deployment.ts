@@ -9,7 +9,7 @@ import { type RawObject, flagOf, listOf, nameOf, numberOf, objectOf, timeMsOf } 
 import type { BundleDeploymentRecord } from "./record.ts";
 import { variantOf } from "./version.ts";
 
-/** A resource has one text for each of its conditions. */
+/** The number of messages that are read of an unready resource. It has one for each of its conditions. */
 const detailsMax = 20;
 
 /** A BundleDeployment that belongs to a GitRepo or a HelmOp; null for every other one. */
@@ -76,7 +76,7 @@ export function projectBundleDeployment(
   };
 }
 
-/** The version that the cluster is to run, also while it is paused and keeps another. */
+/** The version that the cluster is to run. A paused cluster still runs the former version, so the staged options come first. */
 function stagedVersionOf(spec: RawObject): Pick<BundleDeploymentRecord, "chartVersion" | "variant"> {
   const options = objectOf(spec["stagedOptions"] ?? spec["options"]);
   const [chartVersion, variant] = [nameOf(objectOf(options["helm"])["version"]), variantOf(options)];

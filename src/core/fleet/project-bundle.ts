@@ -59,10 +59,10 @@ export function releaseOf(spec: RawObject): Pick<BundleRecord, "releaseName" | "
   return { ...(releaseName !== "" && { releaseName }), ...(releaseNamespace !== "" && { releaseNamespace }) };
 }
 
-/** Each app's labels are stored, so that a filter can read them after its Bundle is deleted. */
+/** The number of a Bundle's labels that are kept. They are stored, so that a filter can read them after the Bundle is deleted. */
 const labelsMax = 20;
 
-/** The labels of Fleet and Rancher are left out. One of them changes with every commit. */
+/** The labels that people wrote. Fleet's and Rancher's labels are left out: one of them changes with every commit. */
 function writtenLabelsOf(labels: RawObject): Pick<BundleRecord, "labels"> {
   const written = Object.entries(textsOf(labels)).filter(([name]) => !/(?:^|\.)cattle\.io\//.test(name));
   return written.length === 0 ? {} : { labels: Object.fromEntries(written.slice(0, labelsMax)) };

@@ -3,7 +3,7 @@ import { readMetadata } from "./metadata.ts";
 import { type RawObject, listOf, nameOf, objectOf, textsOf } from "./raw-value.ts";
 import type { ClusterGroupRecord } from "./record.ts";
 
-/** Labels and expressions of one ClusterGroup's selector, and values of one expression: people write a handful. */
+/** The limit for the terms of a ClusterGroup's selector, and for the values of one expression. People write only a few. */
 const clusterGroupTermsMax = 1_000;
 
 /** A ClusterGroup of `fleet.cattle.io/v1alpha1`; null if it has no identity. */

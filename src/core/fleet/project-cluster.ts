@@ -38,7 +38,10 @@ export function projectCluster(
   };
 }
 
-/** A tenant's Cluster is not believed about another namespace's Secret. It could stop that namespace's messages. */
+/**
+ * The Secret with the Cluster's kubeconfig. A tenant's Cluster may name only a Secret of its own namespace. Otherwise the tenant
+ * could declare another namespace's Secret a kubeconfig, and so stop the messages that need it.
+ */
 function kubeconfigSecretOf(spec: RawObject, ownNamespace: string): Pick<ClusterRecord, "kubeconfigSecret"> {
   const [namespace, name] = [nameOf(spec["kubeConfigSecretNamespace"]) || ownNamespace, nameOf(spec["kubeConfigSecret"])];
   const isBelieved = namespace === ownNamespace || isPlatformNamespace(ownNamespace);

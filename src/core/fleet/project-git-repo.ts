@@ -52,7 +52,7 @@ export function projectGitRepo(object: RawObject, resource = "gitrepo"): GitRepo
     stalled: conditionOf(status, "Stalled", source),
     gitPolling: conditionOf(status, "GitPolling", source),
     gitPollingMs: conditionMs(status, "GitPolling"),
-    // This repeats the error of any of its bundles.
+    // `Ready` repeats the errors of the GitRepo's bundles, and any of them may use a Secret.
     ready: conditionOf(status, "Ready", { ...source, mayQuoteSecret: true }),
   };
 }

@@ -48,13 +48,16 @@ export function projectHelmOp(object: RawObject): GitRepoRecord | null {
   };
 }
 
-/** From the spec of a HelmOp's Bundle. A recording may have left the chart out. */
+/** Reads the chart's version from the spec of a HelmOp's Bundle. A recording may have left the chart out. */
 export function bundleVersionOf(spec: RawObject): Pick<BundleRecord, "commit" | "awaitsVersion"> {
   const { name, version, isExact } = chartOf(objectOf(spec["helm"]));
   return isExact ? { commit: version } : { commit: null, ...(name !== "" && { awaitsVersion: true }) };
 }
 
-/** From the spec of a HelmOp's BundleDeployment. Fleet gives a target with values of its own the range, and not its choice. */
+/**
+ * Reads the chart's version from the spec of a HelmOp's BundleDeployment. For a target with values of its own, Fleet writes the
+ * range there, and not the version that it chose.
+ */
 export function clusterVersionOf(spec: RawObject): Pick<BundleDeploymentRecord, "chartVersion"> {
   const { version } = chartOf(objectOf(objectOf(spec["options"])["helm"]));
   return version === "" ? {} : { chartVersion: version };

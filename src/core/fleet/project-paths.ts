@@ -2,7 +2,7 @@ import { type RawObject, listOf, nameOf, objectOf } from "./raw-value.ts";
 
 /**
  * The folders that a GitRepo reads, from `spec.paths` or `spec.bundles`. Empty if it reads the whole repository. A name may have
- * the wildcard `*`, which also stands for Fleet's other patterns. All folders of a folder count as that one: `apps/*` is `apps`.
+ * the wildcard `*`, which also stands for Fleet's other patterns. A wildcard at the end is dropped: `apps/*` is `apps`.
  */
 export function pathsOf(spec: RawObject): readonly string[] {
   const bases = listOf(spec["bundles"]).map((it) => objectOf(it)["base"]);
@@ -29,7 +29,7 @@ export function matcherOf(paths: readonly string[]): (folder: string) => boolean
   };
 }
 
-/** A regular expression could take very long for a pattern with many wildcards. */
+/** True if the name fits a pattern with `*`. It uses no regular expression, which could take very long with many wildcards. */
 function matches(pattern: string, name: string): boolean {
   let end = 0;
   return `/${pattern}/`.split("*").every((part) => {

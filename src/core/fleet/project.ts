@@ -26,7 +26,7 @@ export interface ProjectOptions {
   readonly kind?: FleetObjectKind | undefined;
   /** Fleet's `agentCheckinInterval`, which is in no watched object; absent: Fleet's default. */
   readonly checkinIntervalMs?: number | undefined;
-  /** What the objects before this one have shown. Whoever reads errors keeps one for all kinds. */
+  /** Remembers from earlier objects which errors may quote a Secret. A caller that reads errors shares one for all kinds. */
   readonly fed?: FedObjects | undefined;
   /** Reads a Bundle's files (kubernetes/versions). Without it, Bundles have no versions. */
   readonly contentOf?: ContentOf | undefined;

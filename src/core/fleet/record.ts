@@ -36,7 +36,7 @@ export interface GitRepoRecord {
   /** "" if unset (Fleet then uses "master"). */
   readonly branch: string;
   readonly revision: string;
-  /** The folders that it reads (`pathsOf`). Absent if it reads the whole repository. */
+  /** The folders that the GitRepo reads (`pathsOf`). Absent if it reads the whole repository. */
   readonly paths?: readonly string[];
   readonly paused: boolean;
   readonly pollingDisabled: boolean;
@@ -45,7 +45,7 @@ export interface GitRepoRecord {
   readonly forceSyncGeneration: number;
   /** Label `fleet.cattle.io/shard-ref`, "" if absent. */
   readonly shard: string;
-  /** True if Fleet counts BundleDeployments of it, whatever shard they belong to (`status.summary.desiredReady`). */
+  /** True if Fleet counts BundleDeployments for the GitRepo, in any shard (`status.summary.desiredReady`). */
   readonly hasDeployments: boolean;
   /** `status.commit`, "" before the first poll. */
   readonly commit: string;
@@ -64,7 +64,7 @@ export interface GitRepoRecord {
   /** `lastUpdateTime` of `gitPolling`; 0 if absent. */
   readonly gitPollingMs: number;
   readonly ready: ConditionRecord | null;
-  /** Fleet's object has neither of these. They are added for a verdict (state/app-names.ts). Read them with `appsOn`. */
+  /** `app` and `bundleApps` are not from Fleet: core/state/app-names.ts adds them before a verdict. Read them with `appsOn`. */
   readonly app?: AppName | undefined;
   readonly bundleApps?: BundleApps | undefined;
 }
@@ -72,15 +72,15 @@ export interface GitRepoRecord {
 /** What people call an app, as core/app/name.ts decides it. Both texts are untrusted. */
 export interface AppName {
   readonly name: string;
-  /** Set if a label, a name or a folder says in which stage it is. A target can say more (`stageOn`). */
+  /** Set if a label, a name or a folder shows the app's stage. The target can also give a stage (`stageOn`). */
   readonly stage?: string | undefined;
 }
 
 /** The apps of a GitRepo's bundles. */
 export interface BundleApps {
-  /** By the Bundle's name. An app has a `stage` only if that is not its GitRepo's. */
+  /** By the Bundle's name. An app has a `stage` only if it differs from the GitRepo's stage. */
   readonly byName: ReadonlyMap<string, AppName>;
-  /** True if the GitRepo has several bundles, or has had. */
+  /** True if the GitRepo has several bundles, or had several earlier. */
   readonly isDivided: boolean;
   /** The `Ledger.cutFolders` that the names were made with. */
   readonly cutFolders: readonly string[];
@@ -116,28 +116,31 @@ export interface BundleRecord {
   readonly name: string;
   /** Label `fleet.cattle.io/repo-name`: the GitRepo of the same namespace. For a HelmOp see `helm-op.ts`. */
   readonly gitRepoName: string;
-  /** Label `fleet.cattle.io/commit`, or the chart's version. null: it names no version, and matches any that its HelmOp shows. */
+  /**
+   * Label `fleet.cattle.io/commit`, or the chart's version. null if a HelmOp's Bundle names no exact version; the Bundle then
+   * matches any version that the HelmOp shows.
+   */
   readonly commit: string | null;
   /** Set if a HelmOp's Bundle has a range in place of a version. */
   readonly awaitsVersion?: true;
   /** The labels that people wrote, in its fleet.yaml or on its GitRepo. Absent if there are none. Untrusted. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** See `source-labels.ts`. */
+  /** The labels that name the commits of applications which the Bundle deploys (`source-labels.ts`). */
   readonly sourceLabels?: Readonly<Record<string, string>>;
-  /** Absent if its files show none, or nobody has asked (`ProjectOptions.contentOf`). */
+  /** Absent if the Bundle's files show no version, or were not read (`ProjectOptions.contentOf`). */
   readonly versions?: BundleVersions;
-  /** By `variantOf`: a hash of the files that such clusters read. Absent if all clusters read all files. */
+  /** For each variant (`variantOf`), a hash of the files that its clusters read. Absent if all clusters read all files. */
   readonly digests?: Readonly<Record<string, string>>;
-  /** Only with `gitValues`. */
+  /** Set only if `gitValues` is set. */
   readonly taggedImage?: TaggedImage;
-  /** Set if its files show that it has only CRDs and configuration. */
+  /** Set if the Bundle's files show that it has only CRDs and configuration. */
   readonly isConfiguration?: true;
-  /** The names that Bundles of its subfolders would have. Fleet puts their files into this one too. */
+  /** The names that Bundles of this Bundle's subfolders would have. Fleet puts their files into this Bundle too. */
   readonly below?: readonly string[];
   /** `helm.releaseName`, and the namespace that fleet.yaml names. Each is absent if it is not set, or is a template. */
   readonly releaseName?: string;
   readonly releaseNamespace?: string;
-  /** See `gitValuesOf`. */
+  /** Set if the Bundle has Helm values that its spec does not show, and all of them are from git (`gitValuesOf`). */
   readonly gitValues?: GitValues;
   /** `spec.keepResources`: the agents leave its resources on the clusters when it is removed. */
   readonly keepsResources?: true;
@@ -170,13 +173,13 @@ export interface BundleDeploymentRecord {
   readonly commit: string | null;
   /** `helm.version` for this cluster, which may be a range. A chart in the git repository has none. */
   readonly chartVersion?: string;
-  /** `variantOf` the options that the cluster is to run. Absent for "". */
+  /** The variant (`variantOf`) of the options that the cluster is to run. Absent if it is "". */
   readonly variant?: string;
-  /** `keepResources` for this cluster. A target can set it without its Bundle. */
+  /** `keepResources` for this cluster. A target can set it even if the Bundle does not. */
   readonly keepsResources?: true;
   /** Label `fleet.cattle.io/content-name`; "" on Fleet 0.13. */
   readonly contentName: string;
-  /** OCI and HelmOps contents are not named by a manifest id, so W4's check does not apply to them. */
+  /** False for OCI and HelmOps contents. No manifest id names them, so `contentName` cannot be checked (fleet-facts §1.2, W4). */
   readonly contentIsManifest: boolean;
   readonly deleting: boolean;
   readonly deploymentId: string;
@@ -203,11 +206,11 @@ export interface BundleDeploymentRecord {
   readonly lacksResource?: true;
   /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;
-  /** The entries of `status.nonReadyStatus` beside the one in `resourceMessage`; absent if there are none. */
+  /** The number of entries in `status.nonReadyStatus` other than the one in `resourceMessage`; absent if there are none. */
   readonly otherUnreadyCount?: number;
-  /** Set if a Secret may have fed its values (`FedObjects`). */
+  /** Set if the Helm values may come from a Secret, so that errors may quote it (`FedObjects`). */
   readonly isFed?: true;
-  /** The resources of its release; absent until the agent has counted some. */
+  /** The number of resources in the release; absent until the agent has counted some. */
   readonly resourceCount?: number;
   readonly shard: string;
 }
@@ -232,7 +235,7 @@ export interface ClusterRecord {
   readonly checkinIntervalMs: number;
   /** `status.namespace`, where its BundleDeployments are. Absent if it is the name that Fleet computes. */
   readonly deploymentNamespace?: string;
-  /** `namespace/name` of the Secret with which Fleet administers it. Absent if its agent registered by itself. */
+  /** `namespace/name` of the Secret with which Fleet administers the cluster. Absent if its agent registered by itself. */
   readonly kubeconfigSecret?: string;
 }
 

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 
-/** The length of `shortHash`. It is compared with few others, such as the lines of one file, so 24 bits are enough. */
+/** The length of `shortHash`. Each hash is compared with few others, such as the lines of one file, so 24 bits are enough. */
 export const hashLength = 4;
 
 export function shortHash(text: string): string {

@@ -1,6 +1,8 @@
 import { type RawObject, textsOf } from "./raw-value.ts";
 
-/** A label with this prefix in fleet.yaml names the application's commit that the bundle deploys. Fleet copies it to the Bundle. */
+/**
+ * A label with this prefix in fleet.yaml names the application's commit that the bundle deploys. Fleet copies it to the Bundle.
+ */
 export const sourceLabelPrefix = "source.signalman.dev/";
 
 /** The source labels of a Bundle, as a field of its record. Most Bundles have none. */

@@ -18,7 +18,10 @@ export class StringPool {
     return text;
   }
 
-  /** `before` is the object's former record. Its uid is kept, or every map and log would hold a copy from another update. */
+  /**
+   * Returns the record with shared strings. It reuses the uid of `before`, the object's former record. Otherwise every map and
+   * log would hold its own copy of the uid, each from a different update.
+   */
   shareRecord(record: FleetRecord, before: FleetRecord | undefined): FleetRecord {
     if (record.kind !== "BundleDeployment") return record;
     const deploymentId = this.share(record.deploymentId);

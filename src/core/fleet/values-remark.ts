@@ -1,6 +1,6 @@
 import type { Version } from "./version.ts";
 
-/** Follows a tag in every text, if it is not known to run. */
+/** The remark that every text puts after an image tag which is only set in Helm values, and so is not known to run. */
 export function valuesRemark({ isSetInValues }: Pick<Version, "isSetInValues">): string {
   return isSetInValues === true ? " (set in values)" : "";
 }

@@ -3,17 +3,17 @@ import { type RawObject, listOf, nameOf, objectOf, urlOf } from "./raw-value.ts"
 
 export const versionKinds = ["pin", "chart", "image"] as const;
 
-/** Something by which a team names what runs. Its texts are untrusted, have one line, and are bounded. */
+/** A git tag, chart version or image tag by which a team names what runs. Its texts are untrusted, one line, and bounded. */
 export interface Version {
   /** pin: the tag in a GitRepo's `spec.revision`. A pinned SHA is no version. */
   readonly kind: (typeof versionKinds)[number];
   /** The chart's name, or the image without its tag: `ghcr.io/acme/shop`. It is "" for a pin, and where no name is known. */
   readonly name: string;
-  /** `1.2.0`. An image's digest shows its beginning: `sha256:4f2a91c07be3`, or `1.2.0@sha256:4f2a91c07be3`. */
+  /** `1.2.0`. An image's digest is shortened: `sha256:4f2a91c07be3`, or `1.2.0@sha256:4f2a91c07be3`. */
   readonly version: string;
   /** Set for a tag that a diff has set in Helm values. The chart may not read that key. */
   readonly isSetInValues?: true | undefined;
-  /** Only in a history, among several images: set if the last change of an image has given it this tag. */
+  /** Set if the last rollout that replaced any image gave this image its tag. Used only in a history with several images. */
   readonly isMoved?: true | undefined;
 }
 
@@ -23,19 +23,19 @@ export type BundleVersions = Readonly<Record<string, readonly Version[]>>;
 /** The only image of a Bundle's chart whose tag Helm values can set. */
 export interface TaggedImage {
   readonly name: string;
-  /** Set if the name is from the chart's own values, which others may override. */
+  /** Set if the name is from the chart's default values, which other values may override. */
   readonly isDefault?: true;
 }
 
-/** For one bundle, and for one target. */
+/** The number of versions that are listed for one bundle, and for one target. */
 export const versionsMax = 12;
 
 const imageNameMax = 120;
 const digestDigits = 12;
 
 /**
- * Names the options that choose what of a Bundle is deployed: the chart, the folder for kustomize, and the overlays. It is "" if
- * none is set. A recording has the name in place of the options.
+ * A short hash of the options that choose which files of a Bundle are deployed: the chart, the folder for kustomize, and the
+ * overlays. It is "" if none is set. A recording has this hash in the field `variant`, in place of the options.
  */
 export function variantOf({ helm, kustomize, yaml, variant }: RawObject): string {
   if (variant !== undefined) return nameOf(variant);
@@ -46,12 +46,12 @@ export function variantOf({ helm, kustomize, yaml, variant }: RawObject): string
   return hash("sha256", parts.map(urlOf).join("\n"), "base64url").slice(0, 8);
 }
 
-/** A recording can give a variant any name, such as "constructor". */
+/** Looks up a variant among the object's own keys only, because a recording can give a variant any name, even "constructor". */
 export function ofVariant<Value>(byVariant: Readonly<Record<string, Value>> | undefined, variant: string): Value | undefined {
   return byVariant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined;
 }
 
-/** True for what a registry takes as a tag, and Helm as a chart's version. A template or a range is none. */
+/** True for a text that can be an image's tag or a chart's version. False for a template or a range. */
 export function isTag(text: string): boolean {
   return /^\w[\w.+-]{0,127}$/.test(text);
 }
@@ -70,7 +70,7 @@ export function imageParts(reference: string): ImageParts {
   return { name: hasTag ? named.slice(0, colon) : named, tag: hasTag ? named.slice(colon + 1) : "", digest };
 }
 
-/** null if the image has neither a tag nor a digest, or a part that no registry takes. */
+/** The version of an image; null if it has neither a tag nor a digest, or if its name, tag or digest is invalid. */
 export function imageVersion({ name, tag, digest }: ImageParts): Version | null {
   const isName = name.length <= imageNameMax && /^(?:[\w.-]+(?::\d{1,5})?\/)?[\w./-]*$/.test(name);
   if (!isName || (tag !== "" && !isTag(tag)) || !/^(?:sha\d{3}:[0-9a-f]{12,128})?$/.test(digest)) return null;
@@ -83,7 +83,7 @@ export function isSameVersion(one: Version, other: Version): boolean {
   return one.kind === other.kind && one.name === other.name && one.version === other.version;
 }
 
-/** The first few, each once: the pin, then charts, then images. */
+/** Removes duplicates and keeps at most `versionsMax` versions: the pin first, then charts, then images. */
 export function listedVersions(versions: readonly Version[]): readonly Version[] {
   const distinct = new Map(versions.map((it) => [`${it.kind} ${it.name} ${it.version}`, it]));
   return versionKinds.flatMap((kind) => [...distinct.values()].filter((it) => it.kind === kind)).slice(0, versionsMax);

@@ -17,13 +17,13 @@ export function withoutCredentials(text: string): string {
   return text.includes("://") && mayHaveCredentials(text) ? text.replace(userInfo, "$1$2") : text;
 }
 
-/** The same for one address, which also loses its query: that of a chart may be signed. */
+/** Removes user and password from one address. The query is removed too, because a chart's URL may have a signature there. */
 export function addressWithoutCredentials(address: string): string {
   const plain = withoutUserInfo(address);
   return /^https?:\/\/[^?]*\?/i.exec(plain)?.[0].slice(0, -1) ?? plain;
 }
 
-/** A parser finds the end of the credentials better than a pattern. Over ssh the user stays. */
+/** Removes user and password with a URL parser, which finds their end better than a pattern does. Over ssh the user stays. */
 function withoutUserInfo(address: string): string {
   if (!mayHaveCredentials(address)) return address;
   const url = URL.parse(address);

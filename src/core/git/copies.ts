@@ -1,7 +1,7 @@
-/** A commit that names an original which its repository does not have. */
+/** A commit that says it was cherry-picked from a commit which the repository does not have. */
 export interface UnknownOriginal {
   readonly commit: string;
-  /** Untrusted. */
+  /** The original's SHA, as the commit message gives it. Untrusted. */
   readonly named: string;
 }
 

@@ -30,7 +30,7 @@ export type InquiryAnswer =
       readonly kind: "noRepository";
       readonly reason: string;
       readonly isForbidden?: true;
-      /** Set by a recording, which never learns more. */
+      /** Set if the answer comes from a recording, so that asking again is useless. */
       readonly isFinal?: true;
     }
   | { readonly kind: "unavailable"; readonly retryAtMs: number; readonly reason: string };

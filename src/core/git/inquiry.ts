@@ -21,12 +21,12 @@ type Question =
       readonly withOriginals?: boolean;
     };
 
-/** True if no report waits for the answer. Such a question shares neither its place nor its pauses with one that is awaited. */
+/** True if no report waits for the answer. Routine questions have their own queue and retry delays, so they delay no report. */
 export function isRoutine(inquiry: Inquiry): boolean {
   return inquiry.kind === "branchHead" && inquiry.isRoutine === true;
 }
 
-/** True if the answer says nothing of the order. Such questions can all hang without taking the place of a comparison. */
+/** True if the question is not about the order of commits. Such questions have their own queue, so they block no comparison. */
 export function isOfDetails({ kind }: Inquiry): boolean {
   return kind !== "relation" && kind !== "branchHead";
 }
@@ -58,8 +58,8 @@ export interface OpenInquiry {
   unknownSinceMs: number;
   /** The time when the host first refused the question; absent if it never did. */
   refusedSinceMs?: number | undefined;
-  /** How many answers it has had that may lack a pull request (late-landings.ts). */
-  looks?: number;
+  /** How often the question was scheduled again because its answer may lack a pull request (late-landings.ts). */
+  rechecks?: number;
   /** True if the host keeps refusing, or the commit was unknown for 5 min. Reads as "unknownEver"; asked again hourly. */
   hopeless: boolean;
   /** Set if the question is hopeless only because the account lacks the repository or a permission, which a person can grant. */

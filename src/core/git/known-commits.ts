@@ -21,12 +21,12 @@ type Links = Map<string, Set<string>>;
 export class KnownCommits {
   readonly #parents = new Map<string, readonly string[]>();
   readonly #relations = new Map<string, Relation>();
-  /** The parents of each commit, and the commits of which the host said that it is ahead. `#newer` is the reverse. */
+  /** For each commit: its parents, and other ancestors that the host has confirmed. `#newer` has the reverse links. */
   readonly #older: Links = new Map();
   readonly #newer: Links = new Map();
   #visitedCount = 0;
 
-  /** The commits that were looked up or visited by a search. It measures work, and is the same on every machine. */
+  /** The number of commits that were looked up or visited by a search. It measures work equally on every machine. */
   get visitedCount(): number {
     return this.#visitedCount;
   }
@@ -67,7 +67,10 @@ export class KnownCommits {
     return lack === "diverged" || (lack === "lacks" && this.#lack(reverse) !== null) ? "diverged" : null;
   }
 
-  /** Searches from both commits in turns. One side is enough to rule a path out, and a new commit has few descendants. */
+  /**
+   * True if known links show that `head` descends from `base`. It searches from both commits in turns, and stops when either
+   * search ends. That is usually soon, because a new commit has few descendants.
+   */
   #isAhead({ base, head }: Pair): boolean {
     const descendants = reachedFrom(base, this.#newer);
     for (const ancestor of reachedFrom(head, this.#older)) {
@@ -81,8 +84,8 @@ export class KnownCommits {
   }
 
   /**
-   * Shows that `head` lacks `base`: each line of its parents ends at a root, or at a commit that is known to lack `base`. If that
-   * one has diverged from `base`, so has `head`. null if a line has a gap.
+   * Tries to prove that `head` does not contain `base`: each chain of parents must end at a root, or at a commit that is known to
+   * lack `base`. If such a commit has diverged from `base`, so has `head`. null if a chain has a gap or reaches `base`.
    */
   #lack({ base, head }: Pair): "lacks" | "diverged" | null {
     const ancestors = new Set([head]);

@@ -18,7 +18,7 @@ import { OpenInquiries } from "./open-inquiries.ts";
 import { repositoryKey } from "./parse-repository.ts";
 import type { Landing, Landings } from "./landing.ts";
 import type { CommitNode, LandedText, PullRequest, RelationOrUnknown, Repository, Unknown } from "./relation.ts";
-import { LateLandings, lookAgain } from "./late-landings.ts";
+import { LateLandings, scheduleRecheck } from "./late-landings.ts";
 import { Refusals } from "./refusals.ts";
 
 /** A branch's head is asked for at most this often for each branch. */
@@ -46,11 +46,11 @@ interface CommitSearch {
   readonly problem: string;
 }
 
-/** Long enough for the slower GitRepos of a repository to come to the same range. */
+/** How long a range's landings are kept: long enough for the slower GitRepos of the repository to need the same range. */
 const rangeKeptMs = 3_600_000;
-/** Each open pull request of a branch costs a stream. */
+/** The number of open pull requests that are kept for one branch. Each of them costs a stream. */
 const openPullRequestsMax = 10;
-/** Fewer failed questions in a row are no problem that a person must hear of. */
+/** The search for a commit may fail this often in a row before the failure is shown as a problem. */
 const passingFailuresMax = 3;
 
 /**
@@ -67,7 +67,7 @@ export class KnownGit {
   /** The text of each range's newest commit, and of the last commit of each landing. */
   readonly #texts = new Map<string, LandedText>();
   readonly #heads = new Map<string, BranchHead>();
-  /** By the newest commit of their range. */
+  /** The originals of cherry-picks that the repository does not have, by the newest commit of the range that names them. */
   readonly #unknownOriginals = new Map<string, readonly UnknownOriginal[]>();
   readonly #openPullRequests = new Map<string, OpenPullRequests>();
   readonly #searches = new Map<string, CommitSearch>();
@@ -84,7 +84,7 @@ export class KnownGit {
     this.#revise();
   }
 
-  /** Names the hosts that some account may reach. About the others, a question would only cost each GitRepo a second verdict. */
+  /** Limits questions to the hosts that some account can reach. Any other question only costs each GitRepo a second verdict. */
   askOnly(canAsk: (host: string) => boolean): void {
     this.#canAsk = canAsk;
     this.#revise();
@@ -126,7 +126,7 @@ export class KnownGit {
     return repository !== null && this.#refusals.isGivenUp({ repository, kind: "pullRequests" });
   }
 
-  /** See `Knowledge.lateLanding`. A recent push that an earlier process has found is asked for once more. */
+  /** The pull request's landing for a commit that first looked like a push. After a restart, asks again about a recent push. */
   lateLanding(
     { repository, ...wanted }: Omit<Range, "base">,
     { isRecent, now }: { isRecent: boolean; now: number },
@@ -153,12 +153,12 @@ export class KnownGit {
     return repository === null ? null : (this.#texts.get(`${repositoryKey(repository)} ${commit}`) ?? null);
   }
 
-  /** The bad references in a range that ends at this commit. Records no question. */
+  /** The cherry-picks with an unknown original, in a range that ends at this commit. Records no question. */
   unknownOriginals({ repository, commit }: { repository: Repository | null; commit: string }): readonly UnknownOriginal[] {
     return (repository && this.#unknownOriginals.get(`${repositoryKey(repository)} ${commit}`)) ?? [];
   }
 
-  /** The last answer, however old. Records no question. */
+  /** A branch's open pull requests from the host's last answer, however old it is. Records no question. */
   openPullRequests(inquiry: Extract<Inquiry, { kind: "openPullRequests" }>): OpenPullRequests | undefined {
     return this.#openPullRequests.get(inquiryKey(inquiry));
   }
@@ -201,7 +201,7 @@ export class KnownGit {
     this.#open.retryFailed(now);
   }
 
-  /** Returns the due questions, oldest first, as many as each owner has room for. Each is in flight until `answer`. */
+  /** Returns the due questions, oldest first, up to each owner's limit. Each is in flight until `answer`. */
   takeDue(now: number): Inquiry[] {
     return this.#open.takeDue(now, (it) => it.kind === "relation" && this.#commitsOf(it.repository).relation(it) !== null);
   }
@@ -239,12 +239,12 @@ export class KnownGit {
     const wasKnown = this.#ranges.has(inquiryKey(inquiry));
     this.#keep(inquiry, answer, askedMs);
     const isFirst = this.#refusals.noteAnswer(inquiry);
-    // The host is back, so the repository's other questions need not sit out their pauses.
+    // The host answers again, so the repository's other failed questions are retried at once.
     const isNear = (it: Inquiry) => !isRoutine(it) && repositoryKey(it.repository) === repositoryKey(inquiry.repository);
     if (isFirst || hasFailed(open))
       this.#open.retryFailed(now, (it) => (it.hopeless ? isFirst : hasFailed(open)) && isNear(it.inquiry));
     const isNews = inquiry.kind === "pullRequests" && answer.kind === "pullRequests" && this.#late.take(inquiry, answer.landings);
-    if (lookAgain(open, answer, now)) this.#open.pause(open);
+    if (scheduleRecheck(open, answer, now)) this.#open.pause(open);
     else this.#open.close(open);
     return isNews || !wasKnown;
   }
@@ -264,7 +264,7 @@ export class KnownGit {
     for (const [commit, text] of answer.texts ?? []) this.#texts.set(keyOf(commit), text);
     if (answer.unknownOriginals?.length) this.#unknownOriginals.set(keyOf(inquiry.head), answer.unknownOriginals);
     const range = { landings: answer.landings, root: answer.root, askedMs };
-    // A promotion belongs to one branch, so each branch has its own answer. A pinned GitRepo has no branch, and takes any.
+    // A promotion belongs to one branch, so each branch has its own answer. A pinned GitRepo has no branch, and uses any answer.
     const anyBranch = inquiryKey({ ...inquiry, branch: "" });
     if (!this.#ranges.has(anyBranch)) this.#ranges.set(anyBranch, range);
     this.#ranges.set(key, range);

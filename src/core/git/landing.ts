@@ -10,7 +10,7 @@ export interface Landing {
   readonly rebased?: readonly string[] | undefined;
   /** null for a push. */
   readonly pullRequest: PullRequest | null;
-  /** Set for a commit of its carrier's own branch. It changes lines, and has no word of its own. */
+  /** Set for a carried commit without a pull request. Its lines count as its carrier's, and it gets no entry in the ledger. */
   readonly isOfCarrier?: true | undefined;
   /** The difference to the commit before it on the branch. null if the host did not list every file. */
   readonly files: readonly ChangedFile[] | null;
@@ -31,9 +31,12 @@ export interface LandingsBetween {
   /** The landings that only the new commit has, and those that only the ledger's has. Oldest first. */
   readonly gained: readonly Landing[];
   readonly lost: readonly Landing[];
-  /** From the commit at which `lost` begins to that at which `gained` does. Both commits have its landings, so only its lines count. */
+  /**
+   * The difference from the commit at which `lost` begins to the commit at which `gained` begins, if these differ. Fleet's commit
+   * and the ledger's both contain these landings, so only their lines count.
+   */
   readonly between?: LandingsBetween | undefined;
-  /** False if the lists leave a gap, or could not be had. Their lines then prove nothing. */
+  /** False if the lists leave a gap, or the host did not give them. Their lines then prove nothing. */
   readonly isExact: boolean;
 }
 
@@ -43,15 +46,15 @@ export interface ChangedFile {
   readonly oldPath: string;
   /** By the hash of a line: how often it was added (above 0) or removed (below 0). Empty if lines do not show the change. */
   readonly lines: Readonly<Record<string, number>>;
-  /** Where the lines stand, from the top. Absent if that is not known, or there are too many places. */
+  /** Where the changed lines are in the file, from the top. Absent if that is not known, or there are too many blocks. */
   readonly blocks?: readonly Block[] | undefined;
   /** Set if every changed line names an image or a version. */
   readonly isBump?: true | undefined;
-  /** See `tagEditsOf`. */
+  /** The image tags that the patch changes, if the file may hold Helm values (`tagEditsOf`). */
   readonly tags?: TagEdits | undefined;
 }
 
-/** Changed lines that stand together. `line` is the number of the first one, in the file as it was before. */
+/** Adjacent changed lines. `line` is the number of the first one, in the file before the change. */
 export interface Block {
   readonly line: number;
   readonly removed: number;
@@ -64,7 +67,10 @@ const versionLine = /^[+-][\s"-]{0,80}[\w.]{0,40}(?:image|tag|version|digest)"?:
 /** A longer patch is a generated file. It counts as changed as a whole, like a binary one. */
 const linesMax = 5_000;
 
-/** Keeps only hashes of a patch, and the images that it names, so that no line of a repository is held in memory or stored. Empty lines do not count. */
+/**
+ * Reduces a patch to hashes of its lines and the images that it names, so that no line of a repository is held in memory or
+ * stored. Empty lines do not count.
+ */
 export function changedFileOf(file: { path: string; oldPath: string; patch: string | null }): ChangedFile {
   const changed = (file.patch ?? "").split("\n").filter((it) => /^[+-]\s*\S/.test(it));
   const lines = new Map<string, number>();
@@ -105,14 +111,14 @@ export function mayHoldValues({ path }: Pick<ChangedFile, "path">): boolean {
   return /\.(?:ya?ml|json)$/.test(path) && !/(?:^|\/)(?:Chart\.yaml$|templates\/)/.test(path);
 }
 
-/** A count of 0 leaves the map. */
+/** Adds `count` to the key's sum, and deletes the key if the sum becomes 0. */
 export function addCount(counts: Map<string, number>, key: string, count: number): void {
   const sum = (counts.get(key) ?? 0) + count;
   if (sum === 0) counts.delete(key);
   else counts.set(key, sum);
 }
 
-/** Each landing after those that it carries. */
+/** The landings and all that they carry, in one list. Each landing comes after the landings that it carries. */
 export function withCarried(landings: readonly Landing[]): readonly Landing[] {
   return landings.flatMap((it) => [...withCarried(it.carries), it]);
 }

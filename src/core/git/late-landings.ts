@@ -9,28 +9,35 @@ import { repositoryKey } from "./parse-repository.ts";
 
 type Range = Extract<Inquiry, { kind: "pullRequests" }>;
 
-/** The pauses before each further look at a range with a push. The first ends within the default settle time. */
+/** The pauses before a range that has a push is asked for again. The first pause ends within the default settle time. */
 const pausesMs = [10_000, 20_000, 40_000, 120_000];
-/** A commit that the host has failed to describe is asked for hourly after that, for a day. */
-const partialLooksMax = pausesMs.length + 24;
+/** If the host has failed to describe a commit, the range is also asked for hourly after these pauses, for a day. */
+const partialRechecksMax = pausesMs.length + 24;
 
 /** Schedules a question again whose answer may lack a pull request. Returns false if the answer is final. */
-export function lookAgain(open: OpenInquiry, answer: InquiryAnswer, now: number): boolean {
-  const { inquiry, looks = 0 } = open;
+export function scheduleRecheck(open: OpenInquiry, answer: InquiryAnswer, now: number): boolean {
+  const { inquiry, rechecks = 0 } = open;
   if (inquiry.kind !== "pullRequests" || answer.kind !== "pullRequests" || inquiry.base === "") return false;
-  const looksMax = answer.isPartial === true ? partialLooksMax : pausesMs.length;
-  if (looks >= looksMax || answer.landings.every((it) => it.pullRequest !== null)) return false;
-  const notBeforeMs = now + (pausesMs[looks] ?? limits.askAgainMs);
-  Object.assign(open, { looks: looks + 1, notBeforeMs, wantedMs: now, failures: 0, hopeless: false, refusedSinceMs: undefined });
+  const rechecksMax = answer.isPartial === true ? partialRechecksMax : pausesMs.length;
+  if (rechecks >= rechecksMax || answer.landings.every((it) => it.pullRequest !== null)) return false;
+  const notBeforeMs = now + (pausesMs[rechecks] ?? limits.askAgainMs);
+  Object.assign(open, {
+    rechecks: rechecks + 1,
+    notBeforeMs,
+    wantedMs: now,
+    failures: 0,
+    hopeless: false,
+    refusedSinceMs: undefined,
+  });
   return true;
 }
 
-/** The commits that the host has called pushes, and the landings of those that it has since given to a pull request. */
+/** Remembers the commits that looked like pushes, and their landings if the host names a pull request for them later. */
 export class LateLandings {
   /** By repository, branch and commit. null for a push. */
   readonly #byCommit = new Map<string, Landing | null>();
 
-  /** undefined if no answer of this process has called the commit a push. */
+  /** The pull request's landing; null if the commit still looks like a push; undefined if this process never saw it as a push. */
   of(place: Pick<Range, "repository" | "branch">, commit: string): Landing | null | undefined {
     return this.#byCommit.get(keyOf(place, commit));
   }
@@ -41,10 +48,10 @@ export class LateLandings {
     forgetOldest(this.#byCommit, limits.inquiriesMax);
   }
 
-  /** Returns true if a push has turned out to be a pull request. */
+  /** Notes the landings of an answer. Returns true if a push has turned out to be a pull request. */
   take(range: Range, landings: readonly Landing[]): boolean {
     let hasNews = false;
-    // A pinned GitRepo has no branch, and reads the answer for any.
+    // A pinned GitRepo has no branch, and reads the answer for any branch.
     for (const place of [range, { ...range, branch: "" }]) {
       for (const landing of landings) {
         const known = this.of(place, landing.commit);

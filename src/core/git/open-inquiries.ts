@@ -2,11 +2,14 @@ import { limits } from "../limits.ts";
 import { type Inquiry, type OpenInquiry, hasFailed, inquiryKey, isOfDetails, isForgotten, isRoutine } from "./inquiry.ts";
 import { ownerKey, repositoryKey } from "./parse-repository.ts";
 
-/** A comparison waits this long for a range to the same commit. A long range must not hold back a pending status. */
+/**
+ * How long a comparison waits for a range that ends at the same commit, because the range's commits may answer it. The wait is
+ * short, so that a long range does not delay a pending status.
+ */
 const rangeAwaitedMs = 5_000;
 
 interface OwnerQueue {
-  /** Questions that wait only for room, oldest first. */
+  /** Questions that wait only until fewer than `inFlightMax` are in flight, oldest first. */
   readonly waiting: Set<OpenInquiry>;
   readonly inFlightMax: number;
   inFlight: number;
@@ -21,7 +24,7 @@ export class OpenInquiries {
   /** Only owners with a question that waits or is in flight. */
   readonly #queues = new Map<string, OwnerQueue>();
   readonly #paused = new Set<OpenInquiry>();
-  /** By the newest commit of a range that has had no answer: the comparisons that its parents will probably settle. */
+  /** The comparisons that wait for an unanswered range (`rangeAwaitedMs`), by the range's newest commit. */
   readonly #behindRange = new Map<string, OpenInquiry[]>();
   /** No pause ends before this time. */
   #resumeAtMs = Infinity;
@@ -40,7 +43,7 @@ export class OpenInquiries {
     return open;
   }
 
-  /** Returns the due questions, as many as each owner has room for. Each is in flight until `settle`. */
+  /** Returns the due questions, up to each owner's limit. Each is in flight until `settle`. */
   takeDue(now: number, isAnswered: (inquiry: Inquiry) => boolean = () => false): Inquiry[] {
     if (this.#resumeAtMs <= now) this.#resume(now);
     const due: Inquiry[] = [];
@@ -68,7 +71,7 @@ export class OpenInquiries {
     return next;
   }
 
-  /** Ends a question's flight; `pause` or `close` must follow. undefined if the question was forgotten meanwhile. */
+  /** Notes that a question is no longer in flight; `pause` or `close` must follow. undefined if it was forgotten meanwhile. */
   settle(inquiry: Inquiry): OpenInquiry | undefined {
     this.#queueOf(inquiry).inFlight -= 1;
     this.#release(inquiry);
@@ -104,7 +107,7 @@ export class OpenInquiries {
     this.pause(open);
   }
 
-  /** Any answer about a range ends the wait of its comparisons. One that was asked meanwhile keeps its own pause. */
+  /** Queues the comparisons that waited for this range, after any answer. One that has failed meanwhile keeps its pause. */
   #release(inquiry: Inquiry): void {
     if (inquiry.kind !== "pullRequests") return;
     for (const open of this.#behindRange.get(headKey(inquiry)) ?? []) {
@@ -133,7 +136,7 @@ export class OpenInquiries {
     if (oldest !== undefined) this.close(oldest);
   }
 
-  /** An owner's routine questions have a queue of their own, and go one at a time. Questions about details have another. */
+  /** Each repository owner has three queues: for the order of commits, for details, and for routine questions. */
   #queueOf(inquiry: Inquiry): OwnerQueue {
     const owner = `${ownerKey(inquiry.repository)} ${isRoutine(inquiry)} ${isOfDetails(inquiry)}`;
     const inFlightMax = isRoutine(inquiry) ? 1 : limits.ownerQuestionsMax;

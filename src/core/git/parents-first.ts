@@ -1,8 +1,8 @@
 import type { CommitNode } from "./relation.ts";
 
 /**
- * Puts each commit after its parents, and keeps the order otherwise. Hosts list commits by date, and two of them can have the same
- * second, or come from different clocks.
+ * Puts each commit after its parents, and keeps the order otherwise. Hosts list commits by date, and two of them can have the
+ * same second, or come from different clocks.
  */
 export function parentsFirst<Commit extends CommitNode>(commits: readonly Commit[]): readonly Commit[] {
   const unseen = new Map(commits.map((it) => [it.sha, it]));

@@ -63,8 +63,9 @@ function canonicalHost(host: string): string {
 }
 
 /**
- * The project that holds a repository, which is the same in its HTTPS and SSH addresses. Azure DevOps writes ORG/PROJECT/_git/NAME
- * and v3/ORG/PROJECT/NAME, and may leave out a project that is named as the repository. Bitbucket writes scm/KEY/NAME and KEY/NAME.
+ * The project that holds a repository, which is the same in its HTTPS and SSH addresses. Azure DevOps writes
+ * ORG/PROJECT/_git/NAME and v3/ORG/PROJECT/NAME, and may leave out a project that is named as the repository. Bitbucket writes
+ * scm/KEY/NAME and KEY/NAME.
  */
 export function projectOf(repository: Repository | null): string {
   if (repository === null) return "";

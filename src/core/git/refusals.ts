@@ -5,14 +5,20 @@ import { repositoryKey } from "./parse-repository.ts";
 import type { InquiryAnswer } from "./inquiry-answer.ts";
 
 const pauseMinMs = 5_000;
-/** An account that may read nothing still writes statuses, and those wait for the order. */
+/**
+ * How long a forbidden question about the order is awaited, if the host has never answered about the repository. It is short,
+ * because an account that may read nothing can still write statuses, and statuses wait for the order.
+ */
 const firstOrderAwaitedMs = 30_000;
 
-/** Tells a lasting refusal from a passing one. A question that is given up loses its pull requests, so that takes an hour. */
+/**
+ * Decides whether the host's refusal of a question is temporary or lasting. Giving up a question loses its pull requests, so a
+ * refusal that may be temporary is retried for an hour first.
+ */
 export class Refusals {
   /** The repositories about which the host has answered. */
   readonly #answered = new Map<string, true>();
-  /** By repository and kind: since when a question was refused that was given up. Others of its kind are not waited for again. */
+  /** By repository and kind: when a lasting refusal began. Further refused questions of that kind do not start a new wait. */
   readonly #lastingSinceMs = new Map<string, number>();
   /** By repository and kind: a question was given up, and none of its kind has been answered since. */
   readonly #givenUp = new Map<string, true>();
@@ -48,7 +54,10 @@ export class Refusals {
     forgetOldest(this.#givenUp, limits.inquiriesMax);
   }
 
-  /** It is normal that an account cannot see some repositories. A repository that it has seen is expected to come back. */
+  /**
+   * How long a refused question is awaited before it is given up. It is normal that an account cannot see some repositories, but
+   * access to a repository that it has seen is expected to come back.
+   */
   #patienceMs(inquiry: Inquiry, isForbidden: boolean): number {
     if (this.#answered.has(repositoryKey(inquiry.repository))) return limits.askAgainMs;
     if (!isForbidden) return 0;

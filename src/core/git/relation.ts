@@ -47,11 +47,11 @@ export interface PullRequest {
   readonly url: string;
   /** The login that opened it. Absent if that account is gone, and in data stored by an earlier version. */
   readonly author?: string | undefined;
-  /** Set if a GitHub App opened it. `author` is then the App's name, which an unrelated user may have as a login. */
+  /** Set if a GitHub App opened it. `author` is then the GitHub App's name, which an unrelated user may have as a login. */
   readonly isByApp?: true | undefined;
   /** The login of the person who merged it. Set only if a bot opened it. */
   readonly mergedBy?: string | undefined;
-  /** Set if the range has only a cherry-picked copy of it. */
+  /** Set if the range has only a cherry-picked copy of the pull request. */
   readonly isCopy?: true | undefined;
   /** Set if the pull request is not merged, and its branch is deployed. */
   readonly isPreview?: true | undefined;

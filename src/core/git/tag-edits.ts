@@ -4,7 +4,7 @@ import { type Version, imageParts, imageVersion, versionsMax } from "../fleet/ve
 export interface TagEdits {
   readonly removed: readonly Version[];
   readonly added: readonly Version[];
-  /** none: it changes nothing else · harmless: other values · unclear: something that may give a cluster another image. */
+  /** What else the patch changes. none: nothing. harmless: other values. unclear: something that may change a cluster's image. */
   readonly others: "none" | "harmless" | "unclear";
 }
 
@@ -18,14 +18,14 @@ interface Field {
   readonly children: Map<string, Field>;
 }
 
-/** Values have few changed lines. A longer patch is not read. */
+/** A longer patch is not read. A change of Helm values usually has only a few lines. */
 const patchLengthMax = 20_000;
 
-/** These choose the values that a cluster gets, or are parts of an image. */
+/** The keys that choose which values a cluster gets, or that hold a part of an image's reference. */
 const steering =
   /^(?:cluster(?:Name|Group|Selector|GroupSelector)|valuesFiles|chart|repo|repository|registry|digest|tag|image|<<)$/;
 
-/** undefined for the most usual patch: one that changes no image, and only harmless lines. */
+/** Reads which images a patch removes and adds. undefined for the usual patch, which changes no image and only harmless lines. */
 export function tagEditsOf(patch: string | null): TagEdits | undefined {
   if (patch === null || patch.length > patchLengthMax) return { removed: [], added: [], others: "unclear" };
   const hunks = patch.split(/^@@.*$/m);
@@ -41,7 +41,7 @@ export function tagEditsOf(patch: string | null): TagEdits | undefined {
   return removed.length + added.length === 0 && others === "harmless" ? undefined : { removed, added, others };
 }
 
-/** The image whose tag this field is; null if it is none, or the hunk does not show that. */
+/** The image whose tag this field sets; null if the field is not a tag, or the hunk shows too little to know. */
 function imageAt({ key, value, parent }: Field): Version | null {
   if (parent === null || /^(?:data|stringData|env|labels|annotations)$/.test(parent.key)) return null;
   if (key === "image") return /^[^:]+$/.test(value) ? null : imageVersion(imageParts(value));
@@ -53,7 +53,7 @@ function imageAt({ key, value, parent }: Field): Version | null {
   return imageVersion({ ...imageParts(`:${value}`), name });
 }
 
-/** Reads one side of a hunk. A patch is no document, so no parser of YAML can read it. */
+/** Reads the old ("-") or the new ("+") side of a hunk. A hunk is not a whole document, so a YAML parser cannot read it. */
 function fieldsOf(hunk: string, sign: string): readonly Field[] {
   const fields: Field[] = [];
   let open: Field = { key: "", indent: -1, value: "", isChanged: false, parent: null, children: new Map() };

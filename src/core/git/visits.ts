@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
 import type { RelationOf } from "./relation.ts";
 
-// Git gives no order to two releases on different branches. The order in which they came to a GitRepo does. It is kept like a
-// browser's history: a return moves nothing, and a new commit replaces the releases that were taken back.
+// Git cannot order two releases on different branches, so they are ordered by when they came to the GitRepo. The list works like
+// a browser's history: going back does not reorder it, and a new commit replaces the releases that were rolled back.
 
 /** A commit that came to a GitRepo. Both ids are short, because every stream stores its visits. */
 export interface Visit {
@@ -10,15 +10,15 @@ export interface Visit {
   readonly commit: string;
   /** A hash of the branch or the pin that brought it; "" if that is not known. */
   readonly ref: string;
-  /** runs: it is the last commit that was seen ready. ran: it was ready before that. */
+  /** runs: the last commit that was seen ready. ran: the commit was ready earlier. seen: it was never seen ready. */
   readonly state: "seen" | "ran" | "runs";
 }
 
-/** A GitRepo's current commit, and what it follows. `ref` is null if something else may have brought the commit. */
+/** A GitRepo's current commit, and the branch or pin that it follows. `ref` is null if the commit may be from another ref. */
 export interface Visitor {
   readonly commit: string;
   readonly ref: { readonly branch: string; readonly revision: string } | null;
-  /** True if the GitRepo had another commit at the last look. */
+  /** True if the GitRepo had another commit in the previous pass. */
   readonly isNew: boolean;
   readonly isReady: boolean;
 }
@@ -32,7 +32,7 @@ export function visitOf(commit: string, state: Visit["state"]): Visit {
   return { commit: commit.slice(0, commitLength), ref: "", state };
 }
 
-/** Adds a look at the GitRepo. Returns `visits` itself if the look shows nothing new. */
+/** Updates the visits with the GitRepo's current commit. Returns `visits` itself if there is nothing new. */
 export function visitsAfter(visits: readonly Visit[], { commit, ref, isNew, isReady }: Visitor): readonly Visit[] {
   const known = visits[indexOf(visits, commit)];
   // After a change of the spec, Fleet still shows the former commit for a while. That commit keeps its ref, unless it gets ready.
@@ -65,7 +65,7 @@ export function isReturn(visits: readonly Visit[] | undefined, base: string, hea
   return index !== -1 && visits[index]?.state !== "seen" && index < indexOf(visits, base);
 }
 
-/** Git's relation, except that a return to a diverged commit is "behind". It tells the order, and not what a commit contains. */
+/** Git's relation, except that a return to a diverged commit is "behind". This gives the order, not what a commit contains. */
 export function withReturns(relation: RelationOf, visits: readonly Visit[] | undefined): RelationOf {
   return (base, head) => {
     const inGit = relation(base, head);
@@ -88,14 +88,17 @@ function hashOf({ branch, revision }: NonNullable<Visitor["ref"]>): string {
   return hash("sha256", revision === "" ? `branch ${branch}` : `revision ${revision}`, "hex").slice(0, refLength);
 }
 
-/** The releases that were taken back lose their place, so that a later step to one of them is no rollback. */
+/** Appends a visit, and drops the releases that were rolled back, so that deploying one of them later is not a rollback. */
 function appended(visits: readonly Visit[], visit: Visit): readonly Visit[] {
   const running = visits.findIndex((it) => it.state === "runs");
   const isTakenBack = (it: Visit, index: number) => running !== -1 && index > running && it.state === "ran";
   return trimmed([...visits.filter((it, index) => it.commit !== visit.commit && !isTakenBack(it, index)), visit]);
 }
 
-/** Forgets one of the older half. The last commit that ran from each branch or pin stays longest: people return to those. */
+/**
+ * Drops one visit of the older half if there are too many. The last commit that ran from each branch or pin is kept longest,
+ * because people roll back to these commits.
+ */
 function trimmed(visits: readonly Visit[]): readonly Visit[] {
   if (visits.length <= visitsMax) return visits;
   const older = visits.slice(0, -visitsMax / 2).filter((it) => it.state !== "runs");

@@ -71,7 +71,7 @@ export interface Rule {
   readonly events: ReadonlySet<EventType>;
   /** The condition that an event must meet to be sent; null if there is none. */
   readonly when: Condition | null;
-  /** Set for a preset: `when` cannot hold back the end of an app's failure that was sent. */
+  /** Set for a preset: once an app's failure was sent, its end is sent too, whatever `when` says. */
   readonly alwaysEndsAlerts?: true;
   /** "skip": a commit is not reported for a GitRepo that it does not change. */
   readonly unchanged: "report" | "skip";
@@ -81,7 +81,7 @@ export interface Rule {
   readonly suspended: boolean;
   /** Set if a ClusterNotification alone made the rule, and nothing in the GitRepo's namespace can change or mute it. */
   readonly isFinal?: true;
-  /** The tenant's namespace that wrote the destination, or changed what it sends. Absent for the platform's own. */
+  /** The tenant's namespace that wrote the destination, or changed what it sends. Absent for the platform's destinations. */
   readonly owner?: string;
   /** Set if a tenant's override changed a field that is not open to it. The request is then the tenant's own. */
   readonly inheritsNoSecret?: true;
@@ -123,7 +123,10 @@ export interface Problem {
   readonly at?: { readonly line: number; readonly column: number };
 }
 
-/** True if the rule gives each commit the outcome of its own apps. Any of a rollout's events can bring one, so it needs them all. */
+/**
+ * True if the rule gives each commit the outcome of the apps that it changed (`scope: apps`). Any of the three events can bring
+ * such an outcome, so the rule must have all of them.
+ */
 export function marksByApp({ config, events }: Pick<Rule, "config" | "events">): boolean {
   return "scope" in config && (["GitRepoDeploying", "GitRepoReady", "GitRepoFailed"] as const).every((it) => events.has(it));
 }

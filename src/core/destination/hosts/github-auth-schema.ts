@@ -4,7 +4,7 @@ import { type SecretSchema, secretWithoutKey } from "../../fields/secret-schema.
 
 const authKinds = ["tokenSecretRef", "appSecretRef"] as const;
 
-/** Credentials that are used in place of Signalman's own App or token. */
+/** Credentials that are used in place of Signalman's own GitHub App or token. */
 export function gitHubAuthSchema(secret: SecretSchema) {
   const fields = {
     tokenSecretRef: secret.describe("A GitHub token."),

@@ -3,7 +3,7 @@ import { type Site, withSshHost } from "../host.ts";
 /** GitHub's own clouds serve the API on a separate host. A GHES serves it under a path (github-facts §1.11). */
 const cloudHost = /^(?:(?:api|www)\.)?(github\.com|[^.]+\.ghe\.com)$/;
 
-/** The GitHub that people see at a host: "github.com", "acme.ghe.com", "github.example.com:8443". */
+/** The GitHub whose web pages are at this host: "github.com", "acme.ghe.com", "github.example.com:8443". */
 export function siteAtHost(host: string): Site {
   const seen = host.toLowerCase();
   const cloud = cloudHost.exec(seen)?.[1];

@@ -9,7 +9,7 @@ export interface CheckRunConfig {
   readonly type: "checkRun";
   /** The URL of the "Details" link, a template after the host; "" for GitHub's own page. */
   readonly detailsUrl: string;
-  /** Absent for the whole GitRepo. */
+  /** "apps": a commit gets the outcome of the apps that it changed. Absent: it gets the outcome of the whole GitRepo. */
   readonly scope?: "apps";
 }
 

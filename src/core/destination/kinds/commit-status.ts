@@ -12,13 +12,13 @@ import { renderName } from "../render-name.ts";
 import { durationText } from "../../fields/duration-schema.ts";
 import { statusScopeSchema } from "./status-scope.ts";
 
-/** A template as written, of which 140 code points are shown. */
+/** The longest template for `description`. Only 140 code points of its result are shown. */
 const statusDescriptionSourceMax = 1_024;
 
 export interface CommitStatusConfig {
   readonly type: "commitStatus";
   readonly pullRequestHeads: boolean;
-  /** Absent for the whole GitRepo. */
+  /** "apps": a commit gets the outcome of the apps that it changed. Absent: it gets the outcome of the whole GitRepo. */
   readonly scope?: "apps";
   /** What one status covers: one GitRepo, or all GitRepos of a namespace that follow the same branch of the repository. */
   readonly group: "gitRepo" | "repository";
@@ -119,7 +119,7 @@ export function namesGitRepo(context: string): boolean {
 function contextOf(config: CommitStatusConfig, place: CommitPlace): string {
   if (config.context === "" && config.healthyForMs !== undefined) return plainContext(place).replace("fleet/", "gate/");
   if (config.context === "") return config.group === "repository" ? groupContext(place) : plainContext(place);
-  // A group's context is judged for each member, but written for the group. One name for both makes sure that they are equal.
+  // A group's context is checked for each member, but written for the group. A fixed name gives both the same context.
   const gitRepo = config.group === "repository" ? { ...place.gitRepo, name: "group" } : place.gitRepo;
   return renderName(config, config.context, { gitRepo, target: place.target });
 }

@@ -29,7 +29,10 @@ const schema = z
   })
   .describe("A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.");
 
-/** Deployments that hold no data of ours, as on GitLab. Only the environment tells whose they are, so streams cannot share one. */
+/**
+ * Deployments that cannot hold Signalman's own data, as on GitLab. Only the environment shows which stream made a deployment, so
+ * two streams cannot share an environment.
+ */
 export const environment: HostKind<typeof schema, EnvironmentConfig> = {
   schema,
   config: ({ environment = "" }) => ({ type: "environment", environment }),
@@ -38,7 +41,7 @@ export const environment: HostKind<typeof schema, EnvironmentConfig> = {
   naming: { noun: "environment", nameOf, written: (name) => ({ environment: name }) },
 };
 
-/** The default has no "/", because GitLab links no merge requests to such an environment. */
+/** The environment's name. The default has no "/", because GitLab links no merge requests to such an environment. */
 function nameOf(config: EnvironmentConfig, place: CommitPlace): string {
   if (config.environment !== "") return renderName(config, config.environment, place);
   return [place.gitRepo.namespace, place.gitRepo.name, place.target].filter((it) => it !== "").join(".");

@@ -12,9 +12,9 @@ export interface PullRequestCommentConfig {
   readonly type: "pullRequestComment";
   /** A template in Markdown; "" for the table of core/message/comment/comment.ts. */
   readonly body: string;
-  /** See core/message/comment/announcement.ts. */
+  /** Whether a failure or a rollback also gets a new comment that mentions the author (core/message/comment/announcement.ts). */
   readonly announceFailures?: boolean | undefined;
-  /** For these three see core/reports/origins/concerned.ts. */
+  /** `cherryPicks`, `previews` and `sources` choose further pull requests to comment on (core/reports/origins/concerned.ts). */
   readonly cherryPicks?: boolean | undefined;
   readonly previews?: boolean | undefined;
   readonly sources?: Readonly<Record<string, string>> | undefined;

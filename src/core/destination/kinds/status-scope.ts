@@ -1,6 +1,6 @@
 import { z } from "zod";
 
-/** What a status or a check run says of its commit. */
+/** Chooses whether a status or a check run is about the whole GitRepo, or only about the apps that its commit changed. */
 export const statusScopeSchema = z
   .enum(["gitRepo", "apps"])
   .optional()

@@ -2,30 +2,33 @@ import { isPlatformNamespace } from "../platform-namespace.ts";
 import { type RawObject, listOf, nameOf, objectOf, isObjectName } from "../raw-value.ts";
 import type { ErrorSource } from "./read-error.ts";
 
-/** The source of the errors of an object whose kind is `resource` to kubectl. */
+/** Describes an object for `readError`. `resource` is the object's kind as kubectl names it, such as "bundle". */
 export function sourceOf(resource: string, object: RawObject, mayQuoteSecret: boolean): ErrorSource {
   const { namespace, name } = objectOf(object["metadata"]);
   return { mayQuoteSecret, object: `${resource} -n ${plainName(namespace)} ${plainName(name)}` };
 }
 
-/** A BundleDeployment has the name of its Bundle, in a namespace for each cluster. */
+/** Like `sourceOf`, for a BundleDeployment. The command searches all namespaces, because each cluster has one of this name. */
 export function deploymentSourceOf(object: RawObject, mayQuoteSecret: boolean): ErrorSource {
   const name = plainName(objectOf(object["metadata"])["name"]);
   return { mayQuoteSecret, object: `bundledeployments -A --field-selector metadata.name=${name}` };
 }
 
-/** Somebody will paste the command into a shell. */
+/** The name if it is valid, else a placeholder. The name becomes part of a command that somebody will paste into a shell. */
 function plainName(value: unknown): string {
   const name = nameOf(value);
   return isObjectName(name) ? name : "NAME";
 }
 
-/** True if the spec of a Bundle or a BundleDeployment names a Secret for any cluster, also one that is only staged. */
+/** True if the spec of a Bundle or a BundleDeployment names a Secret for any cluster, even if only in staged options. */
 export function isFedBySecret(spec: RawObject): boolean {
   return [spec, spec["options"], spec["stagedOptions"], ...listOf(spec["targets"])].some((it) => namesSecret(objectOf(it)));
 }
 
-/** Fleet copies `downstreamResources` to the cluster, where a chart can look them up. */
+/**
+ * True if `valuesFrom` or `downstreamResources` names a Secret. Fleet copies downstream resources to the cluster, where a chart
+ * can look them up.
+ */
 function namesSecret(options: RawObject): boolean {
   return (
     listOf(objectOf(options["helm"])["valuesFrom"]).some((it) => (objectOf(it)["secretKeyRef"] ?? null) !== null) ||
@@ -38,16 +41,17 @@ export function hasTemplateValues(clusterSpec: RawObject): boolean {
 }
 
 /**
- * Finds the objects whose errors may quote secret values: a Secret's, or a Cluster's `templateValues`. Fleet does not show which
- * bundles use the latter, so they count for every bundle on the cluster. Clusters must be followed before the other kinds.
+ * Finds the objects that are "fed" with secret values, which their errors may quote. The values come from a Secret, or from a
+ * Cluster's `templateValues`. Fleet does not show which bundles use `templateValues`, so they count for every bundle on the
+ * cluster. `follow` must get the Clusters before the other kinds.
  */
 export class FedObjects {
   /**
-   * The uids of the BundleDeployments that were fed. When a commit removes `valuesFrom`, the spec changes first. The old error stays
-   * until the agent answers, and the live resources keep the values until it has applied the commit.
+   * The uids of the BundleDeployments that are fed, or were until recently. When a commit removes `valuesFrom`, the spec changes
+   * first. The old error stays until the agent answers, and the live resources keep the values until it has applied the commit.
    */
   readonly #deployments = new Set<string>();
-  /** The names of the Clusters that have `templateValues`, by namespace. A deleted one stays, since its errors outlive it. */
+  /** The names of the Clusters that have `templateValues`, by namespace. A deleted Cluster stays, as its errors outlive it. */
   readonly #clusters = new Map<string, Set<string>>();
 
   /** Takes each version of an object in order. Returns true if its errors may quote a secret value. */

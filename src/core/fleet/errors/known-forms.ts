@@ -1,10 +1,10 @@
-/** Stands for a part of an error that may hold a Secret's value. */
+/** The placeholder for a part of an error that may hold a Secret's value. */
 export const withheldMark = "[withheld]";
 
 const { raw } = String;
 const mark = raw`\[withheld\]`;
 
-/** The name of a Kubernetes object. A value that was used as a name and is none does not match. */
+/** The name of a Kubernetes object. A value that a chart used as a name does not match unless it is a valid name. */
 const name = raw`(?:[a-z0-9][-a-z0-9.:]{0,252}|${mark})`;
 const placedName = raw`(?:${name}?/)?${name}`;
 const policy = raw`[a-z0-9][-a-z0-9.]{0,252}`;
@@ -32,7 +32,7 @@ export const beforeNextField = new RegExp(raw`, (?=(?:${path}|<nil>|\[\]): (?:${
 const bundleState = "(?:Ready|NotReady|WaitApplied|ErrApplied|OutOfSync|Pending|Modified|WaitingForDependency)";
 const dependency = raw`${name} \(state: ${bundleState}, accepted: ${bundleState}(?:, ${bundleState}){0,8}\)`;
 
-/** The forms that pass also in an author's own words. Each has a root or a shape that a value hardly has by chance. */
+/** The forms that are kept even in free text (`beforeFreeText`). A secret value is very unlikely to look like one of them. */
 const unmistakables = [
   invalidObject,
   raw`resource ${kind}/${name}?/${name}(?= )`,
@@ -47,7 +47,7 @@ const unmistakables = [
   raw`'validation (?:error|failure)|[Rr]ule\s+${policy}(?:\[\d\])?\s+failed\s+at\s+path\s+/(?:spec|metadata|data)/[-\w./]{0,500}'?`,
 ];
 
-/** The forms that a value can have by chance. They pass only where the text before them is known. */
+/** The forms that a secret value can have by chance. They are kept only if the text before them is recognised. */
 const lookalikes = [
   raw`${kind}${group} "${name}"(?=: | not found| in namespace | has timed out| is progressing)`,
   raw`[a-z]{2,62}s${group} "${name}"(?= not found)`,
@@ -110,7 +110,7 @@ const fields = [
   raw`${afterTemplateLine}(?:function "\w{1,63}" not defined|undefined variable "\$\w{1,63}")`,
 ];
 
-/** The forms of causes whose names and numbers are the cluster's or a schema's, and no chart's values. */
+/** The forms of causes whose names and numbers come from the cluster or from a schema, and not from a chart's values. */
 const causes = [
   raw`dependent bundle\(s\) are not ready: \[[-a-z0-9. ]{0,1000}\]`,
   raw`waiting for dependent bundle\(s\) to reach an accepted state: ${dependency}(?:; ${dependency}){0,50}`,
@@ -141,8 +141,8 @@ const causes = [
 ];
 
 /**
- * Causes that pass even amid unknown words. These include the words by which `core/verdict` tells an error that will pass from one
- * that will not, so that withholding changes no verdict.
+ * Causes that are kept even among unknown words. They include the phrases by which `core/verdict` distinguishes a temporary error
+ * from a permanent one, so that withholding changes no verdict.
  */
 const phrases = [
   "field is immutable|unknown field|field not declared in schema|failed to create typed patch object|illegal base64 data",
@@ -152,22 +152,25 @@ const phrases = [
   "no such file or directory'?|nil pointer evaluating",
 ].join("|");
 
-/** A part of an error that passes as it is. It ends where a word can end. */
+/** Joins forms into one pattern. A form is a part of an error that is kept unchanged. It must end where a word can end. */
 const formOf = (forms: readonly string[]) => new RegExp(raw`(?:${forms.join("|")})(?=$|[\s:,;.)\]])`, "y");
 
 const withheld = `"?${mark}"?`;
 const distinct = [...causes, ...unmistakables, ...resources, ...fields, phrases, withheld];
 
-/** The first form that fits is taken. Progress leads, because `Pending termination: 1` also begins like a kind and a name. */
+/** All forms. The first match wins. `progress` is first, because `Pending termination: 1` also begins like a kind and a name. */
 export const knownForm = formOf([...progress, ...distinct, ...lookalikes]);
 
-/** The forms that pass wherever they stand, also after an unknown word. */
+/** The forms that are kept even after an unknown word. */
 export const distinctForm = formOf(distinct);
 
-/** A chart or a webhook words the rest as it likes. `Password "x": too short` would pass there for a resource and its name. */
-export const beforeOwnWords =
+/**
+ * The colon after which an error has free text, written by a chart or an admission webhook. Most forms are unsafe there:
+ * `Password "x": too short` would be taken for a resource and its name.
+ */
+export const beforeFreeText =
   /(?<=execution error at \([^()\s]{1,500}\)|error calling (?:fail|required)|denied (?:the )?request):/;
-export const formInOwnWords = formOf([...unmistakables, phrases, withheld]);
+export const formInFreeText = formOf([...unmistakables, phrases, withheld]);
 
 /** The words after which Helm, Go's templates or the API server print a value without quotes. */
 export const beforeBareValue = new RegExp(
@@ -178,7 +181,7 @@ export const beforeBareValue = new RegExp(
   "y",
 );
 
-/** The places after which the text is surely a tool's again: the next refused object or field, or a cause. */
+/** The places at which a tool's own text certainly continues after a value: the next refused object or field, or a cause. */
 export const knownStart = new RegExp(
   raw`(?:${[
     invalidObject,

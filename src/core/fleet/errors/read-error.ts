@@ -7,20 +7,22 @@ import { withoutTokens } from "./without-tokens.ts";
 
 declare const isRead: unique symbol;
 
-/** An error of one of Fleet's objects, with only what may leave the cluster (docs/reference/errors.md). Only this file makes one. */
+/**
+ * An error of one of Fleet's objects, with only what may leave the cluster (docs/reference/errors.md). Only this file makes one.
+ */
 export type ErrorText = string & { readonly [isRead]: true };
 
 /** What is known of the object that has an error. */
 export interface ErrorSource {
   /** True if the error may quote a Secret's values, whatever it is about. */
   readonly mayQuoteSecret: boolean;
-  /** The arguments of `kubectl get` that find the object. They are the same on each cluster, so that equal errors stay equal. */
+  /** The arguments of `kubectl get` that find the object. They name no cluster, so that equal errors stay equal. */
   readonly object: string;
 }
 
 export const noError = "" as ErrorText;
 
-/** The cause follows a dump, which can be as large as an object. The rest of a longer text is never looked at. */
+/** The number of characters of an error that are read. It is large, because the cause may follow the dump of a whole object. */
 const readMax = 1_000_000;
 
 /** `ErrApplied(2) [Cluster fleet-default/c1: …]`: Fleet repeats a cluster's error on every object above it. */
@@ -38,44 +40,46 @@ export function readError(raw: unknown, source: ErrorSource): ErrorText {
   return withHint(safeText(raw, source.mayQuoteSecret), source);
 }
 
-/** `Deployment shop/web: Replicas: 0/1`. `about` is made of names and Signalman's words; `details` are the resource's own texts. */
+/**
+ * Builds the error of one resource: `Deployment shop/web: Replicas: 0/1`. `about` has only names and Signalman's own text, so it
+ * is not filtered. `details` are the resource's own messages.
+ */
 export function readResourceError(
   { kind, about, details = [] }: { readonly kind: unknown; readonly about: string; readonly details?: readonly unknown[] },
   source: ErrorSource,
 ): ErrorText {
-  const texts = details
-    .map((it) => inOwnWords(safeText(it, source.mayQuoteSecret || kind === "Secret")))
-    .filter((it) => it !== "");
+  const texts = details.map((it) => reworded(safeText(it, source.mayQuoteSecret || kind === "Secret"))).filter((it) => it !== "");
   return withHint(textOf(texts.length === 0 ? about : `${about}: ${texts.join(", ")}`, limits.conditionMessageMax), source);
 }
 
 /**
- * Kubernetes' words for old Pods that stay until the new ones are ready read as if the old Pods were the problem. A recording may
- * have their number withheld.
+ * Replaces texts such as `Pending termination: 1`. They read as if the old Pods were the problem, but those only stay until the
+ * new Pods are ready. In a recording, the number may be withheld.
  */
-function inOwnWords(detail: string): string {
+function reworded(detail: string): string {
   return detail
     .replace(/\.$/, "")
     .replace(/^(?:Pending termination: (?:\d+|\[withheld\])|Updated: \d+\/\d+)$/, "new Pods are not ready");
 }
 
 /**
- * What may leave the cluster of an error. No dump and no token ever does. If the error may quote a Secret, only its known parts do.
- * A summary ends after its first count: it does not show whether a Secret feeds the bundles that it quotes.
+ * Reduces an error to the text that may leave the cluster. Printed objects and tokens are always removed. If the error may quote
+ * a Secret, only its recognised parts are kept. Fleet's `summary` is cut after its first count, because it does not show whether
+ * the bundles that it quotes use a Secret.
  */
 export function safeText(raw: unknown, mayQuoteSecret: boolean): string {
   if (typeof raw !== "string" || raw === "") return "";
   const whole = raw.slice(0, readMax);
   const counted = summary.exec(whole);
   const own = counted === null ? whole : whole.slice(0, counted.index);
-  // Tokens are looked for before the last cut, which could leave a half that is not recognised.
+  // Tokens are removed before the last cut, because half of a token might not be recognised.
   const plain = withoutTokens(textOf(withoutDumps(own), 4 * limits.conditionMessageMax));
   const isSummaryOnly = /^\w+\(\d+\)$/.test(own);
   const isGuarded = !isSummaryOnly && (mayQuoteSecret || aboutSecret.test(own));
   return textOf((isGuarded ? withinLimit(recognisedText(plain)) : plain) + (counted?.[0] ?? ""), limits.conditionMessageMax);
 }
 
-/** Cuts at a clause, because half of a known part is unknown when a recording is read. */
+/** Shortens a recognised text at the end of a clause. A recording is filtered again when read, and half a form would be lost. */
 function withinLimit(known: string): string {
   if (known.length <= limits.conditionMessageMax) return known;
   const start = known.slice(0, limits.conditionMessageMax - withheldMark.length);
@@ -86,7 +90,7 @@ function withHint(text: string, { object }: ErrorSource): ErrorText {
   return (text.includes(withheldMark) ? `${text}${hintStart}${object} -o yaml` : text) as ErrorText;
 }
 
-/** Parts an error from its last line with the command, which is "" if nothing is withheld. */
+/** Splits an error into its text and its last line with the kubectl command. That line is "" if nothing is withheld. */
 export function splitHint(text: string): readonly [error: string, hint: string] {
   const start = text.lastIndexOf(hintStart);
   const hint = start < 0 ? "" : text.slice(start);

@@ -1,9 +1,9 @@
 import {
   beforeBareValue,
   beforeNextField,
-  beforeOwnWords,
+  beforeFreeText,
   distinctForm,
-  formInOwnWords,
+  formInFreeText,
   knownForm,
   knownStart,
   withheldMark,
@@ -20,11 +20,11 @@ const word = /[A-Za-z][-\w'/]*(?=[:,;.!)\]]*(?:$|\s))/y;
 const clauseEnd = /[:,;.!](?=$|[\s:,;.)\]]) *|\n\s*(?:[-*] )?| && /y;
 const filler = /[ \t]+|(?<=^|\s)[[(](?!withheld)|[)\]](?=$|[\s:,;.)\]])/y;
 
-/** A rule of Kubernetes' validation. Its start is worth keeping even if it goes on with an unknown word. */
+/** The start of a rule of Kubernetes' validation. It is kept even if the rule goes on with an unknown word. */
 const rule = /^(?:must|may|should|cannot) /;
 /** Kubernetes' examples and regular expression, which are longer than the rule that they explain. */
 const examples = / \(e\.g\. .{0,200}?regex used for validation is '[^']*'\)/g;
-/** What a sentence says about an unknown subject begins with one of these words. */
+/** The words that can follow the subject of a sentence. If the subject is withheld, reading can continue at such a word. */
 const predicate =
   /(?:is|are|was|were|has|have|does|did|must|may|should|cannot|could|not|already|exceeds|exists|requires|because|failed) /y;
 const clauseStart = /(?<=[:,;.] |\n\s{0,9}(?:[-*] )?| [[(])/y;
@@ -35,12 +35,13 @@ const readingsMax = 5;
 const ruleTerm = /`[A-Za-z.]{1,63}`|'(?:Always|Never|OnFailure|None|ClusterIP|NodePort|LoadBalancer|Exists|In|NotIn|Recreate)'/y;
 
 /**
- * Reads an error from left to right, and keeps only what it knows: the forms that name a resource, a field or a cause, and clauses
- * that consist of known words. All else becomes `[withheld]`. Reading the result again changes nothing, so a recording can hold it.
+ * Reads an error from left to right, and keeps only what it knows: the forms that name a resource, a field or a cause, and
+ * clauses that consist of known words. All else becomes `[withheld]`. Reading the result again changes nothing, so a recording
+ * can hold it.
  */
 export function recognisedText(error: string): string {
   let text = withoutRefusedNames(error.replaceAll(examples, "").replaceAll(dumpMark, withheldMark));
-  // What stays around a value with quotes or line ends of its own may read differently without it.
+  // Once a value with quotes or line ends is removed, the text around it may be read differently. So repeat until it is stable.
   for (let readings = 0; readings < readingsMax; readings += 1) {
     const kept = readOnce(text);
     if (kept === text) return kept;
@@ -49,13 +50,13 @@ export function recognisedText(error: string): string {
   return withheldMark;
 }
 
-/** An error, and the place from which a chart or a webhook words it. */
+/** An error, and the index at which free text of a chart or an admission webhook begins (`beforeFreeText`). */
 interface Reading {
   readonly text: string;
-  readonly ownWordsStart: number;
+  readonly freeTextStart: number;
 }
 
-/** Where reading starts, and the forms that pass from there on. */
+/** Where reading starts, and the forms that are kept from there on. */
 interface Start {
   readonly index: number;
   readonly form: RegExp;
@@ -65,12 +66,12 @@ interface KnownPart {
   readonly known: string;
   /** Where the next unknown part begins. */
   readonly end: number;
-  /** Set if that part is a value without quotes, whose end nothing shows. */
+  /** Set if the unknown part is a value without quotes, so that its end cannot be seen. */
   readonly isBeforeValue?: true;
 }
 
 function readOnce(text: string): string {
-  const reading = { text, ownWordsStart: beforeOwnWords.exec(text)?.index ?? text.length };
+  const reading = { text, freeTextStart: beforeFreeText.exec(text)?.index ?? text.length };
   let kept = "";
   for (let start: Start | null = { index: 0, form: knownForm }; start !== null;) {
     const part = readKnown(reading, start);
@@ -82,21 +83,24 @@ function readOnce(text: string): string {
   return kept;
 }
 
-/** What follows the mark for the first `length` characters. A field among them gets a mark too: the next cause belongs to it. */
+/**
+ * The separator to write after the `[withheld]` that replaces the first `length` characters. If another field begins within them,
+ * it gets a second `[withheld]`, because the next cause belongs to that field.
+ */
 function afterWithheld(text: string, length: number): string {
   const separator = /(?:[:,;] |\n- |\n| \()$/.exec(text.slice(0, length))?.[0] ?? " ";
   const hasField = (beforeNextField.exec(text)?.index ?? length) < length;
   return hasField && separator !== ", " ? `, ${withheldMark}: ` : separator;
 }
 
-/** Finds the end of an unknown part. Within quotes and after a bare value, words and forms may be the value's own. */
-function nextStart({ text, ownWordsStart }: Reading, { end, isBeforeValue }: KnownPart): Start | null {
+/** Finds the end of an unknown part. Within quotes and after an unquoted value, known words may still belong to the value. */
+function nextStart({ text, freeTextStart }: Reading, { end, isBeforeValue }: KnownPart): Start | null {
   let valueEnd = isBeforeValue ? text.length : end + (matchAt(quotedInWord, text, end)?.length ?? 0);
   for (const { index: offset } of text.slice(end).matchAll(wordStart)) {
     const index = end + offset;
     if (matchAt(knownStart, text, index) !== undefined) return { index, form: knownForm };
     if (index < valueEnd) continue;
-    const form = matchAt(index < ownWordsStart ? distinctForm : formInOwnWords, text, index);
+    const form = matchAt(index < freeTextStart ? distinctForm : formInFreeText, text, index);
     if (form === undefined ? beginsSentence(text, index) : !/^"?\[withheld/.test(form)) return { index, form: distinctForm };
     const isBare = matchAt(beforeBareValue, text, index) !== undefined;
     valueEnd = isBare ? text.length : index + (matchAt(quotedInWord, text, index)?.length ?? 0);
@@ -104,7 +108,10 @@ function nextStart({ text, ownWordsStart }: Reading, { end, isBeforeValue }: Kno
   return null;
 }
 
-/** Known words in the middle of a clause may be the end of a value, unless they begin with a verb. */
+/**
+ * True if a sentence of known words begins at `start`. In the middle of a clause it must begin with a `predicate`, because other
+ * known words there may be the end of a value.
+ */
 function beginsSentence(text: string, start: number): boolean {
   const isPredicate = matchAt(predicate, text, start) !== undefined;
   if (!isPredicate && matchAt(clauseStart, text, start) === undefined) return false;
@@ -128,7 +135,7 @@ function wordAt(text: string, index: number): string | undefined {
 }
 
 /** Reads up to the first unknown part. */
-function readKnown({ text, ownWordsStart }: Reading, start: Start): KnownPart {
+function readKnown({ text, freeTextStart }: Reading, start: Start): KnownPart {
   let known = "";
   let clause = "";
   let { index: end, form } = start;
@@ -139,7 +146,7 @@ function readKnown({ text, ownWordsStart }: Reading, start: Start): KnownPart {
   };
   while (end < text.length) {
     if (form !== knownForm && matchAt(knownStart, text, end) !== undefined) form = knownForm;
-    const certain = take(clauseEnd) ?? take(end < ownWordsStart ? form : formInOwnWords);
+    const certain = take(clauseEnd) ?? take(end < freeTextStart ? form : formInFreeText);
     if (certain !== undefined) {
       known += clause + certain;
       clause = "";
@@ -154,7 +161,7 @@ function readKnown({ text, ownWordsStart }: Reading, start: Start): KnownPart {
   return { known: known + clause, end };
 }
 
-/** One or two known words may be the start of a value. More are the start of the cause. */
+/** True if the known words before an unknown part can be kept. One or two may be the start of a value; more begin the cause. */
 function isSentence(clause: string): boolean {
   return rule.test(clause) || clause.trim().split(" ").length >= sentenceWordsMin;
 }
@@ -163,7 +170,7 @@ function leadingSpace(clause: string): string {
   return clause.startsWith(" ") ? " " : "";
 }
 
-/** The quotes stay, because the texts that shorten an error find a refused value by them. */
+/** Replaces a value by `[withheld]`. Double quotes stay, because the code that shortens errors finds a refused value by them. */
 function masked(found: string | undefined): string | undefined {
   if (found === undefined || found === '""') return found;
   return found.startsWith('"') ? `"${withheldMark}"` : withheldMark;

@@ -1,10 +1,12 @@
-/** Stands for an object that an error has printed. */
+/** The placeholder for a dump, which is an object that an error has printed. */
 export const dumpMark = "{…}";
 
 /** The type of a map as Go prints it before the content: `map[string]interface {}`. */
 const mapType = /(?:\[\])?map\[[\w. ]{1,63}(?:\{\})?\](?:\[\]|map\[string\])*(?:interface \{\}|[\w.*]{1,100})(?=\{)/y;
 
-/** The start of a printed object. A list of plain values (`[]string{"a"}`) is a value like any other, and a bare type is no dump. */
+/**
+ * The start of a printed object. A list of plain values (`[]string{"a"}`) is a value like any other, and a bare type is no dump.
+ */
 const dumpStart = new RegExp(
   [
     // JSON, also within a quoted text.
@@ -22,14 +24,17 @@ const dumpStart = new RegExp(
 /** Go's wrappers of one plain value: `&value.valueUnstructured{Value:8080}`. */
 const plainValue = /&?(?:value\.valueUnstructured|intstr\.IntOrString)\{[^{}[\]]{0,300}\}/y;
 
-/** YAML has no closing bracket. A manifest, or the values that Fleet has rendered, reach to the parser's error or to the end. */
+/**
+ * A printed manifest, or Fleet's rendered values. YAML has no closing bracket, so the match ends at the parser's error or at the
+ * end of the text.
+ */
 const yamlDump =
   /(?:(?<=as helm values: )|(?<=^|\s)(?=(?:apiVersion: [\w./-]+|kind: [A-Z]\w+|(?:stringD|d)ata:)(?:\r?\n|(?:\\r)?\\n)))[^]*?(?=, error (?:converting YAML|unmarshaling JSON)|, yaml: |$)/;
 
 /** Kubernetes ends the refusal to change a Pod or a claim with a diff of the live spec. */
 const diff = /\n(?:[ \u00a0]{0,9}&?[a-z]{1,30}\.[A-Z]\w{1,63}\{\n|@@ -\d)[^]*/;
 
-/** Replaces each object that an error prints. It has more than the field at fault, and may have been read from the cluster. */
+/** Replaces each object that an error prints. Such a dump shows more than the wrong field, and may have data from the cluster. */
 export function withoutDumps(error: string): string {
   let kept = "";
   let end = 0;
@@ -68,7 +73,7 @@ function dumpEnd(text: string, start: number): number {
     } else if (!isQuoted && "{[".includes(character)) depth += 1;
     else if (!isQuoted && "}]".includes(character)) {
       depth -= 1;
-      // Go prints a map's texts without quotes, so a bracket may be a part of one.
+      // Go prints a map's strings without quotes, so this bracket may be a part of a string.
       if (depth <= 0 && isDumpOver(text.slice(index + 1, index + 3), isInQuotes)) return index + 1;
     }
     backslashes = character === "\\" ? backslashes + 1 : 0;

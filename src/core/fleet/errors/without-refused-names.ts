@@ -3,7 +3,7 @@ import { withheldMark } from "./known-forms.ts";
 const { raw } = String;
 const quoted = raw`"((?:[^"\\]|\\.)+)"`;
 
-/** Server-side apply finds an entry of a list by the values of its keys: `[port="http"]`. Only a name is a name. */
+/** The value of a list's key in server-side apply, as in `[port="http"]`. Only the values of `name` and `protocol` are kept. */
 const listKey = /(?<=[[,](?!name=|protocol=)\w{0,63}=)(?:"(?:[^"\\]|\\.)*"|\d+(?=[,\]]))/g;
 
 /** A quota refuses an amount, and prints it in one word with its field: `limits.cpu=4`. */
@@ -19,10 +19,13 @@ const refusal = new RegExp(
   "g",
 );
 
-/** An object is refused for its name first. Each value takes one pass over the text. */
+/** The number of refused values that are replaced, since each takes a pass over the text. A refused name is listed first. */
 const refusedNamesMax = 20;
 
-/** A value that was refused as a name, a namespace or a key also stands where those pass. */
+/**
+ * Withholds each value that was refused as a name, a namespace or a key. The error repeats such a value in places where
+ * `recognisedText` would keep it as an ordinary name.
+ */
 export function withoutRefusedNames(error: string): string {
   let text = error.replaceAll(listKey, withheldMark).replaceAll(amount, withheldMark);
   const names = new Set(Array.from(error.matchAll(refusal), (it) => it[1] ?? it[2] ?? it[3] ?? ""));

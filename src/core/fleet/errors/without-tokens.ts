@@ -1,8 +1,8 @@
 import { withoutCredentials } from "../without-credentials.ts";
 
 /**
- * A signed URL has its signature in the query, under a name that each cloud chooses. An error may print it without its scheme or its
- * host. Only git's own query stays.
+ * The query of a URL. A signed URL has its signature there, under a name that differs between clouds. An error may print the URL
+ * without its scheme or its host. Only git's `?service=git-upload-pack` is kept.
  */
 const query =
   /(\b[a-z][a-z0-9+]{1,15}:\/\/[^\s"'<>?\\]{1,2000}|[\w/](?=\?[\w.-]{1,63}=))\?(?!service=git-upload-pack(?![^\s"'<>\\:]))[^\s"<>\\]*(?:\\u0026[^\s"<>\\]*)*(?<![:,;.)'])/gi;
@@ -29,7 +29,7 @@ const namedToken =
 
 const pemBlock = /-----BEGIN [A-Z ]{1,40}-----[^]*?(?:-----END [A-Z ]{1,40}-----|$)/g;
 
-/** Removes what is a credential by its form, whichever bundle the error is about. */
+/** Removes everything that has the form of a credential. This applies to all errors, also if the bundle uses no Secret. */
 export function withoutTokens(error: string): string {
   return withoutCredentials(error)
     .replaceAll(query, "$1")

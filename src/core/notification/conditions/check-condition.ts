@@ -8,7 +8,7 @@ import { isPattern, patternSize } from "./pattern-size.ts";
 import { type WantedResult, wantedResults } from "./wanted-results.ts";
 import type { ProblemCode } from "../../fields/problem-codes.ts";
 
-/** Steps of all patterns of one `when` together, as RE2 compiles them: typical patterns have 50. */
+/** The limit for the compiled size of all patterns in one `when`, in RE2's steps. A typical pattern has 50. */
 const patternSizeMax = 500;
 
 export interface ConditionProblem extends TextPosition {
@@ -31,8 +31,8 @@ export const answerRoot: Root = new Map([["answer", null]]);
 export const responseRoot: Root = new Map([...answerRoot, ["status", { kind: "number" }]]);
 
 /**
- * Finds all problems of an expression; empty if it is valid. Unknown names are errors, as in templates. Types are checked as far as
- * possible without an event: comparing a string with a number is always a mistake.
+ * Finds all problems of an expression; empty if it is valid. Unknown names are errors, as in templates. Types are checked as far
+ * as possible without an event: comparing a string with a number is always a mistake.
  */
 export function checkCondition(
   source: string,
@@ -265,7 +265,7 @@ function unknownField(name: string, { shape, before }: { shape: ValueShape; befo
   return `${what} Allowed: ${names.join(", ")}.`;
 }
 
-/** `rollout.clusters`, as far as it is a plain path. */
+/** An expression as a path for an error message, such as `rollout.clusters`. Anything but a name or a field becomes "…". */
 function nameOf({ exprKind }: Expression): string {
   if (exprKind.case === "identExpr") return exprKind.value.name;
   if (exprKind.case !== "selectExpr" || exprKind.value.operand === undefined) return "…";

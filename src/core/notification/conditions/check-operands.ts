@@ -35,7 +35,7 @@ function typeMismatch(shapes: readonly (ValueShape | null)[], allowed: Kinds, ru
   return found === undefined || found === null ? "" : `${rule}; this is ${aKind(found)}.`;
 }
 
-/** "a number". What a template calls nothing is null in CEL. */
+/** Names a type for an error message, such as "a number". The type that templates call "nothing" is "null" in CEL. */
 export function aKind(shape: ValueShape): string {
   return shape.kind === "nothing" ? "null" : inTemplate(shape);
 }

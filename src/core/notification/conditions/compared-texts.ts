@@ -8,7 +8,9 @@ export interface ComparedText extends TextPosition {
   readonly text: string;
 }
 
-/** The texts in quotes that a valid expression compares with a field by `==`, `!=` or `in`. `path` is like `["target", "name"]`. */
+/**
+ * The texts in quotes that a valid expression compares with a field by `==`, `!=` or `in`. `path` is like `["target", "name"]`.
+ */
 export function comparedTexts(source: string, path: readonly [string, ...string[]]): readonly ComparedText[] {
   if (!source.includes(path[0])) return [];
   const { expr, sourceInfo } = parseCondition(source);
@@ -33,7 +35,7 @@ function comparedWith({ exprKind }: Expression, path: readonly string[]): readon
   return name === "@in" && isField(item, path) && list?.exprKind.case === "listExpr" ? list.exprKind.value.elements : [];
 }
 
-/** A field is written as `target.name` or as `target["name"]`. */
+/** True if the expression is the field at `path`, written as `target.name` or as `target["name"]`. */
 function isField(expression: Expression | undefined, path: readonly string[]): boolean {
   const [kind, last, before] = [expression?.exprKind, path.at(-1), path.slice(0, -1)];
   if (before.length === 0) return kind?.case === "identExpr" && kind.value.name === last;

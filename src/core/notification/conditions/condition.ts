@@ -14,13 +14,13 @@ export type Answer = { readonly kind: "yes" | "no" } | { readonly kind: "error";
 /** An expression that is true or false (`when` of a destination), compiled. */
 export interface Condition {
   readonly source: string;
-  /** Evaluates it on an event (core/event-schema/event-data.ts) or other data, in at most `conditionStepsMax` steps. */
+  /** Runs the condition on an event (core/event-schema/event-data.ts) or other data, in at most `conditionStepsMax` steps. */
   ask(event: object): Answer;
 }
 
 /** An expression with any result, compiled. */
 export interface CompiledExpression extends Condition {
-  /** Its value, with whole numbers as BigInt; undefined if it cannot be evaluated. */
+  /** The expression's value, with whole numbers as BigInt; undefined if it cannot be evaluated. */
   read(data: object): unknown;
 }
 

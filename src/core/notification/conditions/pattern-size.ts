@@ -53,7 +53,7 @@ export function patternSize(pattern: string): number {
   return sums.reduce((sum, it) => sum + it, 0);
 }
 
-/** A class is read once, however often it is repeated. */
+/** The cost of reading one token. RE2 reads a character class only once, however often it is repeated. */
 function sizeOf(token: string, isFolded: boolean): number {
   const ofClasses = [...token.matchAll(unicodeClasses)].length * unicodeClassSize;
   if (!isFolded || !token.startsWith("[")) return token.length + ofClasses;

@@ -1,11 +1,11 @@
 import type { ValueShape } from "../../template/shape.ts";
 
-/** What an expression must give, and the words for one that does not. */
+/** The types that an expression's result may have, and the texts of the error messages for a wrong expression. */
 export interface WantedResult {
   readonly kinds: readonly ValueShape["kind"][];
-  /** Ends "This is a list, …". */
+  /** The end of the message "This is a list, …". */
   readonly remedy: string;
-  /** Ends "This is not CEL. Write …". */
+  /** The end of the message "This is not CEL. Write …". */
   readonly example: string;
 }
 

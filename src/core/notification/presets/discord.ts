@@ -1,6 +1,6 @@
 import { needsAttention, outcomeEvents, type Preset, progressEvents } from "./preset.ts";
 
-// A title stands outside its link, because Discord escapes nothing in a link's label and shows the backslashes.
+// A title is written outside its link, because Discord escapes nothing in a link's label and shows the backslashes.
 // allowed_mentions disables all mentions but those of the authors.
 const body = String.raw`{
   "content": "**{{discord brief.headline}}**

@@ -9,14 +9,14 @@ import type { AppEvent } from "../../event-schema/event-types.ts";
  * issue is continued only while `url`, `remember` and `followUp.per` stay the same (core/message/webhook/webhook-thread.ts).
  */
 export interface Preset {
-  /** The destination's name in the recipe. A Notification that is printed with it continues the recipe's streams. */
+  /** The destination's name in the preset's recipe. `signalman preset` prints this name too, so the streams continue. */
   readonly service: string;
   /** What the receiver gets, for the list of presets. */
   readonly description: string;
   readonly events: readonly AppEvent[];
-  /** A user's `when` must be true as well. */
+  /** The preset's own condition. If the user writes a `when` too, both must be true. */
   readonly when?: string;
-  /** It applies to this destination alone. */
+  /** The default timing for this destination. It does not change the Notification's other destinations. */
   readonly timing?: { readonly maxHold: string };
   readonly webhook: SuppliedFields;
   /** The fields that the user must write, with sample values. */
@@ -39,7 +39,7 @@ interface UsersFields {
   readonly channel?: string;
   readonly auth?: {
     readonly bearer?: { readonly secretRef: SecretKey };
-    /** `field` is no sample: it is the default for the user's `auth.body`. */
+    /** `field` is more than a sample: it is the default for the user's `auth.body.field`. */
     readonly body?: { readonly field: string; readonly secretRef: SecretKey };
   };
 }
@@ -58,5 +58,5 @@ export const progressEvents = ["AppDeploying", "AppWaiting", ...outcomeEvents] a
 /** The events that open and end an alert. */
 export const alertEvents = ["AppFailed", "AppRecovered", "AppRemoved"] as const;
 
-/** The condition for a post beside an edit. An edit notifies nobody, so a warning or a failure needs both. */
+/** The condition for a new post in addition to an edit. An edit notifies nobody, so a warning or a failure needs both. */
 export const needsAttention = 'rollout.failure != null || type == "AppWarning"';

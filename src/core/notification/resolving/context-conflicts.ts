@@ -19,10 +19,11 @@ export interface RuleProblem extends NotificationProblem {
 }
 
 /**
- * Keeps one history for each target, and one commit status or check run for each name. Two streams would overwrite each other, and a branch rule that requires one
- * would also wait for the other (github-facts §1.2). Names ignore case, as on GitHub.
- * A final destination wins, then the oldest Notification. Ties go by kind, namespace and name, then by the order of destinations. Suspended rules and rules
- * for another server do not compete.
+ * Keeps one history for each target, and one commit status or check run for each name. Two streams would overwrite each other,
+ * and a branch rule that requires one would also wait for the other (github-facts §1.2). Names ignore case, as on GitHub.
+ *
+ * A final destination wins, then the oldest Notification. At equal age, kind, namespace and name decide, then the order of
+ * destinations. Suspended rules and rules for another server do not compete.
  */
 export function settleContexts(
   rules: readonly Rule[],
@@ -79,7 +80,7 @@ export function placeOfProblem({ namedAt, notification }: Rule): Origin {
   return namedAt ?? { notification, path: ["spec", "destinations"] };
 }
 
-/** `the commit status "fleet/fleet-default/shop"` */
+/** Names what the rule writes, for an error message: `the commit status "fleet/fleet-default/shop"`. */
 function nameOfPlace(rule: Rule, place: string): string {
   const { config } = rule;
   if (isHistory(rule)) return "the history";
@@ -115,13 +116,16 @@ export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, p
   };
 }
 
-/** A Notification beside a ClusterNotification is usually meant to change it, which only the same names do. */
+/**
+ * The hint for a Notification that conflicts with a ClusterNotification. Its author probably meant to override the
+ * ClusterNotification, which works only with equal names.
+ */
 function overrideHint({ notification: own }: Rule, { notification, destination, isFinal }: Rule): string {
   if (isFinal || own.kind !== "Notification" || notification.kind !== "ClusterNotification") return "";
   return ` To override it, name the Notification "${notification.name}" and its destination "${destination}".`;
 }
 
-/** If a Notification has targets, its destinations are sent for each of them, and for the clusters that none claims. */
+/** True if the Notification has targets, and this rule is for the clusters that none of them claims. */
 function isOutsideTargets({ target, targets }: Rule): boolean {
   return target === "" && targets.targets.length > 1;
 }

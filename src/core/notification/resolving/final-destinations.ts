@@ -8,10 +8,10 @@ export function finalNamesOf(spec: WrittenSpec | null): ReadonlySet<string> {
   return new Set(written.filter((it) => it.final === true).map((it) => it.name));
 }
 
-/** The fields of a spec or a target that reach every destination that is not final. */
+/** The fields of a spec or a target that apply to every destination that is not final. */
 const sharedFields = ["suspend", "timing", "modified", "maxOffline", "match"] as const;
 
-/** Finds what the Notification `lower` sets in vain, because destinations of the ClusterNotification `upper` are final. */
+/** Finds the fields of the Notification `lower` that cannot change the final destinations of the ClusterNotification `upper`. */
 export function attemptsOnFinal(upper: Notification, lower: Notification): readonly NotificationProblem[] {
   const names = finalNamesOf(upper.spec);
   if (names.size === 0) return [];
@@ -37,7 +37,9 @@ export function attemptsOnFinal(upper: Notification, lower: Notification): reado
   ].map((it) => ({ notification: lower.identity, problem: { code: "FinalDestination", ...it } }));
 }
 
-/** The problem of a GitRepo whose annotation tries to mute a final destination. It is shown by the namespace's own Notification. */
+/**
+ * The problem of a GitRepo whose annotation tries to mute a final destination. It is shown by the namespace's own Notification.
+ */
 export function attemptByAnnotation(
   { notification, destination }: { notification: NotificationIdentity; destination: string },
   { namespace, name }: { namespace: string; name: string },

@@ -7,7 +7,7 @@ import type { Trust } from "./repository-policy.ts";
 
 /**
  * The fields of a destination, a target or a spec that decide whether and when a message is sent, and nothing about the request.
- * Any namespace may set them. A field that is not listed is closed, so a new one is too.
+ * Any namespace may set them. A field that is not listed is closed, so new fields are closed by default.
  */
 const openFields: ReadonlySet<string> = new Set([
   "events",
@@ -45,10 +45,10 @@ const publicFields: ReadonlySet<string> = new Set([
   "sshHost",
 ]);
 
-/** What a Notification writes over one destination of a ClusterNotification, in one target. */
+/** What a Notification overrides in one destination of a ClusterNotification, in one target. */
 export interface Override {
   readonly destination: WrittenDestination | undefined;
-  /** The Notification's spec and target, whose own fields reach every destination. */
+  /** The Notification's spec and target, whose own fields apply to every destination. */
   readonly around: readonly (object | undefined)[];
   readonly trust: Trust;
 }
@@ -57,7 +57,7 @@ export interface Inheritance {
   readonly whole: WrittenDestination;
   /** The fields that the override changes, although they are not open to its namespace, like `webhook.method`. */
   readonly closed: readonly string[];
-  /** The secret fields that `whole` lacks for that reason. */
+  /** The secret fields that `whole` does not inherit because of the changes in `closed`. */
   readonly withheld: readonly string[];
 }
 
@@ -75,7 +75,10 @@ export function inherit(upper: WrittenDestination, override: Override): Inherita
   return { whole, closed, withheld: [...fieldsOf(merge(upper)).keys()].filter((it) => !kept.has(it)) };
 }
 
-/** A grant opens all fields, unless the destination lists the open ones. To repeat the inherited value is no change. */
+/**
+ * The fields that the override changes although they are closed to its namespace. A grant opens all fields, unless the
+ * destination lists the open ones in `overridable`. Repeating the inherited value is not a change.
+ */
 function closedChanges(upper: WrittenDestination, { destination, around, trust }: Override): readonly string[] {
   const { overridable } = upper;
   if (trust === "platform" || (trust === "granted" && overridable === undefined)) return [];

@@ -19,7 +19,7 @@ export interface RuleFrame {
   readonly suspend: boolean;
   readonly target: Target;
   readonly targets: TargetSet;
-  /** The `timing` that each level writes for the target. A preset's comes after them all. */
+  /** The `timing` that each level writes for the target. Each of them has priority over a preset's timing. */
   readonly timings: readonly (WrittenTiming | undefined)[];
   /** Compiles `when`, with a cache. */
   readonly conditionOf: (source: string) => Condition;

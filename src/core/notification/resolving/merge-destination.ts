@@ -32,7 +32,9 @@ function typeOf({ webhook, history, ...onHosts }: WrittenDestination): string | 
 }
 
 /**
- * An override that changes `apiUrl` inherits neither `auth` nor `tls`, for the same reason as in `mergeWebhook`. Nor does one that changes `sshHost`: it could use a grant for another host to write with the inherited token.
+ * Overrides the fields of a git host. An override that changes `apiUrl` inherits neither `auth` nor `tls`, or a tenant could have
+ * the platform's token sent to its own server. The same holds for `sshHost`: a tenant could use a grant for another host to write
+ * with the inherited token.
  */
 function mergeHost({ written: upper, kind: type }: ChosenHost, lower: WrittenHost | undefined): WrittenHost {
   if (type === null || lower === undefined) return upper;

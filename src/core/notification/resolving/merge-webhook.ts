@@ -4,9 +4,9 @@ import { withPreset } from "../schema/with-preset.ts";
 
 /**
  * Overrides a webhook with the lower level's fields. An override that changes the address (`url`, `urlSecretRef`) does not
- * inherit auth, headers, signing or tls. Otherwise a tenant could have the platform's token sent to the tenant's own server.
- * An override that changes the body does not inherit `auth.body`: that key is given for the platform's own text.
- * Other follow-ups are other addresses on the same host, so they inherit no credentials either, nor a URL from a Secret.
+ * inherit auth, headers, signing or tls. Otherwise a tenant could have the platform's token sent to the tenant's own server. An
+ * override that changes the body does not inherit `auth.body`: that key is given for the platform's own text. Changed follow-ups
+ * can reach other paths of the same host, so such an override inherits no credentials either, nor a URL from a Secret.
  */
 export function mergeWebhook(upper: WrittenWebhook, lower: WrittenWebhook | undefined): WrittenWebhook {
   if (lower === undefined) return upper;

@@ -36,14 +36,14 @@ export type RepositoryPolicy = (gitRepo: {
 export const anyRepository: RepositoryPolicy = () => true;
 
 /**
- * Decides which namespace may report to which repository (docs/guide/security.md#who-may-report-where). Without a policy, any author of a
- * GitRepo could write to every repository that the App is installed on: Fleet needs the author's credentials to read a
- * repository, but Signalman uses its own.
+ * Decides which namespace may report to which repository (docs/guide/security.md#who-may-report-where). Without a policy, any
+ * author of a GitRepo could write to every repository that the GitHub App is installed on: Fleet needs the author's credentials
+ * to read a repository, but Signalman uses its own.
  *
  * 1. A namespace with grants may report only to the repositories of those grants. Repository names ignore case, as on GitHub.
  * 2. Without a grant, fleet-default and fleet-local may report to every repository, and other namespaces to none.
  * 3. An address that names no repository needs no grant, because nothing is written to it.
- * 4. Grants add up: one for comments alone takes nothing from another that covers the repository.
+ * 4. Grants add up: a grant for comments alone does not limit another grant that covers the repository.
  *
  * Takes O(grants) for each GitRepo.
  */
@@ -69,13 +69,16 @@ export function repositoryPolicy(grants: readonly RepositoryGrant[]): Repository
 /** How far the platform trusts a namespace's overrides. A grant for comments alone gives no trust. */
 export type Trust = "platform" | "granted" | "none";
 
-/** The namespace "" is that of a ClusterNotification, or of a file that names none. */
+/** The trust in a namespace. "" counts as the platform: it stands for a ClusterNotification, or a file without a namespace. */
 export function trustOf(namespace: string, policy: RepositoryPolicy): Trust {
   if (namespace === "" || isPlatformNamespace(namespace)) return "platform";
   return policy({ namespace, needsFullGrant: true }) ? "granted" : "none";
 }
 
-/** Marks the histories of a tenant's GitRepo if it has a full grant for its repository. Only those join other namespaces' apps. */
+/**
+ * Sets `isGranted` on the history rules of a tenant's GitRepo that has a full grant for its repository. Without it, a tenant's
+ * history is not joined with the apps of other namespaces.
+ */
 export function withGrant(
   rules: readonly Rule[],
   { gitRepo, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },
@@ -88,7 +91,7 @@ export function isGrantedTenant(
   { namespace, repo }: Pick<SelectedGitRepo, "namespace" | "repo">,
   policy: RepositoryPolicy,
 ): boolean {
-  // The policy allows every address that names no repository, so the namespace is asked about too.
+  // The policy allows every address that names no repository, so the trust in the namespace is checked too.
   return trustOf(namespace, policy) === "granted" && policy({ namespace, repo, needsFullGrant: true });
 }
 

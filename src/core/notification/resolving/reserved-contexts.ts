@@ -64,9 +64,11 @@ function ofAnotherNamespace({ gitRepo, place }: Writer, reservations: Reservatio
 }
 
 /**
- * True if `owner` is a namespace, and not just a word as in "fleet/shop/prod". The platform's namespaces always are, and so is
- * one that a grant names for the repository. Any other must be in use. Against the platform it also needs a grant, so that nobody
- * can stop the platform's statuses by creating a namespace.
+ * True if the namespace `owner` reserves its contexts. `owner` may also be just a word, like "shop" in "fleet/shop/prod".
+ *
+ * The platform's namespaces always have a claim, and so does a namespace that a grant names for the repository. Any other
+ * namespace must be in use. Against a GitRepo of the platform it also needs a grant, so that nobody can stop the platform's
+ * statuses by creating a namespace.
  */
 function hasClaim(owner: string, { namespace, repo }: SelectedGitRepo, { policy, isWorkspace }: Reservations): boolean {
   if (isPlatformNamespace(owner)) return true;
@@ -78,7 +80,7 @@ function hasClaim(owner: string, { namespace, repo }: SelectedGitRepo, { policy,
 
 /**
  * The final gate that has this name, and the remedy; "" if there is none. A tenant can delete or relabel the gate's GitRepo, so
- * that is not looked for: each word of the name is tried as the name of a GitRepo.
+ * the check does not need that GitRepo to exist: each word of the name is tried as the name of a GitRepo.
  */
 function ofFinalGate({ rule, gitRepo, place }: Writer, { installation, finalRulesOf }: Reservations): string {
   if (rule.isFinal) return "";

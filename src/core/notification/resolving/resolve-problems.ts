@@ -53,7 +53,10 @@ interface Levels {
   readonly above: WrittenSpec | null;
 }
 
-/** A destination may be incomplete if a target completes it. It then makes no rule for clusters outside of all targets. */
+/**
+ * The problems of `spec.destinations`. A destination may be incomplete if a target completes it. It then makes no rule for
+ * clusters outside of all targets.
+ */
 function ofDestinations(levels: Levels): readonly Problem[] {
   const { name, spec, above } = levels;
   if (above === null && [spec, ...(spec.targets ?? [])].every((it) => it.destinations === undefined)) {

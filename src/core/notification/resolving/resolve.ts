@@ -34,13 +34,11 @@ export interface Resolution {
   rulesOf(gitRepo: SelectedGitRepo): Settled;
   /** Whether the Notification has the target in that namespace, whatever its destinations are. */
   hasTarget(notification: NotificationIdentity, place: { namespace: string; target: string }): boolean | "unreadable";
-  /** The GitRepo's stages, whoever is told of them. `isComplete` is false while the stages of some Notification cannot be read. */
+  /** The GitRepo's stages, independent of destinations. `isComplete` is false while some Notification's stages cannot be read. */
   stagesOf(gitRepo: SelectedGitRepo): { readonly targets: TargetSet; readonly isComplete: boolean };
 }
 
-/**
- * Limits the GitRepos that are reported on a git host: by the policy, and by the hosts of Signalman's own account. Default: no limit.
- */
+/** The settings that decide which GitRepos are reported on a git host, and where links lead. By default nothing is limited. */
 interface HostAccess extends Omit<Reservations, "finalRulesOf"> {
   readonly isOwnHost: IsOwnHost;
   /** The GitHub in Signalman's settings, with or without an account there. */
@@ -64,8 +62,9 @@ interface Level extends Completed {
  *    target, the Notification, the ClusterNotification's target, the ClusterNotification.
  * 5. On each level, a target's destinations first override the level's destinations of the same name. Then the Notification's
  *    result overrides the ClusterNotification's. So a Notification wins over a target of the ClusterNotification.
- * 6. An override works field by field: `events`, `when`, `unchanged`, `order`, `suspend`, and every field of `webhook` and of each type of
- *    `github`. A list or map is one field. An override without a type keeps the type. One of another type or preset inherits nothing.
+ * 6. An override works field by field: `events`, `when`, `unchanged`, `order`, `suspend`, and every field of `webhook` and of
+ *    each type of `github`. A list or map is one field. An override without a type keeps the type. An override of another
+ *    type or preset inherits nothing.
  * 7. An override of a webhook's address (`url`, `urlSecretRef`) inherits no `auth`, `headers`, `signing` or `tls` from any level.
  * 8. A destination that only a target has makes a rule only for that target.
  * 9. A field that no level sets gets its preset's value, or else its default (docs/reference/notification.md).
@@ -212,7 +211,7 @@ function onceForEach(make: Resolution["rulesOf"]): Resolution["rulesOf"] {
   };
 }
 
-/** The levels that select a GitRepo. */
+/** The ClusterNotifications (`over`) and the Notifications (`under`) that select a GitRepo. */
 interface Selection {
   readonly over: readonly Level[];
   readonly under: readonly Level[];

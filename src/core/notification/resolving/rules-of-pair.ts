@@ -12,7 +12,7 @@ import type { WrittenDestination } from "../schema/written-destination.ts";
 
 interface Merging {
   readonly conditionOf: RuleFrame["conditionOf"];
-  /** That of the Notification's namespace. */
+  /** How far the platform trusts the Notification's namespace. */
   readonly trust: Trust;
 }
 
@@ -21,7 +21,7 @@ export function rulesOfPair(pair: Pair, merging: Merging): Rule[] {
   const [upper] = pair;
   const finalNames = finalNamesOf(upper?.spec ?? null);
   const isFinal = (it: Rule) => finalNames.has(it.destination);
-  // A final destination is resolved as if the Notification did not exist, so no field of that can reach it.
+  // A final destination is resolved as if the Notification did not exist, so that the Notification cannot change it.
   const final = finalNames.size === 0 ? [] : mergedRules([upper, null], merging).filter(isFinal);
   return [...final.map((it): Rule => ({ ...it, isFinal: true })), ...mergedRules(pair, merging).filter((it) => !isFinal(it))];
 }

@@ -16,7 +16,10 @@ export function pairsOf(upper: readonly Notification[], lower: readonly Notifica
   ];
 }
 
-/** The targets of the pair that has the most. One that lists them goes before one that takes them, whose timing is for its own receiver. */
+/**
+ * The targets of the pair that has the most targets. At equal counts, a pair that lists its targets wins over a pair with
+ * `targetsFrom`, whose timing is meant only for its own receiver.
+ */
 export function finestTargets(pairs: readonly Pair[]): TargetSet {
   const candidates = pairs.map(([upper, lower]) => ({
     set: targetSetOf(upper?.spec ?? null, lower?.spec ?? null),
@@ -47,7 +50,7 @@ interface Asked {
   readonly invalid: readonly InvalidNotification[];
 }
 
-/** See `Resolution.hasTarget`. */
+/** Whether a Notification of this name has the target in the namespace; "unreadable" if an invalid Notification may have it. */
 export function hasTarget(
   { name }: NotificationIdentity,
   { namespace, target, completed, invalid }: Asked,

@@ -2,15 +2,18 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
 import type { WrittenTarget } from "../schema/written-target.ts";
 
-/** A Notification with the targets that it takes from another, and the problem if there are none to take. */
+/** A Notification after `targetsFrom` is applied, with a problem if that gave no targets. */
 export interface Completed {
   readonly notification: Notification;
-  /** The same with only its own targets, in their written order, so that a problem's path is right. */
+  /** The Notification with only the targets that it lists itself, in their written order, so that a problem's path is right. */
   readonly asWritten: Notification;
   readonly problems: readonly NotificationProblem[];
 }
 
-/** Applies `targetsFrom`. Without the other's targets a Notification reports all clusters together, which is better than silence. */
+/**
+ * Applies `targetsFrom`. If that gives no targets, the Notification stays in force without them: to report all clusters together
+ * is better than to report nothing.
+ */
 export function withTargetsFrom(own: Notification, all: readonly Notification[]): Completed {
   const { targetsFrom: name, targets: written = [] } = own.spec;
   if (name === undefined) return { notification: own, asWritten: own, problems: [] };
@@ -18,7 +21,7 @@ export function withTargetsFrom(own: Notification, all: readonly Notification[])
     const namespace = kind === "Notification" ? own.identity.namespace : "";
     return all.filter((it) => it !== own && isSameValue(it.identity, { kind, namespace, name }));
   });
-  // The destinations of another Notification, and whether it is muted, are its own business.
+  // A target is copied without `destinations` and `suspend`, which concern only the Notification that wrote them.
   const taken = joined(
     levels.flatMap((it) => it.spec.targets ?? []).map(({ destinations: _destinations, suspend: _suspend, ...it }) => it),
   );
@@ -37,7 +40,7 @@ export function withTargetsFrom(own: Notification, all: readonly Notification[])
   };
 }
 
-/** A later target changes the earlier one of its name, which keeps its place. */
+/** Merges the targets that have the same name. The later target's fields win, and the earlier target gives the position. */
 function joined(targets: readonly WrittenTarget[]): readonly WrittenTarget[] {
   const byName = new Map<string, WrittenTarget>();
   for (const target of targets) {

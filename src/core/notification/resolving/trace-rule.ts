@@ -36,8 +36,8 @@ export interface Levels {
 
 /**
  * Finds the origin of each field of a rule. It searches the levels, lowest first, for the merged value, so it does not repeat the
- * precedence of `resolveRules`. A level with a different value is skipped: an address that was changed and changed back has cut
- * it off.
+ * precedence of `resolveRules`. A level with a different value is skipped. Its value was not inherited, as happens when an
+ * address is changed and then changed back.
  */
 export function traceRule(rule: Rule, selecting: Levels): TracedRule {
   const levels = rule.isFinal ? { ...selecting, lower: null } : selecting;
@@ -178,7 +178,7 @@ function ofTarget(rule: Rule, levels: Levels): readonly TracedField[] {
   });
 }
 
-/** Among the specs, and again among the targets, the first that sets `suspend` decides. */
+/** The places whose `suspend` mutes the rule. Among the specs, and again among the targets, the first that sets it decides. */
 function suspensionsOf(fields: readonly Written[], { target }: Rule, levels: Levels): readonly Origin[] {
   const setting = placesOf(levels, target).filter((it) => it.written.suspend !== undefined);
   const deciding = [setting.find((it) => it.path.length === 1), setting.find((it) => it.path.length > 1)];

@@ -6,7 +6,7 @@ import type { Notification } from "../schema/notification.ts";
 import { finalNamesOf } from "./final-destinations.ts";
 import { withTargetsFrom } from "./targets-from.ts";
 
-/** The Notifications that can give targets to another. */
+/** The Notifications from which a Notification can get further targets. */
 export interface Surroundings {
   readonly valid: readonly Notification[];
   readonly invalid: readonly NotificationIdentity[];
@@ -15,8 +15,8 @@ export interface Surroundings {
 }
 
 /**
- * Finds each name that a `when` compares with `target.name`, and that no target has. These are warnings: the Notification stays in
- * force. There are none while some of its targets cannot be read.
+ * Finds each name that a `when` compares with `target.name`, and that no target has. These are warnings: the Notification stays
+ * in force. There are none while some of its targets cannot be read.
  */
 export function unknownTargetsOf(own: Notification, around: Surroundings): readonly Problem[] {
   const compared = conditionsOf(own).flatMap(({ when, ...place }) =>
@@ -38,7 +38,7 @@ export function unknownTargetsOf(own: Notification, around: Surroundings): reado
     const doubt = isSure
       ? ""
       : `, unless a ${isUpper ? "" : "Cluster"}Notification "${own.identity.name}" in the cluster adds it`;
-    // The status of a ClusterNotification may have readers in many tenants, so it lists no target of theirs.
+    // The status of a ClusterNotification may have readers in many tenants, so it lists no tenant's targets.
     const remedy = remedyFor(text, isUpper ? (ownNames ?? []) : names);
     const message = `Line ${line}, column ${column}: target.name is never ${printable(text)}: no target has that name${doubt}. ${remedy}`;
     return [{ code: "UnknownTarget", path, message, at: { line, column } }];
@@ -52,7 +52,7 @@ function remedyFor(text: string, names: readonly string[]): string {
   return `${near === null ? "" : `Did you mean "${near}"? `}Use a target's name (${oneOf(names)}), or write ${byStage}`;
 }
 
-/** The names of the targets of these Notifications, with those of `targetsFrom`; null if those cannot be read. */
+/** The names of the targets of these Notifications, including `targetsFrom`; null if that source cannot be read. */
 function targetNamesOf(levels: readonly Notification[], { valid, invalid }: Surroundings): readonly string[] | null {
   const takesFromInvalid = ({ identity, spec }: Notification) =>
     invalid.some(
@@ -63,7 +63,7 @@ function targetNamesOf(levels: readonly Notification[], { valid, invalid }: Surr
   return [...new Set(completed.flatMap((it) => it.notification.spec.targets ?? []).map((it) => it.name))];
 }
 
-/** Every `when` that is asked about an event, with its place. */
+/** Every `when` of the destinations and of their follow-ups, with its path. */
 function conditionsOf({ spec }: Notification): readonly { when: string; path: Problem["path"]; destination: string }[] {
   const owners = [
     { destinations: spec.destinations, path: ["spec"] },

@@ -7,8 +7,9 @@ import type { SelectedGitRepo } from "./match.ts";
 import { isOfTenant } from "./repository-policy.ts";
 
 /**
- * Tells the rules of one GitRepo where its server has its web pages. An address does not show the kind of its server, and an SSH
- * address not even its name. So a webhook learns both from Signalman's own GitHub, or from a destination on that server.
+ * Sets `Rule.pages` on the rules of one GitRepo. A repository's address does not show the kind of its server, and an SSH address
+ * may not even have the name of the web host. So a webhook takes both from Signalman's own GitHub, or from a destination on that
+ * server.
  */
 export function withPages(rules: readonly Rule[], { repo, namespace }: SelectedGitRepo, ownSite: Site): readonly Rule[] {
   const repository = parseRepository(repo);

@@ -8,7 +8,7 @@ import { coversNamespace } from "./match.ts";
 import type { Trust } from "./repository-policy.ts";
 import { destinationsIn, inheritIn, targetSetOf } from "./target-set.ts";
 
-/** Tells a Notification which secrets of the ClusterNotification `upper` its overrides do not inherit: once for each place. */
+/** One problem for each override of a Notification that does not inherit secrets of the ClusterNotification `upper`. */
 export function withheldSecrets(
   { identity, spec }: Notification,
   { upper, trust }: { upper: Notification | null; trust: Trust },
@@ -38,7 +38,7 @@ function messageOf({ whole, closed, withheld }: Inheritance, owner: string): str
   );
 }
 
-/** The lowest entry that writes the destination in a target. */
+/** The path of the destination's entry in the target, or else of its entry in `spec.destinations`, or else of the spec. */
 function pathOf(spec: WrittenSpec, { target, destination }: { target: string; destination: string }): Problem["path"] {
   const place = spec.targets?.findIndex((it) => it.name === target) ?? -1;
   const inTarget = spec.targets?.[place]?.destinations?.findIndex((it) => it.name === destination) ?? -1;

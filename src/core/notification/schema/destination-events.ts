@@ -15,10 +15,10 @@ export const bundleEvents = [
 ] as const satisfies readonly EventType[];
 export const clusterEvents = ["ClusterOffline", "ClusterOnline"] as const satisfies readonly EventType[];
 
-/** Whether Fleet can read a GitRepo's repository. */
+/** Events that say whether Fleet can read a GitRepo's repository. */
 export const pollingEvents = ["GitRepoUnreadable", "GitRepoReadable"] as const satisfies readonly EventType[];
 
-/** Whether Fleet follows the head of a GitRepo's branch. */
+/** Events that say whether Fleet follows the head of a GitRepo's branch. */
 export const behindEvents = ["GitRepoBehind", "GitRepoCaughtUp"] as const satisfies readonly EventType[];
 
 /** The default for a destination's `events`. */

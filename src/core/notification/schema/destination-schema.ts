@@ -52,7 +52,7 @@ const common = {
   suspend: z.boolean().optional().describe("true mutes this destination. Default false."),
 };
 
-/** The fields that a ClusterNotification can open. Those of an account are not among them: who changes one brings an account. */
+/** The fields that `overridable` can list. An account's fields are left out: a tenant that changes one needs its own account. */
 const overridableFields = [
   ...webhookFieldNames.map((it) => `webhook.${it}`),
   ...hostNames.flatMap((host) =>

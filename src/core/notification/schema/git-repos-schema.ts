@@ -3,7 +3,7 @@ import { limits } from "../../limits.ts";
 import { labelSelectorSchema } from "./label-selector-schema.ts";
 import { setOf, text } from "../../fields/shared-schemas.ts";
 
-/** Entries of `gitRepos.names` and `gitRepos.namespaces`. Labels can select more. */
+/** The limit for the entries of `gitRepos.names` and of `gitRepos.namespaces`. A label selector can select more GitRepos. */
 const globsMax = 50;
 
 const pattern = (what: string) =>

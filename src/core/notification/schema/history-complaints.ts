@@ -1,7 +1,7 @@
 import type { CelRule, Complaint } from "../../fields/shared-schemas.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 
-/** These fields leave messages out. A history that lacks some would say that an old commit still runs. */
+/** These fields leave messages out. A history that lacks messages would say that an old commit still runs. */
 const filters = ["events", "when", "unchanged", "order"] as const;
 
 export function historyComplaints(destination: WrittenDestination): Complaint[] {

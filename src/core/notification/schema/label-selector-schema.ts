@@ -2,7 +2,7 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { checked, mapOf, text } from "../../fields/shared-schemas.ts";
 
-/** Entries of `matchLabels`, `matchExpressions`, and values of one expression. */
+/** The limits for the entries of `matchLabels` and of `matchExpressions`, and for the values of one expression. */
 const labelTermsMax = 20;
 const labelValuesMax = 50;
 /** Kubernetes' limit: 253 for the prefix, "/", 63 for the name. */

@@ -12,7 +12,7 @@ export interface Notification {
 
 /** A Notification that sends nothing until it is fixed. */
 export interface InvalidNotification extends NotificationIdentity {
-  /** What is known of its stages (`readStages`). */
+  /** The Notification without its destinations, if its targets can still be read (`readStages`). */
   readonly stages?: Notification | undefined;
 }
 

@@ -17,7 +17,7 @@ export function presetComplaints(destination: WrittenDestination): readonly Comp
   return [...complainOfAuth(webhook, preset), ...ofBody];
 }
 
-/** Only the preset's own URL is known to need credentials. Another may be that of a relay, which adds them. */
+/** Complains of missing `auth`, but only with the preset's own URL. Another URL may lead to a relay that adds the credentials. */
 function complainOfAuth({ preset: name, url, urlSecretRef, auth = {} }: WrittenWebhook, preset: Preset): readonly Complaint[] {
   if (preset.webhook.url === undefined || url !== undefined || urlSecretRef !== undefined) return [];
   return Object.entries(preset.example.auth ?? {}).flatMap(([kind, { secretRef }]): Complaint[] => {
@@ -39,7 +39,10 @@ function complainOfChannel({ preset: name, channel }: WrittenWebhook, { example 
   return [{ code: "UnusedField", path, message }];
 }
 
-/** A preset for alerts filters and keys them by fields that only App events have. Other events would be lost, or share one key. */
+/**
+ * Allows only app events in a preset for alerts. Such a preset filters and identifies alerts by fields that only app events have,
+ * so other events would be lost, or would share one key.
+ */
 function complainOfEvents({ events = [], webhook }: WrittenDestination, preset: Preset): readonly Complaint[] {
   if (preset.when === undefined) return [];
   return events.flatMap((event, index): Complaint[] => {

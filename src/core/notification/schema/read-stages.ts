@@ -4,8 +4,8 @@ import { clusterNotificationSpecSchema, notificationSpecSchema } from "./schema.
 import { targetsSchema } from "./target-schema.ts";
 import type { NotificationIdentity } from "../rule.ts";
 
-// A typo in one destination makes its whole Notification invalid. Other Notifications and the gauge of failing apps still need its
-// stages, so the fields that describe those are read by themselves.
+// A typo in one destination makes its whole Notification invalid. Other Notifications and the gauge of failing apps still need
+// its stages, so the fields that describe the stages are parsed separately.
 
 /** A setting that is invalid counts as absent. */
 function lenient<Schema extends z.ZodOptional>(schema: Schema) {

@@ -7,7 +7,7 @@ import { maxOfflineSchema } from "./max-offline-schema.ts";
 import { timingSchema } from "./timing-schema.ts";
 import { namedList } from "./named-list.ts";
 
-/** Targets of one Notification: stages and regions; each is a stream and a status context of every GitRepo. */
+/** The limit for the targets of one Notification. Each target adds a stream and a status context to every GitRepo. */
 const targetsMax = 20;
 
 /** Rancher's display names are free text. */
@@ -76,7 +76,7 @@ const clusterTarget = z.strictObject({
     .optional(),
 });
 
-/** `spec.targets` of a Notification: a target that only changes one of the ClusterNotification's needs no `match`. */
+/** `spec.targets` of a Notification. A target that only overrides a target of the ClusterNotification needs no `match`. */
 export const targetsSchema = namedList("Target", target, targetsMax).describe(listDescription);
 
 export const clusterTargetsSchema = namedList("Target", clusterTarget, targetsMax).describe(listDescription);

@@ -3,7 +3,7 @@ import { durationText } from "../../fields/duration-schema.ts";
 
 /** A settle time beyond this would hide deployments rather than confirm them. */
 const settleMaxMs = 600_000;
-/** Grace and deadlines: a week covers maintenance windows and long canaries. */
+/** The limit for grace periods and deadlines. A week covers maintenance windows and long canaries. */
 const deadlineMaxMs = 604_800_000;
 /** A deadline below this is over before Fleet has polled once. */
 const notReadyDeadlineMinMs = 1_000;

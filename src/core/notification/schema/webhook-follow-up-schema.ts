@@ -7,9 +7,9 @@ import { answerRoot, responseRoot } from "../conditions/check-condition.ts";
 import { conditionComplaint } from "../conditions/condition-complaint.ts";
 import { wantedResults } from "../conditions/wanted-results.ts";
 
-/** Slack needs two values. They are stored with every stream. */
+/** The limit for the values in `remember`, which are stored with every stream. Slack needs two. */
 const valuesMax = 5;
-/** An edit, a reply and one more. The stream waits for all of them. */
+/** The limit for a follow-up's requests: enough for an edit, a reply and one more. The stream waits for all of them. */
 const requestsMax = 3;
 const nameMax = 32;
 const namePattern = "^[a-z][a-zA-Z0-9]*$";
@@ -105,7 +105,7 @@ export const followUpSchema = z
   })
   .describe("The requests for later messages, which continue what the first request made: an edit, a reply. Needs remember.");
 
-/** Refuses to store what a mere read returns: an author could otherwise read from servers that only Signalman can reach. */
+/** Refuses `remember` with GET or HEAD. A Notification's author could otherwise read from servers that only Signalman reaches. */
 export function complainOfMethod(method: WebhookMethod): readonly Complaint[] {
   if (hasBody(method)) return [];
   const message = `${method} makes nothing to follow up. Write method: POST, or remove remember and followUp.`;

@@ -9,7 +9,7 @@ const login = text({
   allowed: 'a login on the git host. Write it without "@", like ada',
 });
 
-/** An id stands unescaped in a chat's markup, so it has none of markup's characters. */
+/** A person's id in the chat. It is inserted into markup without escaping, so it may not contain markup characters. */
 const id = text({
   max: 128,
   pattern: "^[A-Za-z0-9][A-Za-z0-9_.@+-]*$",

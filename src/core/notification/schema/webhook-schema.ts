@@ -199,7 +199,7 @@ function complainOfFollowUp(webhook: WrittenWebhook): readonly Complaint[] {
   return [...complainOfMethod(method), ...complainOfRequests(webhook)];
 }
 
-/** An override may inherit its content type from another level, so its bodies are checked as text by default. */
+/** Checks the follow-ups' templates. An override may inherit its content type, so its bodies are checked as text by default. */
 function complainOfRequests({ url, urlSecretRef, contentType, remember = {}, followUp }: WrittenWebhook): readonly Complaint[] {
   const shape = followUpShape(Object.keys(remember));
   const bodyType = contentType ?? (url === undefined && urlSecretRef === undefined ? "text/plain" : "application/json");

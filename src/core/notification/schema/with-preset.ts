@@ -7,7 +7,9 @@ export function presetOf({ webhook }: Pick<WrittenDestination, "webhook">): Pres
   return webhook?.preset && presets[webhook.preset];
 }
 
-/** Fills in the fields that the webhook's preset supplies. The levels must be merged before, so that a field of any level wins. */
+/**
+ * Fills in the fields that the webhook's preset supplies. The levels must be merged before, so that a field of any level wins.
+ */
 export function withPreset(webhook: WrittenWebhook): WrittenWebhook {
   const preset = presetOf({ webhook });
   if (preset === undefined) return webhook;
@@ -18,7 +20,7 @@ export function withPreset(webhook: WrittenWebhook): WrittenWebhook {
     format: "template",
     ...supplied,
     ...webhook,
-    // The service needs its headers also beside those of the user.
+    // The service needs the preset's headers even if the user sets other headers.
     ...(headers !== undefined && { headers: { ...headers, ...webhook.headers } }),
     ...(bodyAuth !== undefined && { auth: { body: { field: preset.example.auth?.body?.field, ...bodyAuth } } }),
   };
