@@ -49,9 +49,7 @@ export function gateAfter(before: Gate | undefined, look: GateLook, now: number)
   const { commit } = rollout.key;
   const gate = counted(before ?? { ...fresh(sight, now), passed: {}, messages: 0 }, look, now);
   const { time } = gate;
-  const wasDeployed = rollout.phase === "deploying" && gate.deployedCommit === commit && now < lacksClusterFromMs(sight);
-  const runs = sight.healthySinceMs !== Infinity || isInDip(gate);
-  const isDeployed = commit !== "" && (rollout.phase === "ready" || wasDeployed) && runs;
+  const isDeployed = countsAsDeployed(gate, look, now);
   const { [commit]: _, ...others } = gate.passed;
   const next = { ...gate, deployedCommit: isDeployed ? commit : "", passed: others, announcedMs: 0 };
   if (!isDeployed || time.isStopped) return next;
@@ -63,6 +61,17 @@ export function gateAfter(before: Gate | undefined, look: GateLook, now: number)
   const fullMs = fullAtMs(time, isInDip(gate) ? { ...sight, healthySinceMs: now } : sight, neededMs);
   const isAnnounced = gate.announcedMs <= fullMs && fullMs <= gate.announcedMs + announcedSlackMs;
   return { ...next, announcedMs: isAnnounced ? gate.announcedMs : fullMs };
+}
+
+/**
+ * True if the rollout's commit is deployed and still runs. A commit that the gate has seen deployed stays so while its rollout is
+ * "deploying" again, as in a dip or after a restart of Signalman.
+ */
+function countsAsDeployed(gate: Gate, { rollout, sight }: GateLook, now: number): boolean {
+  const { commit } = rollout.key;
+  const wasDeployed = rollout.phase === "deploying" && gate.deployedCommit === commit && now < lacksClusterFromMs(sight);
+  const runs = sight.healthySinceMs !== Infinity || isInDip(gate);
+  return commit !== "" && (rollout.phase === "ready" || wasDeployed) && runs;
 }
 
 /** What keeps the time from running, as a status says it. It stands through the healthy rounds of a crash loop. */

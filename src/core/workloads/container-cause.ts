@@ -45,6 +45,14 @@ function runsForever(pod: unknown): boolean {
   return (fieldOf(pod, "spec.restartPolicy") ?? "Always") === "Always";
 }
 
+function restartsContainers(pod: unknown): boolean {
+  return !hasFailed(pod) && fieldOf(pod, "spec.restartPolicy") !== "Never";
+}
+
+function isMeantToEnd({ role, pod }: Container): boolean {
+  return role === "init container" || (role === "container" && !runsForever(pod));
+}
+
 function hasEnded({ status }: Container): boolean {
   return fieldOf(status, "state.terminated") !== undefined;
 }
@@ -79,15 +87,18 @@ function exited(container: Container, phrasing: Phrasing): Finding | undefined {
     return startFinding({ spec, step: "started", message: rawMessage(message) }, phrasing);
   // The node has lost the container, as in a reboot, and made up the exit code.
   if (reason === "Unknown" || reason === "ContainerStatusUnknown") return undefined;
-  const isMeantToEnd = container.role === "init container" || (container.role === "container" && !runsForever(pod));
-  if (exitCode === 0 && (restarts === 0 || isMeantToEnd)) return undefined;
+  if (exitCode === 0 && (restarts === 0 || isMeantToEnd(container))) return undefined;
   const { subject } = phrasing;
   // Many apps exit once, because they start before their database.
-  if (restarts === 0 && !hasFailed(pod) && fieldOf(pod, "spec.restartPolicy") !== "Never")
+  if (restarts === 0 && restartsContainers(pod))
     return { kind: "slow", text: `${subject}: has exited once, with exit code ${exitCode}` };
+  return { kind: "crash", text: crashText(subject, exitCode, restarts), ...loop };
+}
+
+/** For example `web crashes: exit code 1, 4 restarts`. */
+function crashText(subject: string, exitCode: number, restarts: number): string {
   const count = restarts === 0 ? "" : `, ${restarts} ${restarts === 1 ? "restart" : "restarts"}`;
-  const text = `${subject} ${exitCode === 0 ? "keeps exiting" : "crashes"}: exit code ${exitCode}${count}`;
-  return { kind: "crash", text, ...loop };
+  return `${subject} ${exitCode === 0 ? "keeps exiting" : "crashes"}: exit code ${exitCode}${count}`;
 }
 
 /** One exit is forgiven if the container runs again. A Pod that was ready since its last exit has another problem. */

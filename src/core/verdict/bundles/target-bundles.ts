@@ -44,13 +44,13 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   const mayDiffer = present.length > 1 || present[0]?.digests !== undefined || phase === "failed";
   const isSettled = phase === "ready" || (isConfirmed && mayDiffer && alarm.passed(findings.confirmedMs + timing.settleMs));
   const made = phase === "ready" ? null : countsByBundle(whole.tally);
+  const mayJudgeApart = made !== null && (present.length > 1 || isPartial);
   const ownPartOf = withOwnVersions(present);
   const bundles = present.map((record): TargetBundle => {
     const own = byBundle.get(record.name) ?? [];
     const isCurrent = isWritten && hasCommit(record);
-    const isKnown =
-      made === null || (isCurrent && (made.get(record.name) ?? 0) === record.desiredReady && isPassedOn(record, own, scope));
-    const isApart = made !== null && (present.length > 1 || isPartial) && isCurrent;
+    const isKnown = made === null || (isCurrent && hasAllDeployments(record, made) && isPassedOn(record, own, scope));
+    const isApart = mayJudgeApart && isCurrent;
     const verdict = isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase };
     const alone = isApart || present.length > 1 ? verdict.alone : rollout;
     const { facts, values } = factsOf(ownPartOf(record), own, { isKnown, app: view.gitRepo.bundleApps?.byName.get(record.name) });
@@ -63,13 +63,13 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       alone: verdict.alone,
       failed: made === null ? undefined : bundleFailure({ own, alone: isCurrent ? alone : undefined }, whole),
       runsWellMeanwhile: !isCurrent && phase === "failed" && hasRunWell(own, whole),
-      changedBy: own.find((it) => it.changedBy !== "")?.changedBy ?? "",
+      changedBy: commitOfOpenChange(own),
       record,
       isKnown,
       isOnTarget: own.length > 0,
       isSkipped: isPartial && !isCurrent,
       isChanged: own.some((it) => bringsChange(it, scope)),
-      isApplied: own.length > 0 && own.every((it) => it.deployment.appliedDeploymentId === it.deployment.stagedDeploymentId),
+      isApplied: isAppliedEverywhere(own),
       trouble: made === null ? undefined : troubleOf(memory.bundles.get(record.uid), own, alarm),
       clusterCount: own.length,
       clusters: () => (clusters ??= own.map((it) => onCluster(it, timing))),
@@ -120,6 +120,19 @@ function verdictOn(
 function hasRunWell(own: readonly JudgedDeployment[], { alarm, scope }: Whole): boolean {
   const okMs = own.reduce((ms, it) => Math.max(ms, it.verdict.okMs), -Infinity);
   return own.length > 0 && alarm.passed(okMs + scope.timing.settleMs);
+}
+
+function commitOfOpenChange(own: readonly JudgedDeployment[]): string {
+  return own.find((it) => it.changedBy !== "")?.changedBy ?? "";
+}
+
+function isAppliedEverywhere(own: readonly JudgedDeployment[]): boolean {
+  return own.length > 0 && own.every((it) => it.deployment.appliedDeploymentId === it.deployment.stagedDeploymentId);
+}
+
+/** True if Fleet has made as many BundleDeployments as the Bundle counts. `made` has their number by the bundle's name. */
+function hasAllDeployments({ name, desiredReady }: BundleRecord, made: ReadonlyMap<string, number>): boolean {
+  return (made.get(name) ?? 0) === desiredReady;
 }
 
 function isPassedOn({ uid }: BundleRecord, own: readonly JudgedDeployment[], { memory }: Scope): boolean {

@@ -55,11 +55,9 @@ export function verdictOf({ health, cluster, scope, bundleName }: Deployed, alar
   const { work, deadline } = reasonCodes[code];
   if (work === "settings") return waiting;
   if (deadline !== "grace" && deadline !== "cluster") return updating;
-  const isError = deadline === "grace" || health.errorMs !== Infinity || (code === "NotReady" && health.isResourceError);
-  // Without an error the status says only "not done". An agent that has not checked in since may be offline, which shows only
-  // after 45 min, and its resources may be ready by now. In a crash loop it reports each round, which shows that it is online.
-  const isLooping = code === "NotReady" && health.hasRelapsed;
-  const isUnproven = !isError && !isLooping && cluster !== null && cluster.lastSeenMs < health.brokenMs;
+  const isError = deadline === "grace" || hasApplyOrResourceError(health);
+  // Without an error the status says only "not done". If the agent has gone offline, the resources may be ready by now.
+  const isUnproven = !isError && mayHaveGoneOffline(health, cluster);
   if (isOffline(cluster, alarm)) return { ...waiting, status: "offline", showsError: !isUnproven };
   // No object changes when the agent has had its time (track-answers.ts).
   if (code === "AwaitingAgent") alarm.passed(health.brokenMs + agentWorkMs);
@@ -68,6 +66,19 @@ export function verdictOf({ health, cluster, scope, bundleName }: Deployed, alar
   const atMs = isError ? errorDueMs(health, scope) : workDueMs(health, cluster, scope);
   if (!alarm.passed(atMs)) return { ...updating, showsError: isError };
   return { ...updating, status: "failed", isOverdue: !isError && code !== "NotReady", showsError: isError, failedMs: atMs };
+}
+
+function hasApplyOrResourceError({ code, errorMs, isResourceError }: Health): boolean {
+  return errorMs !== Infinity || (code === "NotReady" && isResourceError);
+}
+
+/**
+ * True if the agent has not checked in since the problem began. `isOffline` would notice its absence only after 45 min. In a crash
+ * loop the agent reports each round, which shows that it is online.
+ */
+function mayHaveGoneOffline({ code, hasRelapsed, brokenMs }: Health, cluster: ClusterRecord | null): boolean {
+  const isLooping = code === "NotReady" && hasRelapsed;
+  return !isLooping && cluster !== null && cluster.lastSeenMs < brokenMs;
 }
 
 /** A bundle that exists may take any time. One that does not is more likely misspelt than late. */

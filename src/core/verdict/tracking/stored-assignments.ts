@@ -3,6 +3,8 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import type { Alarm } from "../alarm.ts";
 import { type Assignment, type Recalled, type TroubleRow, keepTroubleRow } from "./assignment.ts";
+import type { EarlierTrouble } from "./earlier-trouble.ts";
+import type { StoredHealth } from "./health.ts";
 import type { RolloutMemory } from "./memory.ts";
 
 /** 36 bits: among 1,000 objects, a changed one takes an old key once in 70 million times. */
@@ -152,22 +154,35 @@ export function recallAssignments({ commits, rows }: Stored, startedMs: number):
   for (const row of rows) {
     const [state = "", past = ""] = row.split(";");
     const [keys = "", ...fields] = state.split(",");
-    const [commit = 0, staged = 0, hasRun, unhealthyMs, ...times] = numbersOf(fields);
-    const [given = Infinity, cause, subject = 0, text = 0, others = 0, sinceMs = 0] = numbersOf(past.split(","));
-    const at = (index: number) => startedMs + (times[index] ?? Infinity);
-    const since = { brokenMs: at(0), codeMs: at(1), errorMs: at(2), permanentMs: at(3), givenMs: at(4) };
+    const [commit = 0, staged = 0, hasRun, ...health] = numbersOf(fields);
+    const [given = Infinity, ...earlier] = numbersOf(past.split(","));
     const value: Recalled = {
       changedBy: commits[commit] ?? "",
       staged: stagings[staged] ?? "no",
       hasRun: hasRun === 1,
       givenBy: commits[given] ?? "",
       givenOrder: given < causesMax ? given : -1,
-      earlier: cause === undefined ? null : { commit: commits[cause] ?? "", subject, text, others, sinceMs: startedMs + sinceMs },
-      trouble: unhealthyMs === undefined ? undefined : { unhealthyMs, ...since, ...(times[5] === 1 && { wasSound: true }) },
+      earlier: recallEarlierTrouble(earlier, commits, startedMs),
+      trouble: recallHealth(health, startedMs),
     };
     for (const key of splitKeys(keys)) recalled.set(key, value);
   }
   return recalled;
+}
+
+/** Reads the numbers that `pastOf` writes after `givenBy`; null if the row has none. */
+function recallEarlierTrouble(numbers: readonly number[], commits: readonly string[], startedMs: number): EarlierTrouble | null {
+  const [cause, subject = 0, text = 0, others = 0, sinceMs = 0] = numbers;
+  if (cause === undefined) return null;
+  return { commit: commits[cause] ?? "", subject, text, others, sinceMs: startedMs + sinceMs };
+}
+
+/** Reads the numbers that `troubleRowOf` writes after `hasRun`; undefined if the row has none. */
+function recallHealth([unhealthyMs, ...times]: readonly number[], startedMs: number): StoredHealth | undefined {
+  if (unhealthyMs === undefined) return undefined;
+  const at = (index: number) => startedMs + (times[index] ?? Infinity);
+  const since = { brokenMs: at(0), codeMs: at(1), errorMs: at(2), permanentMs: at(3), givenMs: at(4) };
+  return { unhealthyMs, ...since, ...(times[5] === 1 && { wasSound: true }) };
 }
 
 export function splitKeys(keys: string): readonly string[] {

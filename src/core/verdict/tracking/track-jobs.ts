@@ -49,17 +49,24 @@ export function followJobs(job: Fields, { view, key, polledMs, failedMs }: Follo
   const present = presentJob(view, key.commit);
   if (present !== undefined) setJob(job, present);
   else if (job.outcome === "unfinished" || (job.outcome === "failed" && deniesFailure(gitRepo))) missJob(job, polledMs);
-  if (job.outcome === "failed" && gitRepo.gitJobStatus === "Failed" && gitRepo.stalled?.status === "True") {
-    // The Job's own text says only that its backoff limit was reached. A failed poll overwrites `Stalled`.
-    const isOfPoll = gitRepo.stalled.message === gitRepo.gitPolling?.message;
-    if (!isOfPoll && !isCloneError(job.message)) job.message = gitRepo.stalled.message || job.message;
-  }
+  if (job.outcome === "failed") job.message = bestFailureMessage(job.message, gitRepo);
   // The Job failed before this process watched. Trust `gitJobStatus` alone once it has lasted for a while.
   if (job.outcome === "notSeen" && gitRepo.gitJobStatus === "Failed" && now - failedMs >= limits.jobFailedMs) {
     job.outcome = "failed";
     job.message = gitRepo.stalled?.message ?? "";
   }
   return job.uid === seenUid ? "same" : "another";
+}
+
+/**
+ * The message for a failed Job. The Job's own text says only that its backoff limit was reached, so the GitRepo's `Stalled`
+ * condition replaces the `known` message. A failed poll overwrites `Stalled`, and that text is not about the Job.
+ */
+function bestFailureMessage(known: string, { gitJobStatus, stalled, gitPolling }: GitRepoRecord): string {
+  if (gitJobStatus !== "Failed" || stalled?.status !== "True") return known;
+  const isOfPoll = stalled.message === gitPolling?.message;
+  if (isOfPoll || isCloneError(known)) return known;
+  return stalled.message || known;
 }
 
 function setJob(job: Fields, { uid, outcome, message, completedMs }: JobRecord): void {

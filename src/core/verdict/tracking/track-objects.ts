@@ -14,10 +14,11 @@ import {
   recall,
   withoutOutdatedId,
 } from "./assignment.ts";
-import { firstBroken } from "../ready-rule/clause.ts";
+import { type Broken, firstBroken } from "../ready-rule/clause.ts";
 import { symptomOf } from "./earlier-trouble.ts";
 import { type StoredHealth, resumeDeadlines } from "./health.ts";
-import { isOnlyModified } from "../ready-rule/is-deployed-on-cluster.ts";
+import type { ReadyRule } from "../ready-rule/ready-rule.ts";
+import { type ClusterSubject, isOnlyModified } from "../ready-rule/is-deployed-on-cluster.ts";
 import { isPermanent } from "../failures/is-permanent.ts";
 import { type RolloutMemory, forgetObject, noteCounted, noteProgress } from "./memory.ts";
 import { assignmentKey } from "./stored-assignments.ts";
@@ -58,7 +59,7 @@ export function followObjects(pass: Pass): void {
 function followBundle(pass: Pass, bundle: BundleRecord): void {
   const { memory, isFirst, now } = pass;
   const { uid, name } = bundle;
-  const commit = memory.key?.commit ?? "";
+  const commit = rolloutCommit(memory);
   const label = bundle.commit ?? commit;
   const generation = String(bundle.generation);
   const assignment = memory.bundles.get(uid) ?? newAssignment();
@@ -80,28 +81,24 @@ function followBundle(pass: Pass, bundle: BundleRecord): void {
 
 function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void {
   const { memory, view, isFirst, now } = pass;
-  const { uid, bundleName, clusterNamespace, clusterName, reportedMs } = deployment;
+  const { uid, bundleName, reportedMs } = deployment;
   const { stagedDeploymentId: wantedId, deploymentId: givenId } = deployment;
-  const { recalled, rule } = memory;
-  const commit = memory.key?.commit ?? "";
+  const { rule } = memory;
+  const commit = rolloutCommit(memory);
   const bundle = memory.bundlesByName.get(bundleName);
-  const label = deployment.commit ?? bundle?.commit ?? commit;
+  const label = commitNamedBy(deployment, bundle) ?? commit;
   const name = `${clusterKeyOf(deployment)}/${bundleName}`;
-  const assignment =
-    memory.deployments.get(uid) ?? Object.assign(newAssignment(), { place: { clusterNamespace, clusterName, bundleName } });
-  memory.deployments.set(uid, assignment);
+  const assignment = findOrAddAssignment(memory, deployment);
   const { isNewWork, trouble } = assign(pass, assignment, { uid, name, wantedId, givenId, label });
   const { health } = assignment;
   if (trouble !== undefined && trouble.givenMs !== Infinity) memory.unanswered.set(uid, trouble.givenMs);
   const subject = { deployment, commit: label, reach: reachOf(assignment, deployment, bundle?.heldBack ?? null) };
   const broken = firstBroken(rule.cluster, subject);
   noteSymptom(assignment, symptomOf(broken, deployment.otherUnreadyCount));
-  const showsError = broken?.code === "ErrApplied" || broken?.code === "NotInstalled";
-  const errorKey = showsError ? assignmentKey(name, String(reportedMs)) : undefined;
+  const errorKey = isApplyError(broken) ? assignmentKey(name, String(reportedMs)) : undefined;
   // A report that is found after a restart is not a new answer of the agent.
   const hasReported = noteReport(assignment, reportedMs, errorKey) && !isFirst;
-  // If the ids are new and the error is the stored one, the agent got work while no process watched, and has not answered.
-  const isGiven = isNewWork || (recalled.errorKeys.has(assignment.errorKey) && !recalled.assignments.has(assignment.key));
+  const isGiven = isNewWork || gotWorkUnwatched(assignment, memory);
   const work = { uid, cluster: view.clusterOf(deployment), isGiven, hasReported, workSinceMs: (trouble ?? health).brokenMs };
   const { isOpen, isBack } = followAnswer(memory, work, now);
   const found = isOpen ? ofFormerWork(broken) : broken;
@@ -110,14 +107,50 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
     found,
     isNewWork,
     isBack,
-    isLabelled: label === commit || firstBroken(rule.cluster, { ...subject, commit })?.code !== "ClusterCommit",
-    isSound: found === null || (found.code === "Modified" && isOnlyModified(subject, rule.cluster)),
+    isLabelled: countsAsLabelled(subject, commit, rule),
+    isSound: isSound(found, subject, rule),
     isPermanent: isReported && isPermanent(found.message),
     isResourceError: deployment.resourceError,
   };
   if (observe(assignment, finding, now) && !isFirst) noteProgress(memory, now);
   if (trouble !== undefined && !isBack) resumeDeadlines(health, trouble);
   else if (isFirst && isReported && reportedMs >= memory.startedMs) resumeDeadlines(health, since(reportedMs));
+}
+
+function rolloutCommit({ key }: RolloutMemory): string {
+  return key?.commit ?? "";
+}
+
+/** The commit in the BundleDeployment's label, or else in its Bundle's. The objects of a HelmOp may name none. */
+function commitNamedBy(deployment: BundleDeploymentRecord, bundle: BundleRecord | undefined): string | null | undefined {
+  return deployment.commit ?? bundle?.commit;
+}
+
+function findOrAddAssignment({ deployments }: RolloutMemory, deployment: BundleDeploymentRecord): Assignment {
+  const { uid, clusterNamespace, clusterName, bundleName } = deployment;
+  const assignment =
+    deployments.get(uid) ?? Object.assign(newAssignment(), { place: { clusterNamespace, clusterName, bundleName } });
+  deployments.set(uid, assignment);
+  return assignment;
+}
+
+function isApplyError(broken: Broken | null): boolean {
+  return broken?.code === "ErrApplied" || broken?.code === "NotInstalled";
+}
+
+/** True if the agent got work while no process watched, and has not answered: the ids are new, but the error is the stored one. */
+function gotWorkUnwatched({ key, errorKey }: Assignment, { recalled }: RolloutMemory): boolean {
+  return recalled.errorKeys.has(errorKey) && !recalled.assignments.has(key);
+}
+
+/** True unless rule C waits for the BundleDeployment to get the label of `commit`. `subject.commit` is its present label. */
+function countsAsLabelled(subject: ClusterSubject, commit: string, rule: ReadyRule): boolean {
+  return subject.commit === commit || firstBroken(rule.cluster, { ...subject, commit })?.code !== "ClusterCommit";
+}
+
+/** True if nothing is wrong with the BundleDeployment, or only that its live resources are modified. */
+function isSound(found: Broken | null, subject: ClusterSubject, rule: ReadyRule): boolean {
+  return found === null || (found.code === "Modified" && isOnlyModified(subject, rule.cluster));
 }
 
 /** A problem that no process stored began at the agent's report, or earlier. */
@@ -145,7 +178,7 @@ function assign(
   const isNewWork = assignment.givenId !== givenId;
   if (!isNewWork && assignment.wantedId === wantedId) return { isNewWork };
   const ids = { wantedId, givenId, key: assignmentKey(name, wantedId, givenId) };
-  const commit = memory.key?.commit ?? "";
+  const commit = rolloutCommit(memory);
   const isCurrent = label === commit;
   // Work that no rollout has counted passes to the next commit (`carryOver`), also if it is seen only after that commit.
   const { completedCommit } = memory;
