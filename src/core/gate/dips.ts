@@ -13,13 +13,13 @@ import { troubleText } from "./trouble-text.ts";
 export const dipsSchema = z.object({
   /** The time that was counted before the series. */
   keptMs: z.number(),
-  /** The length of its dips that are over. */
+  /** The total length of the series' dips that are over. */
   unreadyMs: z.number(),
   /** When the present dip began; 0 if there is none. */
   sinceMs: z.number(),
   /** The text of the status, from the second dip on. */
   description: z.string().optional(),
-  /** The agents have reported in this span. If the watches turn out to have had a break in it, the reports may hide more. */
+  /** A span in which agents have reported. If the watches had a break in this span, worse trouble may have been missed. */
   unconfirmed: z.object({ fromMs: z.number(), untilMs: z.number() }).optional(),
 });
 export type Dips = Readonly<z.infer<typeof dipsSchema>>;
@@ -38,7 +38,7 @@ export function isInDip({ dips }: Counted): boolean {
   return dips !== undefined && dips.sinceMs > 0;
 }
 
-/** When the present dip has used up the grace; Infinity outside of a dip. It goes by the clock, also while no process runs. */
+/** When the present dip has used up the grace; Infinity outside of a dip. The grace also runs while Signalman is down. */
 export function graceEndMs({ dips }: Counted, rule: Rule): number {
   return dips === undefined || dips.sinceMs === 0 ? Infinity : dips.sinceMs + unreadyGraceMsOf(rule) - dips.unreadyMs;
 }
@@ -48,7 +48,7 @@ export function steadyAtMs({ dips }: Counted, rule: Rule): number {
   return dips === undefined ? 0 : dips.keptMs + steadyMsOf(rule);
 }
 
-/** The dips after the watches have come as far as `watched`; null if they have not seen all of them. */
+/** Clears `unconfirmed` once the watches have covered that span. null if they had a break, and so may have missed trouble. */
 export function confirmed(dips: Dips, { watched }: Sight): Dips | null {
   const { unconfirmed, ...rest } = dips;
   if (unconfirmed === undefined) return dips;
@@ -56,7 +56,7 @@ export function confirmed(dips: Dips, { watched }: Sight): Dips | null {
   return watched.untilMs >= unconfirmed.untilMs ? rest : dips;
 }
 
-/** Follows a dip that begins, lasts or ends. null if it gets no grace. */
+/** Follows a dip that begins, lasts or ends. null if the dip gets no grace, so that the healthy time must start again. */
 export function followDip(before: Counted, { rule, sight }: Look, now: number): Required<Counted> | null {
   const isUnready = sight.unreadySinceMs !== Infinity;
   const { time, dips } =
@@ -75,7 +75,7 @@ export function followDip(before: Counted, { rule, sight }: Look, now: number): 
   };
 }
 
-/** Counts the healthy time up to the dip, and drops it again if it was too short to end the series. */
+/** Begins a dip. The healthy time up to the dip is counted, unless it was too short to end the previous series of dips. */
 function begin(before: Counted, { rule, sight }: Look, now: number): { time: HealthyTime; dips: Dips } {
   const sinceMs = Math.min(now, Math.max(sight.unreadySinceMs, before.time.countedUntilMs));
   const time = addHealthyTime(before.time, { ...sight, healthySinceMs: 0, watched: { ...sight.watched, untilMs: sinceMs } }, now);

@@ -48,7 +48,7 @@ export function replacedStatus(sha: string, { passed }: Gate, { rollout }: GateL
   const takenBack = (opening: string) => ({ sha, over: "anything", ...commitState("failure", { opening }) }) as const;
   if (passed[sha] === "rolledBack") return { ...takenBack(`Rolled back to ${current}`), fate: "rolledBack" };
   if (passed[sha] === "ill") return { ...takenBack(`Became unhealthy after it passed; replaced by ${current}`), fate: "failed" };
-  // A success that was earned stays, if it has arrived.
+  // A commit that has passed keeps its success, if the git host has received it. Only a pending status is overwritten then.
   const over = sha in passed ? "pending" : "anything";
   return { sha, over, fate: "leftBehind", ...commitState("error", { opening: `Replaced by ${current} before it passed` }) };
 }

@@ -2,7 +2,7 @@ import type { GateTime } from "../message/history/for-history.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import type { Gate } from "./gate.ts";
 
-/** What a gate says of the rollout's commit, for a history. Its times move only when those in the gate's status do. */
+/** The state of a gate for the rollout's commit, as a history stores it. The times change only when the gate's status changes. */
 export function gateTimeOf(
   { passed, announcedMs, deployedCommit }: Gate,
   { key, phase }: Rollout,

@@ -6,14 +6,15 @@ export function healthyForMsOf({ config }: Rule): number {
   return "healthyForMs" in config ? config.healthyForMs : 0;
 }
 
-/** 0 if the gate is strict. */
+/** How long resources may be unready before the healthy time starts again; 0 if the gate allows no dip. */
 export function unreadyGraceMsOf({ config }: Rule): number {
   return "unreadyGraceMs" in config ? config.unreadyGraceMs : 0;
 }
 
 /**
- * The healthy time after which a dip is known to be no round of a crash loop. The kubelet forgets a container's crashes after
- * ten minutes. A short gate asks for less: its deadline, but between half and all of its own time.
+ * The steady time: after this much healthy time, a dip is known not to be a round of a crash loop. The kubelet forgets a
+ * container's crashes after ten minutes. A short gate needs less: its `notReadyDeadline`, but between half and all of
+ * `healthyFor`.
  */
 export function steadyMsOf(rule: Rule): number {
   const healthyForMs = healthyForMsOf(rule);

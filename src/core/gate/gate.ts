@@ -22,28 +22,31 @@ export const gateSchema = z.object({
   time: healthyTimeSchema,
   dips: dipsSchema.optional(),
   setback: setbackSchema.optional(),
-  /** The commit that was judged deployed since the time started; "" if none. A new process need not wait for that again. */
+  /** The commit judged deployed since the healthy time started; "" if none. A new process need not wait for that verdict. */
   deployedCommit: z.string(),
-  /** When the time will be full, by the pending status; 0 if that names no time. */
+  /** When the healthy time will be complete, as announced in the pending status; 0 if the status names no time. */
   announcedMs: z.number(),
-  /** What became of the commits that passed. running: their content still runs. ill and rolledBack take the success back. */
+  /**
+   * What became of the commits that passed. "running": their content still runs. "ill" (it became unhealthy) and "rolledBack"
+   * take the success back.
+   */
   passed: z.record(z.string(), z.enum(["running", "replaced", "ill", "rolledBack"])),
   /** The number of messages about the current commit. */
   messages: z.number(),
 });
 export type Gate = Readonly<z.infer<typeof gateSchema>>;
 
-/** One look of a gate at its GitRepo. */
+/** The input for one check of a gate. */
 export interface GateLook {
   readonly rule: Rule;
   readonly rollout: Rollout;
   readonly sight: Sight;
 }
 
-/** A shorter delay, such as a restart of Signalman, is not worth a write. The time in the status leaves room for it. */
+/** The time in a pending status includes this margin, so that a short delay, such as a restart of Signalman, costs no write. */
 export const announcedSlackMs = 300_000;
 
-/** The only function that lets a commit pass. */
+/** The gate's state after one check. This is the only function that lets a commit pass. */
 export function gateAfter(before: Gate | undefined, look: GateLook, now: number): Gate {
   const { rule, rollout, sight } = look;
   const { commit } = rollout.key;
@@ -74,7 +77,7 @@ function countsAsDeployed(gate: Gate, { rollout, sight }: GateLook, now: number)
   return commit !== "" && (rollout.phase === "ready" || wasDeployed) && runs;
 }
 
-/** What keeps the time from running, as a status says it. It stands through the healthy rounds of a crash loop. */
+/** The status text that says why the healthy time restarted or stopped. The text stays through a crash loop's healthy rounds. */
 export function causeOf(gate: Gate, { rule, rollout }: GateLook): string | undefined {
   const { setback, dips, time } = gate;
   if (setback?.commit === rollout.key.commit && isRecovering(gate, rule)) return setback.description;
@@ -85,7 +88,7 @@ function fresh(sight: Sight, now: number): Pick<Gate, "time" | "dips" | "deploye
   return { time: startTime(sight, now), dips: undefined, deployedCommit: "", announcedMs: 0 };
 }
 
-/** Lets the time go on, stand still, or start again. */
+/** Lets the healthy time go on, stand still, or start again. */
 function counted(gate: Gate, look: GateLook, now: number): Gate {
   const { rule, sight } = look;
   const restart = whyRestart(gate.time, sight, rule);
@@ -116,7 +119,10 @@ function isRecovering({ setback, time }: Gate, rule: Rule): boolean {
   return setback !== undefined && time.countedMs < steadyMsOf(rule);
 }
 
-/** The counted time that a commit needs to pass. A dip near the end may be the first round of a crash loop, so it adds some. */
+/**
+ * The counted time that a commit needs to pass. A dip near the end may be the first round of a crash loop, so it extends the
+ * time.
+ */
 function neededMsOf(gate: Gate, rule: Rule): number {
   return Math.max(healthyForMsOf(rule), steadyAtMs(gate, rule));
 }
@@ -131,7 +137,7 @@ function passedAfter({ passed }: Gate, restart: Restart): Gate["passed"] {
   return Object.fromEntries(Object.entries(passed).map(([commit, it]) => [commit, it === "running" ? restart : it]));
 }
 
-/** The gate must look again once the watches have come this far. */
+/** The gate must be checked again once the watches have delivered all changes up to this time. */
 export function nextLookMs(gate: Gate, { rule, sight }: GateLook): number {
   const { time, dips } = gate;
   const confirmedMs = dips?.unconfirmed?.untilMs ?? Infinity;
@@ -139,10 +145,10 @@ export function nextLookMs(gate: Gate, { rule, sight }: GateLook): number {
   if (time.isBlind) return Math.min(confirmedMs, sight.silentFromMs);
   const neededMs = neededMsOf(gate, rule);
   const isHealthy = sight.healthySinceMs !== Infinity;
-  // A gate with a grace goes on looking after it has passed, because it must know that it was watching when a dip begins.
+  // A gate with a grace is still checked after it has passed, because it must know that it was watching when a dip begins.
   const looksOn = isHealthy ? time.provenMs < neededMs || unreadyGraceMsOf(rule) > 0 : isInDip(gate);
   if (!looksOn) return sight.silentFromMs;
-  // Gates with the same `healthyFor` look together, so that they share their writes.
+  // Gates with the same `healthyFor` are checked together, so that they share their writes.
   const everyMs = lookEveryMs(time.countedMs < neededMs ? healthyForMsOf(rule) : Infinity);
   const regularMs = (Math.floor(time.countedUntilMs / everyMs) + 1) * everyMs;
   const fullMs = time.countedMs < neededMs ? fullAtMs(time, sight, neededMs) : Infinity;
@@ -151,7 +157,7 @@ export function nextLookMs(gate: Gate, { rule, sight }: GateLook): number {
 
 const checkinPollMaxMs = 15_000;
 
-/** A punctual check-in has no GitRepo judged, so a gate that waits only for check-ins reads them this often. */
+/** How often a gate that waits only for check-ins must read them. A punctual check-in causes no verdict (routine-checkin.ts). */
 export function checkinPollMs(gate: Gate, rule: Rule): number {
   const { time } = gate;
   const neededMs = neededMsOf(gate, rule);
@@ -160,7 +166,7 @@ export function checkinPollMs(gate: Gate, rule: Rule): number {
   return isWaiting ? Math.min(lookEveryMs(healthyForMsOf(rule)), checkinPollMaxMs) : Infinity;
 }
 
-/** Equal for two gates unless the difference is worth a write of the Delivery. */
+/** A key of the gate's state. The key changes only if the state has changed enough to justify a write of the Delivery. */
 export function storedKeyOf(gate: Gate, rule: Rule): string {
   const { time, dips, setback, deployedCommit, announcedMs, passed, messages } = gate;
   const isCounting = time.countedMs > 0 && time.countedMs < neededMsOf(gate, rule) && !time.isStopped && !isInDip(gate);

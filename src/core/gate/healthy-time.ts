@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { JudgingSettings } from "../verdict/scope.ts";
 import type { Sight } from "./sight.ts";
 
-/** How long one content has run healthy on one set of clusters. It knows no commits, so one that changes nothing keeps it. */
+/** How long one content has run healthy on one set of clusters. A commit that changes nothing does not restart this time. */
 export const healthyTimeSchema = z.object({
   /** As in `Sight`. */
   content: z.string(),
@@ -14,24 +14,27 @@ export const healthyTimeSchema = z.object({
   provenMs: z.number(),
   /** True while a cluster has missed its check-in. */
   isStopped: z.boolean(),
-  /** Set while an agent does not look. The time then stands still, and what was counted is kept. */
+  /** Set while an agent does not watch its resources (`Sight.blind`). No time is added then, and the counted time is kept. */
   isBlind: z.literal(true).optional(),
-  /** When the agents have had the time to report what happened while they did not look. */
+  /** After `isBlind` ends: the time by which the agents have reported what happened meanwhile. */
   seenFromMs: z.number().optional(),
 });
 export type HealthyTime = Readonly<z.infer<typeof healthyTimeSchema>>;
 
-/** Why the time starts again. replaced: other content or clusters · ill: the same content broke · unfinished: Fleet has work. */
+/** Why the time restarts. "replaced": other content or clusters. "ill": the same content broke. "unfinished": Fleet has work. */
 export type Restart = "replaced" | "ill" | "unfinished";
 
 const lookMinMs = 1_000;
 const lookMaxMs = 120_000;
-/** A longer time between two looks was not watched: the Notification was suspended, or the clock has jumped. */
+/** A longer time between two checks of a gate was not watched: the Notification was suspended, or the clock has jumped. */
 export const unwatchedMs = 2 * lookMaxMs;
-/** An agent reports within this time after a pause has ended or a window has opened. It writes nothing if all is well. */
+/**
+ * An agent reports within this time after a pause has ended or a schedule's window has opened. If all is well, the agent writes
+ * nothing.
+ */
 const catchUpMs = 10_000;
 
-/** The time between two looks of a gate that counts. Each is stored, so a restart loses no more than this. */
+/** The time between two checks of a gate that counts. Each check is stored, so a restart loses no more than this time. */
 export function lookEveryMs(healthyForMs: number): number {
   return Math.min(Math.max(Math.floor(healthyForMs / 20), lookMinMs), lookMaxMs);
 }
@@ -40,22 +43,22 @@ export function startTime({ content, reports }: Sight, now: number): HealthyTime
   return { content, reports, countedMs: 0, countedUntilMs: now, provenMs: 0, isStopped: false };
 }
 
-/** null if the time goes on. */
+/** Why the healthy time must start again; null if it goes on. */
 export function whyRestart(time: HealthyTime, sight: Sight, { modified }: Pick<JudgingSettings, "modified">): Restart | null {
   if (sight.content !== time.content) return "replaced";
-  // An agent also reports drift that is ignored. Only a process that was watching can tell that from an illness.
+  // An agent also reports drift that is ignored. Only a process that was watching can tell such a report from a fault.
   const mayBeDrift = modified === "ignore" && sight.watched.fromMs <= time.countedUntilMs;
   if (!sight.areResourcesReady || (sight.reports !== time.reports && !mayBeDrift)) return "ill";
   return sight.healthySinceMs === Infinity ? "unfinished" : null;
 }
 
-/** Adds the time since the last look, as far as both the watches and the agents were there. */
+/** Adds the healthy time since the last check. Time counts only while the watches ran and the agents were online and watching. */
 export function addHealthyTime(before: HealthyTime, sight: Sight, now: number): HealthyTime {
   const { watched, reports, healthySinceMs, checkedInMs } = sight;
   const time = withBlindness(before, sight, now);
   const isStopped = sight.silentNames.length > 0;
   if (isStopped || time.isStopped) return { ...time, reports, isStopped, countedMs: time.provenMs, countedUntilMs: now };
-  // The look that finds a window closed still counts the time before it, or a short window would earn nothing.
+  // The check that finds a schedule's window closed still counts the time until then, or a short window would count for nothing.
   const untilMs = before.isBlind && time.isBlind ? time.countedUntilMs : watched.untilMs;
   const addedMs = Math.max(0, untilMs - Math.max(time.countedUntilMs, time.seenFromMs ?? 0, watched.fromMs, healthySinceMs));
   const countedMs = time.countedMs + (addedMs > unwatchedMs ? 0 : addedMs);
@@ -70,12 +73,12 @@ function withBlindness(time: HealthyTime, { blind }: Sight, now: number): Health
   return isBlind ? { ...seeing, seenFromMs: now + catchUpMs } : time;
 }
 
-/** True if a fault that is reported now may have begun at any time while an agent did not look. */
+/** True if a fault that is reported now may have begun at any time while an agent did not watch its resources. */
 export function isCatchingUp({ isBlind, seenFromMs = 0 }: HealthyTime, now: number): boolean {
   return isBlind === true || now < seenFromMs;
 }
 
-/** When `healthyForMs` will be counted, or was, if nothing interrupts. */
+/** When the counted time reaches `healthyForMs`, if nothing interrupts it. The result may be in the past. */
 export function fullAtMs({ countedMs, countedUntilMs, seenFromMs = 0 }: HealthyTime, sight: Sight, healthyForMs: number): number {
   return Math.max(countedUntilMs, seenFromMs, sight.healthySinceMs) + healthyForMs - countedMs;
 }

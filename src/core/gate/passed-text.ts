@@ -3,7 +3,7 @@ export function passedText(duration: string, clusters: string): string {
   return `Healthy for ${duration} on ${clusters}`;
 }
 
-/** A gate can have any name, so `wait` knows its success by the text. */
+/** True for a text of `passedText`. A gate can have any name, so the command `wait` recognizes a gate's success by its text. */
 export function isPassedText(description: string): boolean {
   return /^Healthy for \w+ on /.test(description);
 }

@@ -2,14 +2,14 @@ import { z } from "zod";
 import type { Sight } from "./sight.ts";
 import { troubleText } from "./trouble-text.ts";
 
-/** Why the time of a deployed commit has started again. */
+/** Why the healthy time of a deployed commit has started again. */
 export const setbackSchema = z.object({
   commit: z.string(),
   /** The text of the status. */
   description: z.string(),
   /** True if resources were not ready, and nothing else was wrong. */
   wasDip: z.boolean(),
-  /** How often it has started again. A crash loop counts once. */
+  /** How often the time has started again. A crash loop counts once. */
   count: z.number(),
 });
 export type Setback = Readonly<z.infer<typeof setbackSchema>>;

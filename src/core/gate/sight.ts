@@ -14,9 +14,9 @@ export interface WatchedSpan {
 
 /** What a gate sees of its target's clusters, whichever commit they name. */
 export interface Sight {
-  /** A digest of which cluster was given which content and options. Helm's revision shows a change that came and went unseen. */
+  /** A hash of which cluster was given which content and options. Helm's revision shows a change that came and went unseen. */
   readonly content: string;
-  /** A digest of the times of the agents' last reports. It shows an illness that began and ended between two looks. */
+  /** A hash of the times of the agents' last reports. It reveals a fault that began and ended between two checks of the gate. */
   readonly reports: string;
   readonly areResourcesReady: boolean;
   /** Since when this process sees every bundle run well; Infinity if one does not. */
@@ -35,7 +35,7 @@ export interface Sight {
   readonly silentFromMs: number;
   /** The clusters that have missed a check-in, sorted. */
   readonly silentNames: readonly string[];
-  /** Set while an agent does not look at a bundle, so that its last report stands whatever happens (fleet-facts §2.5). */
+  /** Set while an agent does not watch a bundle's resources, so its last report stays whatever happens (fleet-facts §2.5). */
   readonly blind?: { readonly cause: "paused" | "offSchedule"; readonly names: readonly string[] } | undefined;
   readonly watched: WatchedSpan;
 }
@@ -48,7 +48,7 @@ export function sightOf(
   { view, modified }: { view: GitRepoView } & Pick<JudgingSettings, "modified">,
   watched: WatchedSpan,
 ): Sight {
-  // `maxOffline` does not apply: a gate speaks for every cluster.
+  // `maxOffline` does not apply: a gate needs every cluster to be healthy.
   const lacksCluster = new Set(judged.map((it) => clusterKeyOf(it.deployment))).size < rollout.clusters.total;
   const isComplete = judged.length > 0 && rollout.clusters.offline === 0 && !lacksCluster;
   const troubled = judged.filter((it) => it.verdict.status !== "ready");
@@ -89,7 +89,10 @@ function blindBy(cause: NonNullable<Sight["blind"]>["cause"], judged: readonly J
   return names.size === 0 ? undefined : { cause, names: [...names].sort() };
 }
 
-/** "NotReady" is the first thing that is wrong, so what would be checked after it is checked here. */
+/**
+ * True if resources are not ready and nothing else is wrong. The code "NotReady" names only the first broken clause
+ * (is-deployed-on-cluster.ts), so later clauses are checked here.
+ */
 function isOnlyUnready({ deployment, assignment, verdict }: JudgedDeployment, modified: JudgingSettings["modified"]): boolean {
   const { resourceError, nonModified, deployed, monitored } = deployment;
   const hasError = resourceError || deployed?.status !== "True" || monitored?.status !== "True";

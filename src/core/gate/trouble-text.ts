@@ -4,7 +4,7 @@ import type { Sight } from "./sight.ts";
 
 const kinds: Readonly<Record<string, string>> = { NotReady: "not ready", Modified: "modified" };
 
-/** `Time restarted, not ready: berlin: shop-web: the cause`. */
+/** A status text about the first trouble, such as `Time restarted, not ready: berlin: shop-web: the cause`. */
 export function troubleText(opening: string, { troubles }: Sight): string {
   const [first] = troubles;
   if (first === undefined) return `${opening}: a bundle may have been unhealthy while it was not watched`;

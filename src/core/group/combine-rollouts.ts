@@ -59,7 +59,10 @@ export function combineRollouts(
   };
 }
 
-/** A failure from before the commit counts only when the other members have their outcome, which the author waits for. */
+/**
+ * The member whose failure is reported for the group; null if there is none. A failure from before the commit counts only once
+ * all other members have an outcome, because the commit's author waits for these outcomes.
+ */
 function failedMember(members: readonly Rollout[], { total, ready, failed }: GitRepoCounts): Rollout | null {
   const failing = members.filter((it) => it.phase === "failed");
   const own = failing.find((it) => it.failure?.standingSinceMs === undefined);
@@ -68,7 +71,10 @@ function failedMember(members: readonly Rollout[], { total, ready, failed }: Git
   return own ?? (ready + failed === total ? newest : null) ?? null;
 }
 
-/** Among unrelated commits, the one whose rollout began last is the newest. "" if no GitRepo shows a commit. */
+/**
+ * The newest commit that any member shows; "" if none shows a commit, and null while git's order is not known yet. Among
+ * unrelated commits, the one whose rollout began last is the newest.
+ */
 function newestCommit(members: readonly Rollout[], relation: RelationOf): string | null {
   const startedMs = new Map<string, number>();
   for (const { key, startedMs: began } of members) {
@@ -77,10 +83,10 @@ function newestCommit(members: readonly Rollout[], relation: RelationOf): string
   let newest = "";
   let isKnown = true;
   for (const [commit, began] of startedMs) {
-    const stands = newest === "" ? "ahead" : relation(newest, commit);
-    if (stands === "unknownYet") isKnown = false;
-    const isUnrelated = stands === "diverged" || stands === "unknownEver";
-    if (stands === "ahead" || (isUnrelated && began >= (startedMs.get(newest) ?? -Infinity))) newest = commit;
+    const order = newest === "" ? "ahead" : relation(newest, commit);
+    if (order === "unknownYet") isKnown = false;
+    const isUnrelated = order === "diverged" || order === "unknownEver";
+    if (order === "ahead" || (isUnrelated && began >= (startedMs.get(newest) ?? -Infinity))) newest = commit;
   }
   return isKnown ? newest : null;
 }

@@ -35,7 +35,7 @@ export function placeOfRepository({ namespace, repo }: Pick<GitRepoRecord, "name
   return `${namespace}/${repository === null ? cut(repo, limits.globLengthMax) : repositoryKey(repository)}`;
 }
 
-/** A shard's process knows only its own GitRepos, so they form a separate group. "" for the empty shard. */
+/** The shard's suffix in a group's name; "" without a shard. A shard knows only its own GitRepos, so it has its own groups. */
 export function ofShard(shard: string): string {
   return shard === "" ? "" : ` [${shard}]`;
 }

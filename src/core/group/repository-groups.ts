@@ -30,7 +30,7 @@ export interface KnownGroup {
 export class RepositoryGroups {
   /** By the group's uid. */
   readonly #groups = new Map<string, KnownGroup & { readonly members: Map<string, readonly JudgedMember[]> }>();
-  /** GitRepo's uid → its group's. */
+  /** The uid of each GitRepo's group, by the GitRepo's uid. */
   readonly #groupOf = new Map<string, string>();
 
   /** Records a GitRepo's verdicts and returns the uids of the changed groups. A poll that shows nothing new changes none. */
@@ -44,12 +44,12 @@ export class RepositoryGroups {
     return isSame ? left : [...left, group.uid];
   }
 
-  /** The uid of its group; null if it is in none. */
+  /** null if the GitRepo is in no group. */
   groupUidOf(gitRepoUid: string): string | null {
     return this.#groupOf.get(gitRepoUid) ?? null;
   }
 
-  /** Removes a GitRepo that was deleted or is no longer in a group. */
+  /** Removes a GitRepo that was deleted or is no longer in a group. Returns the uids of the changed groups. */
   remove(gitRepoUid: string): readonly string[] {
     const uid = this.#groupOf.get(gitRepoUid);
     if (uid === undefined) return [];
@@ -60,7 +60,7 @@ export class RepositoryGroups {
     return [uid];
   }
 
-  /** null if no GitRepo is in it. */
+  /** null if no GitRepo is in the group. */
   get(uid: string): KnownGroup | null {
     return this.#groups.get(uid) ?? null;
   }

@@ -3,7 +3,7 @@ import type { Alarm } from "./alarm.ts";
 import { isPollTooLate, isSha } from "./ready-rule/is-confirmed.ts";
 import type { RolloutMemory } from "./tracking/memory.ts";
 
-/** A branch head that did not confirm a rollback is requested again after this. */
+/** A branch head that did not confirm a rollback is requested again after this time. */
 const branchHeadAgainMs = 300_000;
 
 /**
@@ -21,8 +21,9 @@ export function isWanted(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean
 }
 
 /**
- * The earliest time of a useful request to the host for the branch's head; null if none is needed. Once A holds, the answer
- * confirms the commit sooner than the next poll. It also shows whether a commit is wanted if polls cannot.
+ * The earliest time of a useful request to the host for the branch's head; null if none is needed. Once rule A holds
+ * (ready-rule.ts), the answer confirms the commit sooner than the next poll. It also shows whether a commit is wanted if polls
+ * cannot.
  */
 export function wantsBranchHead(memory: RolloutMemory, gitRepo: GitRepoRecord, alarm: Alarm): number | null {
   if (gitRepo.revision !== "" || memory.key === null || memory.key.commit === "") return null;

@@ -29,7 +29,7 @@ export interface Judgement {
   /** The verdicts on the BundleDeployments that `rollout` sums up. */
   readonly judged: readonly JudgedDeployment[];
   readonly eachCluster: Tally["eachCluster"];
-  /** When the verdict may change though no object does; Infinity if never. */
+  /** When the verdict may change without a change of any object; Infinity if never. */
   readonly wakeAtMs: number;
   /** The verdict needs the branch's head, requested at or after this time (`answerBranchHead`); null if it does not. */
   readonly wantsBranchHeadAfterMs: number | null;
@@ -53,7 +53,7 @@ export function judge({ view, memory, ...standards }: Subject & JudgingSettings,
  * - **ready** when the settle time is over, also after a failure.
  * - **failed** if a problem will not fix itself or has outlasted its grace (find-failure.ts).
  *
- * Bundles and groups get their phases from it too. Only a target without clusters is overruled later (reconcile/occupancy.ts).
+ * Bundles and groups use `phaseOf` too. Only a target without clusters is overruled later (reconcile/occupancy.ts).
  */
 export function judgeTargets(division: Division, now: number): ReadonlyMap<string, Judgement> {
   const onlyBundle = dividingByBundle(division);
@@ -86,10 +86,11 @@ function judgeScopes({ view, memory, targets, claimOn }: Division, now: number) 
 function judgeScope(scope: Scope, { tally, findings }: { tally: Tally; findings: Findings }, alarm: Alarm): Judgement {
   const { view, memory, timing, target } = scope;
   const found = findFailure(scope, { tally, findings }, alarm);
-  // A change that did not fix the failure has had its own grace, and a failure that began later has no change to wait for.
-  const isFound = found?.standingSinceMs !== undefined && found.hasOpenChange !== true && found.beganLater !== true;
+  // A standing failure waits for the commit's own changes, with two exceptions. A change that did not fix the failure has already
+  // had its grace, and a failure that began after the commit has no change to wait for.
+  const awaitsOwnChanges = found?.standingSinceMs !== undefined && found.hasOpenChange !== true && found.beganLater !== true;
   const { failure, isConfirming } =
-    isFound && found.kind !== "job"
+    awaitsOwnChanges && found.kind !== "job"
       ? afterOwnChanges({ scope, tally, findings }, found, alarm)
       : { failure: found, isConfirming: false };
   const change = withUnappliedChange(tally.change, found, scope);

@@ -91,7 +91,7 @@ export interface Rollout {
   readonly target: string;
   readonly key: RolloutKey;
   readonly phase: RolloutPhase;
-  /** True if rule A holds: the commit's bundles are in the API. */
+  /** True if rule A holds (ready-rule.ts): the commit's bundles are in the API. */
   readonly applied: boolean;
   /** True if the whole rule holds and only the settle time is left ("40/40 clusters ready, confirming"). */
   readonly confirming: boolean;
@@ -101,9 +101,9 @@ export interface Rollout {
   readonly failure: Failure | null;
   /** The page in Rancher of the workload that the failure, or else the first reason, is about. */
   readonly workloadUrl?: string;
-  /** Set if Pods show a fault that the commit's author should hear of at once. It stays the same while only counts change. */
+  /** Identifies the faults of Pods that must be reported to the commit's author at once. Changing counts do not change the id. */
   readonly causeId?: string;
-  /** Set just after a start, while a cause that the former process has shown may not be read again yet. */
+  /** Set just after Signalman starts, while a Pod's cause that the former process has reported may not have been read again. */
   readonly awaitsCause?: true;
   /** Absent if no bundle is Modified. */
   readonly remedies?: readonly Remedy[];
@@ -116,7 +116,7 @@ export interface Rollout {
   readonly changed: boolean;
   /** Set if `changed` is true only because of an earlier change. */
   readonly isChangeInherited?: true;
-  /** Set if the Job of the commit before may have cloned this one. The ids then do not tell their changes apart. */
+  /** Set if the previous commit's Job may have cloned this commit. The deployment ids then mix the changes of both commits. */
   readonly mayHaveComeEarlier?: true;
   readonly startedMs: number;
   /**
@@ -131,7 +131,7 @@ export interface Rollout {
   readonly targetBundles?: TargetBundles;
   /** Set only for a group of GitRepos. */
   readonly gitRepos?: GitRepoCounts;
-  /** Set for a group if a member is pinned to the commit, so that it may not come from the group's branch. */
+  /** Set for a group if a member is pinned to the commit. The commit may then not be on the group's branch. */
   readonly isPinned?: true;
 }
 
@@ -142,11 +142,11 @@ export interface TargetBundles {
   readonly isComplete: boolean;
   /** True once Fleet has written every Bundle of the commit, or some before its Job failed. The clusters may not have them yet. */
   readonly isWritten: boolean;
-  /** True once that is also confirmed, and has been for the settle time. The Job can then not have cloned a later commit. */
+  /** True once the written commit has also been confirmed for the settle time, so the Job cannot have cloned a later commit. */
   readonly isSettled: boolean;
   /** The bundles that Fleet is still taking off the target. */
   readonly leaving: ReadonlySet<string>;
-  /** Counts the clusters that have any of these bundles, by these bundles alone. */
+  /** Counts the clusters that have any of these bundles. Other bundles do not affect a cluster's status here. */
   readonly countsOf: (names: readonly string[]) => ClusterCounts;
 }
 
@@ -156,11 +156,11 @@ export type PodFault = (typeof podFaults)[number];
 
 /** A sign that a bundle will not run, although its grace or deadline may not be over. */
 export interface BundleTrouble {
-  /** One cluster that shows it, as in `BundleOnCluster.key`; "" for an error of the Bundle itself. */
+  /** One cluster that shows the trouble, as in `BundleOnCluster.key`; "" for an error of the Bundle itself. */
   readonly cluster: string;
-  /** True if it began before the rollout's commit. */
+  /** True if the trouble began before the rollout's commit. */
   readonly isStanding: boolean;
-  /** Set if its Pods show a fault. */
+  /** Set if the bundle's Pods show a fault. */
   readonly pods?: PodTrouble;
 }
 
@@ -180,62 +180,73 @@ export interface BundleOnCluster {
   readonly variant: string;
   readonly stagedDeploymentId: string;
   readonly resourceCount: number;
-  /** Since when it runs well there, whichever commit its label names; Infinity if it does not. */
+  /** Since when the bundle runs well on the cluster, whichever commit its label names; Infinity if it does not. */
   readonly okMs: number;
-  /** Since when all its resources are there and ready, even if some differ from git; Infinity if not, or if that cannot be seen. */
+  /** Since when all resources exist and are ready, even if some differ from git; Infinity if not, or if the agent is offline. */
   readonly runsMs: number;
-  /** What its agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
+  /** What the agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
   readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
 }
 
+/** One bundle on one target. */
 export interface TargetBundle {
   readonly facts: BundleFacts;
   readonly record: BundleRecord;
   readonly isOnTarget: boolean;
-  /** True if the Job has written other Bundles of the commit, and failed without this one. Its folder is unreadable, or gone. */
+  /**
+   * True if the Job wrote other Bundles of the commit, and failed without writing this Bundle, whose folder is unreadable or
+   * gone.
+   */
   readonly isSkipped: boolean;
-  /** False while Fleet's objects do not show what each cluster of the target gets of it. */
+  /** False while Fleet's objects do not show what each cluster of the target gets of the bundle. */
   readonly isKnown: boolean;
-  /** Its phase, whatever the GitRepo's other bundles do. */
+  /** The bundle's phase, whatever the GitRepo's other bundles do. */
   readonly phase: RolloutPhase;
-  /** The verdict on it alone; read it with `healthOf`. Set if it is one of several, and some cluster does not run it well. */
+  /**
+   * The verdict as if the GitRepo had only this bundle; read it with `healthOf`. Set if the GitRepo has several bundles, and some
+   * cluster does not run this bundle well.
+   */
   readonly alone?: Rollout | undefined;
   /**
-   * Its own failure, from the end of its grace period. Unlike `alone`, this also shows while Fleet applies another commit, or cannot.
+   * A verdict with the bundle's own failure, set once the grace period is over. Unlike `alone`, it is also set while Fleet
+   * applies another commit, or cannot apply that commit.
    */
   readonly failed?: Rollout | undefined;
-  /** True if Fleet cannot apply its commit, and every cluster has run what it has of this bundle well for the settle time. */
+  /** True if Fleet cannot apply the commit, but every cluster has run its copy of the bundle well for the settle time. */
   readonly runsWellMeanwhile: boolean;
-  /** The commit whose change of it has not run yet, or has run only in this rollout; "" if there is none. */
+  /** The commit whose change of the bundle has not run yet, or has run only in this rollout; "" if there is none. */
   readonly changedBy: string;
   readonly trouble?: BundleTrouble | undefined;
   readonly clusterCount: number;
   /** The list is made at the first request, because most passes do not need it. */
   readonly clusters: () => readonly BundleOnCluster[];
-  /** True if a cluster of the target gets a change of it with this rollout. */
+  /** True if a cluster of the target gets a change of the bundle with this rollout. */
   readonly isChanged: boolean;
-  /** True if every cluster of the target has applied it as it is now. */
+  /** True if every cluster of the target has applied the bundle's current content and options. */
   readonly isApplied: boolean;
-  /** Set if it has Helm values from git. `optionIds` has the first few of the ids of its clusters' options, which include them. */
+  /**
+   * Set if the bundle has Helm values from git. `optionIds` has the first few hashes of its clusters' options. The options
+   * include the values, so other values give other hashes.
+   */
   readonly values?: { readonly from: GitValues; readonly optionIds: readonly string[] } | undefined;
 }
 
-/** What is remembered of a bundle, to compare it with a later commit's. */
+/** What is remembered of a bundle, to compare it with the same bundle at a later commit. */
 export interface BundleFacts {
   readonly name: string;
   /** See `BundleApps.byName`. It is remembered so that the app keeps its name when its Bundle is gone. */
   readonly app?: AppName | undefined;
   /** Differs after any change of the Bundle's spec, and if the Bundle is made again. */
   readonly revision: string;
-  /** A hash of the files that the target's clusters read, a colon, and one of their options. Absent while that is not known. */
+  /** `FILES:OPTIONS`: hashes of the files and options that the target's clusters read. Absent while these are not known. */
   readonly digest?: string | undefined;
-  /** The first few, joined by commas, if the target's clusters have different ones. */
+  /** If the target's clusters have different chart versions, the first few are joined by commas. */
   readonly chartVersion?: string | undefined;
-  /** Its charts and images on the target. Absent if none is certain. */
+  /** The bundle's charts and images on the target. Absent if none is certain. */
   readonly versions?: readonly Version[] | undefined;
   /** Set if the target's clusters differ in their versions. */
   readonly byVariant?: BundleVersions | undefined;
-  /** Set if its workloads were read. These images beat those in `versions` (running-images.ts). */
+  /** Set if the bundle's workloads were read. These images take precedence over the images in `versions` (running-images.ts). */
   readonly running?: readonly RunningImages[] | undefined;
   readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
   readonly keepsResources?: true | undefined;
@@ -243,7 +254,7 @@ export interface BundleFacts {
 
 /** The images of a bundle's workloads on the clusters that share a deployment id. */
 export interface RunningImages {
-  /** The first of them by name. Each change gives other ids, so two commits are compared by this. */
+  /** The first of these clusters by name. Two commits are compared by this cluster, because each change gives new ids. */
   readonly cluster: string;
   readonly variant: string;
   /** A hash of the deployment id. */
@@ -261,7 +272,7 @@ export interface FormerCommit {
 export interface Timing {
   readonly settleMs: number;
   readonly errorGraceMs: number;
-  /** Set if a user chose the grace. It then covers also the errors that no retry fixes. */
+  /** Set if a user chose `errorGrace`. The grace then also applies to errors that no retry fixes. */
   readonly isErrorGraceChosen?: true;
   readonly notReadyDeadlineMs: number;
   readonly maxHoldMs: number;

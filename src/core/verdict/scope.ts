@@ -27,7 +27,8 @@ export interface TargetSettings extends JudgingSettings {
 export interface Claim {
   readonly target: string;
   /**
-   * The time at which the cluster left the target `from`, which restarts the settle time in both. -Infinity and "" if it never moved.
+   * The time at which the cluster left the target `from`, which restarts the settle time in both targets. -Infinity and "" if it
+   * never moved.
    */
   readonly movedMs: number;
   readonly from: string;
@@ -40,7 +41,7 @@ export interface Scope extends Subject, TargetSettings {}
 export interface Division extends Subject {
   /** Each target once. */
   readonly targets: readonly TargetSettings[];
-  /** The claim on a BundleDeployment's cluster; null if the cluster was never seen: then any target may have it. */
+  /** The target of a BundleDeployment's cluster; null if the cluster was never seen, and so may belong to any target. */
   readonly claimOn: (deployment: DeploymentPlace) => Claim | null;
 }
 
@@ -62,7 +63,7 @@ export function dividingByBundle(division: Division): (bundle: BundleRecord) => 
       view: { ...view, bundles: new Map([[bundle.uid, bundle]]), bundleDeployments },
       memory: {
         ...memory,
-        // The failure of a Job that has written this Bundle is about another one.
+        // If a Job wrote this Bundle and then failed, the failure is about another Bundle.
         appliedMs: memory.writtenMs,
         bundles: new Map(assignment && [[bundle.uid, assignment]]),
         hasAllDeployments: bundleDeployments.size === bundle.desiredReady,

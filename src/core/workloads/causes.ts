@@ -11,11 +11,14 @@ import { type Sampling, byCluster, isAllowed, sample } from "./sample.ts";
 import { isSameWork } from "./workload-reads.ts";
 import { type Workload, workloadNamedBy } from "./workload.ts";
 
-/** Most Pods are ready by then, and cost no request. A Secret that a controller makes has come by then too. */
+/**
+ * The wait before unready Pods are first read. Most Pods are ready within this time, and cost no request. A Secret that a
+ * controller makes has also arrived by then.
+ */
 const firstReadMs = 15_000;
 /** The aim for the time from a Pod's trouble to its message. */
 const causeKnownMs = 30_000;
-/** For one bundle on one target. */
+/** The most unready workloads that are examined for one bundle on one target. */
 const troublesMax = 4;
 
 /** The clusters on which the same workload of a bundle is not ready. */
@@ -26,13 +29,14 @@ export interface UnreadyWorkload {
   readonly url: string | undefined;
 }
 
-/** `own` are the bundle's BundleDeployments on the target of `rollout`. */
+/** A bundle's unready workloads, with the causes read so far. `own` are the bundle's BundleDeployments on the target. */
 export function troublesOf(
   { bundle, own, rollout }: { bundle: TargetBundle; own: readonly JudgedDeployment[]; rollout: Rollout },
   sampling: Sampling,
 ): readonly UnreadyWorkload[] {
   const unready = own.filter((it) => isUnready(it) && isAllowed(it, sampling)).sort(byCluster);
-  // The rest of Fleet's message is left out, because it changes at the deadline, just when the failure needs its cause.
+  // The key has only the workload's name from Fleet's message. The rest of the message changes at the deadline, just when the
+  // failure needs its cause.
   const alike = Map.groupBy(unready, ({ deployment }) => `${workloadNamedBy(deployment)?.name} ${deployment.variant}`);
   return [...alike].slice(0, troublesMax).map(([name, clusters]) => {
     const { alarm } = sampling;
@@ -61,7 +65,10 @@ export function troublesOf(
   });
 }
 
-/** An agent's report stays the same if one wrong tag follows another. That is `AwaitingAgent`. */
+/**
+ * True if an online cluster has applied the bundle, and its Pods may not be ready. `AwaitingAgent` counts too, because an agent's
+ * report does not change if one wrong image tag follows another.
+ */
 function isUnready({ assignment, deployment, verdict }: JudgedDeployment): boolean {
   return (
     isAboutPods(assignment.health) && deployment.appliedDeploymentId === deployment.deploymentId && verdict.status !== "offline"
@@ -118,7 +125,7 @@ function newsIn(trouble: UnreadyWorkload, rollout: Rollout): readonly { id: stri
   return reason ? [{ id: `${reason.bundle} ${cause.workload.name} ${cause.kind}`, reason }] : [];
 }
 
-/** A cause is news if it is this commit's, or if the commit came too soon after the one that brought it. */
+/** True if the trouble is blamed on this commit, or began so shortly before the commit that its cause may be unreported. */
 function isNew({ standingSinceMs }: JudgedDeployment, { bundle }: UnreadyWorkload, { startedMs }: Rollout): boolean {
   return standingSinceMs === Infinity || (bundle.isKnown && standingSinceMs > startedMs - causeKnownMs);
 }
@@ -135,7 +142,7 @@ export function podTroubleOf(troubles: readonly UnreadyWorkload[], rollout: Roll
   return found.find((it) => !it.isStanding) ?? found[0];
 }
 
-/** A message has only the first reasons. Only Fleet's errors go before a Pod's cause. */
+/** Moves the reason `first` to the front, because a message has only the first reasons. Only Fleet's errors stay before it. */
 function withFirst(first: Reason | undefined, reasons: readonly Reason[]): readonly Reason[] {
   if (first === undefined) return reasons;
   const others = reasons.filter((it) => it.bundle !== first.bundle || it.cluster !== first.cluster);

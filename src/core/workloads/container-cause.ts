@@ -67,7 +67,7 @@ function waiting(container: Container, phrasing: Phrasing): Finding | undefined 
   return pullFinding({ image: imageIn(message, container), reason, message }, phrasing);
 }
 
-/** A container waits also for the images that it mounts as volumes. */
+/** The image that a pull error is about: the container's own image, or an image that the Pod mounts as a volume. */
 function imageIn(message: string, { spec, pod }: Container): string {
   const own = rawMessage(spec["image"]);
   const mounted = objectsAt(pod, "spec.volumes").map((it) => rawMessage(fieldOf(it, "image.reference")));
@@ -101,7 +101,10 @@ function crashText(subject: string, exitCode: number, restarts: number): string 
   return `${subject} ${exitCode === 0 ? "keeps exiting" : "crashes"}: exit code ${exitCode}${count}`;
 }
 
-/** One exit is forgiven if the container runs again. A Pod that was ready since its last exit has another problem. */
+/**
+ * True if the container runs again, and its last exit is not the cause. A single exit is ignored. After more exits, a Pod that
+ * was ready since the last one has another problem.
+ */
 function hasRecovered({ status, pod }: Container): boolean {
   const runningMs = timeMsOf(fieldOf(status, "state.running.startedAt"));
   const unreadyMs = timeMsOf(conditionOf(pod, "Ready")["lastTransitionTime"]);

@@ -1,6 +1,6 @@
 import { textOf } from "../fleet/raw-value.ts";
 
-/** The most telling comes first. A "slow" Pod may only be starting, and each other kind is a fault. */
+/** The kinds of causes, the most informative first. A "slow" Pod may only be starting, and each other kind is a fault. */
 export const causeKinds = ["image", "configuration", "memory", "crash", "scheduling", "slow"] as const;
 
 /** What one Pod or container shows. */
@@ -14,7 +14,7 @@ export interface Finding {
 export interface Phrasing {
   /** What the sentence begins with. */
   readonly subject: string;
-  /** Every text from a Pod passes through this. All other words are Signalman's own. */
+  /** Makes a text from a Pod safe to show. Every such text must pass through here; all other words are Signalman's own. */
   readonly quote: (value: unknown) => string;
 }
 
@@ -22,10 +22,10 @@ export interface Phrasing {
 export type Wording = readonly [pattern: RegExp, words: string, kind?: Finding["kind"]];
 
 export const quoteMax = 100;
-/** The kubelet joins one error for each credential, and a scheduler may list hundreds of taints. */
+/** Messages can be long: the kubelet joins one error for each credential, and a scheduler may list hundreds of taints. */
 const messageMax = 30_000;
 
-/** A message with nothing withheld, because withholding would hide what it is about. It may be matched, and never shown. */
+/** A Pod's message with nothing withheld, so that patterns can recognize it. It may contain secrets, and must never be shown. */
 export function rawMessage(value: unknown): string {
   return typeof value === "string" ? textOf(value, messageMax) : "";
 }

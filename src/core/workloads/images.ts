@@ -4,14 +4,17 @@ import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
 import type { BundleFacts, RunningImages, TargetBundle } from "../verdict/rollout.ts";
 import { type Sampling, byCluster, sample } from "./sample.ts";
 
-/** For one bundle on one target. A template in fleet.yaml can give each of a thousand clusters an id of its own. */
+/**
+ * The most deployment ids that are read for one bundle on one target. A template in fleet.yaml can give each of a thousand
+ * clusters a different id.
+ */
 const sampledIdsMax = 8;
 
 type Alike = readonly [JudgedDeployment, ...JudgedDeployment[]];
 
 /**
- * The value of `BundleFacts.running`; undefined until all of it is read. A cluster is read as soon as it is ready, so that the
- * answer comes within the settle time. `stored` has what the target's streams keep of this bundle, also over a restart.
+ * The value of `BundleFacts.running`; undefined until every sampled cluster is read. A cluster is read as soon as it is ready, so
+ * that the answer comes within the settle time. `stored` has what the target's streams keep of this bundle, also over a restart.
  */
 export function runningImagesOf(
   { bundle, own, stored }: { bundle: TargetBundle; own: readonly JudgedDeployment[]; stored: readonly BundleFacts[] },
@@ -29,7 +32,7 @@ export function runningImagesOf(
     sampledIdsMax,
   );
   const read = chosen.flatMap((it) => readOn(it, sampling) ?? []);
-  // If the ids that were read have different images, nothing is known of the others.
+  // If the ids that were read have different images, nothing is known about the ids that were not read.
   const agree = read.every((one) =>
     read.every((other) => one.variant !== other.variant || isSameValue(one.images, other.images)),
   );

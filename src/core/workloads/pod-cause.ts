@@ -18,14 +18,14 @@ export interface PodCause {
   readonly text: ErrorText;
 }
 
-/** The most telling cause among the Pods of the workload's newest revision. */
+/** The most informative cause among the Pods of the workload's newest revision. */
 export function podCauseOf(
   workload: Workload,
   pods: readonly unknown[],
   { cluster, isFed }: { readonly cluster: string; readonly isFed: boolean },
 ): PodCause | undefined {
   const quote = (value: unknown) => (isFed ? withheldMark : textOf(safeText(value, false), quoteMax));
-  // Only a Job and a bare Pod end with their Pods. The others replace a Pod that was evicted, and leave it there.
+  // A failed Pod matters only for a Job or a bare Pod. Other workloads replace an evicted Pod, and the failed Pod stays listed.
   const ended = workload.kind === "Job" || workload.kind === "Pod" ? ["Succeeded"] : ["Succeeded", "Failed"];
   const live = pods.filter(
     (it) => !fieldOf(it, "metadata.deletionTimestamp") && !ended.includes(nameOf(fieldOf(it, "status.phase"))),
@@ -45,7 +45,10 @@ export function mostTelling<Found extends Finding>(all: readonly Found[]): Found
   return all.toSorted((one, other) => rankOf(one) - rankOf(other))[0];
 }
 
-/** Between two tries, an older kubelet says only that it backs off from pulling an image, and not why. */
+/**
+ * Keeps the former cause if it is the same cause with more detail. Between two tries, an older kubelet says only that it backs
+ * off from pulling an image, and not why.
+ */
 export function withFormerDetail(cause: PodCause, former: PodCause | undefined): PodCause {
   return former !== undefined && addsDetail(former.text, cause.text) ? former : cause;
 }
@@ -66,7 +69,10 @@ function findingsOf(pod: unknown, phrasing: Phrasing): readonly Finding[] {
     : ofContainers;
 }
 
-/** A Pod has a reason of its own if the kubelet has ended it. The exit codes are then no fault of its containers. */
+/**
+ * Why the cluster has stopped the Pod; undefined if it has not. A Pod has `status.reason` if the kubelet has ended it. The exit
+ * codes are then not the fault of its containers.
+ */
 function stoppedBy(pod: unknown): string | undefined {
   const reason = nameOf(fieldOf(pod, "status.reason"));
   if (fieldOf(pod, "status.phase") !== "Failed") return undefined;
@@ -75,7 +81,10 @@ function stoppedBy(pod: unknown): string | undefined {
   return reason !== "" || conditionOf(pod, "DisruptionTarget")["status"] === "True" ? "the cluster stopped its Pod" : undefined;
 }
 
-/** Only an Event says that a mounted Secret is missing, and Events are not read. The Pod shows which ones it needs. */
+/**
+ * Lists the Secrets and ConfigMaps that a Pod must mount before it starts. Only an Event says which of them is missing, and
+ * Events are not read.
+ */
 function unmounted(pod: unknown, { subject, quote }: Phrasing): readonly Finding[] {
   const needed = objectsAt(pod, "spec.volumes").flatMap(({ secret, configMap }) => {
     const { secretName, name, optional } = objectOf(secret ?? configMap);

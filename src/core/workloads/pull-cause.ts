@@ -13,15 +13,15 @@ const imageReasons = new Map([
   ["SignatureValidationFailed", "its signature is not accepted"],
 ]);
 
-/** Only the registry's answer is a refusal. "failed to authorize" precedes every error of the request for a token. */
+/** Matches a registry's refusal of access. "failed to authorize" is left out: it precedes every error of a token request. */
 const refusal =
   /access denied|\bunauthorized\b|\b403 Forbidden|(?:status(?: ?code)?(?: from registry)?|HTTP):? 40[13]\b|(?:^|[:\n] ?)denied\b|resource is denied|authorization failed|authentication required|no basic auth credentials|no pull access|invalid username/i;
 const absence =
   /(?:: |NAME |image |manifest |repository |404 )not found|(?:manifest|name) unknown|was deleted or has expired|(?:status(?: ?code)?|HTTP):? 404\b/i;
-/** containerd ends with "not found" also if its own store lacks something, or the address for tokens is wrong. */
+/** Errors that say "not found" although the image may exist: containerd's store lacks something, or the token URL is wrong. */
 const otherAbsence = /failed to (?:authorize|extract|prepare|unpack|get)|content digest|parent snapshot|\blease\b/;
 
-/** The further a try has come, the more it tells. */
+/** The first match wins. Errors from a later step of a pull come first, because they say more about the cause. */
 const pullErrors: readonly Wording[] = [
   [/no space left on device|disk quota exceeded|not enough space on the disk/i, "the node's disk is full"],
   [/signature validation failed|SignatureValidationFailed|Source image rejected/, "its signature is not accepted"],
@@ -47,7 +47,10 @@ const pullErrors: readonly Wording[] = [
   [/deadline exceeded|timeout exceeded|i\/o timeout/i, "timed out"],
 ];
 
-/** The kubelet tries each credential that fits, and lists the errors as `[one, other]`. These words begin a runtime's error. */
+/**
+ * Matches the gap between two errors, by the words that begin a runtime's error. The kubelet tries each credential that fits, and
+ * lists the errors as `[one, other]`.
+ */
 const nextTry =
   /, (?=rpc error: |failed to (?:pull|resolve) |Error response from daemon|unable to pull |(?:Error )?(?:initializing source|reading manifest)|copying system image|context (?:canceled|deadline))/;
 
@@ -67,16 +70,19 @@ export function pullFinding(
 function mostTellingError(message: string): Wording | undefined {
   const tries = message.split(nextTry).map(ownError);
   const known = pullErrors.find(([pattern]) => tries.some((it) => pattern.test(it)));
-  // One credential's refusal says nothing if another got further, even if its error is unknown.
+  // The refusal of one credential is not the cause if another credential got further, even with an unknown error.
   return known ?? (tries.every((it) => refusal.test(it)) ? [refusal, "access denied, or no such repository"] : undefined);
 }
 
-/** CRI-O also asks mirrors, which need not have the image, and then tries it as an artifact. The registry's own answer counts. */
+/**
+ * Keeps only the registry's own answer. CRI-O also asks mirrors, which need not have the image, and tries the image as an
+ * artifact.
+ */
 function ownError(error: string): string {
   return error.replace(/; artifact err: [^]*/, "").replace(/\(Mirrors also failed: [^]*\]\): /, "");
 }
 
-/** The name of an image, a tag, a host or a file may have any of the words. */
+/** Replaces the names of images, tags, hosts and files by "NAME", because a name may contain words that the patterns match. */
 function withoutNames(message: string, image: string): string {
   const isName = (word: string) => word === image || (/\w(?:[./]|:\/\/)\w/.test(word) && word !== "i/o");
   return message

@@ -9,19 +9,19 @@ export interface Sampling {
   readonly reads: WorkloadReads;
   readonly view: GitRepoView;
   readonly inventory: Pick<Inventory, "clusters">;
-  /** Tells the GitRepo's targets apart. A target never shows what was read on a cluster of another. */
+  /** Tells the GitRepo's targets apart. A target never shows what was read on a cluster of another target. */
   readonly targetKey: string;
   readonly alarm: Alarm;
 }
 
 interface Alike extends Pick<WorkloadRead, "purpose" | "key"> {
-  /** The best is first. The list is made only when a read is due. */
+  /** The clusters that could be read, the best first. The list is made only when a read is due. */
   readonly candidates: () => readonly JudgedDeployment[];
   /** False while it is too early to read that cluster. */
   readonly canAnswer: (candidate: JudgedDeployment) => boolean;
 }
 
-/** What one of several like clusters has shown. Requests a read if one is due. */
+/** The last answer from one of several clusters that run the same thing. Requests a new read if one is due. */
 export function sample({ purpose, key: ownKey, candidates, canAnswer }: Alike, sampling: Sampling): Question["found"] {
   const { reads, view, inventory, targetKey, alarm } = sampling;
   if (reads.access.covers === undefined) return undefined;
@@ -50,7 +50,7 @@ export function isAllowed({ deployment }: JudgedDeployment, { reads }: Sampling)
   return reads.access.workspaces.includes(deployment.clusterNamespace);
 }
 
-/** If the credentials cover none of the clusters, the answer says so. */
+/** The clusters that the credentials cover. If they cover none, all are returned, so that a failed read shows the problem. */
 function coveredOrAll(all: readonly JudgedDeployment[], { reads, view }: Sampling): readonly JudgedDeployment[] {
   const covered = all.filter(({ deployment }) => [view.clusterOf(deployment)].some((it) => it && reads.access.covers?.(it)));
   return covered.length > 0 ? covered : all;

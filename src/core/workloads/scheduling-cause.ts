@@ -17,8 +17,8 @@ const beforeNodes: readonly Wording[] = [
 ];
 
 /**
- * The scheduler gives each node's first refusal. Its filters are listed here from the last to the first, so the reason of the
- * nodes that came closest is on top. The words follow "no node".
+ * The scheduler reports the first filter that refused each node. The filters are listed here from the last to the first, so the
+ * first match is about the nodes that came closest to fitting. Each text continues a sentence that begins with "no node".
  */
 const filters: readonly Wording[] = [
   [/cannot allocate all claims/, "has the devices that it claims"],
@@ -46,9 +46,9 @@ const resourceNames: readonly Wording[] = [
   [/^Insufficient \S+\/gpu\b/, "GPUs"],
 ];
 
-/** Why the scheduler finds no node, in none of its own words: they name taints and claims. */
+/** Why the scheduler finds no node. The scheduler's message is never quoted, because it names taints and claims. */
 export function schedulingFinding(message: string, { subject }: Phrasing): Finding {
-  // What follows "preemption" is about nodes without some of their Pods.
+  // The text after "preemption" is dropped. It describes the nodes as they would be after evicting some Pods.
   const [own = ""] = message.split(/\bpreemption: /);
   const [, words, kind = "scheduling"] = beforeNodes.find(([pattern]) => pattern.test(own)) ?? [];
   const found = words === undefined ? closest(clausesOf(own)) : { kind, text: words };
@@ -63,20 +63,24 @@ function clausesOf(message: string): readonly string[] {
 function closest(clauses: readonly string[]): Finding {
   const has = (pattern: RegExp) => clauses.some((it) => pattern.test(it));
   const found = filters.find(([pattern]) => has(pattern));
-  // An unknown reason is a plugin's, and plugins run last. Its nodes came closest, so no other reason may take its place.
+  // An unknown reason comes from a plugin, and plugins run last. The nodes with that reason came closest to fitting, so no other
+  // reason may be named.
   if (found === undefined || !clauses.every((it) => filters.some(([pattern]) => pattern.test(it))))
     return { kind: "scheduling", text: "no node can run it" };
   const [pattern, words, usualKind = "scheduling"] = found;
-  // Newer schedulers name no taint (kubernetes#134740), so it may be that of a node that has just joined.
+  // Newer schedulers name no taint (kubernetes#134740), so the taint may belong to a node that has just joined.
   const kind = pattern === taint && !has(namedTaint) ? "slow" : usualKind;
   if (pattern === lackOfRoom) return { kind, text: `no node ${lackedResources(clauses) ?? words}` };
   // The control plane's taint is always there, so it must not hide that the other nodes are cordoned.
   if (pattern === taint && has(cordon)) return { kind, text: "each node is cordoned, or has a taint that it does not tolerate" };
-  // A full node was not asked the later questions, and may be the one that fits.
+  // The later filters did not run on a full node, so that node might pass them.
   return { kind, text: `no node ${has(lackOfRoom) ? "with room " : ""}${words}` };
 }
 
-/** Undefined if a node lacks something without a name here, because the named resources would then be only half of the cause. */
+/**
+ * Names the resources that nodes lack, as in "has enough CPU and memory". Undefined if a lacking resource is not in
+ * `resourceNames`, because the text would then give only half of the cause.
+ */
 function lackedResources(clauses: readonly string[]): string | undefined {
   const lacks = clauses.filter((it) => lackOfRoom.test(it));
   const names = resourceNames.filter(([pattern]) => lacks.some((it) => pattern.test(it))).map(([, name]) => name);

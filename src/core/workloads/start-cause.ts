@@ -5,7 +5,7 @@ import { fieldOf } from "./workload.ts";
 /** The runtimes differ in the step at which the same fault shows, so one list serves for creating and for starting. */
 const startErrors: readonly Wording[] = [
   [/^container(?: has runAsNonRoot|'s runAsUser breaks non-root policy)/, "runAsNonRoot forbids the image's user"],
-  // The command is quoted, and may have any of the words below.
+  // This row is early because the message quotes the command, which may contain words that the patterns below match.
   [/\bexec: \\*"|executable file|open executable|exec format error|no command specified/i, "its command cannot be started"],
   [
     /OOM-killed|memory limit (?:\d+ |could be )?too low|(?:unable to set|minimum) memory limit/i,
@@ -38,7 +38,7 @@ export function memoryFinding(words: string, spec: RawObject, { subject, quote }
   return { kind: "memory", text: `${subject}: ${words}, ${limit === undefined ? "no limit" : `limit ${quote(limit)}`}` };
 }
 
-/** Only a whole message of the kubelet's counts, so that what is quoted is surely a name or a key. */
+/** Names a missing Secret, ConfigMap or key. The kubelet's whole message must match, so that only a name or a key is quoted. */
 function missingReference(message: string, { quote }: Phrasing): string | undefined {
   const missing = /^(secret|configmap)s? "([-a-z0-9.]+)" not found$/.exec(message);
   if (missing !== null) return `${missing[1] === "secret" ? "Secret" : "ConfigMap"} ${quote(missing[2])} is missing`;

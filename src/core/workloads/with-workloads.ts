@@ -4,11 +4,11 @@ import { type UnreadyWorkload, troublesOf, withCauses, podTroubleOf } from "./ca
 import { runningImagesOf } from "./images.ts";
 import type { Sampling } from "./sample.ts";
 
-// This room adds to a finished verdict what the workloads on its clusters show: why Pods are not ready, and which images run.
-// It runs after the judge and never waits, so it cannot change a rollout's phase or its time. A fault of Pods counts as trouble, which
-// keeps a change that is then replaced from sharing the success of its correction. kubernetes/workloads makes the requests.
+// This folder adds to a finished verdict what the workloads on its clusters show: why Pods are not ready, and which images run.
+// It runs after the judge and never waits, so it cannot change a rollout's phase or its time. A fault of Pods counts as trouble,
+// which keeps a change that is then replaced from sharing the success of its correction. kubernetes/workloads makes the requests.
 
-/** `stored` are the bundles that the target's streams keep. */
+/** Adds the Pods' causes and the running images to a rollout. `stored` are the bundles that the target's streams keep. */
 export function withWorkloads(
   { rollout, judged }: Pick<Judgement, "rollout" | "judged">,
   sampling: Sampling,

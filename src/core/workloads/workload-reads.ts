@@ -14,7 +14,7 @@ export interface WorkloadRead {
   readonly rancherId: string;
 }
 
-/** At most one field is set. None is if the Pods show no cause, or the cluster has other work by now. */
+/** At most one field is set. No field is set if the Pods show no cause, or the cluster has other work by now. */
 export interface WorkloadAnswer {
   readonly cause?: PodCause | undefined;
   readonly images?: readonly Version[];
@@ -30,20 +30,20 @@ export interface Question {
   /** The reads in a row that found nothing. */
   misses: number;
   found: (WorkloadAnswer & Pick<WorkloadRead, "deployment">) | undefined;
-  /** The last pass that needed it, and the first since then that did not. */
+  /** The times of the last pass that needed the question, and of the first later pass that did not. */
   usedMs: number;
   unusedMs: number;
 }
 
-/** The clusters that are tried in turn for one question. */
+/** How many clusters are tried in turn for one question. */
 export const triedClustersMax = 3;
 export const causePauseMs = 10_000;
 /** Each purpose has its own limit, so that the images of many bundles do not delay a cause. */
 const inFlightMax = { cause: 8, images: 4 };
-/** A crashing Pod can be ready for a moment, and each commit hides its bundle for seconds. */
+/** How long an unused question is kept. A crashing Pod can be ready for a moment, and each commit hides a bundle for seconds. */
 const unusedKeptMs = 60_000;
 
-/** The questions about workloads, their answers, and the reads that are due. It is not stored. */
+/** The questions about workloads, their answers, and the reads that are due. None of this survives a restart. */
 export class WorkloadReads {
   readonly access: WorkloadAccess;
   /** The time of this process's first pass. */
@@ -74,7 +74,7 @@ export class WorkloadReads {
     this.#waiting[read.purpose].set(question, read);
   }
 
-  /** Ends a pass over a GitRepo, and drops the questions that it no longer has. */
+  /** Ends a pass over a GitRepo, and drops the questions that have been unused for `unusedKeptMs`. */
   sweep(gitRepoUid: string, now: number): void {
     const own = this.#questions.get(gitRepoUid);
     for (const [key, question] of own ?? []) {

@@ -13,7 +13,7 @@ export const workloadKinds = {
   Pod: { group: "", version: "v1", plural: "pods" },
 } as const;
 
-/** A workload on a downstream cluster. Its names are valid, and so are safe in a path. */
+/** A workload on a downstream cluster. Its names are valid, and so are safe in the path of a URL. */
 export interface Workload {
   readonly kind: keyof typeof workloadKinds;
   readonly namespace: string;
@@ -63,7 +63,7 @@ export function isObserved(workload: unknown): boolean {
   return observed === undefined || numberOf(observed) >= numberOf(fieldOf(workload, "metadata.generation"));
 }
 
-/** True if some Pods do not have the template. Fleet calls a workload with `updateStrategy: OnDelete` ready all the same. */
+/** True if some Pods are not from the current template. With `updateStrategy: OnDelete`, Fleet still calls the workload ready. */
 export function hasOldPods(workload: unknown): boolean {
   const count = (name: string) => numberOf(fieldOf(workload, `status.${name}`));
   return count("updatedReplicas") < count("replicas") || count("updatedNumberScheduled") < count("currentNumberScheduled");

@@ -2,7 +2,7 @@ import type { AppName } from "../../fleet/record.ts";
 import type { Version } from "../../fleet/version.ts";
 
 /**
- * What a rollout does to the bundles of one target, compared with the last time that the target ran well. So it also holds
+ * What a rollout does to the bundles of one target, compared with the last time that the target ran well. So the lists also have
  * the changes of the commits in between, which failed or were replaced.
  */
 export interface Changes {
@@ -15,7 +15,7 @@ export interface Changes {
   readonly removedCount: number;
 }
 
-/** All its texts are untrusted. */
+/** One bundle that was added, changed or removed. All texts are untrusted. */
 export interface BundleChange {
   readonly name: string;
   /** See `BundleFacts.app`. */
@@ -24,13 +24,13 @@ export interface BundleChange {
   readonly chartVersion?: BeforeAndAfter | undefined;
   /** The first few images that have another tag, or are new. A name is "" if it is not known. Absent if none is certain. */
   readonly images?: readonly (BeforeAndAfter & Pick<Version, "name" | "isSetInValues">)[] | undefined;
-  /** Its source labels, without their prefix: at most 3, changed ones first. Absent if it has none. */
+  /** The bundle's source labels, without their prefix: at most 3, changed ones first. Absent if it has none. */
   readonly sources?: readonly (BeforeAndAfter & { readonly name: string })[] | undefined;
   /** Set for a removed bundle whose resources stay on the clusters (`keepResources`): Fleet only stops managing them. */
   readonly keepsResources?: true | undefined;
 }
 
-/** The two may be equal. A side is "" if the bundle was not there, or did not show the value. */
+/** A value before and after a rollout, possibly equal. A side is "" if the bundle was absent, or did not show the value. */
 export interface BeforeAndAfter {
   readonly before: string;
   readonly after: string;

@@ -1,17 +1,17 @@
 import type { BundleFacts, TargetBundle } from "../rollout.ts";
 import { type Digest, readDigest, readStamp } from "./stamp.ts";
 
-// Did a change touch this bundle on this target? Comments, histories, `rollout.changes` and the events about apps all ask here.
-// Fleet's ids alone (whose-change.ts) do not say it: another stage's overlay gives new ids to the same files.
+// This file decides whether a change touched a bundle on a target, for comments, histories, `rollout.changes` and app events.
+// Fleet's deployment ids (whose-change.ts) are not enough: a change of another stage's overlay gives this stage new ids too.
 
 type Compared = Pick<BundleFacts, "revision" | "digest">;
 
-/** What differs in that which the target's clusters read. */
+/** How two states of a bundle differ. Only the files and options that the target's clusters read are compared. */
 export type Difference = "none" | "options" | "files" | "unknown";
 
 /**
- * Only a commit or a changed GitRepo gives a Bundle another revision. So a cluster that joins or leaves makes no difference,
- * although it can change the digest.
+ * Compares two states of a bundle. Only a commit or a changed GitRepo gives a Bundle another revision. So a cluster that joins or
+ * leaves makes no difference, although it can change the digest.
  */
 export function differenceOf(before: Compared, after: Compared): Difference {
   if (before.revision === after.revision) return "none";
@@ -30,8 +30,9 @@ function differenceOfDigests(before: Digest, after: Digest): Difference {
 }
 
 /**
- * True if the target's clusters have got a change of the bundle since `before`. `hasNewIds` decides while the digests are not known.
- * The ids also show a change that was taken back meanwhile, but where clusters read different files they show too much.
+ * True if the target's clusters have got a change of the bundle since `before`. `hasNewIds` decides while the digests are not
+ * known. New deployment ids also reveal a change that was reverted meanwhile. But they prove nothing if clusters read different
+ * files, because the change may be in files that this target does not read.
  */
 export function isTouched(
   before: Compared,

@@ -15,11 +15,11 @@ const optionIdsMax = 8;
 interface Sum {
   readonly chartVersions: Set<string>;
   readonly variants: Set<string>;
-  /** One BundleDeployment for each id. */
+  /** One BundleDeployment for each staged deployment id. */
   readonly byId: Map<string, BundleDeploymentRecord>;
 }
 
-/** What a target is to run of a bundle. `judged` are its BundleDeployments there. */
+/** Describes the content of a bundle that a target should run. `judged` are the bundle's BundleDeployments on the target. */
 export function factsOf(
   bundle: BundleRecord,
   judged: readonly JudgedDeployment[],
@@ -55,7 +55,10 @@ function sumOf(judged: readonly JudgedDeployment[]): Sum {
   return sum;
 }
 
-/** A deployment id is the id of the content, a colon, and a hash of the options. It does not cover `dependsOn`. */
+/**
+ * The value of `BundleFacts.digest`. A deployment id is the id of the content, a colon, and a hash of the options. The id does
+ * not cover `dependsOn`, so `isBlocked` is hashed with the options.
+ */
 function digestOf({ digests }: BundleRecord, { byId }: Sum, isBlocked: boolean): string {
   const files = [...byId].map(([id, { variant = "" }]) => ofVariant(digests, variant) ?? id.slice(0, id.lastIndexOf(":")));
   const options = [...byId.keys()].map((id) => id.slice(id.lastIndexOf(":") + 1));
@@ -76,7 +79,10 @@ function knownVersionsOf(bundle: BundleRecord, sum: Sum): ReturnType<typeof vers
   return found;
 }
 
-/** The chart in the Bundle says more than `helm.version`, which may be a range. A Bundle that Fleet keeps in a registry has no files. */
+/**
+ * The bundle's chart and image versions on the target. The chart in the Bundle's files is preferred to `helm.version`, which may
+ * be a range. `helm.version` is still needed, because a Bundle that Fleet keeps in a registry has no files.
+ */
 function versionsOf({ versions }: BundleRecord, sum: Sum): { chartVersion: string; versions: readonly Version[] } {
   if (versions === undefined && sum.chartVersions.size === 0) return noVersions;
   const read = [...sum.variants].sort().flatMap((it) => ofVariant(versions, it) ?? []);

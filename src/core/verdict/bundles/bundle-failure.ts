@@ -8,7 +8,7 @@ import type { Scope } from "../scope.ts";
 import { failingOf } from "../clusters/tally-clusters.ts";
 import { changeByIds } from "../clusters/whose-change.ts";
 
-interface Parts {
+interface BundleVerdicts {
   /** The bundle's BundleDeployments on the target. */
   readonly own: readonly JudgedDeployment[];
   /** The verdict on the bundle alone, if there is one. */
@@ -20,7 +20,7 @@ interface Parts {
  * commit's own changes. An app that is down must not wait for either.
  */
 export function bundleFailure(
-  { own, alone }: Parts,
+  { own, alone }: BundleVerdicts,
   { scope, alarm, rollout }: { readonly scope: Scope; readonly alarm: Alarm; readonly rollout: Rollout },
 ): Rollout | undefined {
   if (alone?.failure && !isOfGitRepo(alone.failure)) return alone;
@@ -41,7 +41,7 @@ export function bundleFailure(
   };
 }
 
-/** True if Fleet cannot apply the commit at all. No bundle is known to be at fault then. */
+/** True if Fleet cannot apply the commit at all. No bundle is known to be at fault in that case. */
 export function isOfGitRepo({ kind }: Failure): boolean {
   return kind === "job" || kind === "accepted";
 }

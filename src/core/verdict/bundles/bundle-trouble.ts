@@ -6,17 +6,21 @@ import { type JudgedDeployment, isLabelled } from "../clusters/judged.ts";
 import { isMissingDependency } from "../reasons/reason-codes.ts";
 import type { BundleTrouble } from "../rollout.ts";
 
-// A team often corrects a change before its deadline. These signs keep such a change from counting as a success.
+// This file finds early signs that a bundle will not run. A team often corrects a bad change before its deadline, and these signs
+// keep such a change from counting as a success.
 
-/** Most Pods have started by then. Fleet shows no other difference between a slow start and a wrong tag. */
+/** Most Pods start within this time. Fleet shows no other difference between a slow start and a wrong image tag. */
 export const slowStartMs = 120_000;
-/** A cause counts once it has lasted this long. A rollout that goes from cluster to cluster has many shorter ones. */
+/** The cause of a wait counts once it has lasted this long. A rollout from cluster to cluster has many shorter waits. */
 export const causeAgeMs = 60_000;
 
-/** An agent looks for a bundle that another depends on every 15 s, and one commit can bring both. */
+/** A missing dependency is trouble only after this time. One commit can bring both bundles, and the agent checks every 15 s. */
 export const missingDependencyMs = 30_000;
 
-/** `bundle` is the Bundle's own assignment. Pauses, schedules, offline clusters and drift are no trouble. */
+/**
+ * The value of `TargetBundle.trouble`. `bundle` is the Bundle's assignment, and `own` are its BundleDeployments on the target.
+ * Pauses, schedules, offline clusters and drift are not trouble.
+ */
 export function troubleOf(
   bundle: Assignment | undefined,
   own: readonly JudgedDeployment[],
@@ -33,7 +37,7 @@ function isTroubled({ verdict, deployment, assignment: { health } }: JudgedDeplo
   if (verdict.status === "offline" || health.code === "Modified") return false;
   if (verdict.showsError || verdict.status === "failed") return true;
   if (isMissingDependency(health)) return alarm.passed(health.codeMs + missingDependencyMs);
-  // An agent's report stays the same if one wrong tag follows another.
+  // `AwaitingAgent` counts too, because an agent's report does not change if one wrong image tag follows another.
   const isUnready = health.code === "NotReady" || health.code === "AwaitingAgent";
   const isApplied = deployment.appliedDeploymentId === deployment.deploymentId;
   return isUnready && isApplied && alarm.passed(health.codeMs + slowStartMs - health.unhealthyMs);

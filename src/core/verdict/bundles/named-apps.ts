@@ -1,35 +1,41 @@
 import type { AppName } from "../../fleet/record.ts";
 import type { ClusterCounts } from "../rollout.ts";
 
-/** The apps that a first line names. All texts are untrusted. */
+/** The apps that the first line of a message names. All texts are untrusted. */
 export interface NamedApps {
-  /** The versions are those of this commit. */
+  /** The commit that the listed versions belong to. */
   readonly commit: string;
-  /** The first few. Never empty. */
+  /** The first few apps. Never empty. */
   readonly listed: readonly NamedApp[];
   /** The number of further apps. */
   readonly more?: number | undefined;
-  /** The stage of their GitRepo, if it names one. */
+  /** The stage of the apps' GitRepo, if the GitRepo names a stage. */
   readonly stage?: string | undefined;
-  /** Set if they are on one cluster. */
+  /** Set if the apps are on exactly one cluster. */
   readonly cluster?: string | undefined;
-  /** Set if they are on a few more. */
+  /** Set if the apps are on several clusters, and these are few enough to name. */
   readonly clusters?: readonly string[] | undefined;
-  /** Only in a message about some of several bundles, whose rollout counts the clusters of all. */
+  /** The cluster counts of these apps. Set only in a message about some of several bundles, whose rollout counts all bundles. */
   readonly counts?: (Pick<ClusterCounts, "ready" | "total"> & { readonly failed?: number | undefined }) | undefined;
-  /** Only in a message about the failure of some of several bundles: the message's landings that changed them. 0 is its commit. */
+  /**
+   * The numbers of the pull requests that changed these apps; 0 stands for the message's commit. Set only in a message about the
+   * failure of some of several bundles.
+   */
   readonly landings?: readonly number[] | undefined;
   /** Only in a message: set if Fleet's ids have changed, but no file that the target's clusters read. */
   readonly isUnchanged?: true | undefined;
 }
 
-/** It has a `stage` only if that is not its GitRepo's. */
+/** One app with its version. `stage` is set only if it differs from the stage of the GitRepo. */
 export interface NamedApp extends AppName {
-  /** The Bundle's name; "" if it stands for several. Absent if an earlier version stored it, whose names still have their stage. */
+  /**
+   * The Bundle's name; "" if the app stands for several Bundles. Absent if an earlier version of Signalman stored the app, and
+   * `name` then still includes the stage.
+   */
   readonly bundle?: string | undefined;
-  /** Absent if none is known, or none stands for the app. */
+  /** Absent if no version is known, or none of the known versions stands for the app. */
   readonly version?: string | undefined;
-  /** Set if the rollout has replaced another version. */
+  /** The version that the rollout has replaced, if any. */
   readonly before?: string | undefined;
   /** See `AppVersion.of`. */
   readonly of?: string | undefined;

@@ -2,9 +2,10 @@ import type { BundleRecord } from "../../fleet/record.ts";
 import { isSameVersion } from "../../fleet/version.ts";
 import type { TargetBundle } from "../rollout.ts";
 
-// The Bundle of a folder also has the files of the Bundles below it. So it changes with each of them, and shows their versions.
+// The Bundle of a folder also has the files of the Bundles in its subfolders, its children. So the parent changes whenever a
+// child does, and shows the children's versions.
 
-/** Returns a function that takes the versions of the bundles below it out of a bundle. */
+/** Returns a function that removes the children's versions from a bundle. */
 export function withOwnVersions(all: readonly BundleRecord[]): (bundle: BundleRecord) => BundleRecord {
   const byName = new Map(all.map((it) => [it.name, it]));
   return (bundle) => {
@@ -17,7 +18,7 @@ export function withOwnVersions(all: readonly BundleRecord[]): (bundle: BundleRe
   };
 }
 
-/** True if the commit that changed the bundle has also changed one below it. */
+/** True if the commit that changed the bundle has also changed one of the bundle's children. */
 export function changesWithChild({ record, changedBy }: TargetBundle, byName: ReadonlyMap<string, TargetBundle>): boolean {
   return changedBy !== "" && record.below?.some((it) => byName.get(it)?.changedBy === changedBy) === true;
 }

@@ -4,9 +4,10 @@ import { type Version, listedVersions, ofVariant } from "../../fleet/version.ts"
 import type { BundleChange } from "./bundle-changes.ts";
 import type { BundleFacts, BundleOnCluster, RunningImages } from "../rollout.ts";
 
-// The images that were read from a bundle's workloads beat those from its files, and the tags that diffs have set in its values.
+// Images that were read from a bundle's workloads take precedence over the images in the bundle's files, and over the tags that a
+// diff has set in its Helm values.
 
-/** Empty if the workloads were not read, or the bundle has none. */
+/** The images in a bundle's workloads. Empty if the workloads were not read, or the bundle has none. */
 export function runningImages(facts: BundleFacts | undefined): readonly Version[] {
   return facts?.running?.flatMap((it) => it.images) ?? [];
 }
@@ -22,7 +23,7 @@ export function versionsOnCluster(facts: BundleFacts, { variant, stagedDeploymen
   return versionsOfVariant(facts, read ?? alike[0] ?? { variant, images: [] });
 }
 
-/** The versions on a cluster that `running` names, and for any other name those of the whole target. */
+/** A bundle's versions on `cluster`, if `facts.running` names that cluster. Otherwise its versions on the whole target. */
 export function versionsReadOn(facts: BundleFacts, cluster: string): readonly Version[] {
   const read = facts.running?.find((it) => it.cluster === cluster);
   return read === undefined ? bestVersions(facts) : versionsOfVariant(facts, read);
@@ -35,7 +36,10 @@ function versionsOfVariant(
   return withImages((byVariant === undefined ? versions : ofVariant(byVariant, variant)) ?? [], images);
 }
 
-/** An image that only the files have stays. It may belong to a Helm hook or to a custom resource. */
+/**
+ * Replaces the images in `versions` by the running `images` of the same name. An image that is only in the files stays, because
+ * it may belong to a Helm hook or to a custom resource.
+ */
 function withImages(versions: readonly Version[], images: readonly Version[]): readonly Version[] {
   if (images.length === 0) return versions;
   return listedVersions([...images, ...versions.filter((it) => it.kind !== "image" || namedLike(it, images).length === 0)]);

@@ -1,10 +1,10 @@
-// Digests and stamps are stored as text with colons. They are written and read in this file alone, and all others get fields.
+// Digests and stamps are stored as text with colons. Only this file knows that format; other files work with the fields.
 
 /** What the clusters of a target read of a bundle (`BundleFacts.digest`). */
 export interface Digest {
   /** A hash of the files; "" if they are not known. */
   readonly files: string;
-  /** A hash of the options, or the revision where that stands for them. */
+  /** A hash of the options. While the digest is not known, a stamp has the Bundle's revision here. */
   readonly options: string;
 }
 

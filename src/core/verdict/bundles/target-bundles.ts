@@ -16,7 +16,7 @@ import type { Scope } from "../scope.ts";
 import type { Tally } from "../clusters/tally-clusters.ts";
 import { bringsChange } from "../clusters/whose-change.ts";
 
-/** The verdict on a whole target, from which those on its bundles follow. */
+/** The verdict on a whole target, from which the verdicts on its bundles follow. */
 interface Whole {
   readonly scope: Scope;
   readonly alarm: Alarm;
@@ -45,7 +45,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   const isSettled = phase === "ready" || (isConfirmed && mayDiffer && alarm.passed(findings.confirmedMs + timing.settleMs));
   const made = phase === "ready" ? null : countsByBundle(whole.tally);
   const mayJudgeApart = made !== null && (present.length > 1 || isPartial);
-  const ownPartOf = withOwnVersions(present);
+  const withoutChildVersions = withOwnVersions(present);
   const bundles = present.map((record): TargetBundle => {
     const own = byBundle.get(record.name) ?? [];
     const isCurrent = isWritten && hasCommit(record);
@@ -53,7 +53,10 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     const isApart = mayJudgeApart && isCurrent;
     const verdict = isApart ? verdictOn(record, { own, isKnown, isSettled }, whole) : { phase };
     const alone = isApart || present.length > 1 ? verdict.alone : rollout;
-    const { facts, values } = factsOf(ownPartOf(record), own, { isKnown, app: view.gitRepo.bundleApps?.byName.get(record.name) });
+    const { facts, values } = factsOf(withoutChildVersions(record), own, {
+      isKnown,
+      app: view.gitRepo.bundleApps?.byName.get(record.name),
+    });
     let clusters: readonly BundleOnCluster[] | undefined;
     // This runs for each bundle in each verdict. An object that begins with a spread takes V8 several times as long to build.
     return {
@@ -89,7 +92,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   };
 }
 
-/** True if the commit's Job has failed, but has written some Bundles before. Those are judged by themselves. */
+/** True if the commit's Job wrote some Bundles before it failed. Each of these Bundles is judged alone. */
 export function isPartlyApplied({ applied, targetBundles }: Rollout): boolean {
   return !applied && targetBundles?.isWritten === true;
 }
@@ -99,7 +102,7 @@ export function mayBeOnTarget({ isOnTarget, isKnown }: TargetBundle): boolean {
   return isOnTarget || !isKnown;
 }
 
-/** A bundle that every cluster runs lacks only its settle time. Any other gets a whole verdict of its own. */
+/** The phase of one bundle. If every cluster runs the bundle, only the settle time is checked. Otherwise it is judged alone. */
 function verdictOn(
   record: BundleRecord,
   { own, isKnown, isSettled }: { own: readonly JudgedDeployment[]; isKnown: boolean; isSettled: boolean },
@@ -107,7 +110,7 @@ function verdictOn(
 ): Pick<TargetBundle, "phase" | "alone"> {
   const okMs = Math.max(okMsOf(own), memory.bundles.get(record.uid)?.health.okMs ?? Infinity);
   const runs = isKnown && okMs !== Infinity;
-  // Each commit labels every BundleDeployment anew. That alone is not worth a verdict on each bundle.
+  // Each commit gives every BundleDeployment a new label. A bundle that waits only for labels needs no costly verdict of its own.
   const isOnlyLabelling = !isSettled && own.length > 0 && own.every((it) => it.verdict.status === "ready");
   const alone =
     runs || (isOnlyLabelling && memory.bundles.get(record.uid)?.health.code === null) ? undefined : judgeAlone(record);
@@ -116,7 +119,10 @@ function verdictOn(
   return { phase: phaseOf({ hasFailed: false, isDeployed: runs && isSettled, hasSettled }) };
 }
 
-/** This does not ask which commit the labels name, because a Job that fails gives none its own. */
+/**
+ * True if every cluster has run the bundle well for the settle time. Commit labels are ignored: a failed Job has not updated
+ * them.
+ */
 function hasRunWell(own: readonly JudgedDeployment[], { alarm, scope }: Whole): boolean {
   const okMs = own.reduce((ms, it) => Math.max(ms, it.verdict.okMs), -Infinity);
   return own.length > 0 && alarm.passed(okMs + scope.timing.settleMs);
@@ -135,6 +141,7 @@ function hasAllDeployments({ name, desiredReady }: BundleRecord, made: ReadonlyM
   return (made.get(name) ?? 0) === desiredReady;
 }
 
+/** True if Fleet has processed the Bundle, and has given its label and its deployment ids to every cluster of the target. */
 function isPassedOn({ uid }: BundleRecord, own: readonly JudgedDeployment[], { memory }: Scope): boolean {
   return memory.bundles.get(uid)?.health.code === null && own.every((it) => isLabelled(it) && !hasFormerIds(it.assignment));
 }

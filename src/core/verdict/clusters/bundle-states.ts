@@ -20,7 +20,7 @@ export interface BundleState {
   readonly deployment: BundleDeploymentRecord;
   readonly state: "deployed" | "failed" | "drifted" | "open";
   readonly isNew: boolean;
-  /** True if the rollout gave it other content or options. */
+  /** True if the rollout gave the BundleDeployment other content or options. */
   readonly hasMoved: boolean;
   /** Fleet's message, or "". Untrusted. */
   readonly message: string;
@@ -53,7 +53,7 @@ export function bundleStates(
 
 const stateOfPhase = { deploying: "open", ready: "deployed", failed: "failed" } as const;
 
-/** Drift is no phase, so it is told apart first. Every other state follows from the phase. */
+/** Drift is not a phase, so it is checked first. Every other state follows from the phase. */
 function stateOf(
   { deployment, assignment, scope }: { deployment: BundleDeploymentRecord; assignment: Assignment; scope: Scope },
   { isSettled, isCorrected, alarm }: { isSettled: boolean; isCorrected: boolean; alarm: Alarm },
@@ -64,7 +64,8 @@ function stateOf(
   if (health.code === "Modified" && !isCorrected) {
     return alarm.passed(health.codeMs + Math.max(timing.settleMs, limits.errorGraceMinMs)) ? "drifted" : "open";
   }
-  // Drift can be older than its correction, which begins with a rollout.
+  // Fleet corrects this bundle's drift. The correction begins with a rollout, so the grace counts from there, also for older
+  // drift.
   if (health.code === "Modified" && !alarm.passed(graceEndMs(health, memory.startedMs, { timing, memory }))) return "open";
   const { bundleName } = deployment;
   const phase = phaseOf({

@@ -13,12 +13,12 @@ import { explainWait } from "../reasons/explain-wait.ts";
 export interface Judged {
   /** The cluster's name for people. */
   readonly cluster: string;
-  /** Tells the scope's clusters apart; "" if no cluster of the scope can be named, so that none is counted. */
+  /** Unique among the scope's clusters. "" if no cluster of the scope can be named; the value is then left out of the counts. */
   readonly clusterId: string;
-  /** As in `Assignment`. */
+  /** See `Assignment.labelledMs`. */
   readonly labelledMs: number;
   readonly verdict: Verdict;
-  /** null if it runs the commit. */
+  /** Why the cluster does not run the commit; null if it does. */
   readonly reason: Reason | null;
   /** Set if the cluster is held back or missing, so that nothing on the cluster itself can end its wait (waits.ts). */
   readonly waitsFor: Wait | null;
@@ -39,7 +39,7 @@ export interface Wait {
 export interface JudgedDeployment extends Judged, Blame {
   readonly deployment: BundleDeploymentRecord;
   readonly assignment: Assignment;
-  /** The commit whose change is open here, also if Fleet still holds it back; "" if there is none. */
+  /** The commit whose change is open (`Assignment.changedBy`), also if Fleet still holds the change back; "" if there is none. */
   readonly changedBy: string;
 }
 
@@ -55,7 +55,7 @@ export function judgeAbsent(about: Pick<Reason, "bundle" | "cluster" | "sinceMs"
   return { cluster: about.cluster, clusterId: "", labelledMs: Infinity, verdict: updating, reason, waitsFor };
 }
 
-/** Looks at this BundleDeployment alone. What it waits for depends on the others, and is added by `withWaits`. */
+/** Judges one BundleDeployment alone. `waitsFor` depends on the other BundleDeployments, so `withWaits` adds it later. */
 export function judgeDeployment(
   { deployment, assignment, scope }: Pick<JudgedDeployment, "deployment" | "assignment"> & { scope: Scope },
   alarm: Alarm,
@@ -87,13 +87,15 @@ export function judgeDeployment(
 }
 
 /**
- * The commit that answers for a BundleDeployment. That is its `changedBy`, except in two cases where the Bundle knows better.
+ * The commit that is responsible for a BundleDeployment's state. This is `Assignment.changedBy`, except in two cases where the
+ * Bundle shows more.
  *
- * A held-back change does not show in the cluster's ids, and neither does a new `dependsOn`. It came with the last change of the Bundle.
+ * A held-back change does not show in the cluster's ids, and neither does a new `dependsOn`. Both came with the last change of
+ * the Bundle.
  *
- * If the former Job may have cloned this commit, `carryOver` has passed that Job's changes to it, with the errors that they caused.
- * A Bundle that changes in this rollout shows that the former Job had other content. An error from before the commit is then not
- * its fault.
+ * If the former Job may have cloned this commit, `carryOver` has passed that Job's changes to this commit, with the errors that
+ * they caused. A Bundle that changes in this rollout shows that the former Job had other content. An error from before the commit
+ * is then not the commit's fault.
  */
 function changingCommit(scope: Scope, assignment: Assignment, bundleName: string): string {
   const { memory } = scope;
@@ -115,7 +117,7 @@ export function isLabelled({ labelledMs }: Judged): boolean {
   return labelledMs !== Infinity;
 }
 
-/** Since when all of them run the commit; Infinity if one does not. */
+/** Since when all these BundleDeployments run the commit; Infinity if any of them does not. */
 export function okMsOf(judged: readonly Judged[]): number {
   return judged.reduce((ms, { verdict, labelledMs }) => Math.max(ms, verdict.okMs, labelledMs), -Infinity);
 }

@@ -15,7 +15,7 @@ export function leaveOutOffline(
   const allowed = typeof maxOffline === "number" ? maxOffline : (counts.total * Number.parseInt(maxOffline, 10)) / 100;
   if (counts.offline === 0 || counts.offline > allowed || counts.offline === counts.total) return judged;
   const kept = judged.filter(({ reason, verdict }) => reason?.code !== "Offline" || verdict.showsError);
-  // A change that is meant only for offline clusters has run nowhere.
+  // A change that is meant only for offline clusters has run nowhere, so the outcome must wait for these clusters.
   const isOwn = (it: JudgedDeployment) => it.changedBy === memory.key?.commit;
   return judged.some(isOwn) && !kept.some(isOwn) ? judged : kept;
 }

@@ -5,14 +5,14 @@ import { type Judged, judgeAbsent } from "./judged.ts";
 import type { Division } from "../scope.ts";
 import { type Blockers, waitOfMissing } from "../reasons/waits.ts";
 
-/** A bundle that has another number of BundleDeployments than its Bundle counts. */
+/** A bundle that has a different number of BundleDeployments than its Bundle counts. */
 interface IncompleteBundle {
   readonly name: string;
-  /** Negative if some are left over, as while a bundle is being removed. */
+  /** Negative if there are too many BundleDeployments, as while a bundle is being removed. */
   readonly missing: number;
   /** The known clusters without a BundleDeployment, whether or not the bundle targets them. */
   readonly lacking: readonly Lacking[];
-  /** Those of them that the Bundle names as waiting behind `partition` (`HeldBack`). */
+  /** The clusters of `lacking` that the Bundle names as waiting behind `partition` (`HeldBack`). */
   readonly heldBack: readonly Lacking[];
   readonly partition: string | undefined;
 }
@@ -22,8 +22,8 @@ interface Lacking extends DeploymentPlace {
 }
 
 /**
- * The BundleDeployments that the Bundles count and Fleet has not made yet. The first rollout to a large fleet lacks some in every
- * pass. So they are looked for only if Fleet has stopped, or if a target waits for nothing else.
+ * The BundleDeployments that the Bundles count and Fleet has not made yet. Finding them is costly, and the first rollout to a
+ * large fleet lacks some in every pass. So the search runs only if Fleet has stopped, or if a target waits for nothing else.
  */
 export class MissingDeployments {
   readonly #division: Omit<Division, "targets">;
@@ -37,7 +37,10 @@ export class MissingDeployments {
     this.#isStopped = blockers.failures.size > 0 || [...division.view.bundles.values()].some((it) => it.heldBack !== null);
   }
 
-  /** One value for each cluster of the target that a Bundle names as missing, or one without a name. Empty if none is missing. */
+  /**
+   * One `Judged` for each cluster of the target that a Bundle names as missing, or a single one without a cluster if no Bundle
+   * names any. Empty if no BundleDeployment is missing.
+   */
   judge(target: string): readonly Judged[] {
     const { view, memory, claimOn } = this.#division;
     if (memory.hasAllDeployments || view.bundles.size === 0) return [];
@@ -55,11 +58,12 @@ export class MissingDeployments {
   }
 
   /**
-   * True if some are missing, and none can be on a cluster of `target`. Behind a failed partition they stay missing, and the stages
-   * before it must not wait for them. `isRunning`: all that the target has runs the commit.
+   * True if BundleDeployments are missing, and none of them can be on a cluster of `target`. Behind a failed partition they stay
+   * missing, and the stages before that partition must not wait for them. `isRunning`: the target's existing BundleDeployments
+   * all run the commit.
    *
-   * The Bundles only count their clusters. So each cluster of the target must have every incomplete bundle, and enough known
-   * clusters outside it must lack that bundle.
+   * A Bundle gives only the number of its clusters. So each cluster of the target must have every incomplete bundle, and enough
+   * known clusters outside the target must lack that bundle.
    */
   areElsewhere(target: string, { isRunning }: { isRunning: boolean }): boolean {
     const { memory, claimOn } = this.#division;

@@ -19,11 +19,11 @@ export interface Tally {
   readonly judged: readonly JudgedDeployment[];
   /** Stands for all BundleDeployments that the scope may still get; undefined if it has them all. */
   readonly missing: Judged | undefined;
-  /** Those that count as failed, sorted by cluster and bundle; empty until one has outlasted its grace. */
+  /** The BundleDeployments that count as failed, sorted by cluster and bundle; empty until one has outlasted its grace. */
   readonly failing: readonly JudgedDeployment[];
-  /** Those that break rule C, missing ones too; at most `limits.reasonsMax` for each code. */
+  /** The BundleDeployments that break rule C (ready-rule.ts) or are missing; at most `limits.reasonsMax` for each code. */
   readonly waiting: readonly Judged[];
-  /** The same for the problems that the commit found and did not touch. They are not in `waiting`. */
+  /** Like `waiting`, but for standing problems, which began before the commit. No BundleDeployment is in both lists. */
   readonly standing: readonly Judged[];
   /** Since when the scope has all of its BundleDeployments, and rule C holds for them; Infinity if not. */
   readonly okMs: number;
@@ -112,7 +112,10 @@ function someOfEachCode(judged: readonly Judged[]): readonly Judged[] {
 /** Pods that are not ready for this long are not just starting, if the same Pods have failed on another cluster. */
 const notStartingMs = 30_000;
 
-/** Once one cluster has failed, every cluster that shows an error counts: a webhook is not corrected a second later. */
+/**
+ * The value of `Tally.failing`. Once one cluster has failed, every cluster that shows an error counts, even within its grace. The
+ * reason is that a webhook's message cannot be corrected a second later.
+ */
 export function failingOf(judged: readonly JudgedDeployment[], { scope, alarm }: Counted): readonly JudgedDeployment[] {
   const failed = judged.filter((it) => it.verdict.status === "failed");
   if (failed.length === 0) return [];
@@ -121,7 +124,7 @@ export function failingOf(judged: readonly JudgedDeployment[], { scope, alarm }:
   const longMs = Math.min(notStartingMs, scope.timing.notReadyDeadlineMs / 2);
   const failsAlike = (it: JudgedDeployment) =>
     isUnready(it) && unready.has(it.deployment.bundleName) && alarm.passed(it.assignment.health.brokenMs + longMs);
-  // An old failure does not take the grace from the commit's own work.
+  // A standing failure does not shorten the grace of the commit's own changes.
   const isLeftAlone = (it: JudgedDeployment) => it.standingSinceMs !== Infinity && it.changedBy !== scope.memory.key?.commit;
   const isOnlyStanding = failed.every(isLeftAlone);
   const alike = judged

@@ -10,15 +10,15 @@ import { agentWorkMs } from "../tracking/track-answers.ts";
 /** The verdict on one bundle on one cluster, in one scope. */
 export interface Verdict {
   readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
-  /** Since when it is ready; Infinity if it is not. */
+  /** Since when the bundle is ready; Infinity if it is not. */
   readonly okMs: number;
   /** The deadline has passed, and Fleet reports no error. */
   readonly isOverdue: boolean;
   /** The wait is not a failure, however long it lasts. */
   readonly isExcused: boolean;
-  /** The agent has reported an error, even if its grace is not over. An offline cluster: it had failed, or was about to. */
+  /** True if the agent reports an error, even within the grace. If it is offline: the bundle had failed, or was about to. */
   readonly showsError: boolean;
-  /** When it failed; Infinity if it has not. */
+  /** When the bundle failed; Infinity if it has not. */
   readonly failedMs: number;
 }
 
@@ -59,9 +59,9 @@ export function verdictOf({ health, cluster, scope, bundleName }: Deployed, alar
   // Without an error the status says only "not done". If the agent has gone offline, the resources may be ready by now.
   const isUnproven = !isError && mayHaveGoneOffline(health, cluster);
   if (isOffline(cluster, alarm)) return { ...waiting, status: "offline", showsError: !isUnproven };
-  // No object changes when the agent has had its time (track-answers.ts).
+  // Sets a wake time, because no object changes when `agentWorkMs` is over (track-answers.ts).
   if (code === "AwaitingAgent") alarm.passed(health.brokenMs + agentWorkMs);
-  // A check-in has the GitRepo judged again.
+  // This wait needs no wake time, because the agent's next check-in causes a new verdict.
   if (isUnproven) return waiting;
   const atMs = isError ? errorDueMs(health, scope) : workDueMs(health, cluster, scope);
   if (!alarm.passed(atMs)) return { ...updating, showsError: isError };
@@ -81,7 +81,10 @@ function mayHaveGoneOffline({ code, hasRelapsed, brokenMs }: Health, cluster: Cl
   return !isLooping && cluster !== null && cluster.lastSeenMs < brokenMs;
 }
 
-/** A bundle that exists may take any time. One that does not is more likely misspelt than late. */
+/**
+ * Judges a bundle whose `dependsOn` matches no bundle. A dependency that exists may take any time. A missing dependency has a
+ * deadline, because it is more likely misspelt than late.
+ */
 function withoutDependency({ health, cluster, scope, bundleName }: Deployed, alarm: Alarm): Verdict {
   // A corrected `dependsOn` changes only the Bundle, and the agent's report stays until its next try.
   const sinceMs = Math.max(health.codeMs, bundleAssignment(scope, bundleName)?.givenOrder ?? 0);
@@ -101,7 +104,7 @@ export function graceEndMs(
   { timing, memory }: Pick<Scope, "timing" | "memory">,
 ): number {
   const endMs = sinceMs + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
-  // If the branch has moved on, the Job may have cloned the newer commit, whose error this is. The next poll shows that.
+  // If the branch has moved on, the Job may have cloned a newer commit that caused the error. The next poll shows whether it did.
   const isInDoubt = memory.confirmedMs === Infinity && memory.branchHead !== null && memory.branchHead.sha !== memory.key?.commit;
   return timing.isErrorGraceChosen === true || isInDoubt ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
 }
@@ -113,7 +116,7 @@ function errorDueMs(health: Health, scope: Scope): number {
   return graceEndMs(health, errorMs === Infinity ? codeMs : errorMs, scope);
 }
 
-/** A cluster that was offline gets the full deadline once it is back. */
+/** When the agent's unfinished work becomes a failure. A cluster that was offline gets the full deadline once it is back. */
 function workDueMs(health: Health, cluster: ClusterRecord | null, { timing }: Scope): number {
   const dueMs = Math.max(health.brokenMs, cluster?.backMs ?? 0) + timing.notReadyDeadlineMs;
   return health.code === "NotReady" ? Math.min(dueMs, relapseDueMs(health, timing.notReadyDeadlineMs)) : dueMs;

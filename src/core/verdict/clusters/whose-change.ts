@@ -2,15 +2,15 @@ import type { JudgedDeployment } from "./judged.ts";
 import type { Failure } from "../rollout.ts";
 import type { Scope } from "../scope.ts";
 
-// What Fleet's ids show of a change, and no more. bundle-difference.ts takes that to say whether a bundle was touched, and
-// core/reports/changes says what it means for a commit and its pull requests.
+// This file says only what Fleet's deployment ids show of a change. bundle-difference.ts uses the result to decide whether a
+// bundle was touched, and core/reports/changes decides what that means for a commit and its pull requests.
 
 /** Whose change a target's clusters get with a rollout: the commit's own, an earlier commit's, or none. */
 export type WhoseChange = "own" | "inherited" | "none";
 
 /**
- * An earlier commit's change that has not run yet arrives with this rollout, and so counts for it. It does not if it has had its
- * own outcome: it failed, or `maxOffline` left its cluster out.
+ * Decides whose change these BundleDeployments get. An earlier commit's change that has not run yet arrives with this rollout,
+ * and so is inherited. The exception is a change that has had its outcome: it failed, or `maxOffline` left its cluster out.
  */
 export function changeByIds(judged: readonly JudgedDeployment[], scope: Scope): WhoseChange {
   const { memory } = scope;
@@ -21,7 +21,10 @@ export function changeByIds(judged: readonly JudgedDeployment[], scope: Scope): 
   return judged.some((it) => bringsChange(it, scope)) ? "inherited" : "none";
 }
 
-/** True if a cluster gets a change of the bundle with this rollout: the commit's own, or an earlier one that did not leave it out. */
+/**
+ * True if the cluster gets a change of the bundle with this rollout. An earlier commit's change does not count if `maxOffline`
+ * has left the cluster out of that commit's outcome.
+ */
 export function bringsChange(
   { changedBy, verdict, deployment }: JudgedDeployment,
   { memory, view, maxOffline = 0 }: Scope,
@@ -31,7 +34,10 @@ export function bringsChange(
   return verdict.status !== "offline" && (view.clusterOf(deployment)?.backMs ?? 0) < memory.commitMs;
 }
 
-/** The ids do not show what a commit changes if Fleet cannot apply it. It then counts as a change if the failure is new. */
+/**
+ * Corrects `byIds` for a commit that Fleet cannot apply, because the deployment ids do not show what such a commit changes. The
+ * commit counts as a change if its failure is new.
+ */
 export function withUnappliedChange(byIds: WhoseChange, failure: Failure | null, { memory }: Scope): WhoseChange {
   if (failure === null || failure.kind === "cluster" || memory.hasMetRule) return byIds;
   if (failure.standingSinceMs === undefined || (failure.kind === "bundle" && failure.hasOpenChange === true)) return "own";

@@ -6,9 +6,9 @@ import type { Failure } from "../rollout.ts";
 
 // Trouble belongs to the commit that had last changed the object when the trouble began.
 
-/** Whose problem one Bundle or BundleDeployment has. */
+/** Which commit is blamed for the problem of one Bundle or BundleDeployment. */
 export interface Blame {
-  /** Since when its problem lasts, if that began before the commit reached it; otherwise Infinity. */
+  /** When the problem began, if that was before the commit reached the object; otherwise Infinity. */
   readonly standingSinceMs: number;
   /** With `standingSinceMs`: see `Standing.causeCommit`; "" if it is not known. */
   readonly causeCommit: string;
@@ -16,7 +16,10 @@ export interface Blame {
 
 const own: Blame = { standingSinceMs: Infinity, causeCommit: "" };
 
-/** `sinceMs`: when the problem began to count for the present work; Infinity if there is none. */
+/**
+ * Decides whether an object's problem is blamed on the rollout's commit, or is standing. `sinceMs`: when the problem began to
+ * count for the present work; Infinity if there is no problem.
+ */
 export function blameOf(
   assignment: Assignment,
   { changedBy, sinceMs }: { changedBy: string; sinceMs: number },
@@ -30,17 +33,20 @@ export function blameOf(
   return { standingSinceMs: sinceMs, causeCommit: changedBy || closedCause(assignment, key?.commit) };
 }
 
-/** An agent's retry hides its error for a moment. */
+/** True if the object has an error or unready resources. `errorMs` is tested because a retry briefly hides the error's code. */
 function showsSymptom({ health: { code, errorMs } }: Assignment): boolean {
   return code === "NotReady" || code === "NotInstalled" || errorMs !== Infinity;
 }
 
-/** A change that has run answers for what breaks later, but not for what someone does to the cluster or its agent. */
+/**
+ * The earlier commit to blame if an object breaks after that commit's change has run; "" if there is none. A commit is blamed for
+ * errors and unready resources, but not for what someone does to the cluster or its agent.
+ */
 export function closedCause(assignment: Assignment, current: string | undefined): string {
   return showsSymptom(assignment) && assignment.givenBy !== current ? assignment.givenBy : "";
 }
 
-/** The oldest problem gives the time. The newest gives the cause, because the older ones have been reported. */
+/** Sums up standing problems. The oldest gives the time. The newest gives the cause, because older ones have been reported. */
 export function standingOf(failing: readonly (Blame & { readonly changedBy: string })[], memory: RolloutMemory): Standing {
   const sorted = failing.toSorted((one, other) => one.standingSinceMs - other.standingSinceMs);
   const { standingSinceMs = 0 } = sorted[0] ?? {};
@@ -53,7 +59,7 @@ export function standingOf(failing: readonly (Blame & { readonly changedBy: stri
   };
 }
 
-/** The failure as seen by a commit that answers for it. */
+/** The failure as seen by a commit that is blamed for it. */
 export function adopted({ standingSinceMs: _sinceMs, ...failure }: Failure): Failure & Adopted {
   return failure as Failure & Adopted;
 }

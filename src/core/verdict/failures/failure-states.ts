@@ -1,10 +1,10 @@
-// The fields are flat, because stored messages have them so. A field that a state lacks is `never` there, so that it can be read
-// from any failure, but set only where it has a meaning.
+// The fields of a failure are flat, because stored messages have that format. A field that a state lacks has the type `never` in
+// that state. So the field can be read from any failure, but set only where it has a meaning.
 
-/** Whose doing a failure is. A verdict gives `Caused` or `Standing`. Only `adopted` (blame.ts) leads from there to `Adopted`. */
+/** Which commit is blamed for a failure. A verdict gives `Caused` or `Standing`. Only `adopted` (blame.ts) makes an `Adopted`. */
 export type Origin = Caused | Standing | Adopted;
 
-/** The commit answers for the failure. */
+/** The rollout's commit is blamed for the failure. */
 export interface Caused {
   readonly standingSinceMs?: never;
   readonly causeCommit?: never;
@@ -13,15 +13,15 @@ export interface Caused {
   readonly holdsChangeBack?: never;
 }
 
-/** Nothing that fails is this commit's doing. The commit left the trouble alone or did not fix it, or else it changed nothing. */
+/** The rollout's commit is not blamed. The trouble is older and the commit did not fix it, or else the commit changed nothing. */
 export interface Standing {
-  /** When the oldest trouble began. It is set in this state and in no other, so it tells the state. */
+  /** When the oldest trouble began. Only this state has the field, so code tests it to recognize a standing failure. */
   readonly standingSinceMs: number;
-  /** The commit that had last changed what fails when the trouble began. Absent if that is not known, and never "". */
+  /** The commit that had last changed the failing object when the trouble began. Absent if that is not known, and never "". */
   readonly causeCommit?: string;
   /** Set if `standingSinceMs` is not before the arrival of this commit. */
   readonly beganLater?: true;
-  /** Set if the commit's own change does not run well: it is in what fails, or still on its way. */
+  /** Set if the commit's own change does not run well: it is in a failing bundle, or still on its way. */
   readonly hasOpenChange?: true;
   /** Set if Fleet keeps the commit's own change from some clusters because of this failure. */
   readonly holdsChangeBack?: true;
@@ -29,7 +29,7 @@ export interface Standing {
 
 declare const isAdopted: unique symbol;
 
-/** A failure that is told as a commit's own, whatever the verdict said. The remaining fields still describe that verdict. */
+/** A failure that is reported as a commit's own, whatever the verdict said. The remaining fields still describe that verdict. */
 export interface Adopted extends Partial<Omit<Standing, "standingSinceMs">> {
   readonly standingSinceMs?: never;
   /** This exists only in the type, so that no literal can claim the state. */
@@ -39,7 +39,7 @@ export interface Adopted extends Partial<Omit<Standing, "standingSinceMs">> {
 /** What is wrong. A verdict gives `Faulty` or `OnlyModified`. Only a stream knows what ran before, and so finds `Drifted`. */
 export type Damage = Faulty | OnlyModified | Drifted;
 
-/** More is wrong than live resources that differ from the commit. */
+/** Something is wrong other than live resources that differ from the commit. */
 interface Faulty {
   readonly isOnlyModified?: never;
   readonly isDrift?: never;
@@ -54,7 +54,7 @@ interface OnlyModified {
 
 /** The commit was deployed, and its live resources were changed afterwards. */
 interface Drifted {
-  /** Drift is a case of `OnlyModified`, so whoever asks for that finds drift too. */
+  /** Drift is a case of `OnlyModified`, so a test of this field finds drift too. */
   readonly isOnlyModified: true;
   /** The commit ran unmodified before (`withDrift`). */
   readonly isDrift: true;

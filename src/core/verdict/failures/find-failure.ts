@@ -43,7 +43,8 @@ function failedJob(scope: Scope, { ofRollout }: Findings, alarm: Alarm): Failure
 }
 
 export function clusterFailure(scope: Scope, tally: Pick<Tally, "failing" | "judged" | "change">): Failure | null {
-  // The first cluster gives the cause, and an edit must not stand for an outage.
+  // The first cluster gives the failure's message. Clusters with only edited resources go last, so that they do not hide an
+  // outage.
   const failing = tally.failing.toSorted((one, other) => Number(isEdited(one)) - Number(isEdited(other)));
   const own = failing.filter((it) => it.standingSinceMs === Infinity);
   const ordered = [...own, ...failing.filter((it) => it.standingSinceMs !== Infinity)];
@@ -85,7 +86,10 @@ function refusal({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Fail
   return alarm.passed(refused.sinceMs + graceMs) ? { kind: "accepted", message: refused.message, clusters: [] } : null;
 }
 
-/** A bundle's error gets the grace too: an error from before the commit can stay for a while if the controller is down. */
+/**
+ * The errors of Bundles that have outlasted the grace. They get the grace because an error from before the commit can stay for a
+ * while if Fleet's controller is down.
+ */
 function bundleFailures({ view, memory, timing }: Scope, alarm: Alarm): readonly Failure[] {
   return [...memory.bundles].flatMap(([uid, assignment]): Failure[] => {
     const { health, labelledMs, changedBy } = assignment;

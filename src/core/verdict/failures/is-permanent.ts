@@ -6,8 +6,12 @@ const permanent = [
   /\btemplate: \S+:\d+|\b(?:parse|execution) error at \(|\bexecuting "[^"]*" at </,
   /Progress deadline exceeded/,
 ];
-/** These look like invalid values, but depend on what else runs on the cluster. A chart can check for CRDs, or look up objects. */
-const passing = /already allocated|failed to allocate|failed calling webhook|\bCRDs?\b|error calling lookup|\bat <[^>]*\blookup /;
+/**
+ * Errors that look like invalid values, but may go away, because they depend on what else runs on the cluster. For example, a
+ * chart can check for CRDs, or look up objects.
+ */
+const temporary =
+  /already allocated|failed to allocate|failed calling webhook|\bCRDs?\b|error calling lookup|\bat <[^>]*\blookup /;
 
 /** A custom resource's field may come with a newer CRD, which another bundle is about to install. */
 const unknownField = /unknown field|field not declared in schema/;
@@ -18,8 +22,8 @@ const fixedSchema = [
   /cannot be handled as a (?:Deployment|StatefulSet|DaemonSet|Job|CronJob|Pod|Service|Ingress|ConfigMap|Secret):/,
 ];
 
-/** True if no retry fixes the error, so that a grace period only delays the news. An unknown error may pass. */
+/** True if no retry fixes the error, so that a grace period would only delay the report. An unknown error counts as temporary. */
 export function isPermanent(message: string): boolean {
   if (unknownField.test(message) && !fixedSchema.some((it) => it.test(message))) return false;
-  return permanent.some((it) => it.test(message)) && !passing.test(message);
+  return permanent.some((it) => it.test(message)) && !temporary.test(message);
 }

@@ -23,7 +23,7 @@ export function hasWrittenBeforeFailing({ view, memory }: Subject): boolean {
   return labelled.length > 0 && !mayBeOfEarlierAttempt;
 }
 
-/** The failure of a Job whose grace is over. `reasons`: those with the code "JobFailed". */
+/** The failure of a Job whose grace is over. All `reasons` have the code "JobFailed". */
 export function jobFailure({ memory }: Subject, reasons: readonly Reason[]): Failure {
   const message = reasons.find((it) => it.message !== "")?.message ?? "";
   // The Job deletes the bundles that it no longer finds, before it fails.
@@ -51,7 +51,10 @@ function sameFailureBefore({ failedJob, job, key }: RolloutMemory): RolloutMemor
   return failedJob?.cause === causeOf(job.message) && failedJob.commit !== key?.commit ? failedJob : null;
 }
 
-/** A digest of a Job's log without its timestamps. Fleet joins the errors of several folders in any order. */
+/**
+ * A hash that is equal for Jobs that failed in the same way. Timestamps are removed from the log, and its lines are sorted,
+ * because Fleet joins the errors of several folders in any order.
+ */
 function causeOf(message: string): string {
   const lines = message.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+/g, "").split("\n");
   return hash("sha1", lines.sort().join("\n"), "base64url");

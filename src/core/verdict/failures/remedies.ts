@@ -7,7 +7,7 @@ export const remedyAdvice =
   "Fleet can ignore these fields. That suits fields that a controller owns, such as an autoscaler or a webhook. " +
   "It does not suit a person's edit: undo that, or commit it. A path to a list covers the whole list.";
 
-/** Messages and rows store the text. Fleet shows the remaining fields once these are ignored. */
+/** The YAML is limited because messages and rows store it. Fleet shows the remaining fields once the listed ones are ignored. */
 const yamlMax = 1_500;
 
 /** The sentence before a remedy's lines, as plain text. */
@@ -15,7 +15,7 @@ export function remedyPlace({ bundle }: Remedy, gitRepo: string): string {
   return helmOpNameOf(gitRepo) === null ? `Add to the fleet.yaml of ${bundle}:` : `Add to the spec of the HelmOp ${bundle}:`;
 }
 
-/** One remedy for each bundle that is Modified. It covers all its clusters. */
+/** One remedy for each bundle that is Modified. A remedy covers all clusters of its bundle. */
 export function remediesOf(judged: readonly JudgedDeployment[]): readonly Remedy[] {
   const modified = judged.filter((it) => it.deployment.modified !== undefined && it.assignment.health.code === "Modified");
   return sortedGroups(modified, (it) => it.deployment.bundleName).map(([bundle, same]) => ({
@@ -34,7 +34,10 @@ function yamlOf(resources: readonly ModifiedResource[]): string {
   return yaml;
 }
 
-/** Fleet drops all `operations` of a resource if one of their paths is missing. It applies each of the `jsonPointers` alone. */
+/**
+ * The start of a resource's entry in `comparePatches`. It uses `jsonPointers`, because Fleet applies each of them alone. With
+ * `operations`, one missing path would make Fleet drop all of the resource's operations.
+ */
 function headOf({ apiVersion, kind, namespace, name }: ModifiedResource): string {
   const fields = Object.entries({ apiVersion, kind, namespace, name }).filter(([, value]) => value !== "");
   return `\n    - ${[...fields.map(([key, value]) => `${key}: ${scalar(value)}`), "jsonPointers:"].join("\n      ")}`;

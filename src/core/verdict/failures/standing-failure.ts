@@ -10,8 +10,8 @@ import type { Tally } from "../clusters/tally-clusters.ts";
 
 /**
  * Decides when a failure from before the commit is the rollout's outcome: once the commit's own changes have run for `settle`, so
- * that one report says what they did. A change that Fleet holds back because of this failure is not waited for: it cannot run before a fix.
- * `isConfirming`: they run, and only that time or a poll is missing.
+ * that one report says what they did. A change that Fleet holds back because of this failure is not waited for: it cannot run
+ * before a fix. `isConfirming`: the commit's changes run, and only the settle time or a poll is missing.
  */
 export function afterOwnChanges(
   { scope, tally, findings }: { scope: Scope; tally: Tally; findings: Findings },
@@ -35,15 +35,15 @@ export function afterOwnChanges(
   const settledMs = Math.max(ownOkMs, findings.confirmedMs) + timing.settleMs;
   if (isHandedOver && alarm.passed(settledMs))
     return { failure: mayRun.length < own.length ? { ...standing, holdsChangeBack: true } : standing, isConfirming: false };
-  // The commit's own changes can wait for days (a pause, an offline cluster). A failure that nobody has heard of must not.
-  const isUnheard = tally.failing.length > 0 && tally.failing.every((it) => it.verdict.failedMs > memory.commitMs);
-  // The settle time is no such wait. It begins anew after a restart, which must not change what the failure says.
+  // The commit's own changes can wait for days (a pause, an offline cluster). An unreported failure must not wait that long.
+  const isUnreported = tally.failing.length > 0 && tally.failing.every((it) => it.verdict.failedMs > memory.commitMs);
+  // The settle time is always waited for. It begins again after a restart, and a restart must not change the failure's text.
   const isConfirming = isHandedOver && settledMs !== Infinity;
-  const isDue = isUnheard && !isConfirming && alarm.passed(memory.commitMs + timing.notReadyDeadlineMs);
+  const isDue = isUnreported && !isConfirming && alarm.passed(memory.commitMs + timing.notReadyDeadlineMs);
   return { failure: isDue ? { ...standing, hasOpenChange: true } : null, isConfirming };
 }
 
-/** The commit's work on the failed bundles, in any target. Until it ends, the commit may be a fix that is still on its way. */
+/** The commit's work on the failed bundles, in any target. Until this work ends, the commit may still turn out to be a fix. */
 function workAhead(
   { memory }: Scope,
   { tally, failed }: { tally: Tally; failed: ReadonlySet<string> },
@@ -59,8 +59,9 @@ function isHeldBackBy({ waitsFor, deployment }: JudgedDeployment, failedBundles:
 }
 
 /**
- * Clears a commit that changed nothing of trouble that began after it arrived. A commit that changed anything is not cleared,
- * because one bundle can break another. Nor is one that stands in for a change that has not run yet. Drift has words of its own.
+ * Decides whether trouble that began after the commit arrived is blamed on the commit. A commit that changed nothing is not
+ * blamed. A commit that changed anything is blamed, because one bundle can break another, and so is a commit that brings an
+ * earlier change which has not run yet. Drift stays `Caused`, because messages have separate texts for it.
  */
 export function laterFailure(
   { failing, judged, change }: Pick<Tally, "failing" | "judged" | "change">,

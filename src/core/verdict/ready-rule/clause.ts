@@ -12,7 +12,6 @@ export interface Broken {
   readonly message: string;
 }
 
-/** Most broken clauses have only a code and no message. */
 export function broken(code: ReasonCode, message = ""): Broken {
   return { code, message };
 }

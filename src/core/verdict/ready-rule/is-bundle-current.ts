@@ -8,12 +8,12 @@ export interface BundleSubject {
 
 /**
  * Rule B: a bundle has the commit, and Fleet's controller has processed it (fleet-facts §1.3). B alone is never enough: up to
- * Fleet 0.15 the status can describe the old content (W3).
+ * Fleet 0.15 the status can describe the old content (§1.2, W3).
  */
 export const bundleClauses: Clauses<BundleSubject> = {
   notDeleting: ({ bundle }) => (bundle.deleting ? broken("BundleDeleting") : null),
   commit: ({ bundle, commit }) => ((bundle.commit ?? commit) === commit ? null : broken("BundleCommit")),
-  // Every edit of a HelmOp puts its range back into the Bundle. Fleet shows an error until the next poll resolves it.
+  // Every edit of a HelmOp puts its version range back into the Bundle. Fleet shows an error until a poll resolves the range.
   version: ({ bundle }) => (bundle.awaitsVersion === true ? broken("AwaitingVersion") : null),
   // A cluster that joins can break the targeting of a generation that was observed long ago (fleet-facts §2.2).
   noError: ({ bundle: { ready } }) =>
@@ -23,5 +23,8 @@ export const bundleClauses: Clauses<BundleSubject> = {
   observedGeneration: ({ bundle }) => (bundle.observedGeneration === bundle.generation ? null : broken("BundleNotObserved")),
 };
 
-/** `NotReady(2) [Cluster …]`. After an error is over, its reason stays beside such a message until all clusters are ready. */
+/**
+ * Matches Fleet's summary of clusters, such as `NotReady(2) [Cluster …]`. After an error is over, the condition keeps the reason
+ * `Error` beside such a message until all clusters are ready.
+ */
 const summary = /^\w+\(\d+\)/;

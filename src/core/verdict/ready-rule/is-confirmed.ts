@@ -1,7 +1,7 @@
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { type Clauses, broken } from "./clause.ts";
 
-/** fleet-facts §1.3: with a longer polling interval a confirming poll would never come in time. */
+/** With a longer polling interval than this, a confirming poll would never come in time (fleet-facts §1.3). */
 const confirmingPollMaxMs = 60_000;
 
 export interface ConfirmedSubject {

@@ -10,8 +10,8 @@ export interface ClusterSubject {
 
 /**
  * Rule C: one bundle runs on one cluster with the commit's content and options (fleet-facts §1.3). `status.display.state` and
- * `GetDeploymentState` do not help: they are one update behind, or Ready while all three ids are old (W4). The order matters,
- * because the first broken clause is reported.
+ * `GetDeploymentState` do not help: they are one update behind, or Ready while all three ids are old (§1.2, W4). The order
+ * matters, because the first broken clause is reported.
  */
 export const clusterClauses: Clauses<ClusterSubject> = {
   notDeleting: ({ deployment }) => (deployment.deleting ? broken("BundleDeleting") : null),
@@ -25,7 +25,7 @@ export const clusterClauses: Clauses<ClusterSubject> = {
     !namesContent(deployment) || deployment.deploymentId.split(":", 1)[0] === deployment.contentName
       ? null
       : broken("ContentNotCurrent"),
-  // W4 again: no label names the options. An agent that still has other work reports on that first.
+  // W4 again, for a change of options, which no label names. If the agent still has other work, that work is reported first.
   options: ({ deployment, reach }) =>
     reach === "heldBack" && deployment.appliedDeploymentId === deployment.deploymentId ? broken("ContentNotCurrent") : null,
   applied: ({ deployment }) => {
@@ -40,7 +40,7 @@ export const clusterClauses: Clauses<ClusterSubject> = {
   nonModified: ({ deployment }) => (deployment.nonModified ? null : broken("Modified", resourceText(deployment))),
   readyCondition: ({ deployment }) => (deployment.ready?.status === "True" ? null : broken("NotReady", resourceText(deployment))),
   deployedCondition: ({ deployment }) => (deployment.deployed?.status === "True" ? null : notApplied(deployment)),
-  // W7: the agent could not read the resources, so its report on them is stale.
+  // If the agent could not read the resources, its report on them is stale.
   monitoredCondition: ({ deployment }) =>
     deployment.monitored?.status === "True" ? null : broken("NotMonitored", deployment.monitored?.message ?? ""),
 };
@@ -79,7 +79,7 @@ function notApplied({ deployed }: BundleDeploymentRecord): Broken {
   return broken(isDependency ? "DependencyWait" : "ErrApplied", deployed.message);
 }
 
-/** Prefers the resource's message: the condition's text says the same, but is harder to read. */
+/** Says what is wrong with a resource. The `Ready` condition has the same information, but is harder to read. */
 function resourceText({ resourceMessage, ready }: BundleDeploymentRecord): string {
   return resourceMessage || (ready?.status === "False" ? ready.message : "");
 }

@@ -5,7 +5,7 @@ import { type ConfirmedSubject, confirmedClauses } from "./is-confirmed.ts";
 import { type ClusterSubject, clusterClauses } from "./is-deployed-on-cluster.ts";
 
 /**
- * The conditions under which a commit is ready. Comments in this folder refer to them by the letters of fleet-facts §1.3.
+ * The conditions under which a commit is ready. Comments in core/verdict refer to them by the letters of fleet-facts §1.3.
  *
  * - `applied` (rule A): Fleet has written the commit's bundles.
  * - `confirmed`: the commit was still the branch's head after that.

@@ -4,7 +4,7 @@ import { type Broken, allBroken } from "./clause.ts";
 import { isPollTooLate } from "./is-confirmed.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
 
-/** The wait for Fleet to follow, after the host showed another branch head than the commit that was just deployed. */
+/** How long to wait for Fleet to follow, after the git host showed that the branch has moved on from the deployed commit. */
 const branchHeadMovedMs = 60_000;
 
 /** The broken clauses of rule A; empty if the commit's bundles are in the API. */
@@ -30,7 +30,7 @@ export function whyNotConfirmed(memory: RolloutMemory, { gitRepo }: GitRepoView,
   return allBroken(memory.rule.confirmed, { gitRepo, commit: key?.commit ?? "", confirmedMs, isHeadMoved });
 }
 
-/** If a Job was missed (a restart, a watch gap), a later poll and the labels of all bundles replace it (fleet-facts §1.3). */
+/** If a Job was missed (a restart, a watch gap), a later poll and the labels of all bundles count as proof (fleet-facts §1.3). */
 function isAppliedWithoutJob(memory: RolloutMemory, { gitRepo, bundles }: GitRepoView, now: number): boolean {
   if (now < memory.startedMs + limits.watchLagMs || bundles.size === 0) return false;
   if (!isPollTooLate(gitRepo) && memory.polls.newestMs <= memory.job.missedPollMs) return false;

@@ -25,7 +25,7 @@ export function explainWait(reason: Reason, waiting: Waiting, alarm: Alarm): Rea
   return isSilent ? { ...explained, checkinMs: waiting.lastSeenMs } : explained;
 }
 
-/** An agent that runs needs a few seconds. It shows nothing while it waits for a Helm hook either. */
+/** A running agent picks a change up in a few seconds. But an agent that waits for a Helm hook shows nothing for longer. */
 const pickUpMs = 60_000;
 const notPickedUp = "the cluster has not picked the change up, or still installs it";
 
@@ -33,8 +33,9 @@ const notPickedUp = "the cluster has not picked the change up, or still installs
 const brokenBeforeMs = 60_000;
 
 /**
- * A StatefulSet replaces no Pod while one is not ready, not even that one. So a fix is applied, and the agent's report stays as it
- * was. It also stays if the fix fails in the same way under `podManagementPolicy: Parallel`, which Fleet does not show.
+ * The StatefulSet whose broken Pod may block a fix. A StatefulSet replaces no Pod while a Pod is not ready, not even the broken
+ * Pod. So the fix is applied, and the agent's report does not change. This is not certain: the report also stays if the fix fails
+ * in the same way under `podManagementPolicy: Parallel`, which Fleet does not show.
  */
 function blockedStatefulSet({ code, message }: Reason, { deployment, assignment }: Waiting): string | undefined {
   if (code !== "AwaitingAgent" && code !== "NotReady") return undefined;

@@ -12,7 +12,7 @@ import { whyNotApplied, whyNotConfirmed } from "../ready-rule/why-not-applied.ts
 export interface Findings {
   /** Ordered by importance, at most `limits.reasonsMax`; empty if the whole rule holds. */
   readonly reasons: readonly Reason[];
-  /** The broken clauses of rules A and B, in this order. */
+  /** The broken clauses of rules A and B (ready-rule.ts), in this order. */
   readonly ofRollout: readonly Reason[];
   /** Since when the whole rule holds; Infinity if it does not. */
   readonly settlingSinceMs: number;
@@ -54,7 +54,10 @@ export function bundlesWithError({ ofRollout }: Findings): ReadonlySet<string> {
   return new Set(ofRollout.filter((it) => it.code === "BundleError").map((it) => it.bundle));
 }
 
-/** Bundles keep the shard that their GitRepo had at its last Job. After a move, the next Job moves them to the new shard. */
+/**
+ * Why no Bundle of the GitRepo is seen. If a GitRepo moves to another shard, its Bundles stay in the old shard until the next
+ * Job.
+ */
 function whereBundlesAre({ view, memory }: Scope, now: number): ReasonCode {
   const isJobDue = memory.job.outcome === "unfinished" || now < memory.startedMs + limits.watchLagMs;
   return view.gitRepo.hasDeployments && !isJobDue ? "BundlesElsewhere" : "NoBundles";

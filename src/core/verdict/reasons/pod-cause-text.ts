@@ -1,10 +1,10 @@
-// A Pod's cause stands where Fleet's own message would, and stored messages and rows have only that text. So its form is written and
-// read in this file alone, and all others get fields.
+// A Pod's cause replaces Fleet's own message, and stored messages and rows have only that text. So only this file writes and
+// parses the format of the text; other files work with the fields.
 
 /** `web crashes: exit code 1, 4 restarts (seen on berlin)`, in its parts. */
 interface SeenCause {
   readonly cause: string;
-  /** The cluster whose Pods show it. Absent if the text was not read from Pods. */
+  /** The cluster whose Pods show the cause. Absent if the text was not read from Pods. */
   readonly seenOn?: string;
 }
 
@@ -12,7 +12,7 @@ export function writeCause({ cause, seenOn }: Required<SeenCause>): string {
   return `${cause} (seen on ${seenOn})`;
 }
 
-/** `text` must have no hint at its end (`splitHint`). */
+/** Parses a text of `writeCause`. The caller must first remove any hint from the end of `text` (`splitHint`). */
 export function readCause(text: string): SeenCause {
   const ending = / \(seen on (\S+)\)$/.exec(text);
   return ending?.[1] === undefined ? { cause: text } : { cause: text.slice(0, ending.index), seenOn: ending[1] };
@@ -22,12 +22,12 @@ export function isPodCause(text: string): boolean {
   return readCause(text).seenOn !== undefined;
 }
 
-/** The cause may stand anywhere in `text`. */
+/** Removes the count of restarts from a Pod's cause, which may be anywhere in `text`. */
 export function withoutRestarts(text: string): string {
   return text.replace(/, \d+ restarts?(?= \(seen on )/, "");
 }
 
-/** Equal for texts of one cause. The counts of Pods and of their restarts change all the time. */
+/** Removes the counts of Pods and of restarts, which change all the time, so that two texts about the same cause are equal. */
 export function withoutCounts(text: string): string {
   return withoutRestarts(text).replaceAll(/\b\d+\/\d+\b/g, "");
 }

@@ -18,9 +18,9 @@ type Deadline =
   | "rollout"; // After `notReadyDeadline`, counted from the rollout's last progress (find-failure.ts).
 
 interface Traits {
-  /** The sentence after the deadline, if it is another one. */
+  /** The sentence after the deadline, if it differs from the usual sentence. */
   readonly overdue?: string;
-  /** shown: it starts `Health.errorMs`. kept: a retry passes through this code, so an earlier error still counts. */
+  /** "shown": the code starts `Health.errorMs`. "kept": a retry passes through this code, so an earlier error still counts. */
   readonly error?: "shown" | "kept";
   /** Set if the code proves that the agent has, or had, something to deploy. */
   readonly isWork?: true;
@@ -59,7 +59,7 @@ const rows = {
   BundlesElsewhere: ["B", "person", "none", "the GitRepo's bundles stay in another shard until the next commit or forced sync"],
   AwaitingVersion: ["B", "fleet", "none", "Fleet's next poll must choose a version of the chart"],
   NoTargets: ["C", "person", "none", "no cluster matches the GitRepo"],
-  // A dependency that does not exist has a deadline all the same (verdict-of.ts).
+  // A dependency that does not exist does have a deadline (verdict-of.ts).
   DependencyWait: ["C", "settings", "suspended", "waits for a bundle that it depends on"],
   Paused: ["C", "settings", "suspended", "paused: the cluster keeps its current content"],
   OffSchedule: ["C", "settings", "suspended", "outside of the cluster's schedule"],

@@ -21,7 +21,7 @@ export interface Blockers {
 interface Blocker {
   readonly target: string;
   readonly cluster: string;
-  /** True if it lies behind the partition at which Fleet stopped, and so is not what stopped it. */
+  /** True if the cluster is behind the partition at which Fleet stopped, so that its failure did not cause the stop. */
   readonly isBehindStop: boolean;
 }
 
@@ -30,7 +30,7 @@ export function blockersOf(shares: readonly Share[]): Blockers {
   let isExcused = false;
   for (const { scope, judged } of shares) {
     for (const { deployment, cluster, verdict, reason } of judged) {
-      // A held-back cluster can still owe an answer to earlier work, and so keep the others waiting.
+      // The agent of a held-back cluster may not have answered earlier work yet, and so can keep other clusters waiting.
       isExcused ||= verdict.isExcused || (isHeldBack(reason) && scope.memory.unanswered.has(deployment.uid));
       if (verdict.status !== "failed") continue;
       const { bundleName } = deployment;
@@ -45,7 +45,7 @@ export function blockersOf(shares: readonly Share[]): Blockers {
 /** Says for each held-back cluster what it waits for. */
 export function withWaits({ scope, judged }: Share, { failures, isExcused }: Blockers): readonly JudgedDeployment[] {
   const { memory, target } = scope;
-  // While the scope's own clusters work on a bundle, the rest wait for those, and the text names no failure.
+  // While some of the scope's clusters work on a bundle, the held-back clusters wait for that work, so the text names no failure.
   const working = new Set<string>();
   for (const { verdict, changedBy, reason, deployment } of judged)
     if (verdict.status === "updating" && changedBy === memory.key?.commit && !isHeldBack(reason))
@@ -65,7 +65,7 @@ export function withWaits({ scope, judged }: Share, { failures, isExcused }: Blo
   });
 }
 
-/** What the clusters wait for that lack a BundleDeployment of `bundles`. `partition`: where Fleet stopped before it came to them. */
+/** The wait of clusters that lack a BundleDeployment of `bundles`. `partition`: where Fleet stopped before it reached them. */
 export function waitOfMissing(
   { bundles, partition, target }: { bundles: readonly string[]; partition: string | undefined; target: string },
   { failures, isExcused }: Blockers,
@@ -76,7 +76,7 @@ export function waitOfMissing(
   return { on: mayLast ? "excused" : "fleet", message: partition === undefined ? "" : partitionText(partition) };
 }
 
-/** The reasons of those that have one, with the message about what they wait for. */
+/** Collects the reasons. For a held-back or missing cluster, the message says what the cluster waits for. */
 export function reasonsOf(judged: readonly Judged[]): readonly Reason[] {
   return judged.flatMap(({ reason, waitsFor }) => (reason === null ? [] : { ...reason, message: (waitsFor ?? reason).message }));
 }

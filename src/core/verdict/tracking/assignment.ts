@@ -11,7 +11,7 @@ import { reasonCodes } from "../reasons/reason-codes.ts";
  * derive from this value. It outlives a rollout, so a commit that leaves it alone restarts no deadline and gets no blame. Only the
  * transitions in this file change it.
  *
- * A Bundle as a whole has one too. Its ids are its generation.
+ * A Bundle as a whole has an assignment too, with its generation in place of both ids.
  */
 export type Assignment = Readonly<Fields>;
 
@@ -28,11 +28,11 @@ interface Fields {
   hasRun: boolean;
   /** The commit that brought the given id, also after its change was closed; "" if no commit is known to have. */
   givenBy: string;
-  /** The time of the given id. Storage keeps only the order of these, so after a restart it is a small number. */
+  /** When the given id arrived. Storage keeps only the order of these times, so after a restart this is a small number. */
   givenOrder: number;
-  /** The last problem that was reported about the given id; null once it has run well for more than a moment. */
+  /** The last problem that was reported about the given id; null once that id has run well for more than a moment. */
   symptom: Symptom | null;
-  /** The trouble from before the given id, until that has run well. */
+  /** The trouble from before the given id, kept until that id has run well. */
   earlier: EarlierTrouble | null;
   /** Since when the object has the rollout's commit as its label; Infinity if it has not. Until then the wanted id is old. */
   labelledMs: number;
@@ -51,7 +51,7 @@ interface Fields {
   key: string;
   /** Identifies the object and its last report of an error in storage; "" if it had none. Unlike `key`, it survives new ids. */
   errorKey: string;
-  /** The stored form of its trouble, so that only what has changed is worked out again. Every look at the object drops it. */
+  /** A cache of the trouble's stored form, so that only changed objects are serialized again. `observe` clears it. */
   troubleRow: TroubleRow | undefined;
 }
 
@@ -90,16 +90,16 @@ export function newAssignment(): Assignment {
   };
 }
 
-/** Takes the ids of an object at a process's first look. They were there before, so they are neither new work nor progress. */
+/** Sets an object's ids in a process's first pass. The ids were there before, so they are neither new work nor progress. */
 export function recall(assignment: Fields, known: Ids & Partial<Omit<Recalled, "trouble">>): void {
   Object.assign(assignment, known);
 }
 
 /**
- * Takes new ids. Another wanted id is a change that has not run yet, and `changedBy` answers for it. The exception is a staged
- * change that is taken back before the agent got it: the cluster never ran anything else, so nobody has changed it.
+ * Sets new ids. A new wanted id is a change that has not run yet, made by the commit `changedBy`. The exception is a staged
+ * change that is reverted before the agent got it: the cluster never ran anything else, so no commit has changed the cluster.
  *
- * Returns true if that is progress. Only the first new work of a rollout is, so that progress cannot repeat for ever.
+ * Returns true if the new ids are progress. Only the first new work of a rollout counts, so that progress cannot repeat for ever.
  */
 export function reassign(
   assignment: Fields,
@@ -131,12 +131,12 @@ export function reassign(
   return isProgress;
 }
 
-/** The commit that answers for what the cluster was given. For an object that was there at first sight, only `changedBy` names one. */
+/** The commit that brought the given id. For an object that was there in the first pass, only `changedBy` names a commit. */
 function causeOf({ givenBy, changedBy, wantedId, givenId }: Assignment): string {
   return givenBy || (wantedId === givenId ? changedBy : "");
 }
 
-/** Notes that the wanted id has run. This comes before the other transitions, which lose the time for which it was sound. */
+/** Notes whether the wanted id has run well. Call this before the other transitions, because they can reset `health.soundMs`. */
 export function noteRun(assignment: Fields, now: number): void {
   if (now - assignment.health.soundMs < limits.steadyMinMs) return;
   assignment.hasRun = true;
@@ -159,7 +159,10 @@ export function noteReport(assignment: Fields, reportedMs: number, errorKey = as
   return isNew;
 }
 
-/** Takes what an object shows now. Returns true if that is progress: it has just got the commit's label, or is ok for the first time. */
+/**
+ * Records what an object shows now. Returns true for progress: the object just got the commit's label, or is ok for the first
+ * time.
+ */
 export function observe(assignment: Fields, finding: Finding & { readonly isLabelled: boolean }, now: number): boolean {
   const { health, labelledMs } = assignment;
   const { found, isLabelled } = finding;
@@ -176,6 +179,7 @@ export function keepTroubleRow(assignment: Fields, row: TroubleRow): TroubleRow 
   return row;
 }
 
+/** The step from one rollout to the next. `from` and `to` are their commits, which are equal for a further attempt. */
 export interface Succession {
   readonly from: string;
   readonly to: string;
@@ -188,8 +192,8 @@ export interface Succession {
 }
 
 /**
- * Takes an assignment into the next rollout. A change that has run is closed. One that has not stays open, under the commit that
- * made it.
+ * Takes an assignment into the next rollout. A change that has run is closed. A change that has not run stays open, under the
+ * commit that made it.
  *
  * A Job clones the branch's head, so an unconfirmed Job of `from` may have brought the changes of `to`. They pass to `to`, and so
  * do ids that no rollout has counted. A change that was confirmed before a further attempt is not that attempt's work.
@@ -210,7 +214,10 @@ export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat,
   assignment.hasWorked = false;
 }
 
-/** Behind the stop of a rollout, an earlier commit's id can stay staged on a cluster that has what Fleet wants (fleet-facts §1.4). */
+/**
+ * Replaces an outdated staged id by the given id. Behind the partition at which Fleet stopped, an earlier commit's id can stay
+ * staged on a cluster that already has what Fleet wants (fleet-facts §1.4).
+ */
 export function withoutOutdatedId(deployment: BundleDeploymentRecord, heldBack: HeldBack | null): BundleDeploymentRecord {
   const { stagedDeploymentId, deploymentId, appliedDeploymentId } = deployment;
   const mayBeOutdated = stagedDeploymentId !== deploymentId && deploymentId === appliedDeploymentId;
@@ -218,7 +225,7 @@ export function withoutOutdatedId(deployment: BundleDeploymentRecord, heldBack: 
   return isOutdated ? { ...deployment, stagedDeploymentId: deploymentId } : deployment;
 }
 
-/** Whether Fleet's rollout has come to a cluster, or has nothing for it. Otherwise its ids say nothing about the commit. */
+/** "reached": Fleet's rollout has come to the cluster, or has nothing for it. Otherwise the ids say nothing about the commit. */
 export type Reach = "reached" | "heldBack" | "unknown";
 
 /** A change of the ids overrules the Bundle's status, which can stay outdated for ever (fleet-facts §1.6). */

@@ -2,11 +2,12 @@ import { hash } from "node:crypto";
 import type { Broken } from "../ready-rule/clause.ts";
 import type { Health } from "./health.ts";
 
-// New work restarts every deadline, because it may be the fix. These values say whose trouble it is if the work fixes nothing.
+// New work restarts every deadline, because it may be the fix. This file remembers the trouble from before the new work, so that
+// the right commit is blamed if the work fixes nothing.
 
-/** What an object reports, without the parts that change by themselves. The texts are digests, so they can be stored. */
+/** What an object reports, without the parts that change by themselves. The texts are hashes, so they can be stored. */
 export interface Symptom {
-  /** The resource that is not ready; of an error, its text. */
+  /** The resource that is not ready. For an error, this equals `text`. */
   readonly subject: number;
   readonly text: number;
   /** How many more resources are not ready. */
@@ -24,7 +25,7 @@ export interface EarlierTrouble extends Symptom {
 const startingMs = 60_000;
 
 const times = /\d{4}-\d\d-\d\dT[\d:.]+/g;
-/** These follow each round of a crash loop. */
+/** Counts of Pods, such as `0/1`, change with each round of a crash loop. */
 const podCounts = /\d{1,9}\/\d{1,9}/g;
 /** After ten minutes, Kubernetes has these words for new Pods that are still not ready. */
 const progressDeadline = /(?:ReplicaSet "[^"]{0,300}" has timed out progressing, )?Progress deadline exceeded/;
@@ -68,16 +69,19 @@ export function beforeNewWork(troubled: Troubled, commit: string, now: number): 
   const sinceMs = Math.min(health.errorMs === Infinity ? health.brokenMs : health.errorMs, now);
   const isError = health.errorMs !== Infinity || health.code === "NotInstalled";
   const mayBeStarting = !isError && !hasRun && now - sinceMs < startingMs;
-  // Drift is no commit's trouble.
+  // No commit is blamed for drift.
   return mayBeStarting ? earlier : { ...symptom, sinceMs, commit: health.code === "Modified" ? "" : commit };
 }
 
-/** A resource that reports something else was touched by the new work. Whatever it reports from then on is that work's doing. */
+/**
+ * Drops the earlier trouble if the same resource reports a different text. The new work has then touched the resource, and is
+ * blamed for whatever the resource reports from then on.
+ */
 export function afterSymptom(earlier: EarlierTrouble | null, symptom: Symptom | null): EarlierTrouble | null {
   return symptom?.subject === earlier?.subject && symptom?.text !== earlier?.text ? null : earlier;
 }
 
-/** The earlier trouble, if the object's last report shows that and nothing more. */
+/** The earlier trouble, if the object's last report shows the same trouble and nothing more. */
 export function remainingTrouble({ symptom, earlier }: Troubled): EarlierTrouble | null {
   if (symptom === null || earlier === null) return null;
   return symptom.subject === earlier.subject && symptom.others <= earlier.others ? earlier : null;

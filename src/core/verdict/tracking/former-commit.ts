@@ -15,8 +15,8 @@ export function formerOf({ key, job, firstAppliedMs, deployments, former, tracke
 }
 
 /**
- * The commit that the clusters still run while Fleet shows a failed one. The clusters prove its outcome, although its own rollout
- * was replaced.
+ * The commit that the clusters still run while Fleet shows a failed one. The clusters prove the running commit's outcome,
+ * although its rollout was replaced.
  */
 export function stillRunning({ view, memory, timing }: Scope, alarm: Alarm): FormerCommit | undefined {
   const { former, key, rule, removed, hasAllDeployments } = memory;

@@ -37,7 +37,7 @@ interface Fields {
   /** Infinity while nothing fails. */
   errorMs: number;
   errorMessage: string;
-  /** Since when it shows an error that no retry fixes; Infinity if it does not. */
+  /** Since when the object shows an error that no retry fixes; Infinity if it does not. */
   permanentMs: number;
   /** A resource has failed and is not progressing (`nonReadyStatus[].summary.error`). */
   isResourceError: boolean;
@@ -51,11 +51,11 @@ export interface StoredHealth extends Readonly<Pick<Health, "brokenMs" | "codeMs
   readonly unhealthyMs: number;
   /** See `RolloutMemory.unanswered`; Infinity if the agent has answered. */
   readonly givenMs: number;
-  /** True if its resources were only modified. */
+  /** True if the object's resources were only modified. */
   readonly wasSound?: boolean;
 }
 
-/** The past of work that has only just begun. */
+/** The values for work that has only just begun. */
 const noPast = {
   codeMs: Infinity,
   okMs: Infinity,
@@ -92,6 +92,7 @@ export function resumeDeadlines(health: Fields, trouble: StoredHealth): void {
 
 export interface Finding {
   readonly found: Broken | null;
+  /** True if nothing is wrong, or only that live resources are modified. */
   readonly isSound: boolean;
   /** What the agent has to deploy has changed, so earlier problems do not count. */
   readonly isNewWork: boolean;
@@ -139,8 +140,9 @@ function followRelapse(health: Fields, now: number): void {
 }
 
 /**
- * The time from which the health counts as stable. After relapses that reached the deadline it must first stay ok for as long, or
- * each round of a crash loop would be reported as a recovery. `sinceMs` is `okMs`, or `soundMs` if modified resources do not count.
+ * The time from which the health counts as stable. After relapses that reached the deadline the object must first stay ok for as
+ * long, or each round of a crash loop would be reported as a recovery. `sinceMs` is `okMs`, or `soundMs` if modified resources do
+ * not count.
  */
 export function steadySinceMs(health: Health, deadlineMs: number, sinceMs = health.okMs): number {
   const { unhealthyMs, hasRelapsed } = health;
@@ -152,7 +154,7 @@ export function relapseDueMs({ codeMs, unhealthyMs, hasRelapsed }: Health, deadl
   return hasRelapsed ? codeMs + Math.max(relapseMinMs, deadlineMs - unhealthyMs) : Infinity;
 }
 
-/** An error counts from its first showing. It ends with any other code, except those that the agent's retries pass through. */
+/** Tracks since when an error lasts. Any other code ends the error, except the codes that the agent's retries pass through. */
 function followError(health: Fields, { isPermanent }: Finding, now: number): void {
   const error = health.code === null ? undefined : reasonCodes[health.code].error;
   if (isPermanent) health.permanentMs = Math.min(health.permanentMs, now);

@@ -44,26 +44,26 @@ interface Fields {
   readonly removed: { readonly clusters: Map<string, DeploymentPlace>; readonly bundles: Set<string> };
   /** True if something changed, but a restart has lost on which clusters. */
   isChangedEverywhere: boolean;
-  /** True once an object has vanished while this process watched, or since the last one stored the memory. */
+  /** True once an object has vanished while this process watched, or since the former process stored the memory. */
   hasLostObjects: boolean;
-  /** The commit before this one, if its Job may have cloned this one; else "". See `Rollout.mayHaveComeEarlier`. */
+  /** The previous commit, if its Job may have cloned the rollout's commit; else "". See `Rollout.mayHaveComeEarlier`. */
   unconfirmedCommit: string;
-  /** The commit before this one, if it met the whole rule; else "". Every object had its label then, so any other label is newer. */
+  /** The previous commit, if it met the whole ready rule; else "". Every object had its label, so any other label is newer. */
   completedCommit: string;
-  /** The first of the Jobs that failed alike before this rollout; null if the last Job succeeded. */
+  /** The first of the Jobs that failed with the same error before this rollout; null if the last Job succeeded. */
   failedJob: { readonly commit: string; readonly cause: string; readonly sinceMs: number } | null;
-  /** True once the whole rule held. Later changes do not belong to the rollout. */
+  /** True once the whole ready rule held. Later changes do not belong to the rollout. */
   hasMetRule: boolean;
   /** The time of the rollout's last progress. A repeated step does not count. */
   progressMs: number;
 
   job: JobMemory;
   polls: PollMemory;
-  /** Since when rule A holds without a break. */
+  /** Since when rule A (ready-rule.ts) holds without a break. */
   appliedMs: number;
   /** Since when rule A holds for the Bundles that have the commit. That includes a Job which wrote them and then failed. */
   writtenMs: number;
-  /** When that first held for the Job that was seen last. */
+  /** The first value of `writtenMs` for the Job that was seen last. */
   firstAppliedMs: number;
   /**
    * Only a poll after this time confirms the commit. It is `status.lastPollingTriggered` when rule A first held, or the Job's
@@ -91,7 +91,7 @@ interface Fields {
   readonly bundlesByName: Map<string, BundleRecord>;
   /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-answers.ts). */
   readonly unanswered: Map<string, number>;
-  /** Empty after the first look at the objects. */
+  /** What an earlier process stored. Empty after the first pass over the objects. */
   recalled: Recollection;
   /** The version of the view's change log that was seen; -1: all objects must be read. */
   version: number;
@@ -100,7 +100,7 @@ interface Fields {
   failingApps: string;
 }
 
-/** What every attempt has to find out anew. */
+/** The start values of the fields that every attempt has to prove again. */
 const unproven = {
   hasMetRule: false,
   appliedMs: Infinity,
@@ -149,8 +149,8 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
 }
 
 /**
- * Begins an attempt. Nothing that the last one proved counts for it, but the assignments go on. `isConfirmed`: the last Job is known
- * to have cloned its own commit. If not, it may have cloned this one, and so the clusters that it changed stay changed.
+ * Begins an attempt. The last attempt's proofs are dropped, but the assignments stay. `isConfirmed`: the last Job is known to
+ * have cloned its own commit. If not, that Job may have cloned the new commit, so the clusters that it changed stay changed.
  */
 export function beginAttempt(
   memory: Fields,
@@ -182,8 +182,8 @@ export function beginAttempt(
 }
 
 /**
- * Ends a restart, once the objects were compared with what was stored. If some have vanished, nobody knows from which clusters, so
- * all count as changed. A rollout that was not stuck has no stored time of progress, and gets its full deadline again.
+ * Ends a restart, once the objects were compared with what was stored. If objects have vanished, their clusters are unknown, so
+ * all clusters count as changed. A rollout that was not stuck has no stored time of progress, and gets its full deadline again.
  */
 export function forgetRecalled(memory: Fields, now: number): void {
   memory.hasLostObjects = memory.recalled.assignments.size > memory.bundles.size + memory.deployments.size;
@@ -203,14 +203,14 @@ export function followRefusal(memory: Fields, { pollingCommit, commit, accepted 
   else if (memory.refused?.commit !== pollingCommit) memory.refused = { commit: pollingCommit, sinceMs };
 }
 
-/** Notes which clauses of rule A are broken; each keeps its time. */
+/** Notes which clauses of rule A are broken. A clause that was already broken keeps the time at which it broke. */
 export function noteApplied(memory: Fields, codes: readonly ReasonCode[], now: number): void {
   const lasting = [...memory.waits].filter(([code]) => codes.includes(code));
   memory.waits = new Map([...lasting, ...codes.filter((it) => !memory.waits.has(it)).map((it) => [it, now] as const)]);
   memory.appliedMs = codes.length > 0 ? Infinity : Math.min(memory.appliedMs, now);
 }
 
-/** Notes whether the Job has ended, and has written Bundles. The first such moment is the one that a poll must follow. */
+/** Notes whether the Job has ended and has written Bundles. Only a poll after the first such moment confirms the commit. */
 export function noteWritten(memory: Fields, isWritten: boolean, now: number): void {
   memory.writtenMs = isWritten ? Math.min(memory.writtenMs, now) : Infinity;
   if (!isWritten || memory.firstAppliedMs !== Infinity) return;
@@ -220,8 +220,8 @@ export function noteWritten(memory: Fields, isWritten: boolean, now: number): vo
 }
 
 /**
- * A new Job for the same commit clones again, so the earlier confirmation no longer counts for a success. It still says whose the
- * changes are: the Job of a new revision can be seen before its GitRepo.
+ * Forgets the confirmation, because a new Job for the same commit clones again. `wasConfirmed` is kept to decide which commit
+ * made the changes so far: the Job of a new revision can be seen before its GitRepo.
  */
 export function forgetApplied(memory: Fields, wasConfirmed: boolean): void {
   memory.wasConfirmed = wasConfirmed;
@@ -288,7 +288,7 @@ export function noteCounted(memory: Fields, { version, hasAll }: { version: numb
   memory.version = version;
 }
 
-/** Ends a look at the GitRepo. */
+/** Ends a pass of `track` over the GitRepo. */
 export function noteTracked(
   memory: Fields,
   { gitRepo, hasMetRule }: { gitRepo: GitRepoRecord; hasMetRule: boolean },

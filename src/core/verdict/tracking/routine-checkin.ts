@@ -5,8 +5,8 @@ import { limits } from "../../limits.ts";
 import type { RolloutMemory } from "./memory.ts";
 
 /**
- * The cluster, if the change is only a punctual check-in of its agent; otherwise null. 1,000 clusters make one every second, and
- * each would have every GitRepo judged on all of its clusters.
+ * The cluster, if the change is only a punctual check-in of its agent; otherwise null. 1,000 clusters make one check-in every
+ * second. Without this filter, each would cause a new verdict on every GitRepo with all of its clusters.
  */
 export function routineCheckinOf(change: RecordChange, inventory: Inventory): ClusterRecord | null {
   if (change.kind !== "put" || change.record.kind !== "Cluster") return null;
@@ -18,7 +18,10 @@ export function routineCheckinOf(change: RecordChange, inventory: Inventory): Cl
   return isPunctual && isSameRecord({ ...before, lastSeenMs, backMs }, after) ? after : null;
 }
 
-/** True if a check-in can change a verdict: it shows that the agent stands by a problem that it has reported, or not answered. */
+/**
+ * True if a check-in of the cluster can change a verdict. That is so if one of its bundles has a problem or unanswered work,
+ * because the check-in shows that the agent is online and its last report is still valid.
+ */
 export function awaitsCheckin(memory: RolloutMemory | undefined, { name }: ClusterRecord): boolean {
   if (memory === undefined) return true;
   for (const [uid, { place, health }] of memory.deployments)

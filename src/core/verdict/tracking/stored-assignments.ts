@@ -7,17 +7,20 @@ import type { EarlierTrouble } from "./earlier-trouble.ts";
 import type { StoredHealth } from "./health.ts";
 import type { RolloutMemory } from "./memory.ts";
 
-/** 36 bits: among 1,000 objects, a changed one takes an old key once in 70 million times. */
+/** A key has 36 bits. Among 1,000 objects, the chance that a changed object gets one of the old keys is 1 in 70 million. */
 const keyLength = 6;
-/** Room for 1,000 clusters that each fail at another time, or for 10,000 BundleDeployments in a few states. */
+/** Enough for 1,000 clusters that each fail at another time, or for 10,000 BundleDeployments in a few states. */
 const rowsBytesMax = 64_000;
 
-/** An object that has another key after a restart was changed while no process was watching. */
+/** A short hash that identifies an object with its ids. A new key after a restart shows a change that no process has watched. */
 export function assignmentKey(...identity: readonly string[]): string {
   return hash("sha1", identity.join(" "), "base64url").slice(0, keyLength);
 }
 
-/** Every write carries the commits, and a GitRepo can have hundreds of bundles. A change that is older is rarely a cause. */
+/**
+ * How many commits are stored as possible causes of later trouble. Every write carries them, and a GitRepo can have hundreds of
+ * bundles. An older change is rarely a cause.
+ */
 const causesMax = 20;
 
 const stagings = ["no", "withLabel", "later", "unconfirmed"] as const;
@@ -44,7 +47,7 @@ interface Row {
   readonly past: string;
 }
 
-/** Troubles come first, the oldest on top. An object that does not fit counts as changed after a restart. */
+/** Serializes the assignments, with the oldest troubles first. An object that does not fit counts as changed after a restart. */
 export function storeAssignments(memory: RolloutMemory, alarm: Alarm): Stored {
   const commits = newestCauses(memory);
   const indexOf = (commit: string) => (commits.includes(commit) ? commits.indexOf(commit) : commits.push(commit) - 1);
@@ -107,7 +110,7 @@ interface PastOptions {
   readonly startedMs: number;
 }
 
-/** The end of a row. Earlier troubles of the same second share a `group`, and so a row. */
+/** The end of a row, from the `;` on. Earlier troubles of the same second share a `group`, and so a row. */
 function pastOf({ givenBy, earlier }: Assignment, { commits, indexOf, isTroubled, startedMs }: PastOptions) {
   const given = givenBy !== "" && (isTroubled || commits.includes(givenBy)) ? indexOf(givenBy) : Infinity;
   if (earlier === null || !isTroubled) {
@@ -127,7 +130,7 @@ function numbersOf(fields: readonly string[]): readonly number[] {
   return fields.map((it) => Number.parseInt(it, 36)).map((it) => (Number.isNaN(it) ? Infinity : it));
 }
 
-/** A short wait is not stored: every rollout has some, and each would cost a write. */
+/** True if the object has trouble to store. A short wait is not stored: every rollout has some, and each costs a write. */
 function hasTrouble({ health, earlier }: Assignment, alarm: Alarm): boolean {
   const { code, brokenMs, errorMs, permanentMs, hasRelapsed, okMs } = health;
   if (earlier !== null && !alarm.passed(health.soundMs + limits.steadyMinMs)) return true;
@@ -148,7 +151,7 @@ function troubleRowOf(assignment: Assignment, uid: string, { unanswered, started
   return keepTroubleRow(assignment, { group, numbers: [...state, ...times, ...sound] });
 }
 
-/** By `assignmentKey`. */
+/** Reads what `storeAssignments` wrote. The result is by `assignmentKey`. */
 export function recallAssignments({ commits, rows }: Stored, startedMs: number): Map<string, Recalled> {
   const recalled = new Map<string, Recalled>();
   for (const row of rows) {

@@ -49,7 +49,10 @@ const stored = z.object({
       failedJob: z.object({ commit: z.string(), cause: z.string(), sinceMs: z.number() }).optional(),
     })
     .optional(),
-  /** By the first eight characters of a uid: [brokenMs, errorMs or null]. Written empty, because the release before requires the field. */
+  /**
+   * By the first eight characters of a uid: [brokenMs, errorMs or null]. Written empty, because earlier releases require the
+   * field.
+   */
   troubles: z.record(z.string(), z.tuple([z.number(), z.number().nullable()])),
   /** By the same keys: `Health.unhealthyMs` of relapsed BundleDeployments. */
   relapses: z.record(z.string(), z.number()).default({}),
@@ -102,7 +105,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
   return { text: JSON.stringify(value), changesMs: alarm.nextMs };
 }
 
-/** The fields that every commit goes through, also one that changes nothing. */
+/** The fields that change with every commit, even with a commit that changes no bundle. */
 const progressFields = new Set(["commit", "startedMs", "commitMs", "held", "applied", "confirmed", "wanted"]);
 
 /** True if two texts of `storeMemory` have the same assignments, failures and long waits. */
@@ -118,7 +121,7 @@ function hasOpenChange({ bundles, deployments }: RolloutMemory): boolean {
   return [...bundles.values(), ...deployments.values()].some((it) => it.changedBy !== "");
 }
 
-/** null if the text is not a stored memory: the rollout then counts as seen for the first time. */
+/** Reads a text of `storeMemory`. null if the text is not valid: the rollout then counts as seen for the first time. */
 export function restoreMemory(text: string): RolloutMemory | null {
   const parsed = stored.safeParse(parseJson(text));
   if (!parsed.success) return null;

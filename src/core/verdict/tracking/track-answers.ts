@@ -11,7 +11,7 @@ export const agentWorkMs = 60_000;
 /**
  * Tracks whether the agent has answered new work. A BundleDeployment's status stays the same if its agent is away, is busy, or
  * fails at the new work as it did at the old (fleet-facts §2.1). So after work is **given**, the status is stale until the agent
- * is **heard**: it changes the status, or it checks in and has had `agentWorkMs`. Until then the uid is in
+ * has **answered**: it changes the status, or it checks in and has had `agentWorkMs`. Until then the uid is in
  * `RolloutMemory.unanswered`.
  */
 export function followAnswer(
@@ -32,8 +32,8 @@ export function followAnswer(
     // An answer is progress: the clusters that waited for this one get their full deadline.
     noteProgress(memory, now);
   } else if (hasCheckedIn) {
-    // The agent is there, but may still be busy. The next pass must see the check-in again, so the entry stays before it. It must
-    // not see the long gap again, or it would restart the deadline each time. An entry just before the check-in does both.
+    // The agent is online, but may still be busy. The next pass must see this check-in as new again. But that pass must not see
+    // the long gap again, or it would restart the deadline. A time just before the check-in meets both needs.
     unanswered.set(uid, cluster.lastSeenMs - 1);
   }
   return { isOpen, isBack };
@@ -51,7 +51,7 @@ interface Followed {
   readonly cluster: ClusterRecord | null;
   /** The BundleDeployment is new, or its deploymentID has changed. */
   readonly isGiven: boolean;
-  /** The agent has changed the status since the last look. */
+  /** The agent has changed the status since the last pass. */
   readonly hasReported: boolean;
   /** Since when the agent has had the work; Infinity if it has none. */
   readonly workSinceMs: number;

@@ -84,7 +84,10 @@ function missJob(job: Fields, polledMs: number): void {
   job.missedPollMs = polledMs;
 }
 
-/** On Fleet 0.13, which has no `pollingCommit`, the next poll forgets a failed Job that was deleted. */
+/**
+ * True if the GitRepo's status shows that no Job has failed. The status of Fleet 0.13, which has no `pollingCommit`, is not
+ * trusted: there the next poll forgets a failed Job that was deleted.
+ */
 function deniesFailure({ gitJobStatus, pollingCommit }: GitRepoRecord): boolean {
   return gitJobStatus !== "Failed" && pollingCommit !== "";
 }

@@ -27,7 +27,7 @@ import { followAnswer, isReportedByAgent, newlyCheckedIn, ofFormerWork } from ".
 interface Pass {
   readonly memory: RolloutMemory;
   readonly view: GitRepoView;
-  /** True in a process's first look at the GitRepo. The objects that it finds are neither progress nor new work. */
+  /** True in a process's first pass over the GitRepo. The objects that it finds are neither progress nor new work. */
   readonly isFirst: boolean;
   readonly now: number;
 }
@@ -70,7 +70,7 @@ function followBundle(pass: Pass, bundle: BundleRecord): void {
   const found = firstBroken(memory.rule.bundle, { bundle, commit: label });
   noteSymptom(assignment, symptomOf(found));
   const message = found?.message ?? "";
-  // An error stays in the status until the controller has looked at a fix. So only a new text is known to be the commit's.
+  // An error stays in the status until the controller has processed a fix. So only a new text is known to come from the commit.
   const isFresh = message !== health.message || (!isNewWork && health.permanentMs !== Infinity);
   const isOwn = bundle.observedGeneration !== bundle.generation && isFresh;
   const isLabelled = firstBroken(memory.rule.bundle, { bundle, commit })?.code !== "BundleCommit";
@@ -153,7 +153,7 @@ function isSound(found: Broken | null, subject: ClusterSubject, rule: ReadyRule)
   return found === null || (found.code === "Modified" && isOnlyModified(subject, rule.cluster));
 }
 
-/** A problem that no process stored began at the agent's report, or earlier. */
+/** The times for a problem that no process stored. The problem began at the agent's report (`ms`) at the latest. */
 function since(ms: number): StoredHealth {
   return { brokenMs: ms, codeMs: ms, errorMs: ms, permanentMs: ms, unhealthyMs: 0, givenMs: Infinity };
 }
@@ -168,7 +168,7 @@ interface Seen {
   readonly label: string;
 }
 
-/** Updates what an object should run. `trouble`: what an earlier process stored about an object that is new to this one. */
+/** Updates what an object should run. `trouble`: what an earlier process stored about an object that is new to this process. */
 function assign(
   { memory, isFirst, now }: Pass,
   assignment: Assignment,
@@ -188,7 +188,7 @@ function assign(
   const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : author;
   if (isFirst) {
     const { assignments, troubles } = memory.recalled;
-    // An object that an earlier process did not know has changed since. Without such a process, it may be of any age.
+    // An object that an earlier process did not know has changed since. Without such a process, the object may be of any age.
     const given = assignments.size > 0 && wantedId === givenId ? { givenBy: changedBy, givenOrder: now } : {};
     const { trouble, ...recalled } = assignments.get(ids.key) ?? { changedBy, ...given, trouble: troubles.get(uid.slice(0, 8)) };
     recall(assignment, { ...ids, ...recalled });

@@ -4,7 +4,7 @@ import type { GitRepoRecord } from "../../fleet/record.ts";
 export type PollMemory = Readonly<Fields>;
 
 interface Fields {
-  /** The newest `status.lastPollingTriggered` seen. A write of the whole status was observed to set it back. */
+  /** The newest `status.lastPollingTriggered` seen. A write of the whole status can set Fleet's value back. */
   newestMs: number;
   pollingCommit: string;
   /** Since when polls were seen to fail; Infinity if they do not. */

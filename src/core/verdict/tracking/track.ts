@@ -91,7 +91,7 @@ function hasClonedItsCommit(memory: RolloutMemory, gitRepo: GitRepoRecord, now: 
   const isApplied = hasMetRule || firstAppliedMs !== Infinity;
   if (followed.revision === key?.commit) return isApplied;
   if (!isPollTooLate(gitRepo)) return hasMetRule;
-  // No poll confirms a commit here. One that follows within moments may have been pushed before the Job cloned.
+  // Polls are off or too slow to confirm a commit. If the next commit follows within moments, the Job may have cloned it.
   const isSoon = firstAppliedMs !== Infinity && now - firstAppliedMs < webhookDelayMs;
   const hasHeadMoved = memory.branchHead !== null && memory.branchHead.sha !== key?.commit;
   return isApplied && !isSoon && !hasHeadMoved;
