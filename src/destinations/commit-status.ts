@@ -23,7 +23,7 @@ export const commitStatus: Destination<CommitStatusConfig> = {
     const { message, stream, config, instance } = attempt;
     const statusName = placeName(config, message);
     if (statusName === "") return templateFailed("commitStatus.context", "produces an empty name");
-    const templateData = templateContext(message, stream);
+    const templateData = () => templateContext(message, stream);
     const targetUrl = rendered("commitStatus.targetUrl", () =>
       config.targetUrl === "" ? rolloutLink(attempt) : renderUrl(config, { source: config.targetUrl, context: templateData }),
     );

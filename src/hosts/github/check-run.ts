@@ -36,7 +36,7 @@ import type { GitHubRepository } from "./github-host.ts";
 export const checkRun: Destination<CheckRunConfig, GitHubRepository> = {
   async apply(attempt, io, signal): Promise<Outcome> {
     const { message, stream, config } = attempt;
-    const context = templateContext(message, stream);
+    const context = () => templateContext(message, stream);
     const detailsUrl = rendered("checkRun.detailsUrl", () =>
       config.detailsUrl === "" ? rolloutLink(attempt) : renderUrl(config, { source: config.detailsUrl, context }),
     );

@@ -45,7 +45,7 @@ export const deployment: Destination<DeploymentConfig, GitHubRepository> = {
     const environment = environmentOf(attempt);
     if (typeof environment !== "string") return environment;
     const { message, stream, instance, config } = attempt;
-    const context = templateContext(message, stream);
+    const context = () => templateContext(message, stream);
     const linkOf = (field: "environmentUrl" | "logUrl") =>
       rendered(`deployment.${field}`, () => renderUrl(config, { source: config[field], context }));
     const [environmentUrl, logUrl] = [linkOf("environmentUrl"), linkOf("logUrl")];

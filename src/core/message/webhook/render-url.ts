@@ -10,11 +10,12 @@ export const urlRenderedMax = 8_000;
  * Renders a URL of a destination's configuration. Most fields allow a template only after the host. Inserted values are
  * percent-encoded, so they stay inside their path segment or query value. A segment "." or ".." would still change the path, and
  * is refused.
+ * `context` is a function, because it is costly to build and most URLs have no template.
  * @throws TemplateError if the template is invalid, does not render, or leaves the configured host or path.
  */
-export function renderUrl(config: object, { source, context }: { source: string; context: TemplateContext }): string {
+export function renderUrl(config: object, { source, context }: { source: string; context: () => TemplateContext }): string {
   if (!isTemplate(source)) return source;
-  const url = renderField(config, { source, contentType: "application/x-www-form-urlencoded", context });
+  const url = renderField(config, { source, contentType: "application/x-www-form-urlencoded", context: context() });
   if (url.length > urlRenderedMax) throw refused(`${url.length} characters; at most ${urlRenderedMax} are sent`);
   if (pathOf(url).some(isDots)) throw refused('a segment of the path is "." or "..", which would change the path');
   if (!isWrittenHost(hostOf(url), hostOf(source)) || !URL.canParse(url))

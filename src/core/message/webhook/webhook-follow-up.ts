@@ -25,7 +25,7 @@ const anyOrigin = "https://receiver.invalid/";
 
 /** @throws TemplateError as `renderUrl` does. */
 export function followUpPath(config: WebhookConfig, { request, message, stream, remembered }: FollowUpContent): string {
-  const context = { ...templateContext(message, stream, config), remembered };
+  const context = () => ({ ...templateContext(message, stream, config), remembered });
   const path = renderUrl(config, { source: anyOrigin + request.path, context }).slice(anyOrigin.length);
   // An empty value in `{{id}}/x` would give a leading "/". The path would then replace the webhook's path (`withPath`).
   return request.path.startsWith("/") ? path : path.replace(/^\/+/, "");

@@ -1,5 +1,4 @@
 import type { WebhookConfig } from "../../destination/kinds/webhook-config.ts";
-import { isTemplate } from "../../template/is-template.ts";
 import { templateContext } from "../event-document.ts";
 import type { Message } from "../message.ts";
 import { renderUrl } from "./render-url.ts";
@@ -10,6 +9,5 @@ import { renderUrl } from "./render-url.ts";
  * @throws TemplateError as `renderUrl` does.
  */
 export function webhookUrl(config: WebhookConfig, { message, stream }: { message: Message; stream: string }): string {
-  if (!isTemplate(config.url)) return config.url;
-  return renderUrl(config, { source: config.url, context: templateContext(message, stream, config) });
+  return renderUrl(config, { source: config.url, context: () => templateContext(message, stream, config) });
 }
