@@ -4,6 +4,7 @@ import { isSameValue } from "./same-record.ts";
 test.each([
   ["fields in another order", { app: "shop", team: "web" }, { team: "web", app: "shop" }, true],
   ["the same values in the same places, under other names", { app: "shop", team: "web" }, { team: "shop", app: "web" }, false],
+  ["a field with a value in the place of an undefined one", { app: undefined }, { team: "web" }, false],
   ["one more field", { app: "shop" }, { app: "shop", team: "web" }, false],
   ["equal inner objects", { ready: { status: "True" } }, { ready: { status: "True" } }, true],
   ["a change in an inner object", { ready: { status: "True" } }, { ready: { status: "False" } }, false],
