@@ -386,7 +386,7 @@ spec:
                         minLength: 1
                         maxLength: 1024
                       unchanged:
-                        description: skip leaves out the GitRepos and targets that a commit does not change. A new failure, its end and a rollback are
+                        description: skip leaves out the GitRepos and stages that a commit does not change. A new failure, its end and a rollback are
                           still sent. Default report; for a deployment, skip.
                         type: string
                         enum:
@@ -494,8 +494,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target
-                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
+                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -621,7 +621,7 @@ spec:
                             type: object
                             properties:
                               environment:
-                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the target in brackets.
+                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the stage in brackets.
                                   Deployments with the same name share one environment on GitHub."
                                 type: string
                                 minLength: 1
@@ -668,7 +668,7 @@ spec:
                                 minLength: 1
                                 maxLength: 100
                           auth:
-                            description: Credentials to use instead of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.
+                            description: Credentials to use instead of Signalman's own GitHub App or token. Exactly one of tokenSecretRef and appSecretRef.
                             type: object
                             x-kubernetes-validations:
                               - rule: has(self.tokenSecretRef) != has(self.appSecretRef)
@@ -782,8 +782,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target
-                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
+                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -974,8 +974,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target
-                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
+                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -1069,12 +1069,12 @@ spec:
                                   minLength: 1
                                   maxLength: 255
                           deployment:
-                            description: A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.
+                            description: A deployment for each rollout, in an environment for each GitRepo and stage. It touches no pipeline.
                             type: object
                             properties:
                               environment:
                                 description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  <namespace>.<gitrepo>, followed by a dot and the target. SIGNALMAN_NAME, if set, is added as a
+                                  <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added as a
                                   prefix."
                                 type: string
                                 pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
@@ -1697,7 +1697,7 @@ spec:
                                   duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                 message: expected 1s to 30s
                       history:
-                        description: Keeps what each GitRepo runs on each target, and its last rollouts, in a RolloutHistory. It has no fields, and takes
+                        description: Keeps what each GitRepo runs on each stage, and its last rollouts, in a RolloutHistory. It has no fields, and takes
                           none of events, when, unchanged and order.
                         type: object
                       "on":
@@ -1771,8 +1771,8 @@ spec:
                             - AppRecovered
                             - AppRemoved
                 targets:
-                  description: Groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready.
-                    Clusters that match no target form the unnamed target.
+                  description: "Stages: groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are
+                    ready. Clusters that match no target form the unnamed target."
                   type: array
                   minItems: 1
                   maxItems: 20
@@ -2014,7 +2014,7 @@ spec:
                               minLength: 1
                               maxLength: 1024
                             unchanged:
-                              description: skip leaves out the GitRepos and targets that a commit does not change. A new failure, its end and a rollback are
+                              description: skip leaves out the GitRepos and stages that a commit does not change. A new failure, its end and a rollback are
                                 still sent. Default report; for a deployment, skip.
                               type: string
                               enum:
@@ -2123,7 +2123,7 @@ spec:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
                                         fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        target in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2251,7 +2251,7 @@ spec:
                                   type: object
                                   properties:
                                     environment:
-                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the target in brackets.
+                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the stage in brackets.
                                         Deployments with the same name share one environment on GitHub."
                                       type: string
                                       minLength: 1
@@ -2298,7 +2298,7 @@ spec:
                                       minLength: 1
                                       maxLength: 100
                                 auth:
-                                  description: Credentials to use instead of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.
+                                  description: Credentials to use instead of Signalman's own GitHub App or token. Exactly one of tokenSecretRef and appSecretRef.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: has(self.tokenSecretRef) != has(self.appSecretRef)
@@ -2413,7 +2413,7 @@ spec:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
                                         fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        target in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2606,7 +2606,7 @@ spec:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
                                         fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        target in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2701,12 +2701,12 @@ spec:
                                         minLength: 1
                                         maxLength: 255
                                 deployment:
-                                  description: A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.
+                                  description: A deployment for each rollout, in an environment for each GitRepo and stage. It touches no pipeline.
                                   type: object
                                   properties:
                                     environment:
                                       description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        <namespace>.<gitrepo>, followed by a dot and the target. SIGNALMAN_NAME, if set, is added
+                                        <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added
                                         as a prefix."
                                       type: string
                                       pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
@@ -3329,7 +3329,7 @@ spec:
                                         duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                       message: expected 1s to 30s
                             history:
-                              description: Keeps what each GitRepo runs on each target, and its last rollouts, in a RolloutHistory. It has no fields, and takes
+                              description: Keeps what each GitRepo runs on each stage, and its last rollouts, in a RolloutHistory. It has no fields, and takes
                                 none of events, when, unchanged and order.
                               type: object
                             "on":

@@ -70,7 +70,7 @@ function partRefusals({ app, watcher, webhookSecret }: Settings): readonly Setti
   if (watcher) return [];
   if (!app) return [conflict("--no-app and --no-watcher together leave nothing to run. Remove one of them.")];
   const message =
-    "WEBHOOK_SECRET is not set or empty, so GitHub's webhooks cannot be verified. Set it to the App's webhook secret, or remove --no-watcher.";
+    "WEBHOOK_SECRET is not set or empty, so GitHub's webhooks cannot be verified. Set it to the GitHub App's webhook secret, or remove --no-watcher.";
   return webhookSecret === "" ? [missing(message)] : [];
 }
 

@@ -44,7 +44,7 @@ describe("where a value comes from", () => {
     expect(readSettings("demo", { args: ["--port="], env: {} })).toMatchObject({ kind: "refused" });
   });
 
-  test("switches: --no-app turns the App off, --once turns on", () => {
+  test("switches: --no-app turns the GitHub App off, --once turns on", () => {
     expect(settingsOf([])).toMatchObject({ once: false, app: true, watcher: true });
     expect(settingsOf(["--once"]).once).toBe(true);
     expect(refusedFor(["--no-app"])).toEqual([]);
@@ -123,7 +123,7 @@ describe("refusal to start", () => {
     ["a Secret with WEBHOOK_SECRET alone", [], { WEBHOOK_SECRET: "hush" }],
     ["an App without a key, without its endpoint", ["--no-app"], { APP_ID: "7" }],
     ["two keys", [], { ...app, PRIVATE_KEY_PATH: "/key.pem" }],
-    ["a token beside the App", [], { ...app, GITHUB_TOKEN: "t" }],
+    ["a token beside the GitHub App", [], { ...app, GITHUB_TOKEN: "t" }],
     ["two addresses of GitHub", [], { ...app, GHE_HOST: "ghe.example.com", GITHUB_API_URL: "https://api.example.com" }],
     ["GHE_HOST with a scheme", [], { ...app, GHE_HOST: "https://ghe.example.com" }],
     ["a key that is none", [], { ...app, PRIVATE_KEY: "hush" }],
@@ -145,7 +145,7 @@ describe("refusal to start", () => {
     const told = refused.map(([title, args, env]) => [`# ${title}`, ...refusedFor(args, env)].join("\n"));
     expect(told.join("\n")).toMatchInlineSnapshot(`
       "# WEBHOOK_SECRET unset, and nothing else to do
-      MissingSetting: WEBHOOK_SECRET is not set or empty, so GitHub's webhooks cannot be verified. Set it to the App's webhook secret, or remove --no-watcher.
+      MissingSetting: WEBHOOK_SECRET is not set or empty, so GitHub's webhooks cannot be verified. Set it to the GitHub App's webhook secret, or remove --no-watcher.
       # a Secret without APP_ID
       MissingSetting: APP_ID is not set. Set it to the id of the GitHub App, or start with --no-app.
       # a Secret without PRIVATE_KEY
@@ -157,16 +157,16 @@ describe("refusal to start", () => {
       MissingSetting: Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one to the key of the GitHub App.
       # two keys
       SettingConflict: PRIVATE_KEY and PRIVATE_KEY_PATH are both set. Keep one.
-      # a token beside the App
+      # a token beside the GitHub App
       SettingConflict: GITHUB_TOKEN is set and the GitHub App is on. Remove GITHUB_TOKEN, or unset APP_ID and start with --no-app.
       # two addresses of GitHub
       SettingConflict: GHE_HOST and GITHUB_API_URL name different APIs. Keep one.
       # GHE_HOST with a scheme
       InvalidSetting: GHE_HOST is not a host. Write it without https:// and without a path.
       # a key that is none
-      InvalidSetting: PRIVATE_KEY holds no private key. Use the .pem file that GitHub gave for the App, as it is or in base64.
+      InvalidSetting: PRIVATE_KEY holds no private key. Use the .pem file that GitHub gave for the GitHub App, as it is or in base64.
       # a key's file that is not there
-      InvalidSetting: PRIVATE_KEY_PATH names /nowhere.pem, which cannot be read (ENOENT). Set it to the App's .pem file.
+      InvalidSetting: PRIVATE_KEY_PATH names /nowhere.pem, which cannot be read (ENOENT). Set it to the GitHub App's .pem file.
       # an address range that is none
       InvalidSetting: --allow-egress "10.0.0.0/99" is neither a CIDR, an address nor a host suffix. Allowed: "10.0.0.0/8", "fd00::/8", "192.0.2.7", "corp.example.com".
       # nothing to run
@@ -199,7 +199,7 @@ describe("refusal to start", () => {
     ["an App without a webhook secret", [], { ...app, WEBHOOK_SECRET: "" }],
     ["a token", ["--no-app"], { GITHUB_TOKEN: "t" }],
     ["a token alone", [], { GITHUB_TOKEN: "t" }],
-    ["neither, where the App may come later", [], {}],
+    ["neither, where the GitHub App may come later", [], {}],
   ])("none for %s", (_, args, env) => {
     expect(refusedFor(args, env)).toEqual([]);
   });

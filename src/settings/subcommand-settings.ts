@@ -51,14 +51,14 @@ export const subcommandSettings = {
     fallback: null,
     usedBy: trying,
     description:
-      "Uses the current state of this GitRepo instead of the sample. For an App event, uses one of its apps in the sample. Needs a kubeconfig.",
+      "Uses the current state of this GitRepo instead of the sample. For an app event, uses one of its apps in the sample. Needs a kubeconfig.",
   },
   triedApp: {
     flag: "app",
     placeholder: "NAME",
     usedBy: trying,
     description:
-      "The app of an App event. With --gitrepo, one of its apps, with the real namespace, labels and stage. Default for the sample: web.",
+      "The app of an app event. With --gitrepo, one of its apps, with the real namespace, labels and stage. Default for the sample: web.",
   },
   triedAppNamespace: {
     flag: "app-namespace",
@@ -138,7 +138,7 @@ export const subcommandSettings = {
     placeholder: "NAME",
     usedBy: ["wait"],
     description:
-      "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with the target in brackets. Required.",
+      "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with the stage in brackets. Required.",
   },
   gitHost: {
     flag: "git-host",
@@ -185,7 +185,7 @@ export const subcommandSettings = {
     placeholder: "NAME",
     parse: parseName({ max: 39 }),
     usedBy: ["setup"],
-    description: "The organization on GitHub that the App belongs to. Default: the user who is logged in to GitHub.",
+    description: "The organization on GitHub that the GitHub App belongs to. Default: the user who is logged in to GitHub.",
   },
   appName: {
     flag: "app-name",
@@ -193,7 +193,7 @@ export const subcommandSettings = {
     parse: parseAppName,
     usedBy: ["setup"],
     description:
-      "Name of the App. It must be unique on GitHub; you can change it on GitHub's page. Default: Signalman, then --organization and --name; with a random end if that is too long or has no organization.",
+      "Name of the GitHub App. It must be unique on GitHub; you can change it on GitHub's page. Default: Signalman, then --organization and --name; with a random end if that is too long or has no organization.",
   },
   publicUrl: {
     flag: "public-url",
@@ -211,7 +211,7 @@ export const subcommandSettings = {
     fallback: [],
     usedBy: ["setup"],
     description:
-      "checks lets the App write check runs (checkRun). GitHub then opens a check suite on every push, so use it only if you want check runs.",
+      "checks lets the GitHub App write check runs (checkRun). GitHub then opens a check suite on every push, so use it only if you want check runs.",
   },
   once: {
     flag: "once",

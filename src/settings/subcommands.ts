@@ -64,7 +64,7 @@ export const subcommandTexts = {
     operands: "",
     does:
       "Creates the GitHub App and stores its keys in the Secret signalman-github-app. Serves a local page where you review " +
-      "the App's permissions and continue to GitHub. Prints no secrets.",
+      "the GitHub App's permissions and continue to GitHub. Prints no secrets.",
   },
 };
 

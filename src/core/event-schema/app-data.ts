@@ -12,7 +12,7 @@ export const harms = ["edited", "down", "blocked"] as const;
 export const harmSchema = z
   .enum(["", ...harms])
   .describe(
-    'How bad the failure is that an App event tells or ends: the app runs but differs from git (edited), any other failure of an app (down), or Fleet cannot apply the commit (blocked). It is "" for other events, and format: event then leaves it out',
+    'How bad the failure is that an app event tells or ends: the app runs but differs from git (edited), any other failure of an app (down), or Fleet cannot apply the commit (blocked). It is "" for other events, and format: event then leaves it out',
   );
 
 /** The fields of an event about apps. */
@@ -24,10 +24,10 @@ export const appDataSchema = z.strictObject({
         .describe("Up to 20 labels of its Bundle, from fleet.yaml and the GitRepo, read in the same way as gitRepo.labels"),
     })
     .describe(
-      "The app of an App event; among several, the first. For other events its fields are empty, and format: event leaves it out",
+      "The app of an app event; among several, the first. For other events its fields are empty, and format: event leaves it out",
     ),
-  apps: z.array(listedApp).describe("The first 200 apps of an App event, sorted by bundle"),
-  appCount: z.number().int().describe("How many apps an App event is about"),
+  apps: z.array(listedApp).describe("The first 200 apps of an app event, sorted by bundle"),
+  appCount: z.number().int().describe("How many apps an app event is about"),
   alertKey: z
     .string()
     .describe(

@@ -9,7 +9,7 @@ export const briefSchema = z
         "The verdict: `✅ shop 2.4.0 → 2.4.1 is deployed to prod`. For an event that is not about a rollout, the summary. At most 255 characters",
       ),
     cause: z.string().describe('Why it fails, waits or was uninstalled; else ""'),
-    names: z.string().describe('The apps of an App event, if the headline has no room for all; else ""'),
+    names: z.string().describe('The apps of an app event, if the headline has no room for all; else ""'),
     links: z
       .array(
         z.strictObject({

@@ -1,7 +1,7 @@
 import { z } from "zod";
 
 const sides = (what: string) => ({
-  before: z.string().describe(`${what} when the target last ran well; "" if there was none`),
+  before: z.string().describe(`${what} when the stage last ran well; "" if there was none`),
   after: z.string().describe(`${what} with this commit; "" if there is none, or Fleet does not show it yet`),
 });
 
@@ -34,14 +34,14 @@ const count = (list: string) => z.number().int().describe(`The number of all ${l
 /** `rollout.changes` of the documented event. */
 export const changesSchema = z
   .strictObject({
-    added: bundles("are new on the target"),
-    changed: bundles("have other content or options on a cluster of the target"),
-    removed: bundles("the target no longer has"),
+    added: bundles("are new on the stage"),
+    changed: bundles("have other content or options on a cluster of the stage"),
+    removed: bundles("the stage no longer has"),
     addedCount: count("added"),
     changedCount: count("changed"),
     removedCount: count("removed"),
   })
   .nullable()
   .describe(
-    "What the rollout does to the target's bundles, compared with the last time that it ran well; null if that is not known",
+    "What the rollout does to the stage's bundles, compared with the last time that it ran well; null if that is not known",
   );

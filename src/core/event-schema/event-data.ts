@@ -20,7 +20,7 @@ const clusters = z
     total: z
       .number()
       .int()
-      .describe("The target's clusters for this GitRepo: the sum of ready, updating, failed, offline and paused"),
+      .describe("The stage's clusters for this GitRepo: the sum of ready, updating, failed, offline and paused"),
     ready: z.number().int().describe("Clusters that run the commit with all bundles ready"),
     updating: z.number().int().describe("Clusters that are still deploying, or waiting for a dependency or a schedule"),
     failed: z.number().int().describe("Clusters that failed"),
@@ -89,7 +89,7 @@ const rollout = z
       .describe("The page in Rancher of the workload that is not ready. Absent without one, or without Rancher's address"),
     failure,
   })
-  .describe("One attempt to bring the commit to the clusters of the target");
+  .describe("One attempt to bring the commit to the clusters of the stage");
 
 const pullRequest = z.strictObject({
   number: z.number().int().describe("The pull request's number: 12 for #12"),
@@ -103,7 +103,7 @@ const pullRequest = z.strictObject({
 const pullRequestsPending = z
   .boolean()
   .describe(
-    "True if the git host has not named the pull requests yet. A later GitRepoReady lists them; an App event does not come again. format: event sends it only if it is true",
+    "True if the git host has not named the pull requests yet. A later GitRepoReady lists them; an app event does not come again. format: event sends it only if it is true",
   );
 
 const installation = z.string().describe('The name of the installation that reports (SIGNALMAN_NAME); "" if it has none');
@@ -154,7 +154,7 @@ export const eventDataSchema = z.strictObject({
   lastDeployedCommit: z
     .string()
     .describe(
-      'The last commit other than this one that was seen deployed to the target, reported or not; "" if none is known, and for events that are not about a rollout',
+      'The last commit other than this one that was seen deployed to the stage, reported or not; "" if none is known, and for events that are not about a rollout',
     ),
   relation: z
     .enum(["first", "same", "ahead", "rolledBack", "diverged", "unknown"])
@@ -169,7 +169,7 @@ export const eventDataSchema = z.strictObject({
   rollout,
   target: z
     .strictObject({ name: z.string().describe('The target\'s name; "" for the clusters that match no target') })
-    .describe("The target"),
+    .describe("The stage, as the Notification's targets name it"),
   stage: stage.optional(),
   cluster: z
     .strictObject({ namespace: z.string().describe("metadata.namespace"), name: z.string().describe("Display name") })
@@ -253,12 +253,12 @@ export const commentDataSchema = z.strictObject({
         target: eventDataSchema.shape.target.shape.name,
         state: z
           .enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten", "removed", "reverted", "replaced", "unconfirmed"])
-          .describe("The pull request's state in this GitRepo and target"),
+          .describe("The pull request's state in this GitRepo and stage"),
         label: z.string().describe("The state as display text: ✅ Deployed"),
         commit: z.string().describe("The commit that Fleet deployed or tries to deploy; it contains the pull request"),
         rolledBackTo: z.string().describe('The commit that runs now, if it no longer contains the pull request; else ""'),
         ready: clusters.shape.ready,
-        total: z.number().int().describe("Clusters that the target has for the GitRepo"),
+        total: z.number().int().describe("Clusters that the stage has for the GitRepo"),
         offline: clusters.shape.offline,
         failed: clusters.shape.failed,
         failedNames: clusters.shape.failedNames,
@@ -271,7 +271,7 @@ export const commentDataSchema = z.strictObject({
       }),
     )
     .describe(
-      "One row for each GitRepo and target that contains the pull request: targets in the Notification's order, then by name",
+      "One row for each GitRepo and stage that contains the pull request: stages in the Notification's order, then by name",
     ),
 });
 export type CommentData = z.infer<typeof commentDataSchema>;

@@ -328,7 +328,7 @@ spec:
                         minLength: 1
                         maxLength: 1024
                       unchanged:
-                        description: skip leaves out the GitRepos and targets that a commit does not change. A new failure, its end and a rollback are
+                        description: skip leaves out the GitRepos and stages that a commit does not change. A new failure, its end and a rollback are
                           still sent. Default report; for a deployment, skip.
                         type: string
                         enum:
@@ -358,8 +358,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target
-                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
+                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -485,7 +485,7 @@ spec:
                             type: object
                             properties:
                               environment:
-                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the target in brackets.
+                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the stage in brackets.
                                   Deployments with the same name share one environment on GitHub."
                                 type: string
                                 minLength: 1
@@ -532,7 +532,7 @@ spec:
                                 minLength: 1
                                 maxLength: 100
                           auth:
-                            description: Credentials to use instead of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.
+                            description: Credentials to use instead of Signalman's own GitHub App or token. Exactly one of tokenSecretRef and appSecretRef.
                             type: object
                             x-kubernetes-validations:
                               - rule: has(self.tokenSecretRef) != has(self.appSecretRef)
@@ -625,8 +625,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target
-                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
+                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -803,8 +803,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target
-                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
+                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -898,12 +898,12 @@ spec:
                                   minLength: 1
                                   maxLength: 255
                           deployment:
-                            description: A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.
+                            description: A deployment for each rollout, in an environment for each GitRepo and stage. It touches no pipeline.
                             type: object
                             properties:
                               environment:
                                 description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  <namespace>.<gitrepo>, followed by a dot and the target. SIGNALMAN_NAME, if set, is added as a
+                                  <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added as a
                                   prefix."
                                 type: string
                                 pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
@@ -1442,7 +1442,7 @@ spec:
                                   duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                 message: expected 1s to 30s
                       history:
-                        description: Keeps what each GitRepo runs on each target, and its last rollouts, in a RolloutHistory. It has no fields, and takes
+                        description: Keeps what each GitRepo runs on each stage, and its last rollouts, in a RolloutHistory. It has no fields, and takes
                           none of events, when, unchanged and order.
                         type: object
                       "on":
@@ -1516,8 +1516,8 @@ spec:
                             - AppRecovered
                             - AppRemoved
                 targets:
-                  description: Groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready.
-                    Clusters that match no target form the unnamed target.
+                  description: "Stages: groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are
+                    ready. Clusters that match no target form the unnamed target."
                   type: array
                   minItems: 1
                   maxItems: 20
@@ -1758,7 +1758,7 @@ spec:
                               minLength: 1
                               maxLength: 1024
                             unchanged:
-                              description: skip leaves out the GitRepos and targets that a commit does not change. A new failure, its end and a rollback are
+                              description: skip leaves out the GitRepos and stages that a commit does not change. A new failure, its end and a rollback are
                                 still sent. Default report; for a deployment, skip.
                               type: string
                               enum:
@@ -1789,7 +1789,7 @@ spec:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
                                         fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        target in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -1917,7 +1917,7 @@ spec:
                                   type: object
                                   properties:
                                     environment:
-                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the target in brackets.
+                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the stage in brackets.
                                         Deployments with the same name share one environment on GitHub."
                                       type: string
                                       minLength: 1
@@ -1964,7 +1964,7 @@ spec:
                                       minLength: 1
                                       maxLength: 100
                                 auth:
-                                  description: Credentials to use instead of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.
+                                  description: Credentials to use instead of Signalman's own GitHub App or token. Exactly one of tokenSecretRef and appSecretRef.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: has(self.tokenSecretRef) != has(self.appSecretRef)
@@ -2058,7 +2058,7 @@ spec:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
                                         fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        target in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2237,7 +2237,7 @@ spec:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
                                         fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        target in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2332,12 +2332,12 @@ spec:
                                         minLength: 1
                                         maxLength: 255
                                 deployment:
-                                  description: A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.
+                                  description: A deployment for each rollout, in an environment for each GitRepo and stage. It touches no pipeline.
                                   type: object
                                   properties:
                                     environment:
                                       description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        <namespace>.<gitrepo>, followed by a dot and the target. SIGNALMAN_NAME, if set, is added
+                                        <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added
                                         as a prefix."
                                       type: string
                                       pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
@@ -2876,7 +2876,7 @@ spec:
                                         duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                       message: expected 1s to 30s
                             history:
-                              description: Keeps what each GitRepo runs on each target, and its last rollouts, in a RolloutHistory. It has no fields, and takes
+                              description: Keeps what each GitRepo runs on each stage, and its last rollouts, in a RolloutHistory. It has no fields, and takes
                                 none of events, when, unchanged and order.
                               type: object
                             "on":

@@ -18,5 +18,7 @@ export function gitHubAuthSchema(secret: SecretSchema) {
         message: "exactly one of tokenSecretRef and appSecretRef is needed",
       },
     ],
-  }).describe("Credentials to use instead of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.");
+  }).describe(
+    "Credentials to use instead of Signalman's own GitHub App or token. Exactly one of tokenSecretRef and appSecretRef.",
+  );
 }

@@ -24,10 +24,10 @@ const schema = z
     })
       .optional()
       .describe(
-        "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: <namespace>.<gitrepo>, followed by a dot and the target. SIGNALMAN_NAME, if set, is added as a prefix.",
+        "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added as a prefix.",
       ),
   })
-  .describe("A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.");
+  .describe("A deployment for each rollout, in an environment for each GitRepo and stage. It touches no pipeline.");
 
 /**
  * Deployments that cannot hold Signalman's own data, as on GitLab. Only the environment shows which stream made a deployment, so

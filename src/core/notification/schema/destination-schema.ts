@@ -41,7 +41,7 @@ const common = {
     .enum(["report", "skip"])
     .optional()
     .describe(
-      "skip leaves out the GitRepos and targets that a commit does not change. A new failure, its end and a rollback are still sent. Default report; for a deployment, skip.",
+      "skip leaves out the GitRepos and stages that a commit does not change. A new failure, its end and a rollback are still sent. Default report; for a deployment, skip.",
     ),
   order: z
     .enum(["latest", "every"])

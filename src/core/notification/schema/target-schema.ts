@@ -60,7 +60,7 @@ const common = {
 const destinationsDescription =
   "Overrides for this target. An entry changes the destination of the same name, field by field. An entry with a new name adds a destination for this target only.";
 const listDescription =
-  "Groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready. " +
+  "Stages: groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready. " +
   "Clusters that match no target form the unnamed target.";
 
 const target = z.strictObject({
