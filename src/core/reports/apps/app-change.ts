@@ -5,7 +5,7 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import { hasLeft, idOf } from "../../pull-requests/ledger.ts";
 import { differenceOf } from "../../verdict/bundles/bundle-difference.ts";
 import { changesWithChild } from "../../verdict/bundles/parent-bundle.ts";
-import type { TargetBundle } from "../../verdict/rollout.ts";
+import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { readStamp } from "../../verdict/bundles/stamp.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import { alertStepOf, changeOfAlert, refreshedFailure } from "./alert-change.ts";
@@ -131,19 +131,32 @@ function successOfApp(subject: Subject, { endsAlert }: { endsAlert: boolean }, p
 function progressOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const { bundle, health, told, isNew } = subject;
   if (!isNew || health.kind === "failed") return undefined;
-  const { targetBundles, alarm } = pass;
-  const { events } = pass.held.rule;
-  const { revision: stamp, digest } = bundle.facts;
-  const isCertainChange = targetBundles.isWritten && (digest !== undefined || bundle.record.digests === undefined);
-  if (!isCertainChange || (told?.failure && (pass.isForced || readStamp(told.failure.stamp).revision === stamp)))
-    return undefined;
+  if (!isContentKnown(bundle, pass) || isRetryOfFailure(subject, pass)) return undefined;
+  const stamp = bundle.facts.revision;
   const verdict = health.ofCommit;
-  const said = told?.underWay?.stamp === stamp ? told.underWay.cause : undefined;
-  const isSlow = events.has("AppWaiting") && verdict?.phase === "deploying" && alarm.passed(slowFromMs(verdict));
-  const cause = (events.has("AppWaiting") && verdict?.causeId) || said || (isSlow ? "slow" : "");
+  const reportedCause = told?.underWay?.stamp === stamp ? told.underWay.cause : undefined;
+  const cause = causeOfWait(verdict, reportedCause, pass);
   const event = cause === "" ? "AppDeploying" : "AppWaiting";
-  if (cause === said || !events.has(event)) return undefined;
+  if (cause === reportedCause || !pass.held.rule.events.has(event)) return undefined;
   const change = changeTo(event, subject, pass);
-  const timing = event === "AppDeploying" && !targetBundles.isComplete ? "early" : "due";
+  const timing = event === "AppDeploying" && !pass.targetBundles.isComplete ? "early" : "due";
   return { ...change, after: { ...change.after, underWay: { stamp, cause } }, timing, verdict };
+}
+
+/** True once Fleet has written the Bundle. For a Bundle with variants, the digest of this target's variants must be known too. */
+function isContentKnown({ facts, record }: TargetBundle, { targetBundles }: AppPass): boolean {
+  return targetBundles.isWritten && (facts.digest !== undefined || record.digests === undefined);
+}
+
+/** True if Fleet only tries the failed content again: after a forced sync, or with the same revision. */
+function isRetryOfFailure({ bundle, told }: Subject, { isForced }: AppPass): boolean {
+  if (told?.failure === undefined) return false;
+  return isForced || readStamp(told.failure.stamp).revision === bundle.facts.revision;
+}
+
+/** Why the app's rollout takes long: a fault of Pods, or else the cause that was reported, or else "slow". "" if it does not. */
+function causeOfWait(verdict: Rollout | undefined, reportedCause: string | undefined, { held, alarm }: AppPass): string {
+  if (!held.rule.events.has("AppWaiting")) return reportedCause ?? "";
+  const isSlow = verdict?.phase === "deploying" && alarm.passed(slowFromMs(verdict));
+  return verdict?.causeId || reportedCause || (isSlow ? "slow" : "");
 }

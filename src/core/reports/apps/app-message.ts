@@ -10,7 +10,7 @@ import { reportedRollout, reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
-import type { Failure } from "../../verdict/rollout.ts";
+import type { Failure, Rollout } from "../../verdict/rollout.ts";
 import { type AppChange, type AppPass, harmIn } from "./app-pass.ts";
 
 /** Where the messages of a batch get their content. */
@@ -97,18 +97,14 @@ function plainApps(changes: readonly AppChange[], { commit }: Message): NamedApp
 /** The rollout as it would be if the GitRepo had only these apps. */
 function shownRollout(changes: readonly AppChange[], pass: AppPass): Pick<Message, "rollout" | "apps"> {
   const { rollout, targetBundles, stream } = pass;
-  const [{ event, verdict, details, after }] = changes as [AppChange];
+  const [first] = changes as [AppChange];
+  const { event, verdict, details, after } = first;
   const bundles = changes.map((it) => it.after.identity.bundle);
   const isWhole = after.identity.bundle === "";
   const counted = isWhole ? { ...rollout.clusters, failed: 0, failedNames: [] } : targetBundles.countsOf(bundles);
   const clusters = event === "AppFailed" && !isWhole ? (verdict?.clusters ?? counted) : counted;
-  const phase =
-    event === "AppFailed"
-      ? "failed"
-      : changes.every((it) => it.after.ran === targetBundles.byName.get(it.after.identity.bundle)?.facts)
-        ? "ready"
-        : "deploying";
-  const failure = event === "AppFailed" && verdict?.failure ? ownFailure(verdict.failure, details?.isLater === true) : null;
+  const phase = shownPhase(changes, pass);
+  const failure = shownFailure(first);
   const ran = changes.flatMap((it) => it.before?.record.ran ?? []);
   const now = new Map(bundles.flatMap((it) => targetBundles.byName.get(it) ?? []).map((it) => [it.facts.name, it]));
   const sources = { rollout, ledger: stream.ledger, journal: stream.journal };
@@ -136,8 +132,18 @@ function shownRollout(changes: readonly AppChange[], pass: AppPass): Pick<Messag
   return { rollout: { ...reported, changes: moved }, apps: { ...named, listed, counts } };
 }
 
-/** Whether a failure is older than Fleet's commit says nothing about an app, whose own change the message names. */
-function ownFailure({ kind, message, clusters, uninstalled, isOnlyModified }: Failure, isLater: boolean): Failure {
+/** Apps count as ready if the present content of each is the content that last ran well. */
+function shownPhase(changes: readonly AppChange[], { targetBundles }: AppPass): Rollout["phase"] {
+  const [{ event }] = changes as [AppChange];
+  if (event === "AppFailed") return "failed";
+  const runsPresentContent = ({ after }: AppChange) => after.ran === targetBundles.byName.get(after.identity.bundle)?.facts;
+  return changes.every(runsPresentContent) ? "ready" : "deploying";
+}
+
+/** The failure of an AppFailed. It omits whether the failure is older than Fleet's commit, as the message names the app's own change. */
+function shownFailure({ event, verdict, details }: AppChange): Failure | null {
+  if (event !== "AppFailed" || !verdict?.failure) return null;
+  const { kind, message, clusters, uninstalled, isOnlyModified } = verdict.failure;
   const failure: Failure = { kind, message, clusters, ...(uninstalled && { uninstalled }) };
-  return isOnlyModified && isLater ? { ...failure, isOnlyModified, isDrift: true } : failure;
+  return isOnlyModified && details?.isLater === true ? { ...failure, isOnlyModified, isDrift: true } : failure;
 }

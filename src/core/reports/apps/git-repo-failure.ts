@@ -2,6 +2,7 @@ import { isBlocked } from "../../app/alert.ts";
 import type { AppIdentity } from "../../app/apps-on.ts";
 import { blockingFailure } from "../../app/health.ts";
 import { appOfGitRepo } from "../../app/name.ts";
+import type { ToldApp } from "../../delivery/stream/told-apps.ts";
 import { filteredOf } from "../../message/app-news.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { shortSha } from "../../message/sentences/names.ts";
@@ -9,55 +10,80 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import { hasLeft, idOf, mayHaveChanged } from "../../pull-requests/ledger.ts";
 import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
+import type { Failure } from "../../verdict/rollout.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import type { Held } from "./held-apps.ts";
+
+/** The `AppChange.cause` of every change that is about the whole GitRepo. */
+const cause = "GitRepo";
 
 /**
  * The failure of a commit that no bundle is known to be at fault for, such as that of Fleet's Job, and its end. It has the record of
  * the bundle "". The apps that run meanwhile keep their own records.
  */
 export function changeOfGitRepo(pass: AppPass): AppChange | undefined {
-  const { held, rollout, targetBundles, stream } = pass;
-  const before = held.byBundle.get("");
-  const told = before?.record.failure;
-  const failure = blockingFailure(rollout);
+  const before = pass.held.byBundle.get("");
+  const failure = blockingFailure(pass.rollout);
   if (!pass.isAdmitted) return undefined;
-  const common = { before, cause: "GitRepo", entries: [], changedBy: "" };
-  if (failure === null) {
-    if (before === undefined || told === undefined || isBlocked(rollout, true)) return undefined;
-    const after = nextRecord(before, { identity: before.record.identity, failure: undefined, isGone: true });
-    const details = { remark: `Fleet has applied ${shortSha(rollout.key.commit)}` };
-    return { ...common, event: "AppRecovered", after, timing: targetBundles.isSettled ? "due" : "early", details };
-  }
-  // A later commit that fails in the same way has the same `causeCommit`.
-  const stamp = failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : "";
-  if (told !== undefined && told.isUnheard !== true && (stamp === "" || stamp === told.stamp)) return undefined;
-  const isTold = told !== undefined && told.isUnheard !== true;
-  const blocking = stream.ledger.entries.filter(
-    (it) => it.state.word === "failed" && it.state.jobError !== undefined && !hasLeft(it),
-  );
-  const untold = blocking.filter((it) => !isTold || before?.record.landings.includes(idOf(it)) !== true);
-  // The error also changes when one of several folders is mended.
-  if (untold.length === 0 && blocking.length > 0 && stream.ledger.commit === rollout.key.commit) return undefined;
-  const entries = untold.length > 0 || isPartlyApplied(rollout) ? untold : arrivedWith(stamp || rollout.key.commit, pass);
-  const apps = unreadableApps(entries, pass);
-  const identity = isTold ? (before as Held).record.identity : blamedApp(apps, pass);
-  const after = nextRecord(before, {
-    identity,
-    landings: blocking.map(idOf),
-    failure: { harm: "blocked", stamp, cause: common.cause },
-  });
-  const names = apps.length > 0 ? apps.map((it) => it.name) : undefined;
+  return failure === null ? recoveryOfGitRepo(before, pass) : failureOfGitRepo(failure, before, pass);
+}
+
+/** Ends the recorded failure, once Fleet has written the Bundles of a commit. */
+function recoveryOfGitRepo(before: Held | undefined, { rollout, targetBundles }: AppPass): AppChange | undefined {
+  if (before?.record.failure === undefined || isBlocked(rollout, true)) return undefined;
   return {
-    ...common,
-    event: "AppFailed",
-    after,
-    timing: "due",
-    entries,
-    changedBy: isPartlyApplied(rollout) && stream.ledger.commit === rollout.key.commit ? "" : stamp,
-    verdict: rollout,
-    names,
+    before,
+    cause,
+    entries: [],
+    changedBy: "",
+    event: "AppRecovered",
+    after: nextRecord(before, { identity: before.record.identity, failure: undefined, isGone: true }),
+    timing: targetBundles.isSettled ? "due" : "early",
+    details: { remark: `Fleet has applied ${shortSha(rollout.key.commit)}` },
   };
+}
+
+/** The AppFailed for the failure; undefined if the receiver knows this failure, or every landing that is blamed for it. */
+function failureOfGitRepo(failure: Failure, before: Held | undefined, pass: AppPass): AppChange | undefined {
+  const { rollout } = pass;
+  const { ledger } = pass.stream;
+  const reported = recordOfOpenAlert(before);
+  const stamp = stampOfFailure(failure, pass);
+  if (reported !== undefined && (stamp === "" || stamp === reported.failure?.stamp)) return undefined;
+  const blocking = ledger.entries.filter(breaksJob);
+  const unreported = blocking.filter((it) => reported?.landings.includes(idOf(it)) !== true);
+  const isLedgerCurrent = ledger.commit === rollout.key.commit;
+  // The Job's error also changes when one of several broken folders is fixed. That is no new failure.
+  if (unreported.length === 0 && blocking.length > 0 && isLedgerCurrent) return undefined;
+  const entries = unreported.length > 0 || isPartlyApplied(rollout) ? unreported : arrivedWith(stamp || rollout.key.commit, pass);
+  const apps = unreadableApps(entries, pass);
+  const identity = reported === undefined ? blamedApp(apps, pass) : reported.identity;
+  return {
+    before,
+    cause,
+    entries,
+    changedBy: isPartlyApplied(rollout) && isLedgerCurrent ? "" : stamp,
+    event: "AppFailed",
+    after: nextRecord(before, { identity, landings: blocking.map(idOf), failure: { harm: "blocked", stamp, cause } }),
+    timing: "due",
+    verdict: rollout,
+    names: apps.length > 0 ? apps.map((it) => it.name) : undefined,
+  };
+}
+
+/** The record, if it has a failure that was reported to the receiver. */
+function recordOfOpenAlert(before: Held | undefined): ToldApp | undefined {
+  if (before?.record.failure === undefined) return undefined;
+  return before.record.failure.isUnheard === true ? undefined : before.record;
+}
+
+/** The commit that broke Fleet's Job; "" for other failures. A later commit that fails in the same way has the same `causeCommit`. */
+function stampOfFailure(failure: Failure, { rollout }: AppPass): string {
+  return failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : "";
+}
+
+function breaksJob(entry: Entry): boolean {
+  return entry.state.word === "failed" && entry.state.jobError !== undefined && !hasLeft(entry);
 }
 
 function arrivedWith(commit: string, { stream }: AppPass): readonly Entry[] {

@@ -173,27 +173,40 @@ function messageIn(held: HeldApps, { batch, stream, ...sources }: Telling & { re
   return event === undefined ? null : { ...message, event };
 }
 
-/**
- * Under `order: latest` a message replaces the waiting ones about the same apps, and takes over what they would have ended or listed.
- * A success stays before other news: it was true, and nothing else would name its pull requests. A failure stays until its end.
- */
+/** Under `order: latest` a message replaces the waiting ones about the same apps, and takes over what they would end or list. */
 function superseding(stream: StreamState, message: Message): { readonly superseded: number; readonly news: Message } {
   const last = stream.queue.at(-1);
-  const bundlesOf = ({ appNews }: Message) => [appNews?.alertKey, appNews?.count, appNews?.listed.map((it) => it.bundle)];
-  const isSuccess = ({ event }: Message) => event === "AppDeployed" || event === "AppRolledBack";
-  const isCovered =
-    last !== undefined && isSameValue(bundlesOf(last), bundlesOf(message)) && (!isSuccess(last) || last.event === message.event);
-  const endsFailure = last?.endsFailure === true && message.event !== "AppFailed";
-  // A pager must close the alert of an edit before an outage can call somebody under the same key, and the other way round.
-  const isOtherAlert =
-    last?.endsFailure === true && message.event === "AppFailed" && last.appNews?.harm !== message.appNews?.harm;
-  const leavesAlertOpen = last?.event === "AppFailed" && message.event !== "AppFailed" && message.endsFailure !== true;
-  const mustStay = isOtherAlert || leavesAlertOpen || (endsFailure && isUnderWayEvent(message.event));
-  if (!isCovered || mustStay || !withdrawLast(stream)) return { superseded: 0, news: message };
+  if (last === undefined || !mayReplace(last, message) || !withdrawLast(stream)) return { superseded: 0, news: message };
+  const endsFailure = last.endsFailure === true && message.event !== "AppFailed";
   const missed = isSuccess(last)
     ? last.pullRequests.filter((it) => message.pullRequests.every(({ number }) => number !== it.number))
     : [];
   const pullRequests = [...missed, ...message.pullRequests].slice(-limits.pullRequestsMax);
   const { superseded, news } = superseding(stream, { ...message, pullRequests, ...(endsFailure && { endsFailure }) });
   return { superseded: superseded + 1, news };
+}
+
+function mayReplace(waiting: Message, next: Message): boolean {
+  if (!isAboutSameApps(waiting, next)) return false;
+  // A success stays before other news: it was true, and nothing else would name its pull requests.
+  if (isSuccess(waiting) && waiting.event !== next.event) return false;
+  // A failure stays until a message repeats it or ends it.
+  if (waiting.event === "AppFailed" && next.event !== "AppFailed" && next.endsFailure !== true) return false;
+  return waiting.endsFailure !== true || mayReplaceEndOfAlert(waiting, next);
+}
+
+function mayReplaceEndOfAlert(waiting: Message, next: Message): boolean {
+  // A pager must close the alert of an edit before an outage can call somebody under the same key, and the other way round.
+  if (next.event === "AppFailed") return waiting.appNews?.harm === next.appNews?.harm;
+  // Only an outcome can end the alert in place of the waiting message.
+  return !isUnderWayEvent(next.event);
+}
+
+function isAboutSameApps(one: Message, other: Message): boolean {
+  const appsOf = ({ appNews }: Message) => [appNews?.alertKey, appNews?.count, appNews?.listed.map((it) => it.bundle)];
+  return isSameValue(appsOf(one), appsOf(other));
+}
+
+function isSuccess({ event }: Message): boolean {
+  return event === "AppDeployed" || event === "AppRolledBack";
 }

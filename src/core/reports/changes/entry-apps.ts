@@ -23,26 +23,38 @@ type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 export function withApps(before: Ledger, sources: Sources & { readonly now: number }, namesPushes = false): Ledger {
   const { ledger, rollout } = sources;
   return withEntries(ledger, (entry) => {
-    const { state, version, number } = entry;
-    const isNow = isOpen(state) || (version > before.version && state.commit === rollout.key.commit);
-    if (!isNow || (number === 0 && !namesPushes) || entry.impact === "none" || hasLeft(entry)) return entry;
-    // What undoes a change can bring back an app that it removed, or remove one that it added.
-    if (entry.content === "undone" && state.word !== "changed" && entry.details.apps !== undefined) return entry;
-    // An upgrade must not write the status of a failure again, only because an app has another name now.
-    if (state.word !== "open" && version <= before.version && isFromEarlierVersion(entry.details.apps)) return entry;
-    const former = before.entries.find((it) => it.commit === entry.commit && it.number === number);
-    const hasFailedBefore = state.word === "failed" && former?.state.word === "failed" && version <= before.version;
-    if (hasFailedBefore && entry.details.apps !== undefined) return withFurtherApps(entry, before, sources);
-    // Fleet's Job for a later commit hides the versions for a moment.
-    if (
-      isOpen(state) &&
-      entry.details.apps !== undefined &&
-      entry.matching === undefined &&
-      rollout.targetBundles?.isWritten === false
-    )
-      return entry;
+    const isNamed = (entry.number !== 0 || namesPushes) && entry.impact !== "none" && !hasLeft(entry);
+    if (!isNamed || hasEarlierOutcome(entry, before, rollout)) return entry;
+    if (entry.details.apps !== undefined) {
+      if (mustKeepApps(entry, before)) return entry;
+      if (isStillFailed(entry, before)) return withFurtherApps(entry, before, sources);
+      if (areVersionsHidden(entry, rollout)) return entry;
+    }
     return naming(entry, { bundles: bundlesToName(entry, rollout), before }, sources);
   });
+}
+
+/** True if the entry got its final state before this pass, or with another commit than Fleet's current one. */
+function hasEarlierOutcome({ state, version }: Entry, before: Ledger, { key }: Rollout): boolean {
+  return !isOpen(state) && (version <= before.version || state.commit !== key.commit);
+}
+
+function mustKeepApps({ content, state, version, details }: Entry, before: Ledger): boolean {
+  // A landing that undoes this change can bring back an app that the change removed, or remove an app that it added.
+  if (content === "undone" && state.word !== "changed") return true;
+  // An upgrade of Signalman must not write the status of a failure again, only because it gives an app another name.
+  return state.word !== "open" && version <= before.version && isFromEarlierVersion(details.apps);
+}
+
+/** True if the entry had failed before this pass, and has got no new state since. */
+function isStillFailed({ commit, number, state, version }: Entry, before: Ledger): boolean {
+  const former = before.entries.find((it) => it.commit === commit && it.number === number);
+  return state.word === "failed" && former?.state.word === "failed" && version <= before.version;
+}
+
+/** Fleet's Job for a later commit hides the versions of an open entry's apps for a moment. */
+function areVersionsHidden({ state, matching }: Entry, { targetBundles }: Rollout): boolean {
+  return isOpen(state) && matching === undefined && targetBundles?.isWritten === false;
 }
 
 /** Of a change in trouble, only the apps that have the trouble are named. */

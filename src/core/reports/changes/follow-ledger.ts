@@ -84,10 +84,8 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   const { stream, rule, rollout, journal, knowledge, now } = following;
   const isCurrent = turn === journal.turns.at(-1);
   const isUnderWay = isCurrent && rollout.phase === "deploying";
-  if (!isCurrent && turn.change === undefined && !hasRun(turn) && ledger.commit !== "") return "later";
-  // A change that waits for its own bundles must not wait for a neighbour, only because an idle commit came.
-  const mayHaveNews = followsBundles(rule) && hasShownAll(rollout) && ledger.entries.some((it) => it.state.word === "open");
-  if (rule.unchanged === "skip" && isUnderWay && turn.change !== "some" && !mayHaveNews && !isJobSlow(following)) return "later";
+  const countsWithNextCommit = !isCurrent && turn.change === undefined && !hasRun(turn) && ledger.commit !== "";
+  if (countsWithNextCommit || (isUnderWay && isSkippedForNow(turn, ledger, following))) return "later";
   const move = moveBetween(ledger.commit, turn.commit, knowledge);
   if (move === "unknownYet") return null;
   // A git host may still be given access, and then hears of all that it missed. That ends once it has the success without them.
@@ -104,6 +102,14 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   const hasGap = move === "unknownEver" || ledger.commit === "";
   const bounds = { now, told: stream.toldVersion, keepsTold: traitsOf(rule.config.type).keepsRow };
   return bounded(hasGap ? { ...next, gapVersion: next.version, bundles: undefined } : next, bounds);
+}
+
+/** Under `unchanged: skip`, the ledger ignores a deploying commit that has changed nothing so far, unless an author may have news. */
+function isSkippedForNow(turn: SeenCommit, ledger: Ledger, following: Following): boolean {
+  const { rule, rollout } = following;
+  // A change that waits for its own bundles must not wait for other bundles, only because a commit without changes came.
+  const mayHaveNews = followsBundles(rule) && hasShownAll(rollout) && ledger.entries.some((it) => it.state.word === "open");
+  return rule.unchanged === "skip" && turn.change !== "some" && !mayHaveNews && !isJobSlow(following);
 }
 
 function moveBetween(base: string, head: string, knowledge: Knowledge): LandingsBetween | "unknownYet" | "unknownEver" {

@@ -29,27 +29,50 @@ export function fatesToReport(
   const others = journal.turns.slice(0, -1);
   const crowded = new Set(others.filter(isOpen).slice(0, -limits.replacedMax));
   const fates = unsettledTurns(journal, relation).flatMap((turn): readonly Fate[] => {
-    if (turn.shows === "" && (!hasRun(turn) || (turn.isLeftOut === true && turn.change === "none"))) return [];
+    if (staysUnmarked(turn)) return [];
     const dueFate = fateOf(turn, journal, relation);
     // A further attempt at the running commit can wait for days. A pending commit then says what it waits for.
     const ownFate = !isReady && dueFate === "deployed" && isOpen(turn) ? "waiting" : dueFate;
     const fate = ownFate === "waiting" && crowded.has(turn) ? "crowdedOut" : ownFate;
     // An unknown fate is reported later, and does not delay the fates of other commits.
-    if (fate === null || fate === "unknownYet" || fate === turn.shows) return [];
-    const isSuccess = fate === "deployed" || fate === "ran";
-    if (!isReady && (fate === "deployed" || fate === "rolledBack")) return [];
-    // A commit without a mark gets one only if it is rolled back. A success is not repeated.
-    if (turn.shows === "" ? fate !== "rolledBack" : isSuccess && showsSuccess(turn)) return [];
-    // The mark may show another commit's outcome, if only a part of a message arrived. A commit's own failure stays.
-    const isUnhealthy = fate === "failed" && journal.turns.at(-1)?.outcome === "ill";
-    const mayShowOpposite = (isSuccess || isUnhealthy) && turn.outcome !== "failed";
-    const isRevised = fate !== "rolledBack" && turn.shows !== "ended" && (mayShowOpposite || !isOpen(turn));
+    if (fate === null || fate === "unknownYet") return [];
+    const awaitsSuccess = !isReady && (fate === "deployed" || fate === "rolledBack");
+    if (awaitsSuccess || !changesMark(fate, turn)) return [];
+    const isRevised = mayReplaceOutcome(fate, turn, journal);
     // After a crash this mark cannot be told from the commit's own failure, so it may stay for ever.
     const hasFailed = fate === "failed" && turn.outcome === "failed";
     return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
   });
   found.set(journal, { isReady, revision, fates });
   return fates;
+}
+
+/** True for a commit that has no mark, and that even a rollback gives none: it never ran, or it was left out as unchanged. */
+function staysUnmarked(turn: SeenCommit): boolean {
+  const isLeftOutAsUnchanged = turn.isLeftOut === true && turn.change === "none";
+  return turn.shows === "" && (!hasRun(turn) || isLeftOutAsUnchanged);
+}
+
+function isSuccess(fate: Fate["fate"]): boolean {
+  return fate === "deployed" || fate === "ran";
+}
+
+/** A commit without a mark gets one only if it is rolled back. A success is not repeated. */
+function changesMark(fate: Fate["fate"], turn: SeenCommit): boolean {
+  if (turn.shows === "") return fate === "rolledBack";
+  const repeatsSuccess = isSuccess(fate) && showsSuccess(turn);
+  return fate !== turn.shows && !repeatsSuccess;
+}
+
+/**
+ * The value of `Fate.isRevised`. Even a mark that counts as pending may show another commit's outcome, if only a part of a message
+ * arrived. A commit's own failure stays.
+ */
+function mayReplaceOutcome(fate: Fate["fate"], turn: SeenCommit, { turns }: Journal): boolean {
+  if (fate === "rolledBack" || turn.shows === "ended") return false;
+  const failsAfterRunning = fate === "failed" && turns.at(-1)?.outcome === "ill";
+  const mayShowOpposite = (isSuccess(fate) || failsAfterRunning) && turn.outcome !== "failed";
+  return mayShowOpposite || !isOpen(turn);
 }
 
 /**
@@ -73,11 +96,8 @@ export function fatesToReport(
  * | is pending, and Fleet went back to a commit that failed       | left behind (failure)              |
  * | is pending, and is in the current commit, which failed        | failed with it                     |
  */
-export function fateOf(
-  turn: SeenCommit,
-  { turns, runs, visits }: Journal,
-  inGit: RelationOf,
-): Fate["fate"] | null | "unknownYet" {
+export function fateOf(turn: SeenCommit, journal: Journal, inGit: RelationOf): Fate["fate"] | null | "unknownYet" {
+  const { turns, runs, visits } = journal;
   const now = turns.at(-1);
   if (now === undefined || isWithoutSuccess(turn)) return null;
   const relation = withReturns(inGit, visits);
@@ -85,15 +105,8 @@ export function fateOf(
   const toNow = relation(turn.commit, now.commit);
   const toRuns = runs === "" ? "diverged" : relation(turn.commit, runs);
   if (toNow === "unknownYet" || toRuns === "unknownYet") return "unknownYet";
-  const isRunning = now.commit === runs && now.outcome === "ran";
-  if (toRuns === "same" || toRuns === "ahead") {
-    if (turn.outcome === "failed" && turn.shows === "ended") return null;
-    if (isRunning) return "deployed";
-    // Commits that came in with the running commit share its failure.
-    const ranBefore = turns.findLastIndex((it) => it !== now && hasRun(it));
-    return now.commit !== runs || turns.indexOf(turn) <= ranBefore ? "ran" : "failed";
-  }
-  if (isRunning && toRuns === "behind") return "rolledBack";
+  if (toRuns === "same" || toRuns === "ahead") return fateWithinRunning(turn, now, journal);
+  if (toRuns === "behind" && runsWell(now, journal)) return "rolledBack";
   if (!isOpen(turn)) return null;
   // A commit that was rolled back may show that already, and must not turn green before it runs again.
   if (hasRun(turn) && toRuns !== "behind") return "ran";
@@ -101,4 +114,19 @@ export function fateOf(
   if (now.outcome === "open") return "waiting";
   if (toNow === "unknownEver") return "unrelated";
   return toNow === "behind" ? "leftBehind" : "failed";
+}
+
+/** The fate of a commit that the running commit contains. `current` is Fleet's current commit. */
+function fateWithinRunning(turn: SeenCommit, current: SeenCommit, journal: Journal): Fate["fate"] | null {
+  const { turns, runs } = journal;
+  const showsOwnFailure = turn.outcome === "failed" && turn.shows === "ended";
+  if (showsOwnFailure) return null;
+  if (runsWell(current, journal)) return "deployed";
+  // Commits that came in with the running commit share its failure.
+  const ranBefore = turns.findLastIndex((it) => it !== current && hasRun(it));
+  return current.commit !== runs || turns.indexOf(turn) <= ranBefore ? "ran" : "failed";
+}
+
+function runsWell({ commit, outcome }: SeenCommit, { runs }: Journal): boolean {
+  return commit === runs && outcome === "ran";
 }

@@ -12,45 +12,87 @@ import type { Draft, Pass } from "../pass.ts";
 import type { Rollback } from "./rollback.ts";
 import { isEditedInPlace, waitingTimes } from "../waiting.ts";
 
-/** The event that brings the receiver to the rollout's state; null if it is there already. */
-export function nextEvent(
-  { stream, received, rule, rollout, journal, ledger, focus }: Pass & Pick<Draft, "received" | "journal" | "ledger" | "focus">,
-  back: Rollback,
-  now: number,
-): EventType | null {
-  const positions = possiblePositions(received);
-  const { acknowledged } = received;
-  const { phase, key } = rollout;
-  // Without an acknowledged position the receiver may know nothing, so every phase is news.
-  const isKnown = acknowledged !== null && focus?.isFurther !== true && !positions.some((it) => isNews(rollout, it));
-  const { slowMs, longMs } = waitingTimes({ rule, rollout, journal });
-  if ((!isKnown || acknowledged.event === "GitRepoDeploying") && Math.min(slowMs, longMs) <= now) return "GitRepoWaiting";
-  if (acknowledged?.event === "GitRepoWaiting" && longMs !== Infinity) {
-    // What was said early is renewed when the wait has become long. A text that can be corrected also gets each new cause.
-    const wasEarly = isEditedInPlace(rule) || received.shownCauseId !== undefined;
-    const isCorrected =
-      (isEditedInPlace(rule) || traitsOf(rule.config.type).keepsRollouts === true) && lacksCause(received, rollout);
-    if (isCorrected || (wasEarly && stream.lastSentMs < longMs && longMs <= now)) return "GitRepoWaiting";
+/** A rollout, and what its receiver knows. `journal` and `ledger` include the rollout; `stream.journal` does not yet. */
+type Situation = Pass & Pick<Draft, "received" | "journal" | "ledger" | "focus">;
+
+/** The event that brings the receiver up to date with the rollout; null if the receiver is up to date. */
+export function nextEvent(situation: Situation, rollback: Rollback, now: number): EventType | null {
+  const isPhaseKnown = receiverKnowsPhase(situation);
+  if (isWaitingDue(situation, { isPhaseKnown }, now)) return "GitRepoWaiting";
+  if (isPhaseKnown) return hasUnreportedChanges(situation) ? repeatedEvent(situation) : null;
+  switch (situation.rollout.phase) {
+    case "deploying":
+      return "GitRepoDeploying";
+    case "ready":
+      return rollback.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
+    case "failed":
+      return failsAfterSuccess(situation) && !mustRevokeSuccess(situation, now) ? "GitRepoDegraded" : "GitRepoFailed";
   }
-  // An outcome is sent again if a pull request has a new word, as after the return of a cluster. A webhook cannot correct one.
-  const isDueAgain = traitsOf(rule.config.type).repeatsMessage ? hasLateList : hasNews;
-  if (isKnown && !isDueAgain({ rule, rollout, ledger, received }) && !isOwnOutcomeDue({ rule, rollout, journal, ledger }))
-    return null;
-  if (isKnown && phase === "deploying") return acknowledged.event === "GitRepoWaiting" ? "GitRepoWaiting" : "GitRepoDeploying";
-  if (isKnown) return phase === "ready" ? "GitRepoReady" : "GitRepoFailed";
-  if (phase === "deploying") return "GitRepoDeploying";
-  if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
-  // A receiver that does not ask for GitRepoReady can get GitRepoDegraded without an earlier success.
-  const isReadyKnown =
-    !mayAskFor(rule, { type: "GitRepoReady" }) ||
-    isLeftOutSuccess(stream.journal.turns.at(-1)) ||
-    (acknowledged !== null && positions.every((it) => it.commit === key.commit && wasDeployed(it.event)));
-  if (!isReadyKnown || attemptOf(key) !== stream.journal.attempt) return "GitRepoFailed";
-  // A mark must not stay green if the commit was ready only for a moment (a crash loop).
-  const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
-  const isOwnFailure =
-    ledger.entries.some((it) => it.state.word === "failed") || now - stream.journal.readyMs <= unhealthyAfterSuccessMs;
-  return isMark && isOwnFailure ? "GitRepoFailed" : "GitRepoDegraded";
+}
+
+/** True if the receiver knows the rollout's commit and phase, whichever of the unacknowledged messages have arrived. */
+function receiverKnowsPhase({ received, rollout, focus }: Situation): boolean {
+  // Without an acknowledged position the receiver may know nothing, so every phase is news.
+  if (received.acknowledged === null) return false;
+  // The failure of a further bundle is news, although the GitRepo was failing already.
+  if (focus?.isFurther === true) return false;
+  return !possiblePositions(received).some((it) => isNews(rollout, it));
+}
+
+/** True if it is time to report that the rollout waits, or to update that report. */
+function isWaitingDue(situation: Situation, { isPhaseKnown }: { readonly isPhaseKnown: boolean }, now: number): boolean {
+  const { slowMs, longMs } = waitingTimes(situation);
+  const lastEvent = situation.received.acknowledged?.event;
+  const isWaitUnreported = !isPhaseKnown || lastEvent === "GitRepoDeploying";
+  if (isWaitUnreported && Math.min(slowMs, longMs) <= now) return true;
+  const isStillWaiting = lastEvent === "GitRepoWaiting" && longMs !== Infinity;
+  return isStillWaiting && (needsNewCause(situation) || hasWaitBecomeLong(situation, longMs, now));
+}
+
+/** True if Pods show a fault that the last message did not name, and the destination can correct its text. */
+function needsNewCause({ rule, received, rollout }: Situation): boolean {
+  const canBeCorrected = isEditedInPlace(rule) || traitsOf(rule.config.type).keepsRollouts === true;
+  return canBeCorrected && lacksCause(received, rollout);
+}
+
+/** A wait that was reported early, as a slow rollout, is reported once more when it has outlasted every deadline. */
+function hasWaitBecomeLong({ stream, rule, received }: Situation, longMs: number, now: number): boolean {
+  const getsEarlyReport = isEditedInPlace(rule) || received.shownCauseId !== undefined;
+  return getsEarlyReport && stream.lastSentMs < longMs && longMs <= now;
+}
+
+/**
+ * True if a pull request or the commit's own apps have a state that the receiver lacks, as after the return of a cluster.
+ * A webhook cannot correct a message, so it gets a second one only for the pull requests that its success could not list.
+ */
+function hasUnreportedChanges(situation: Situation): boolean {
+  const { repeatsMessage } = traitsOf(situation.rule.config.type);
+  const hasPullRequestNews = repeatsMessage ? hasLateList(situation) : hasNews(situation);
+  return hasPullRequestNews || isOwnOutcomeDue(situation);
+}
+
+/** The event for a further message about a phase that the receiver knows. */
+function repeatedEvent({ rollout, received }: Situation): EventType {
+  if (rollout.phase === "ready") return "GitRepoReady";
+  if (rollout.phase === "failed") return "GitRepoFailed";
+  return received.acknowledged?.event === "GitRepoWaiting" ? "GitRepoWaiting" : "GitRepoDeploying";
+}
+
+/** True if the attempt that fails now was ready before, and the receiver got that success or did not ask for it. */
+function failsAfterSuccess({ stream, rule, rollout: { key }, received }: Situation): boolean {
+  const isSuccessUnwanted = !mayAskFor(rule, { type: "GitRepoReady" }) || isLeftOutSuccess(stream.journal.turns.at(-1));
+  const isSuccessReceived =
+    received.acknowledged !== null &&
+    possiblePositions(received).every((it) => it.commit === key.commit && wasDeployed(it.event));
+  return (isSuccessUnwanted || isSuccessReceived) && attemptOf(key) === stream.journal.attempt;
+}
+
+/** A mark must not stay green if a change is blamed for the failure, or if the commit was ready only for a moment (a crash loop). */
+function mustRevokeSuccess({ stream, rule, ledger }: Situation, now: number): boolean {
+  const wouldStayGreen = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
+  const isChangeBlamed = ledger.entries.some((it) => it.state.word === "failed");
+  const wasReadyBriefly = now - stream.journal.readyMs <= unhealthyAfterSuccessMs;
+  return wouldStayGreen && (isChangeBlamed || wasReadyBriefly);
 }
 
 /** The event to send again, so that the host shows the current text ("31/40 clusters ready") and the fates of other commits. */

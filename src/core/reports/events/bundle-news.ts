@@ -72,11 +72,7 @@ function reportBundle(
 ): DeliveryEffect[] | "full" {
   const { deployment } = bundle;
   const { uid } = deployment;
-  if (bundle.state === "open" && bundle.isNew && !reported.deployed.has(uid)) reported.awaited.add(uid);
-  const isNew = reported.awaited.has(uid) || (bundle.isNew && !reported.deployed.has(uid));
-  const isNews = bundle.state === "deployed" ? isNew : bundle.state !== "open";
-  // A bundle that already ran at first sight is not reported later, not even after it was briefly unhealthy.
-  if (bundle.state === "deployed" && !isNew) reported.deployed.add(uid);
+  const isNews = observeBundle(reported, bundle);
   if (!isNews && reported.open.size === 0) return [];
   const { bundleName, clusterNamespace, clusterName } = deployment;
   const cluster = { namespace: clusterNamespace, name: clusterName };
@@ -98,6 +94,20 @@ function reportBundle(
     present.add(key);
   } else reported.open.delete(key);
   return effects;
+}
+
+/** Notes the bundle's state in `reported`. Returns true if the state can be news: a failure, a drift, or the success of a change. */
+function observeBundle({ awaited, deployed }: ReportedBundles, bundle: BundleState): boolean {
+  const { uid } = bundle.deployment;
+  const hasUnreportedChange = bundle.isNew && !deployed.has(uid);
+  if (bundle.state === "open") {
+    if (hasUnreportedChange) awaited.add(uid);
+    return false;
+  }
+  if (bundle.state !== "deployed" || hasUnreportedChange || awaited.has(uid)) return true;
+  // A bundle that already ran at first sight is not reported later, not even after it was briefly unhealthy.
+  deployed.add(uid);
+  return false;
 }
 
 /** Trouble that was told keeps its commit, so that a commit which leaves the bundle alone is no news. */

@@ -2,6 +2,7 @@ import { closingMessage } from "../commits/orphan.ts";
 import { meansUnsettled } from "../../delivery/stream/event-meaning.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { composeNews } from "../../message/compose-news.ts";
+import type { Message } from "../../message/message.ts";
 import { isLivingMessage } from "../../message/webhook/webhook-thread.ts";
 import { enqueue } from "../../delivery/stream/queue.ts";
 import { receivedBy } from "../../delivery/stream/received.ts";
@@ -35,16 +36,11 @@ export function reportFailureGone(
 ): void {
   if (rule === null || isOnHost(rule.config) || stream.identity.subject !== "") return;
   if (isStillDeployed && isHistory(rule)) return;
-  const last = stream.queue.at(-1);
-  const { hasOpenFailure, acknowledged } = receivedBy(stream, rule);
-  const isOpenHistory = isHistory(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";
-  const isEnding = last?.event === "GitRepoRemoved";
-  const endsFailure =
-    hasOpenFailure || isOpenHistory || last?.rollout.phase === "failed" || (isEnding && last.endsFailure === true);
-  const gone = isDeleted ? "gitRepo" : "target";
-  const endsRollout = showsRollout(stream, rule) ? gone : last?.endsRollout;
+  const ending = whatRemovalEnds(stream, rule, isDeleted ? "gitRepo" : "target");
+  if (ending === null) return;
+  const { endsFailure, endsRollout } = ending;
   // `when` has let the failure through. It is not asked about the GitRepo again, whose labels are gone with it.
-  if (!(endsFailure || isEnding || endsRollout) || !mayAskFor(rule, { type: "GitRepoRemoved", endsFailure })) return;
+  if (!mayAskFor(rule, { type: "GitRepoRemoved", endsFailure })) return;
   const message = closingMessage(stream, { fates: [], pullRequests: [] }, now);
   // A receiver that hears of every deletion gets this one from `reportRemoved`, and must not get it twice.
   const isOfWhole = isDeleted && !isHistory(rule) && rule.target === "" && endsRollout === undefined;
@@ -57,6 +53,22 @@ export function reportFailureGone(
     ...(endsRollout && { endsRollout }),
   });
   if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
+}
+
+/** What a GitRepoRemoved would end at the receiver. null if nothing is open there, and no GitRepoRemoved waits to be sent. */
+function whatRemovalEnds(
+  stream: StreamState,
+  rule: Rule,
+  gone: "gitRepo" | "target",
+): { readonly endsFailure: boolean; readonly endsRollout: Message["endsRollout"] } | null {
+  const last = stream.queue.at(-1);
+  const { hasOpenFailure, acknowledged } = receivedBy(stream, rule);
+  const isOpenHistory = isHistory(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";
+  const isFailureQueued = last?.rollout.phase === "failed";
+  const isRemovalQueued = last?.event === "GitRepoRemoved";
+  const endsFailure = hasOpenFailure || isOpenHistory || isFailureQueued || (isRemovalQueued && last.endsFailure === true);
+  const endsRollout = showsRollout(stream, rule) ? gone : last?.endsRollout;
+  return endsFailure || isRemovalQueued || endsRollout ? { endsFailure, endsRollout } : null;
 }
 
 /** True if the stream's living message says, or is about to say, that a commit is on its way. */

@@ -53,22 +53,13 @@ export function reportRemoved(state: CoreState, stream: StreamState, now: number
   const { identity } = stream;
   if (identity.subject !== "" && identity.subject !== gitRepoSubject) return;
   const named = { namespace: identity.gitRepoNamespace, name: identity.gitRepoName };
-  const rule =
-    identity.target === ""
-      ? stream.rule
-      : ruleForDeletedGitRepo(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
-  // A history hears of it in the stream of each target (`reportFailureGone`).
-  if (rule === null || isHistory(rule) || !mayAskFor(rule, { type: "GitRepoRemoved" })) return;
-  if (rule.suspended && !state.notifications.known.has(keyOf(rule.notification))) return;
-  // A living message of the whole GitRepo is edited instead (`reportFailureGone`).
-  const unnamed = state.delivery.streams.get(streamKey({ ...identity, target: "", subject: "" }));
-  if (unnamed !== undefined && (showsRollout(unnamed, rule) || unnamed.queue.at(-1)?.endsRollout === "gitRepo")) return;
+  const rule = ruleForRemoval(state, stream);
+  if (rule === null || endsLivingMessage(state, stream, rule)) return;
   const own = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
   const last = restoredMemory(state, own);
   const gitRepo = { ...own, branch: "", revision: "", app: stream.app, ...last?.followed };
   const existing = state.delivery.streams.get(streamKey(gitRepoIdentity(rule, gitRepo)));
-  if (existing?.gitRepoUid === gitRepo.uid && (existing.queue.at(-1) ?? existing.acknowledged)?.event === "GitRepoRemoved")
-    return;
+  if (existing !== undefined && hasReportedRemoval(existing, gitRepo.uid)) return;
   const commit = last?.key?.commit ?? possiblePositions(receivedBy(stream, rule)).at(-1)?.commit ?? "";
   const key = { gitRepoUid: stream.gitRepoUid, commit, generation: 0, forceSyncGeneration: 0 };
   const bare = composeNews({ event: "GitRepoRemoved", target: "", gitRepo, key, startedMs: 0, failure: "" }, now);
@@ -76,6 +67,30 @@ export function reportRemoved(state: CoreState, stream: StreamState, now: number
   const whole = rule.targets.targets.length === 1 && state.delivery.streams.get(streamKey({ ...identity, subject: "" }));
   const message = whole ? withAllRemoved(bare, whole.journal) : bare;
   reportNews(state.delivery, { identity: gitRepoIdentity(rule, gitRepo), rule, message, isQuiet: false }, now);
+}
+
+/** The rule that reports the deletion of the stream's GitRepo; null if the destination gets no such report. */
+function ruleForRemoval(state: CoreState, stream: StreamState): Rule | null {
+  const { identity } = stream;
+  const rule =
+    identity.target === ""
+      ? stream.rule
+      : ruleForDeletedGitRepo(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
+  // A history gets the removal in the stream of each target (`reportFailureGone`).
+  if (rule === null || isHistory(rule) || !mayAskFor(rule, { type: "GitRepoRemoved" })) return null;
+  const isSuspendedForGood = rule.suspended && !state.notifications.known.has(keyOf(rule.notification));
+  return isSuspendedForGood ? null : rule;
+}
+
+/** True if a chat message shows the whole GitRepo as deploying. `reportFailureGone` edits that message, so no new one is needed. */
+function endsLivingMessage({ delivery }: CoreState, { identity }: StreamState, rule: Rule): boolean {
+  const unnamed = delivery.streams.get(streamKey({ ...identity, target: "", subject: "" }));
+  return unnamed !== undefined && (showsRollout(unnamed, rule) || unnamed.queue.at(-1)?.endsRollout === "gitRepo");
+}
+
+/** True if the removal of the GitRepo with this uid is queued or delivered. */
+function hasReportedRemoval({ gitRepoUid, queue, acknowledged }: StreamState, uid: string): boolean {
+  return gitRepoUid === uid && (queue.at(-1) ?? acknowledged)?.event === "GitRepoRemoved";
 }
 
 export function asksForGitRepos(rule: Rule): boolean {
