@@ -1,7 +1,7 @@
 import { resume } from "../delivery/stream/resume.ts";
 import { asksForApps, holdsApps } from "../delivery/stream/told-apps.ts";
 import { endApps } from "../reports/apps/app-removal.ts";
-import { holdingRule } from "../reports/apps/held-apps.ts";
+import { holdingRule } from "../reports/apps/app-records.ts";
 import { asksForBehind } from "../reports/events/behind-news.ts";
 import { asksForBundles } from "../reports/events/bundle-news.ts";
 import { isOfCluster } from "../reports/events/cluster-news.ts";

@@ -5,7 +5,7 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import { likeliestOf } from "../../pull-requests/ledger.ts";
 import type { BundleOnCluster, Rollout } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
-import { unsettledIn } from "./held-apps.ts";
+import { unsettledIn } from "./app-records.ts";
 import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
 
 /**
@@ -30,11 +30,11 @@ export interface AlertStep {
 
 type Level = keyof typeof steps;
 
-export function alertStepOf({ bundle, health, told }: Subject, { held, alarm }: AppPass): AlertStep {
+export function alertStepOf({ bundle, health, told }: Subject, { appRecords, alarm }: AppPass): AlertStep {
   // A record without `harm` is taken to know the present one, so that an upgrade tells nobody anything again.
   const { harm = health.kind === "failed" ? health.harm : "down", clusters, isUnheard = false } = told?.failure ?? {};
   const open = told?.failure && { harm, clusters };
-  const due = dueAlert(open, { bundle, health, settleMs: held.rule.timing.settleMs, alarm });
+  const due = dueAlert(open, { bundle, health, settleMs: appRecords.rule.timing.settleMs, alarm });
   // A failure that the rule has refused is offered to it again for as long as it lasts.
   const step = steps[isUnheard && due !== undefined ? "none" : levelOf(open)][levelOf(due)];
   return { step, due };
@@ -56,7 +56,7 @@ export function changeOfAlert(subject: Subject, { step, due }: AlertStep, pass: 
   const change = failureOf(subject, { health, due }, pass);
   if (step !== "keep" || isRepeated) return change;
   // When a further cluster breaks, the apps of a shared alert reach their deadlines one after the other.
-  const isShared = before !== undefined && unsettledIn(pass.held, before.stream).length > 1;
+  const isShared = before !== undefined && unsettledIn(pass.appRecords, before.stream).length > 1;
   return { ...change, isUpdate: true, timing: isShared ? "early" : "due" };
 }
 
@@ -133,7 +133,7 @@ export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: A
   const { clusters: _clusters, expected: formerlyExpected = [], clusterCount = Infinity, ...kept } = failure;
   const isRetried = health.kind === "failed" && pass.isForced && differenceSince(failure.stamp, bundle) === "options";
   const isWell = (it: BundleOnCluster) =>
-    pass.alarm.passed((due.harm === "edited" ? it.okMs : it.runsMs) + pass.held.rule.timing.settleMs);
+    pass.alarm.passed((due.harm === "edited" ? it.okMs : it.runsMs) + pass.appRecords.rule.timing.settleMs);
   const expected = formerlyExpected.filter((it) => isStillExpected(it, pass));
   return {
     ...kept,
@@ -151,8 +151,8 @@ export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: A
 }
 
 /** An alert expects an app only until that app has joined it, or is well. A later failure of it must call somebody. */
-function isStillExpected(name: string, { held, targetBundles }: AppPass): boolean {
-  const hasFailed = held.byBundle.get(name)?.record.failure !== undefined;
+function isStillExpected(name: string, { appRecords, targetBundles }: AppPass): boolean {
+  const hasFailed = appRecords.byBundle.get(name)?.record.failure !== undefined;
   const clusters = targetBundles.byName.get(name)?.clusters() ?? [];
   return !hasFailed && clusters.some((it) => it.okMs === Infinity);
 }

@@ -4,22 +4,22 @@ import { isWebhook } from "../../destination/kinds.ts";
 import { alertKeyOf } from "../../message/app-news.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { AppChange } from "./app-pass.ts";
-import { type HeldApps, unsettledIn } from "./held-apps.ts";
+import { type AppRecords, unsettledIn } from "./app-records.ts";
 import { templatesReading } from "./templates-reading.ts";
 
 // An alert has the key of the stream that holds its apps. A pager calls nobody for a key that is open already, so an outage that
 // follows an edit gets a second key. The app is not well then, so the edit's alert stays open too, and both end together.
 
 /** True if the stream has both keys open once these changes are told. Ask before their records are kept. */
-export function isEscalated(held: HeldApps, stream: StreamState, changes: readonly AppChange[]): boolean {
+export function isEscalated(appRecords: AppRecords, stream: StreamState, changes: readonly AppChange[]): boolean {
   const outgrowsEdit = ({ before, after }: AppChange) =>
     before?.stream === stream &&
     before.record.failure?.harm === "edited" &&
     before.record.failure.isUnheard !== true &&
     after.failure?.harm === "down";
   return (
-    unsettledIn(held, stream).some((it) => it.failure?.isEscalated === true) ||
-    (changes.some(outgrowsEdit) && readsAlertKey(held.rule))
+    unsettledIn(appRecords, stream).some((it) => it.failure?.isEscalated === true) ||
+    (changes.some(outgrowsEdit) && readsAlertKey(appRecords.rule))
   );
 }
 

@@ -84,7 +84,7 @@ function hasOptionsFromFleet({ event, before, entries }: AppChange, bundle: Targ
 /** The record of an app that has no news, if it needs an update; otherwise undefined. */
 export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | undefined {
   const { facts, phase, record } = bundle;
-  const told = pass.held.byBundle.get(facts.name)?.record;
+  const told = pass.appRecords.byBundle.get(facts.name)?.record;
   if (told === undefined || told.isGone === true) return undefined;
   const { ran, failure, warning, underWay } = told;
   // The digest of a bundle that was found in trouble, or in the middle of a commit, shows only later.
@@ -137,7 +137,7 @@ function progressOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const reportedCause = told?.underWay?.stamp === stamp ? told.underWay.cause : undefined;
   const cause = causeOfWait(verdict, reportedCause, pass);
   const event = cause === "" ? "AppDeploying" : "AppWaiting";
-  if (cause === reportedCause || !pass.held.rule.events.has(event)) return undefined;
+  if (cause === reportedCause || !pass.appRecords.rule.events.has(event)) return undefined;
   const change = changeTo(event, subject, pass);
   const timing = event === "AppDeploying" && !pass.targetBundles.isComplete ? "early" : "due";
   return { ...change, after: { ...change.after, underWay: { stamp, cause } }, timing, verdict };
@@ -155,8 +155,8 @@ function isRetryOfFailure({ bundle, told }: Subject, { isForced }: AppPass): boo
 }
 
 /** Why the app's rollout takes long: a fault of Pods, or else the cause that was reported, or else "slow". "" if it does not. */
-function causeOfWait(verdict: Rollout | undefined, reportedCause: string | undefined, { held, alarm }: AppPass): string {
-  if (!held.rule.events.has("AppWaiting")) return reportedCause ?? "";
+function causeOfWait(verdict: Rollout | undefined, reportedCause: string | undefined, { appRecords, alarm }: AppPass): string {
+  if (!appRecords.rule.events.has("AppWaiting")) return reportedCause ?? "";
   const isSlow = verdict?.phase === "deploying" && alarm.passed(slowFromMs(verdict));
   return verdict?.causeId || reportedCause || (isSlow ? "slow" : "");
 }

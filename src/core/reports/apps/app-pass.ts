@@ -7,11 +7,11 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import type { Alarm } from "../../verdict/alarm.ts";
 import type { Rollout, TargetBundles } from "../../verdict/rollout.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
-import type { Held, HeldApps } from "./held-apps.ts";
+import type { RecordInStream, AppRecords } from "./app-records.ts";
 
 /** One look at a GitRepo's apps in one target, for one rule. */
 export interface AppPass {
-  readonly held: HeldApps;
+  readonly appRecords: AppRecords;
   /** The GitRepo's own stream, whose journal and ledger have seen the rollout. */
   readonly stream: StreamState;
   readonly rollout: Rollout;
@@ -30,7 +30,7 @@ export interface AppPass {
 /** What has happened to one app, compared with what the receiver knows. */
 export interface AppChange {
   readonly event: AppEvent;
-  readonly before: Held | undefined;
+  readonly before: RecordInStream | undefined;
   /** Its record once this is told. */
   readonly after: ToldApp;
   /** Equal for changes that have one cause, and so may share a message. */
@@ -65,7 +65,7 @@ export function harmIn(change: AppChange): AppNews["harm"] {
 }
 
 /** The app's record with these fields, as its next state. */
-export function nextRecord(before: Held | undefined, fields: Partial<ToldApp> & Pick<ToldApp, "identity">): ToldApp {
+export function nextRecord(before: RecordInStream | undefined, fields: Partial<ToldApp> & Pick<ToldApp, "identity">): ToldApp {
   const { serial = 0, isGone, ...kept } = before?.record ?? {};
   return { landings: [], ...(isGone !== true && kept), ...fields, serial: serial + 1 };
 }

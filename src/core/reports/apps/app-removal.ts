@@ -14,11 +14,11 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import { hasLeft, idOf } from "../../pull-requests/ledger.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { batchesOf } from "./batches.ts";
-import { type Held, heldApps, holdingRule } from "./held-apps.ts";
+import { type RecordInStream, appRecordsOf, holdingRule } from "./app-records.ts";
 import { tell } from "./tell.ts";
 
 /** The change of an app that is no longer on the target; undefined if it is there, or Fleet is still taking it away. */
-export function removalOfApp(before: Held, pass: AppPass): AppChange | undefined {
+export function removalOfApp(before: RecordInStream, pass: AppPass): AppChange | undefined {
   const { rollout, targetBundles, isAdmitted } = pass;
   const { identity, ran, isGone, landings } = before.record;
   const { byName, isSettled } = targetBundles;
@@ -49,7 +49,7 @@ function isSameApp(one: AppIdentity, other: AppIdentity): boolean {
   return one.name === other.name && one.namespace === other.namespace && one.stage === other.stage;
 }
 
-function removalOf(before: Held, { isUninstalled }: { readonly isUninstalled: boolean }): AppChange {
+function removalOf(before: RecordInStream, { isUninstalled }: { readonly isUninstalled: boolean }): AppChange {
   const { identity, serial, ran } = before.record;
   const removal = !isUninstalled ? "unreported" : ran?.keepsResources === true ? "unmanaged" : "uninstalled";
   const after = { identity, serial: serial + 1, landings: [], isGone: true } as const;
@@ -68,27 +68,27 @@ interface Ending {
  */
 export function endApps(state: DeliveryState, { stream, rule, reason }: Ending, now: number): void {
   if (rule === null || !asksForApps(rule) || !(stream.identity.subject === "" || holdsApps(stream.identity))) return;
-  const held = heldApps(state, { rule, identity: stream.identity });
-  if (held.own?.apps === undefined && held.holders.length === 0) return;
+  const appRecords = appRecordsOf(state, { rule, identity: stream.identity });
+  if (appRecords.own?.apps === undefined && appRecords.appStreams.length === 0) return;
   const remark =
     reason === "removed"
       ? `The ${sourceKindOf(stream.identity.gitRepoName)} was deleted`
       : "The stage is gone, or has no clusters for it";
-  const changes = [...held.byBundle.values()]
+  const changes = [...appRecords.byBundle.values()]
     .filter((it) => it.record.isGone !== true)
     .map((it) => removalOf(it, { isUninstalled: reason === "removed" }))
     .map((it) => ({ ...it, details: { ...it.details, remark } }));
-  const closing = closingMessage(held.own ?? stream, { fates: [], pullRequests: [] }, now);
+  const closing = closingMessage(appRecords.own ?? stream, { fates: [], pullRequests: [] }, now);
   const {
     gitRepo,
     target,
     rollout: { key },
   } = closing;
   const base = composeNews({ event: "AppRemoved", target, gitRepo, key, startedMs: now, failure: "" }, now);
-  for (const batch of batchesOf(changes)) tell(held, { batch, base }, now);
-  if (held.own?.apps !== undefined) recordApps(held.own, undefined);
-  for (const holder of heldApps(state, held).holders) {
-    finishByRule(holder, holdingRule(rule));
-    orphan(state, { stream: holder, reason }, now);
+  for (const batch of batchesOf(changes)) tell(appRecords, { batch, base }, now);
+  if (appRecords.own?.apps !== undefined) recordApps(appRecords.own, undefined);
+  for (const appStream of appRecordsOf(state, appRecords).appStreams) {
+    finishByRule(appStream, holdingRule(rule));
+    orphan(state, { stream: appStream, reason }, now);
   }
 }

@@ -11,7 +11,7 @@ const gatherMs = 45_000;
 /** The changes of one kind, cause and stage. If a stream holds their apps for a further message, it is the same for all. */
 export interface Batch {
   readonly event: AppEvent;
-  readonly holder: StreamState | undefined;
+  readonly appStream: StreamState | undefined;
   /** Sorted by bundle. Never empty. */
   readonly changes: readonly AppChange[];
   /** The apps that are likely to follow. */
@@ -19,17 +19,17 @@ export interface Batch {
 }
 
 export function batchesOf(changes: readonly AppChange[]): readonly Batch[] {
-  const holderOf = ({ before }: AppChange) => (before && isUnsettled(before.record) ? before.stream : undefined);
+  const appStreamOf = ({ before }: AppChange) => (before && isUnsettled(before.record) ? before.stream : undefined);
   const sorted = changes.toSorted((one, other) => (one.after.identity.bundle < other.after.identity.bundle ? -1 : 1));
   const alike = Map.groupBy(sorted, (it) =>
-    JSON.stringify([it.event, it.cause, it.after.identity.stage, holderOf(it)?.key, it.isUpdate]),
+    JSON.stringify([it.event, it.cause, it.after.identity.stage, appStreamOf(it)?.key, it.isUpdate]),
   );
   return [...alike.values()].flatMap((same) => {
     const { expected = [], due = [] } = Object.groupBy(same, (it) => (it.timing === "expected" ? "expected" : "due"));
     // A warning names one fault for all its apps.
     const parts = [...Map.groupBy(due, (it) => (it.event === "AppWarning" ? it.details?.podFault : "")).values()];
     return parts.flatMap((part) =>
-      part.slice(0, 1).map((first) => ({ event: first.event, holder: holderOf(first), changes: part, expected })),
+      part.slice(0, 1).map((first) => ({ event: first.event, appStream: appStreamOf(first), changes: part, expected })),
     );
   });
 }

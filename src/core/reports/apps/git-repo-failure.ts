@@ -12,7 +12,7 @@ import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import type { Failure } from "../../verdict/rollout.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
-import type { Held } from "./held-apps.ts";
+import type { RecordInStream } from "./app-records.ts";
 
 /** The `AppChange.cause` of every change that is about the whole GitRepo. */
 const cause = "GitRepo";
@@ -22,14 +22,14 @@ const cause = "GitRepo";
  * the bundle "". The apps that run meanwhile keep their own records.
  */
 export function changeOfGitRepo(pass: AppPass): AppChange | undefined {
-  const before = pass.held.byBundle.get("");
+  const before = pass.appRecords.byBundle.get("");
   const failure = blockingFailure(pass.rollout);
   if (!pass.isAdmitted) return undefined;
   return failure === null ? recoveryOfGitRepo(before, pass) : failureOfGitRepo(failure, before, pass);
 }
 
 /** Ends the recorded failure, once Fleet has written the Bundles of a commit. */
-function recoveryOfGitRepo(before: Held | undefined, { rollout, targetBundles }: AppPass): AppChange | undefined {
+function recoveryOfGitRepo(before: RecordInStream | undefined, { rollout, targetBundles }: AppPass): AppChange | undefined {
   if (before?.record.failure === undefined || isBlocked(rollout, true)) return undefined;
   return {
     before,
@@ -44,7 +44,7 @@ function recoveryOfGitRepo(before: Held | undefined, { rollout, targetBundles }:
 }
 
 /** The AppFailed for the failure; undefined if the receiver knows this failure, or every landing that is blamed for it. */
-function failureOfGitRepo(failure: Failure, before: Held | undefined, pass: AppPass): AppChange | undefined {
+function failureOfGitRepo(failure: Failure, before: RecordInStream | undefined, pass: AppPass): AppChange | undefined {
   const { rollout } = pass;
   const { ledger } = pass.stream;
   const reported = recordOfOpenAlert(before);
@@ -72,7 +72,7 @@ function failureOfGitRepo(failure: Failure, before: Held | undefined, pass: AppP
 }
 
 /** The record, if it has a failure that was reported to the receiver. */
-function recordOfOpenAlert(before: Held | undefined): ToldApp | undefined {
+function recordOfOpenAlert(before: RecordInStream | undefined): ToldApp | undefined {
   if (before?.record.failure === undefined) return undefined;
   return before.record.failure.isUnheard === true ? undefined : before.record;
 }
@@ -101,10 +101,12 @@ function unreadableApps(
 }
 
 /** The team whose app was changed hears of it. But no app gets another commit until the fix, so muting that app must not hide it. */
-function blamedApp(changed: readonly AppIdentity[], { held, rollout, targetBundles, identityOf }: AppPass): AppIdentity {
+function blamedApp(changed: readonly AppIdentity[], { appRecords, rollout, targetBundles, identityOf }: AppPass): AppIdentity {
   const [only, ...others] =
     targetBundles.byName.size === 1 ? [...targetBundles.byName.values()].map((it) => identityOf(it.record)) : changed;
   const isOwn =
-    only !== undefined && others.length === 0 && mayAskFor(held.rule, { type: "AppFailed", ...filteredOf(only, held.rule) });
+    only !== undefined &&
+    others.length === 0 &&
+    mayAskFor(appRecords.rule, { type: "AppFailed", ...filteredOf(only, appRecords.rule) });
   return isOwn ? { ...only, bundle: "" } : { bundle: "", ...appOfGitRepo(rollout.gitRepo), namespace: "" };
 }

@@ -27,7 +27,7 @@ import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import { removalOfApp } from "./app-removal.ts";
 import { Gathering, batchesOf } from "./batches.ts";
 import { changeOfGitRepo } from "./git-repo-failure.ts";
-import { heldApps, holdingRule, keep, release } from "./held-apps.ts";
+import { appRecordsOf, holdingRule, keepRecords, closeFinishedAppStreams } from "./app-records.ts";
 import { isNewsTo, tell, unheard } from "./tell.ts";
 
 /*
@@ -59,10 +59,10 @@ export function reportApps(
   if (stream?.apps !== undefined && !asksForApps(rule)) recordApps(stream, undefined);
   if (stream?.repo !== gitRepo.repo || targetBundles === undefined || !asksForApps(rule))
     return { wakeAtMs: Infinity, effects: [] };
-  const held = heldApps(state, { rule, identity });
-  for (const holder of held.holders) {
-    if (holder.gitRepoUid !== gitRepo.uid) followGitRepo(holder, gitRepo);
-    takeRule(state, { stream: holder, rule: holdingRule(rule) }, now);
+  const appRecords = appRecordsOf(state, { rule, identity });
+  for (const appStream of appRecords.appStreams) {
+    if (appStream.gitRepoUid !== gitRepo.uid) followGitRepo(appStream, gitRepo);
+    takeRule(state, { stream: appStream, rule: holdingRule(rule) }, now);
   }
   const alarm = new Alarm(now);
   const gathering = new Gathering(stream, alarm);
@@ -73,10 +73,10 @@ export function reportApps(
     entriesOf: findingChanges(stream.ledger, targetBundles),
   };
   const isForced = isAdmitted && stream.apps?.forceSyncGeneration !== rollout.key.forceSyncGeneration;
-  const pass: AppPass = { held, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, isForced, ...finding };
+  const pass: AppPass = { appRecords, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, isForced, ...finding };
   if (isFirstSight) beginRecords(pass);
   const effects = tellChanges(pass, gathering);
-  release(heldApps(state, held), alarm);
+  closeFinishedAppStreams(appRecordsOf(state, appRecords), alarm);
   noteAppWaits(stream, gathering.waits);
   // The ledger may forget its landings only once no news waits for them.
   const version = gathering.waits.size === 0 ? stream.ledger.version : stream.toldVersion;
@@ -113,39 +113,39 @@ function admitCommit(
 }
 
 /** What runs at first sight is no news, unless the GitRepo is new. A failure is, and so is a change that is still on its way. */
-function beginRecords({ held, stream, rollout, targetBundles, alarm: { now }, identityOf, entriesOf }: AppPass): void {
-  const found = isNewGitRepo(rollout, held.rule, now) ? [] : [...targetBundles.byName.values()];
+function beginRecords({ appRecords, stream, rollout, targetBundles, alarm: { now }, identityOf, entriesOf }: AppPass): void {
+  const found = isNewGitRepo(rollout, appRecords.rule, now) ? [] : [...targetBundles.byName.values()];
   const records = found.flatMap((bundle) => {
     const { facts, record, isOnTarget, isChanged, isApplied } = bundle;
-    const before = held.byBundle.get(facts.name);
+    const before = appRecords.byBundle.get(facts.name);
     const isUnderWay = isChanged && !isApplied && healthOf(bundle, rollout).kind !== "failed";
     if (!isOnTarget || isUnderWay || (before !== undefined && before.record.isGone !== true)) return [];
     return nextRecord(before, { identity: identityOf(record), ran: facts, landings: entriesOf(facts.name).map(idOf) });
   });
   putApps(stream, []);
-  keep(held, { records, into: stream }, now);
+  keepRecords(appRecords, { records, into: stream }, now);
   // After a restart without the records, the apps of a new GitRepo would look old.
-  markUnsaved(held.state, stream, { isUrgent: true, now });
+  markUnsaved(appRecords.state, stream, { isUrgent: true, now });
 }
 
 function tellChanges(pass: AppPass, gathering: Gathering): DeliveryEffect[] {
-  const { held, targetBundles, alarm } = pass;
+  const { appRecords, targetBundles, alarm } = pass;
   const bundles = [...targetBundles.byName.values()].filter(mayBeOnTarget);
-  keep(held, { records: bundles.flatMap((it) => refreshedRecord(it, pass) ?? []) }, alarm.now);
+  keepRecords(appRecords, { records: bundles.flatMap((it) => refreshedRecord(it, pass) ?? []) }, alarm.now);
   const ofBundles = new Map(bundles.map((it) => [it, changeOfApp(it, pass)]));
-  const removals = [...held.byBundle.values()].map((it) => removalOfApp(it, pass));
+  const removals = [...appRecords.byBundle.values()].map((it) => removalOfApp(it, pass));
   const found = [...ofBundles.values(), ...removals, changeOfGitRepo(pass)].filter((it) => it !== undefined);
-  const isNews = (it: AppChange) => isNewsTo(held.rule, it) && !isEcho(it, pass);
+  const isNews = (it: AppChange) => isNewsTo(appRecords.rule, it) && !isEcho(it, pass);
   const { news = [], others = [] } = Object.groupBy(found, (it) => (isNews(it) ? "news" : "others"));
-  keep(held, { records: others.flatMap(unheard) }, alarm.now);
+  keepRecords(appRecords, { records: others.flatMap(unheard) }, alarm.now);
   if (news.length === 0) return [];
   const expected = bundles.flatMap((it) => (ofBundles.get(it) === undefined ? expectedOfApp(it, pass) : []));
   const base = baseMessage(pass);
   return batchesOf([...news, ...expected.filter(isNews)]).flatMap((batch) => {
     if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) })) return [];
     // The commit that a message names is stored with it, for the order after a restart.
-    markUnsaved(held.state, pass.stream, { isUrgent: false, now: alarm.now });
-    return tell(held, { batch, base, pass }, alarm.now);
+    markUnsaved(appRecords.state, pass.stream, { isUrgent: false, now: alarm.now });
+    return tell(appRecords, { batch, base, pass }, alarm.now);
   });
 }
 

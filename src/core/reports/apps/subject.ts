@@ -8,13 +8,13 @@ import type { BundleFacts, TargetBundle } from "../../verdict/rollout.ts";
 import { readDigest, writeStamp } from "../../verdict/bundles/stamp.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
-import type { Held } from "./held-apps.ts";
+import type { RecordInStream } from "./app-records.ts";
 
 /** One app as it is now, beside what the receiver knows of it. */
 export interface Subject {
   readonly bundle: TargetBundle;
   readonly health: AppHealth;
-  readonly before: Held | undefined;
+  readonly before: RecordInStream | undefined;
   /** The record in `before`, unless the app was removed. */
   readonly told: ToldApp | undefined;
   /** True if the bundle has other content than last ran well. */
@@ -22,7 +22,7 @@ export interface Subject {
 }
 
 export function subjectOf(bundle: TargetBundle, pass: AppPass): Subject {
-  const before = pass.held.byBundle.get(bundle.facts.name);
+  const before = pass.appRecords.byBundle.get(bundle.facts.name);
   const told = before?.record.isGone === true ? undefined : before?.record;
   const health = healthOf(bundle, pass.rollout);
   return { bundle, health, before, told, isNew: hasNewContent(bundle, told?.ran) && !isOnlyForced({ bundle, told }, pass) };

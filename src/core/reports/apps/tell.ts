@@ -22,7 +22,7 @@ import { alertKeysOf, isEscalated } from "./alert-keys.ts";
 import { type Sources, appMessage } from "./app-message.ts";
 import { type AppChange, endsOwnFailure, harmIn } from "./app-pass.ts";
 import { type Batch, isMass } from "./batches.ts";
-import { type HeldApps, holdingRule, keep, unsettledIn } from "./held-apps.ts";
+import { type AppRecords, holdingRule, keepRecords, unsettledIn } from "./app-records.ts";
 import { templatesReading } from "./templates-reading.ts";
 
 interface Telling extends Sources {
@@ -30,22 +30,23 @@ interface Telling extends Sources {
 }
 
 /** Queues the messages of a batch that the rule asks for, and records all its changes. */
-export function tell(held: HeldApps, telling: Telling, now: number): DeliveryEffect[] {
+export function tell(appRecords: AppRecords, telling: Telling, now: number): DeliveryEffect[] {
   const { batch } = telling;
   const effects: DeliveryEffect[] = [];
   const { asked = [], unasked = [] } = Object.groupBy(batch.changes, (change) => {
-    const message = isNewsTo(held.rule, change) && needsAsking(held.rule, change) ? appMessage([change], telling) : undefined;
-    const answer = message && asksFor(held.rule, { ...message, ...(endsOwnFailure(change) && { endsFailure: true }) });
+    const message =
+      isNewsTo(appRecords.rule, change) && needsAsking(appRecords.rule, change) ? appMessage([change], telling) : undefined;
+    const answer = message && asksFor(appRecords.rule, { ...message, ...(endsOwnFailure(change) && { endsFailure: true }) });
     if (message && answer?.kind === "error")
-      effects.push(...noteUndecided(held.state, { ...held, message, error: answer.error }));
-    return isNewsTo(held.rule, change) && (answer?.kind ?? "yes") === "yes" ? "asked" : "unasked";
+      effects.push(...noteUndecided(appRecords.state, { ...appRecords, message, error: answer.error }));
+    return isNewsTo(appRecords.rule, change) && (answer?.kind ?? "yes") === "yes" ? "asked" : "unasked";
   });
-  keep(held, { records: unasked.flatMap(unheard) }, now);
-  for (const alike of byRoute(asked, held.rule, telling)) {
+  keepRecords(appRecords, { records: unasked.flatMap(unheard) }, now);
+  for (const alike of byRoute(asked, appRecords.rule, telling)) {
     const opensAlerts = batch.event === "AppFailed" && alike.every((it) => it.isUpdate !== true);
-    const isShared = !opensAlerts || isMass({ changes: alike, expected: batch.expected }) || awaitingAlert(held, alike);
+    const isShared = !opensAlerts || isMass({ changes: alike, expected: batch.expected }) || awaitingAlert(appRecords, alike);
     for (const changes of isShared ? [alike] : alike.map((it) => [it]))
-      effects.push(...send(held, { ...telling, batch: { ...batch, changes } }, now));
+      effects.push(...send(appRecords, { ...telling, batch: { ...batch, changes } }, now));
   }
   return effects;
 }
@@ -97,31 +98,35 @@ function byRoute(changes: readonly AppChange[], { config }: Rule, sources: Sourc
 }
 
 /** The open alert that was told to expect all these failures. */
-function awaitingAlert(held: HeldApps, changes: readonly AppChange[]): StreamState | undefined {
+function awaitingAlert(appRecords: AppRecords, changes: readonly AppChange[]): StreamState | undefined {
   const expects = ({ failure }: ToldApp) =>
     changes.every(
       (it) => it.event === "AppFailed" && failure?.cause === it.cause && failure.expected?.includes(it.after.identity.bundle),
     );
-  return held.holders.find((it) => unsettledIn(held, it).some(expects));
+  return appRecords.appStreams.find((it) => unsettledIn(appRecords, it).some(expects));
 }
 
 /** The stream whose alert or message these changes continue, or else one of their own. */
-function streamFor(held: HeldApps, batch: Batch): StreamState {
-  const { event, holder, changes } = batch;
+function streamFor(appRecords: AppRecords, batch: Batch): StreamState {
+  const { event, appStream, changes } = batch;
   const [{ before, after, isUpdate = false }] = changes as [AppChange];
   const isOfOpenAlert = before?.record.failure !== undefined && (event !== "AppFailed" || isUpdate);
-  const continues = holder && (unsettledIn(held, holder).length === changes.length || event === "AppWaiting" || isOfOpenAlert);
-  const known = continues ? holder : awaitingAlert(held, changes);
+  const continues =
+    appStream && (unsettledIn(appRecords, appStream).length === changes.length || event === "AppWaiting" || isOfOpenAlert);
+  const known = continues ? appStream : awaitingAlert(appRecords, changes);
   if (known !== undefined) return known;
   const isAlone = changes.length === 1 && !(event === "AppFailed" && isMass(batch));
   const { bundle } = after.identity;
-  return openStream(held.state, { ...held.identity, subject: appPrefix + (isAlone ? bundle : `${bundle}+${after.serial}`) });
+  return openStream(appRecords.state, {
+    ...appRecords.identity,
+    subject: appPrefix + (isAlone ? bundle : `${bundle}+${after.serial}`),
+  });
 }
 
-function send(held: HeldApps, telling: Telling, now: number): DeliveryEffect[] {
-  const { state, rule } = held;
+function send(appRecords: AppRecords, telling: Telling, now: number): DeliveryEffect[] {
+  const { state, rule } = appRecords;
   const { batch, base } = telling;
-  const stream = streamFor(held, batch);
+  const stream = streamFor(appRecords, batch);
   followGitRepo(stream, base.gitRepo);
   followRule(stream, holdingRule(rule));
   // An app's messages keep their order, so another stream must have sent its last one first.
@@ -131,9 +136,9 @@ function send(held: HeldApps, telling: Telling, now: number): DeliveryEffect[] {
     )
   )
     return [];
-  const escalated = isEscalated(held, stream, batch.changes);
-  keep(held, { records: recordsOf(batch, escalated), into: stream }, now);
-  const message = messageIn(held, { ...telling, stream });
+  const escalated = isEscalated(appRecords, stream, batch.changes);
+  keepRecords(appRecords, { records: recordsOf(batch, escalated), into: stream }, now);
+  const message = messageIn(appRecords, { ...telling, stream });
   if (message?.appNews === undefined) return [];
   const { appNews, endsFailure = false } = message;
   state.active.add(stream);
@@ -155,9 +160,12 @@ function recordsOf(batch: Batch, escalated: boolean): readonly ToldApp[] {
 }
 
 /** The stream has the batch's records already. null if the rule does not ask for this end of an alert or a message. */
-function messageIn(held: HeldApps, { batch, stream, ...sources }: Telling & { readonly stream: StreamState }): Message | null {
-  const { rule } = held;
-  const failing = unsettledIn(held, stream).flatMap((it) => (it.failure === undefined ? [] : it.identity.name));
+function messageIn(
+  appRecords: AppRecords,
+  { batch, stream, ...sources }: Telling & { readonly stream: StreamState },
+): Message | null {
+  const { rule } = appRecords;
+  const failing = unsettledIn(appRecords, stream).flatMap((it) => (it.failure === undefined ? [] : it.identity.name));
   const hasEnded = batch.changes.some(endsOwnFailure);
   const endsFailure = hasEnded && failing.length === 0;
   const remark = hasEnded && !endsFailure ? { remark: `Still failing: ${listNames(failing, failing.length)}` } : {};

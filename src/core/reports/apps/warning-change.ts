@@ -29,9 +29,9 @@ export function warningOfApp(subject: Subject, pass: AppPass): AppChange | undef
   };
 }
 
-export function mayWarn({ bundle, health, told }: Subject, { held }: AppPass): boolean {
+export function mayWarn({ bundle, health, told }: Subject, { appRecords }: AppPass): boolean {
   const isWarned = told?.warning !== undefined && differenceSince(told.warning.stamp, bundle) === "none";
-  return held.rule.events.has("AppWarning") && health.kind !== "failed" && !isWarned;
+  return appRecords.rule.events.has("AppWarning") && health.kind !== "failed" && !isWarned;
 }
 
 /** In a rollout, any fault of Pods is news. Afterwards only a crash loop is. */
