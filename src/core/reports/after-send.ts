@@ -48,7 +48,7 @@ function needsNewVerdict({ queue, ledger, isTextOutdated }: StreamState, deliver
   // A waiting message was made before this one arrived, so it may repeat fates that are settled now.
   if (queue.length > 0) return queue.some((it) => it.fates.length > 0);
   const hasLedgerChanged = ledger.version > (delivered.ledgerVersion ?? Infinity);
-  // An app's own stream may end now, and further events about the app may have waited for that.
+  // The app's stream may close now, and further events about the app may have waited for this delivery.
   const isAboutApps = delivered.appNews !== undefined;
   return isTextOutdated || hasLedgerChanged || isAboutApps;
 }

@@ -4,7 +4,7 @@ import type { StreamState } from "../delivery/stream/stream.ts";
 import type { Knowledge } from "../state/knowledge.ts";
 
 export interface KnowledgeWithDeadline extends Knowledge {
-  /** When the wait for the order ends, if it has begun or begins now. */
+  /** When the stream stops waiting for the order of commits. If it is not waiting yet, the wait counts from now. */
   readonly deadlineMs: number;
   /** True once a missing comparison was replaced by a guess, because the deadline had passed. */
   readonly hasGuessed: boolean;
@@ -12,10 +12,12 @@ export interface KnowledgeWithDeadline extends Knowledge {
   readonly guessed: StreamState["guessed"];
 }
 
-/** A later commit in the same outage is held only for as long as one question takes, in case that the host is back. */
+/** In the same outage of the git host, a later commit waits only as long as one request takes, in case the host is back. */
 const holdAgainMs = 15_000;
 
-/** After `maxHold`, a webhook stops waiting, and uses the order that Fleet showed (docs/reference/guarantees-in-detail.md#order). */
+/**
+ * After `maxHold`, a webhook stops waiting, and uses the order that Fleet showed (docs/reference/guarantees-in-detail.md#order).
+ */
 export function withGitDeadline(
   knowledge: Knowledge,
   { stream: { guessed, awaitsGitSinceMs }, rule }: { stream: Pick<StreamState, "guessed" | "awaitsGitSinceMs">; rule: Rule },

@@ -36,15 +36,15 @@ export interface Draft extends Pass {
   readonly pullRequestsPending?: true;
   /** Only for a history: the gate of its target. */
   readonly gate?: GateTime | undefined;
-  /** Only a history asks for the clusters of its target. */
+  /** Lists the verdict on each cluster of the target. Only a history calls this. */
   readonly eachCluster?: (() => readonly ClusterVerdict[]) | undefined;
 }
 
-/** The bundles that a webhook's message about a failing GitRepo names. Its cause, links and mentions are theirs. */
+/** The bundles that a webhook's message about a failing GitRepo names. The cause, links and mentions come from these bundles. */
 export interface FailureFocus {
-  /** The first is the one whose cause is quoted. Empty if the failure is that of the whole GitRepo. */
+  /** The message quotes the cause of the first app. Empty if the failure is that of the whole GitRepo. */
   readonly named: readonly FailedApp[];
-  /** True if the receiver knows that the GitRepo fails, but not that these do. */
+  /** True if the receiver knows that the GitRepo fails, but not that the `named` apps fail. */
   readonly isFurther: boolean;
   /** See `Received.failing`. */
   readonly failing: readonly string[];

@@ -16,7 +16,10 @@ const longAfterDeadlineMs = 300_000;
 
 /** The times from which a rollout without an outcome is reported as waiting; Infinity if it is not. */
 export interface WaitingTimes {
-  /** The rollout is slow, for a known cause. To a text that is not edited in place the event is an alarm, so it needs a fault of Pods. */
+  /**
+   * The rollout is slow, for a known cause. A new message alarms people, so a destination that cannot edit its text in place gets
+   * this event only for a fault of Pods.
+   */
   readonly slowMs: number;
   /** The rollout has outlasted every deadline. */
   readonly longMs: number;
@@ -34,7 +37,7 @@ export function waitingTimes({ rule, rollout, journal }: Waiting): WaitingTimes 
   };
 }
 
-/** A bundle that depends on one which does not exist is no slow start, and is told sooner. */
+/** The time from which a rollout counts as slow. A missing dependency is not a slow start, so it is reported sooner. */
 export function slowFromMs(rollout: Rollout): number {
   const { startedMs, waitingFor } = rollout;
   if (waitingFor.slice(0, 1).some(isMissingDependency)) return Math.max(startedMs, causeSinceMs(rollout)) + missingDependencyMs;
@@ -45,14 +48,14 @@ export function isEditedInPlace({ config }: Rule): boolean {
   return traitsOf(config.type).keepsRow || isLivingMessage(config);
 }
 
-/** Since when the rollout's most important reason has held up a change; Infinity if that reason explains nothing. */
+/** Since when the rollout's most important reason has delayed a change; Infinity if that reason explains nothing. */
 function causeSinceMs({ waitingFor, changed, applied }: Rollout): number {
   const [first] = waitingFor;
   if (first === undefined || !changed || !(applied || first.code === "NotAccepted") || !isCause(first)) return Infinity;
   return Math.min(...waitingFor.filter((it) => it.code === first.code).map((it) => it.sinceMs));
 }
 
-/** False for the work of Fleet and its agents, and for the turns of a rolloutStrategy. These only say that the rollout goes on. */
+/** True if the reason explains a wait. The normal work of Fleet, its agents or a rolloutStrategy only shows progress. */
 function isCause({ code, message }: Reason): boolean {
   const { work } = reasonCodes[code];
   if (work === "agent") return code === "Offline" || (code === "WaitApplied" && message !== "");

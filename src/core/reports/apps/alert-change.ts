@@ -15,7 +15,7 @@ import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
  * - escalate: AppFailed under a key of its own, so that the alert of the edit does not hide the outage (alert-keys.ts).
  * - keep: AppFailed again if a change of the app has failed too, or if many more clusters fail. Otherwise nothing.
  * - ease: the outage ends. The edit that is left opens its alert in the next pass.
- * - end: the app was seen well. If it has new content, its success says so; otherwise AppRecovered does.
+ * - end: the app was seen healthy. If it has new content, its success ends the alert; otherwise AppRecovered does.
  */
 const steps = {
   none: { none: "nothing", edited: "open", down: "open" },
@@ -31,11 +31,11 @@ export interface AlertStep {
 type Level = keyof typeof steps;
 
 export function alertStepOf({ bundle, health, told }: Subject, { appRecords, alarm }: AppPass): AlertStep {
-  // A record without `harm` is taken to know the present one, so that an upgrade tells nobody anything again.
+  // An earlier version stored no `harm`. Such a record gets the present harm, so that an upgrade repeats no alert.
   const { harm = health.kind === "failed" ? health.harm : "down", clusters, isUnheard = false } = told?.failure ?? {};
   const open = told?.failure && { harm, clusters };
   const due = dueAlert(open, { bundle, health, settleMs: appRecords.rule.timing.settleMs, alarm });
-  // A failure that the rule has refused is offered to it again for as long as it lasts.
+  // A failure that the rule has filtered out counts as new in each pass, because the rule may accept it later.
   const step = steps[isUnheard && due !== undefined ? "none" : levelOf(open)][levelOf(due)];
   return { step, due };
 }
@@ -49,7 +49,7 @@ function levelOf(alert: Alert | undefined): Level {
 export function changeOfAlert(subject: Subject, { step, due }: AlertStep, pass: AppPass): AppChange | undefined {
   const { health, before } = subject;
   if (step === "end" || step === "ease") return recoveryOf(subject, step, pass);
-  // An alert can stay open while its failure is out of sight. There is nothing to say of it then.
+  // An alert stays open while Fleet does not show its failure, as during the rollout of a fix. No message is due then.
   if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
   const isRepeated = hasFailedAgain(subject, health);
   if (step === "keep" && !isRepeated && !hasSpread(subject, due)) return undefined;
@@ -85,7 +85,10 @@ function hasFailedAgain(subject: Subject, { verdict }: Failed): boolean {
   return isOfChange && hasOtherContent(subject);
 }
 
-/** Many more clusters are all of them, or twice as many and at least two more. So 1,000 clusters cost some ten messages. */
+/**
+ * True if the failure has spread to all clusters, or to twice as many and at least two more. So a failure that spreads over 1,000
+ * clusters costs about ten messages.
+ */
 function hasSpread({ bundle, told }: Subject, due: Alert): boolean {
   const [before, now] = [told?.failure?.clusterCount ?? Infinity, failedClusters(bundle.clusters(), due)];
   return now > before && (now === bundle.clusterCount || now >= Math.max(2 * before, before + 2));
@@ -106,7 +109,7 @@ function failureOf(subject: Subject, { health, due }: { health: Failed; due: Ale
   // Fleet shows no content while its Job fails. Without a stamp, the next change would be taken for the content that has failed.
   const stamp = stampOf(bundle) || (told?.ran?.revision === bundle.facts.revision ? stampOf({ facts: told.ran }) : "");
   const failure = { ...due, stamp, cause: change.cause, clusterCount };
-  // Trouble that began before the newest change is that of an earlier one.
+  // If the trouble began before the newest change, an earlier change is blamed.
   const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === verdict.failure?.causeCommit);
   const suspects = earlier.length > 0 ? earlier : change.entries;
   return {
@@ -118,7 +121,10 @@ function failureOf(subject: Subject, { health, due }: { health: Failed; due: Ale
   };
 }
 
-/** The app's last change, if the ledger blames it for trouble that came soon after its success. A person's edit is no change's fault. */
+/**
+ * The app's last change, if the ledger blames it for trouble that came soon after its success. A person's edit is no change's
+ * fault.
+ */
 function blamedEntries({ bundle }: Subject, { failure }: Rollout, { entriesOf, targetBundles }: AppPass): readonly Entry[] {
   const isOwn = (it: Entry) => targetBundles.byName.size === 1 || it.bundles?.length === 1;
   if (failure?.isOnlyModified === true) return [];
@@ -150,7 +156,7 @@ export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: A
   };
 }
 
-/** An alert expects an app only until that app has joined it, or is well. A later failure of it must call somebody. */
+/** A shared alert expects an app until the app has failed or is healthy. A later failure of the app must page somebody. */
 function isStillExpected(name: string, { appRecords, targetBundles }: AppPass): boolean {
   const hasFailed = appRecords.byBundle.get(name)?.record.failure !== undefined;
   const clusters = targetBundles.byName.get(name)?.clusters() ?? [];

@@ -7,10 +7,10 @@ import type { AppChange } from "./app-pass.ts";
 import { type AppRecords, unsettledIn } from "./app-records.ts";
 import { templatesReading } from "./templates-reading.ts";
 
-// An alert has the key of the stream that holds its apps. A pager calls nobody for a key that is open already, so an outage that
-// follows an edit gets a second key. The app is not well then, so the edit's alert stays open too, and both end together.
+// An alert has the key of its apps' stream. A pager calls nobody for a key that is open already, so an outage that follows an
+// edit by hand gets a second key. The app has not recovered, so the edit's alert stays open too, and both end together.
 
-/** True if the stream has both keys open once these changes are told. Ask before their records are kept. */
+/** True if the stream has both keys open once these changes are reported. Call this before `keepRecords` stores them. */
 export function isEscalated(appRecords: AppRecords, stream: StreamState, changes: readonly AppChange[]): boolean {
   const outgrowsEdit = ({ before, after }: AppChange) =>
     before?.stream === stream &&
@@ -23,7 +23,7 @@ export function isEscalated(appRecords: AppRecords, stream: StreamState, changes
   );
 }
 
-/** A chat does not read the key, and would show the end twice. */
+/** True if the destination uses the alert's key. A chat does not, and would show the end of an alert with two keys twice. */
 function readsAlertKey({ config }: Rule): boolean {
   return (isWebhook(config) && config.format !== "template") || templatesReading("alertKey", config).length > 0;
 }

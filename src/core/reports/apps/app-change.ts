@@ -20,15 +20,15 @@ import { endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
  * | an app is edited by hand, and still runs         | AppFailed with the harm "edited"        | alert-change.ts: open           |
  * | an app is down, or lacks a resource              | AppFailed with the harm "down"          | alert-change.ts: open, escalate |
  * | a fix fails too, or many more clusters fail      | AppFailed again                         | alert-change.ts: keep           |
- * | a failure is out of sight, as behind a fix       | nothing; its alert stays open           | app/alert.ts                    |
- * | a failing app is seen well, or only edited       | its alert ends                          | alert-change.ts: end, ease      |
- * | an app of a shared alert is well, and then fails | an alert of its own                     | `isStillExpected` there         |
+ * | the rollout of a fix hides a failure             | nothing; its alert stays open           | app/alert.ts                    |
+ * | a failing app is healthy again, or only edited   | its alert ends                          | alert-change.ts: end, ease      |
+ * | an app of a shared alert recovers, then fails    | an alert of its own                     | `isStillExpected` there         |
  * | Pods show a fault before the grace period ends   | AppWarning, once                        | warning-change.ts               |
  * | new content is on its way                        | AppDeploying, and AppWaiting if slow    | `progressOfApp`                 |
  * | the failure of Fleet's Job begins or ends        | an alert of the GitRepo, and of no app  | git-repo-failure.ts             |
  */
 
-/** What has happened to an app that is on the target; undefined if nothing has. One pass tells one thing, the first of this list. */
+/** What has happened to an app that is on the target; undefined if nothing has. A pass reports only the first change found. */
 export function changeOfApp(bundle: TargetBundle, pass: AppPass): AppChange | undefined {
   const subject = subjectOf(bundle, pass);
   if (subject.isNew && !pass.isAdmitted) return undefined;
@@ -61,8 +61,8 @@ export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly App
 const ownEvents = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", "AppRemoved"]);
 
 /**
- * True if the app only changes along with another: as the bundle of its parent folder, or by options that Fleet has set by itself.
- * Trouble, its end and a new version are always its own news.
+ * True if the app only changes along with another: as the bundle of its parent folder, or by options that Fleet has set by
+ * itself. A failure, a warning, a recovery, a removal or a new version is never such an echo.
  */
 export function isEcho(change: AppChange, pass: AppPass): boolean {
   const { event, before, after } = change;
@@ -73,7 +73,10 @@ export function isEcho(change: AppChange, pass: AppPass): boolean {
   return followsOther && isSameValue(before?.record.ran?.versions, bundle.facts.versions);
 }
 
-/** Fleet marks the resources that a bundle takes over from a removed one, and drops that mark with the next commit. */
+/**
+ * True if the bundle's options have changed in a rollout whose landings did not touch the bundle. Fleet does that itself: it
+ * notes the resources that a bundle takes over from a removed bundle, and drops the note with the next commit.
+ */
 function hasOptionsFromFleet({ event, before, entries }: AppChange, bundle: TargetBundle, { stream, rollout }: AppPass): boolean {
   const ran = before?.record.ran;
   if (event !== "AppDeployed" || entries.length > 0 || ran === undefined || bundle.values !== undefined) return false;
@@ -103,7 +106,7 @@ export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | 
   return isSame ? undefined : { ...told, ...fields };
 }
 
-/** A landing that a rollback has taken away is news again when it returns. */
+/** The ids of the landings that Fleet's commit contains. A landing that was rolled back is news again when it returns. */
 function presentLandings(entries: readonly Entry[]): readonly string[] {
   return entries.filter((it) => !hasLeft(it)).map(idOf);
 }
@@ -127,7 +130,7 @@ function successOfApp(subject: Subject, { endsAlert }: { endsAlert: boolean }, p
   return { ...change, after, ...(event === "AppRolledBack" && { entries: left, changedBy: "" }) };
 }
 
-/** Only a rule that asks for these events has them recorded. */
+/** AppDeploying or AppWaiting for an app whose new content is on its way. Each is recorded only if the rule asks for it. */
 function progressOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
   const { bundle, health, told, isNew } = subject;
   if (!isNew || health.kind === "failed") return undefined;

@@ -21,7 +21,10 @@ export interface Sources {
   readonly pass?: AppPass | undefined;
 }
 
-/** The message about these changes, all of one kind. Nothing in it comes from another app. It gets its `alertKey` when it is queued. */
+/**
+ * The message about these changes, all of one kind. Nothing in it comes from another app. It gets its `alertKey` when it is
+ * queued.
+ */
 export function appMessage(changes: readonly AppChange[], { base, pass }: Sources): Message {
   const [first] = changes as [AppChange];
   const identities = changes
@@ -126,7 +129,7 @@ function shownRollout(changes: readonly AppChange[], pass: AppPass): Pick<Messag
   });
   if (isWhole) return { rollout: reported };
   const named = namedAppsOf({ bundles, changes: moved }, sources);
-  // The version of a fix that some clusters still wait for must not be said of the whole stage.
+  // While some clusters still wait for the fix, the message must not say that the whole stage runs the fix's version.
   const listed = event === "AppRecovered" && phase !== "ready" ? named.listed.map(withoutVersion) : named.listed;
   const counts = rollout.bundles > 1 ? { ready: clusters.ready, total: clusters.total } : undefined;
   return { rollout: { ...reported, changes: moved }, apps: { ...named, listed, counts } };
@@ -140,7 +143,10 @@ function shownPhase(changes: readonly AppChange[], { targetBundles }: AppPass): 
   return changes.every(runsPresentContent) ? "ready" : "deploying";
 }
 
-/** The failure of an AppFailed. It omits whether the failure is older than Fleet's commit, as the message names the app's own change. */
+/**
+ * The failure of an AppFailed. It omits whether the failure is older than Fleet's commit, as the message names the app's own
+ * change.
+ */
 function shownFailure({ event, verdict, details }: AppChange): Failure | null {
   if (event !== "AppFailed" || !verdict?.failure) return null;
   const { kind, message, clusters, uninstalled, isOnlyModified } = verdict.failure;

@@ -9,7 +9,7 @@ import type { Rollout, TargetBundles } from "../../verdict/rollout.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import type { RecordInStream, AppRecords } from "./app-records.ts";
 
-/** One look at a GitRepo's apps in one target, for one rule. */
+/** One pass over a GitRepo's apps in one target, for one rule. */
 export interface AppPass {
   readonly appRecords: AppRecords;
   /** The GitRepo's own stream, whose journal and ledger have seen the rollout. */
@@ -31,14 +31,14 @@ export interface AppPass {
 export interface AppChange {
   readonly event: AppEvent;
   readonly before: RecordInStream | undefined;
-  /** Its record once this is told. */
+  /** The app's record after this change is reported. */
   readonly after: ToldApp;
   /** Equal for changes that have one cause, and so may share a message. */
   readonly cause: string;
   /**
-   * - due: it is certain.
-   * - early: it is true, but a moment later there may be more to say.
-   * - expected: it has not happened yet. Changes of the same cause wait for it for a short time.
+   * - due: the change is certain.
+   * - early: the change has happened, but a moment later there may be more to say.
+   * - expected: the change has not happened yet. Changes of the same cause wait for it for a short time.
    */
   readonly timing: "due" | "early" | "expected";
   /** The landings to link to. */
@@ -58,7 +58,7 @@ export function endsOwnFailure({ before, after }: AppChange): boolean {
   return before?.record.failure !== undefined && after.failure === undefined;
 }
 
-/** The harm of the failure that the change tells or ends. */
+/** The harm of the failure that the change reports or ends. */
 export function harmIn(change: AppChange): AppNews["harm"] {
   if (endsOwnFailure(change)) return change.before?.record.failure?.harm;
   return change.event === "AppFailed" ? change.after.failure?.harm : undefined;

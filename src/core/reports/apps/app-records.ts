@@ -11,16 +11,17 @@ export interface RecordInStream {
   readonly stream: StreamState;
 }
 
-/** All that one rule has told of one GitRepo's apps (see delivery/stream/told-apps.ts). */
+/** All that one rule has reported about one GitRepo's apps (see delivery/stream/told-apps.ts). */
 export interface AppRecords {
   readonly state: DeliveryState;
   readonly rule: Rule;
   /** The identity of the GitRepo's own stream. */
   readonly identity: StreamIdentity;
-  /** Absent if that stream has ended with its GitRepo. */
+  /** The GitRepo's own stream. Absent if it has ended with its GitRepo. */
   readonly own: StreamState | undefined;
+  /** The streams of the apps that have a waiting message, an open alert or a rollout that is reported as under way. */
   readonly appStreams: readonly StreamState[];
-  /** The record that counts, by bundle. */
+  /** Each bundle's newest record, which is the one with the greatest `serial`. */
   readonly byBundle: Map<string, RecordInStream>;
 }
 
@@ -46,7 +47,7 @@ export function unsettledIn({ byBundle }: AppRecords, stream: StreamState): read
   );
 }
 
-/** Puts records into a stream, or without one into the streams that have their apps. */
+/** Puts records into the stream `into`. By default each stays in the stream that has it, and a new one goes to `own`. */
 export function keepRecords(
   appRecords: AppRecords,
   { records, into }: { records: readonly ToldApp[]; into?: StreamState },
@@ -64,8 +65,8 @@ export function keepRecords(
 const appStreamRules = new WeakMap<Rule, Rule>();
 
 /**
- * The rule for a stream that holds apps. Its messages cannot be made again from Fleet's objects, because the records have gone on. So
- * they are all stored and sent, as under `order: every`, unless `tell` replaces one.
+ * The rule for an app's stream. Its messages cannot be made again from Fleet's objects, because the records count them as
+ * reported. So they are all stored and sent, as under `order: every`, unless `tell` replaces one.
  */
 export function holdingRule(rule: Rule): Rule {
   const known = appStreamRules.get(rule) ?? { ...rule, order: "every" };
@@ -73,15 +74,15 @@ export function holdingRule(rule: Rule): Rule {
   return known;
 }
 
-/** The pause before a stream that has nothing left to say is looked at again. Its Delivery is written by then. */
+/** The pause before the next try to close a finished app stream. The Delivery with its records is written by then. */
 const releasePauseMs = 5_000;
 
-/** Hands the records of finished streams back to the GitRepo's own, and closes those streams once that is stored. */
+/** Moves the records of finished app streams to the GitRepo's own stream, and closes the app streams once the move is stored. */
 export function closeFinishedAppStreams(appRecords: AppRecords, alarm: Alarm): void {
   const { state, own, appStreams } = appRecords;
   const { now } = alarm;
   if (own === undefined) return;
-  // A change that can wait for an hour is none of these records.
+  // Records are saved within `acknowledgementFlushMs`. An unsaved change that may wait longer is about something else.
   const isStored = ({ key }: StreamState) => {
     const { saving = null, dirtySinceMs = Infinity, flushMs = 0, isUrgent = false } = state.deliveryOf.get(key) ?? {};
     return saving === null && !isUrgent && (dirtySinceMs === Infinity || flushMs > acknowledgementFlushMs);

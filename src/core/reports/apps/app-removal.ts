@@ -24,12 +24,13 @@ export function removalOfApp(before: RecordInStream, pass: AppPass): AppChange |
   const { byName, isSettled } = targetBundles;
   if (isGone === true || identity.bundle === "" || !isAdmitted || !hasLeftTarget(identity.bundle, rollout)) return undefined;
   const bundle = byName.get(identity.bundle);
-  // Without a new revision, the app's clusters have left the target. After a move of its folder, it runs as another bundle.
+  // The app is not uninstalled if its clusters have only left the target (the revision is the same), or if its folder has moved
+  // and it runs as another bundle.
   const isMoved = () =>
     [...byName.values()].some((it) => it.isOnTarget && it.isChanged && isSameApp(pass.identityOf(it.record), identity));
   const isLeft = bundle === undefined ? isMoved() : bundle.facts.revision === ran?.revision;
   const moveIn = (entry: Entry) => moveOutOf(entry, { gitRepo: rollout.gitRepo.name, bundle: identity.bundle });
-  // If Fleet's Job fails for the move, no landing is tied to any bundle.
+  // If Fleet's Job fails for the move, no landing is matched to any bundle.
   const moving = pass.stream.ledger.entries.filter((it) => moveIn(it) !== undefined);
   const entries = [...pass.entriesOf(identity.bundle), ...moving]
     .filter((it) => !landings.includes(idOf(it)) && !hasLeft(it))
@@ -63,8 +64,8 @@ interface Ending {
 }
 
 /**
- * Ends what was told of the apps of a GitRepo or target that is gone, so that no alert stays open. `stream` is the GitRepo's own, or
- * one that holds apps. Calling this again is harmless.
+ * Reports the removal of all apps of a GitRepo or target that is gone, so that no alert stays open. `stream` is the GitRepo's own
+ * stream or an app's stream. Calling this again is harmless.
  */
 export function endApps(state: DeliveryState, { stream, rule, reason }: Ending, now: number): void {
   if (rule === null || !asksForApps(rule) || !(stream.identity.subject === "" || holdsApps(stream.identity))) return;

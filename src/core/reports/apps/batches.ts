@@ -5,10 +5,10 @@ import type { Alarm } from "../../verdict/alarm.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import type { AppChange } from "./app-pass.ts";
 
-/** An outcome is at most a minute late. The rest of that minute is for storing and sending. */
+/** How long news may wait for other apps or the git host. With storing and sending, an outcome is at most a minute late. */
 const gatherMs = 45_000;
 
-/** The changes of one kind, cause and stage. If a stream holds their apps for a further message, it is the same for all. */
+/** The changes of one event, cause and stage. If their apps have an open alert or message, all have the same `appStream`. */
 export interface Batch {
   readonly event: AppEvent;
   readonly appStream: StreamState | undefined;
@@ -51,7 +51,7 @@ export class Gathering {
     this.#alarm = alarm;
   }
 
-  /** The time at which the wait of this name began. It goes on for as long as each pass asks for it. */
+  /** The time at which the wait of this name began. The wait ends with the first pass that does not call this. */
   sinceMs(name: string): number {
     const sinceMs = this.#before?.get(name) ?? this.#alarm.now;
     this.waits.set(name, sinceMs);

@@ -18,8 +18,8 @@ import type { RecordInStream } from "./app-records.ts";
 const cause = "GitRepo";
 
 /**
- * The failure of a commit that no bundle is known to be at fault for, such as that of Fleet's Job, and its end. It has the record of
- * the bundle "". The apps that run meanwhile keep their own records.
+ * Finds the start or the end of a failure that no bundle is blamed for, such as a failure of Fleet's Job. Such a failure is
+ * recorded under the bundle name "". The apps that run meanwhile keep their own records.
  */
 export function changeOfGitRepo(pass: AppPass): AppChange | undefined {
   const before = pass.appRecords.byBundle.get("");
@@ -77,7 +77,9 @@ function recordOfOpenAlert(before: RecordInStream | undefined): ToldApp | undefi
   return before.record.failure.isUnheard === true ? undefined : before.record;
 }
 
-/** The commit that broke Fleet's Job; "" for other failures. A later commit that fails in the same way has the same `causeCommit`. */
+/**
+ * The commit that broke Fleet's Job; "" for other failures. A later commit that fails in the same way has the same `causeCommit`.
+ */
 function stampOfFailure(failure: Failure, { rollout }: AppPass): string {
   return failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : "";
 }
@@ -90,7 +92,7 @@ function arrivedWith(commit: string, { stream }: AppPass): readonly Entry[] {
   return stream.ledger.entries.filter((it) => it.cameWith === commit && mayHaveChanged(it) && !hasLeft(it));
 }
 
-/** Without a change at fault, as when a chart's server is down, the bundles that the Job has skipped are named. */
+/** The apps that Fleet cannot read. If no change is blamed, as when a chart's server is down, they are those the Job skipped. */
 function unreadableApps(
   entries: readonly Entry[],
   { rollout, targetBundles: { byName }, identityOf }: AppPass,
@@ -100,7 +102,10 @@ function unreadableApps(
   return [...new Set(bundles)].map((name) => identityOf(byName.get(name)?.record ?? { name }));
 }
 
-/** The team whose app was changed hears of it. But no app gets another commit until the fix, so muting that app must not hide it. */
+/**
+ * The app that the alert is about: the only changed app, so that its team gets the alert, or else the whole GitRepo. The failure
+ * blocks every app, so the GitRepo is also named if the rule filters the changed app out.
+ */
 function blamedApp(changed: readonly AppIdentity[], { appRecords, rollout, targetBundles, identityOf }: AppPass): AppIdentity {
   const [only, ...others] =
     targetBundles.byName.size === 1 ? [...targetBundles.byName.values()].map((it) => identityOf(it.record)) : changed;

@@ -37,7 +37,7 @@ import { isNewsTo, tell, unheard } from "./tell.ts";
  * 2. batches.ts joins the changes of one cause, and lets them wait a moment for each other.
  * 3. tell.ts asks the rule, chooses the stream, and queues the message together with the new records.
  *
- * The GitRepo's own stream has followed the commits before, so the order and the ledger cost no further question.
+ * The GitRepo's own stream has followed the commits before, so the order and the ledger need no further request to the host.
  */
 
 interface Reported {
@@ -85,7 +85,10 @@ export function reportApps(
   return { wakeAtMs: alarm.nextMs, effects };
 }
 
-/** Moves the stream's apps to Fleet's commit, unless that may be out of order (core/git/admit.ts). Returns true if they are there. */
+/**
+ * Sets `stream.apps.commit` to Fleet's commit, unless that commit may be out of order (core/git/admit.ts). Returns true if the
+ * two are equal afterwards.
+ */
 function admitCommit(
   { stream, rule, rollout, knowledge }: Reported & Pass,
   { gathering, alarm }: { gathering: Gathering; alarm: Alarm },
@@ -112,7 +115,10 @@ function admitCommit(
   return true;
 }
 
-/** What runs at first sight is no news, unless the GitRepo is new. A failure is, and so is a change that is still on its way. */
+/**
+ * Records the apps that run at first sight, so that they are not reported as deployed, unless the GitRepo is new. A failure is
+ * still reported, and so is a change that is on its way.
+ */
 function beginRecords({ appRecords, stream, rollout, targetBundles, alarm: { now }, identityOf, entriesOf }: AppPass): void {
   const found = isNewGitRepo(rollout, appRecords.rule, now) ? [] : [...targetBundles.byName.values()];
   const records = found.flatMap((bundle) => {

@@ -28,7 +28,7 @@ export function subjectOf(bundle: TargetBundle, pass: AppPass): Subject {
   return { bundle, health, before, told, isNew: hasNewContent(bundle, told?.ran) && !isOnlyForced({ bundle, told }, pass) };
 }
 
-/** While the digest is not known, Fleet's ids say whether a new revision reaches this target. */
+/** True if the bundle differs from `ran`. While the digest is unknown, Fleet's ids say whether the change reaches this target. */
 export function hasNewContent({ facts, changedBy }: TargetBundle, ran: BundleFacts | undefined): boolean {
   if (ran === undefined) return true;
   const difference = differenceOf(ran, facts);
@@ -42,7 +42,7 @@ export function isOnlyForced({ bundle, told }: Pick<Subject, "bundle" | "told">,
   return (files === undefined || files === filesBefore) && untoldEntries({ bundle, told }, pass).length === 0;
 }
 
-/** Stands for the bundle's content; "" while Fleet has not shown it. */
+/** A text that identifies the bundle's content; "" while Fleet has not shown the content. */
 export function stampOf({ facts: { revision, digest } }: Pick<TargetBundle, "facts">): string {
   return digest === undefined ? "" : writeStamp({ revision, ...readDigest(digest) });
 }
@@ -73,7 +73,7 @@ function untoldEntries(
   { bundle, told }: Pick<Subject, "bundle" | "told">,
   { entriesOf, targetBundles, rollout }: AppPass,
 ): readonly Entry[] {
-  // A landing without ties counts for all apps that were there when it came.
+  // A landing that is not matched to bundles counts for all apps that existed when it came.
   const isNewApp = told?.ran === undefined && targetBundles.byName.size > 1;
   const isArriving = ({ cameWith, state }: Entry) =>
     cameWith === bundle.changedBy || state.word === "open" || state.ms >= rollout.startedMs;
@@ -84,7 +84,9 @@ function untoldEntries(
   );
 }
 
-/** The value of `AppChange.cause`. Apps that no commit has changed fail for one reason if the same clusters show the same symptom. */
+/**
+ * The value of `AppChange.cause`. Apps that no commit has changed fail for one reason if the same clusters show the same symptom.
+ */
 function causeOf(event: AppEvent, { bundle, health, isNew }: Subject, entries: readonly Entry[]): string {
   if (event === "AppRecovered") return "";
   const ofChange = entries.map(idOf).join() || bundle.changedBy;

@@ -51,18 +51,21 @@ export function tell(appRecords: AppRecords, telling: Telling, now: number): Del
   return effects;
 }
 
-/** False if the rule refuses the change whatever its message says, so that it need not wait for anything. */
+/** False if the rule refuses the change whatever its message says, so the change need not wait for other apps or the git host. */
 export function isNewsTo(rule: Rule, change: AppChange): boolean {
   const { event, before, after, details } = change;
   if (before !== undefined && isUnsettled(before.record)) return true;
-  // An app that never ran here, or that is only reported elsewhere now, leaves without a word.
+  // An app that never ran here, or that is only reported elsewhere now, gets no AppRemoved.
   if (event === "AppRemoved" && (before?.record.ran === undefined || details?.removal === "unreported")) return false;
   const harm = harmIn(change);
   const known = { ...filteredOf(after.identity, rule), endsFailure: endsOwnFailure(change), ...(harm && { harm }) };
   return mayAskFor(rule, { type: event, ...known });
 }
 
-/** `when` has let the beginning through. It is not asked about the app again, or a changed filter would leave an alert open. */
+/**
+ * True if `when` must be evaluated for the change. Once `when` has accepted the start of an alert or a rollout, only a new
+ * failure is checked again. Otherwise a changed filter would leave an alert open.
+ */
 function needsAsking({ when }: Rule, { event, before }: AppChange): boolean {
   return (
     when !== null && ((event === "AppFailed" && before?.record.failure === undefined) || !(before && isUnsettled(before.record)))
@@ -77,7 +80,7 @@ export function unheard({ event, before, after }: AppChange): readonly ToldApp[]
   return before?.record.failure === undefined ? [{ ...after, failure: { ...after.failure, isUnheard: true } }] : [];
 }
 
-/** A template can choose a channel by `app`. Apps share a message only if its templates make the same of each. */
+/** Groups the changes for which the webhook's templates give the same text, because a template can choose a channel by `app`. */
 function byRoute(changes: readonly AppChange[], { config }: Rule, sources: Sources): readonly (readonly AppChange[])[] {
   const templates = templatesReading("app", config);
   if (changes.length < 2 || templates.length === 0) return changes.length === 0 ? [] : [changes];
@@ -97,7 +100,7 @@ function byRoute(changes: readonly AppChange[], { config }: Rule, sources: Sourc
   return [...Map.groupBy(changes, routeOf).values()];
 }
 
-/** The open alert that was told to expect all these failures. */
+/** The stream of the open alert that lists all these failures as `expected`. */
 function awaitingAlert(appRecords: AppRecords, changes: readonly AppChange[]): StreamState | undefined {
   const expects = ({ failure }: ToldApp) =>
     changes.every(
@@ -106,7 +109,7 @@ function awaitingAlert(appRecords: AppRecords, changes: readonly AppChange[]): S
   return appRecords.appStreams.find((it) => unsettledIn(appRecords, it).some(expects));
 }
 
-/** The stream whose alert or message these changes continue, or else one of their own. */
+/** The stream whose alert or message these changes continue, or else a stream that is named after their first app. */
 function streamFor(appRecords: AppRecords, batch: Batch): StreamState {
   const { event, appStream, changes } = batch;
   const [{ before, after, isUpdate = false }] = changes as [AppChange];
@@ -150,7 +153,7 @@ function send(appRecords: AppRecords, telling: Telling, now: number): DeliveryEf
   });
 }
 
-/** The records of the batch's apps, with what only their alert as a whole knows. */
+/** The records of the batch's apps, with the fields that describe their whole alert: `isEscalated` and `expected`. */
 function recordsOf(batch: Batch, escalated: boolean): readonly ToldApp[] {
   const expected = batch.event === "AppFailed" && isMass(batch) ? batch.expected.map((it) => it.after.identity.bundle) : [];
   return batch.changes.map(({ after }, index) => {
@@ -159,7 +162,7 @@ function recordsOf(batch: Batch, escalated: boolean): readonly ToldApp[] {
   });
 }
 
-/** The stream has the batch's records already. null if the rule does not ask for this end of an alert or a message. */
+/** The message for a batch whose records are in the stream already. null if the rule does not ask for the message. */
 function messageIn(
   appRecords: AppRecords,
   { batch, stream, ...sources }: Telling & { readonly stream: StreamState },
@@ -171,7 +174,7 @@ function messageIn(
   const remark = hasEnded && !endsFailure ? { remark: `Still failing: ${listNames(failing, failing.length)}` } : {};
   const changes = batch.changes.map((it) => ({ ...it, details: { ...remark, ...it.details } }));
   const message = { ...withPagesOf(rule, appMessage(changes, sources)), ...(endsFailure && { endsFailure }) };
-  // A receiver that asks for recoveries also hears of one that a new version brings.
+  // If a new version ends the failure, a receiver that asks only for recoveries gets AppRecovered.
   const isFix = hasEnded && (batch.event === "AppDeployed" || batch.event === "AppRolledBack");
   const { rollout } = eventDocument(message);
   const event = [batch.event, ...(isFix ? (["AppRecovered"] as const) : [])].find((type) =>

@@ -17,7 +17,7 @@ export function warningOfApp(subject: Subject, pass: AppPass): AppChange | undef
   const { fault, text: message } = pods;
   const own = health.ofCommit ?? pass.rollout;
   const reason = { ...reasonOf("NotReady", pass.alarm.now), bundle: bundle.facts.name, message };
-  // A message that is kept current has the cause now, and needs no AppWaiting for it.
+  // The warning puts the cause into a message that is edited in place, so no AppWaiting is needed for the same cause.
   const underWay = told?.underWay && { stamp: bundle.facts.revision, cause: own.causeId ?? told.underWay.cause };
   const lastChange = likeliestOf(pass.entriesOf(bundle.facts.name)).filter((it) => isSoonAfterSuccess(it, pass.alarm.now));
   return {

@@ -13,7 +13,7 @@ import { hasNews } from "./pull-request-news.ts";
 export interface CommitChange {
   /** The value of `rollout.changed` in the message. */
   readonly changed: boolean;
-  /** True if the message also is the report of replaced changes. */
+  /** True if the message also reports the changes of earlier commits that were replaced before they were reported. */
   readonly isOwed: boolean;
   /** See `Message.isUnchanged`. */
   readonly isUnchanged: boolean;
@@ -53,7 +53,7 @@ function turnsAfterQueue({ stream, rule }: Omit<Pass, "rollout">, turns: readonl
   return ended.size === 0 ? turns : turns.map((it) => (ended.has(it.commit) ? { ...it, shows: "ended" } : it));
 }
 
-/** The replaced changes whose authors hear only with this message: of an outcome, or else that they wait. */
+/** The replaced commits with a change, for which this message is the first report of an outcome or of a wait. */
 function owedChanges(turns: readonly SeenCommit[], event: EventType): readonly SeenCommit[] {
   const replaced = turns.slice(0, -1);
   return replaced.slice(replaced.findLastIndex((it) => hasHeard(it, event)) + 1).filter((it) => it.change === "some");

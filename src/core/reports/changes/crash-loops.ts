@@ -7,8 +7,8 @@ import { said } from "../../pull-requests/words.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { causeLine } from "./own-cause.ts";
 
-// A crash loop reaches its deadline only after many minutes, because its Pods are ready between the crashes. Until then, the comment
-// of the change that brought those Pods has a warning in place of its success.
+// A crash loop reaches its deadline only after many minutes, because its Pods are ready between the crashes. Until then, the
+// comment of the change that brought those Pods has a warning in place of its success.
 
 export function withCrashLoops(ledger: Ledger, { targetBundles }: Rollout, now: number): Ledger {
   if (targetBundles === undefined) return ledger;
@@ -26,7 +26,7 @@ export function withCrashLoops(ledger: Ledger, { targetBundles }: Rollout, now: 
       const own = isSoonAfterSuccess(entry, now) ? looping.find((it) => lastChangeOf(it.bundle).includes(entry)) : undefined;
       return own === undefined ? entry : withCrash(entry, own);
     }
-    // A change that was replaced never stopped crashing, so its comment keeps what was wrong.
+    // A later change has replaced this one while its Pods still crashed, so its comment keeps the cause.
     const isReplaced = lastChangeOf(crash.bundle).some((it) => it.cameWith !== entry.cameWith && isGreen(it.state));
     if (isReplaced) return { ...withCrash(entry, undefined), cause: { text: crash.text } };
     return endMsOf(entry, { targetBundles }) <= now ? withCrash(entry, undefined) : entry;

@@ -19,7 +19,10 @@ import { rolloutChanges } from "./since-last-run.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
-/** Notes the apps of each pull request until it has its outcome, and of each push if `namesPushes`. `before` is the ledger before this pass. */
+/**
+ * Notes the apps of each pull request until it has its outcome, and of each push if `namesPushes`. `before` is the ledger before
+ * this pass.
+ */
 export function withApps(before: Ledger, sources: Sources & { readonly now: number }, namesPushes = false): Ledger {
   const { ledger, rollout } = sources;
   return withEntries(ledger, (entry) => {
@@ -91,7 +94,7 @@ function naming(entry: Entry, { bundles, before }: { bundles: readonly string[];
     : withDetails(entry, { apps, ...(ownChanges && { changes: ownChanges }) });
 }
 
-/** The apps of one change fail within seconds of each other. Those after the first are told together, after this time. */
+/** The apps of one change fail within seconds of each other. All but the first are reported together, after this time. */
 const furtherAppsMs = 15_000;
 
 export function furtherAppsDueMs({ entries }: Ledger): readonly number[] {
@@ -100,7 +103,7 @@ export function furtherAppsDueMs({ entries }: Ledger): readonly number[] {
   );
 }
 
-/** A failed entry keeps every app that has failed for it, also one that is mended since. A further one is news. */
+/** Adds newly failed apps to a failed entry, which makes the entry news again. An app that was fixed since stays listed. */
 function withFurtherApps(entry: Entry, before: Ledger, sources: Sources & { readonly now: number }): Entry {
   const { rollout, ledger, now } = sources;
   const { state } = entry;
@@ -131,7 +134,7 @@ function isFromEarlierVersion(apps: NamedApps | undefined): boolean {
   return apps?.listed.every((it) => it.bundle === undefined) === true;
 }
 
-/** The ledger forgets a removed bundle before the removal has its outcome. The entry has the name by then. */
+/** The app name of a removed bundle. The ledger forgets the bundle before the removal has its outcome, but the entry keeps it. */
 function formerName(bundle: string, { entry, before }: { entry: Entry; before: Ledger }): AppName | undefined {
   const app =
     before.bundles?.find((it) => it.name === bundle)?.app ?? entry.details.apps?.listed.find((it) => it.bundle === bundle);
@@ -146,8 +149,8 @@ function isOvertaken(entry: Entry, { ledger: { entries }, rollout }: Sources): b
 }
 
 /**
- * An outcome names a version only if the entry had that before it was overtaken. Until then the entry keeps its own versions, under
- * the commit that had them, to compare them.
+ * Removes the versions that a later change brought, so that an outcome names only versions that the entry had before. While the
+ * entry is open, it keeps its own versions and their commit, for this comparison.
  */
 function withOwnVersions(current: NamedApps, { details: { apps }, state, cameWith }: Entry): NamedApps {
   const isSame = (one: NamedApp, other: NamedApp) =>
@@ -160,14 +163,20 @@ function withOwnVersions(current: NamedApps, { details: { apps }, state, cameWit
   return { ...current, listed: current.listed.map((it) => (isOwn(it) || it.isRemoved ? it : withoutVersion(it))) };
 }
 
-/** Until its matches are final, they may have the bundles of a later commit that its Job has cloned. Its files tell them apart. */
+/**
+ * The bundles that the entry changed. Until the matching is final, `entry.bundles` may include those of a later commit that
+ * Fleet's Job has cloned, so the entry's files narrow the list.
+ */
 function ownBundles(entry: Entry, rollout: Rollout): readonly string[] {
   const { bundles, matching } = entry;
   const withFiles = matching === undefined && bundles !== undefined ? [] : (bundlesWithFiles(entry, rollout) ?? []);
   return [bundles?.filter((it) => withFiles.includes(it))].find((it) => it?.length) ?? bundles ?? withFiles;
 }
 
-/** An entry's changes can be final before its Pods are ready. The rollout's are its own if the commit before it has run. */
+/**
+ * Corrects the entry's changes by the images that run, because the changes can be final before the Pods are ready. If the entry
+ * came with Fleet's commit and the commit before has run, the rollout's changes are used.
+ */
 function withRunningImages({ details: { changes }, cameWith }: Entry, sources: Sources): Changes | undefined {
   const { rollout, journal } = sources;
   const corrected = (own: BundleChange): BundleChange => {

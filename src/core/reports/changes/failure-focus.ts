@@ -12,7 +12,7 @@ import type { Draft, Pass, FailureFocus } from "../pass.ts";
 
 type Sources = Pick<Draft, "rule" | "rollout" | "ledger" | "received">;
 
-/** undefined unless the rollout fails, and the destination posts a message for each failure. */
+/** Chooses the failed apps that a message names. undefined unless the rollout fails, and a webhook posts each failure. */
 export function failureFocus({ rule: { config }, rollout, ledger, received }: Sources): FailureFocus | undefined {
   const { failure, key } = rollout;
   if (failure === null || !isWebhook(config) || config.perCommit === true) return undefined;
@@ -43,7 +43,7 @@ function isQuoted({ name, verdict }: FailedApp, { clusters: [first], message }: 
   return first === undefined ? verdict.failure?.message === message : first.bundle === name;
 }
 
-/** An earlier version did not store which bundles it had told of. Those that fail now count as told. */
+/** The bundles whose failure was reported. An earlier version did not store them, so all that fail now count as reported. */
 function toldFailing({ failing, hasOpenFailure }: Received, rollout: Rollout): readonly string[] {
   return failing ?? (hasOpenFailure ? failedApps(rollout).map((it) => it.name) : []);
 }
@@ -56,7 +56,7 @@ export function failingAfter({ stream, rule, rollout }: Pass): readonly string[]
   return rollout.phase === "ready" || failing.length === stream.failing?.length ? undefined : failing;
 }
 
-/** When a sick cluster takes down one bundle after the other, their messages come at this pace. */
+/** The pause between messages when many bundles fail one after the other, as on an unhealthy cluster. */
 const massPauseMs = 60_000;
 
 /** The earliest time for the message about a further failure. */
@@ -73,7 +73,7 @@ export function withFocus(rollout: Rollout, focus: FailureFocus | undefined): Ro
   if (first === undefined || !own?.failure || failure === null || isQuoted(first, failure)) return rollout;
   const others = own.failure.kind === "cluster" ? failure.clusters.filter((it) => it.bundle !== first.name) : [];
   const clusters = [...own.failure.clusters, ...others].slice(0, limits.listedClustersMax);
-  // The verdict on one bundle does not know that the commit's change fails or waits in another.
+  // The verdict on one bundle does not know that the commit's change fails or waits in another bundle.
   const isChangeOpen = failure.standingSinceMs === undefined || failure.hasOpenChange === true;
   const ofCommit = {
     ...(isChangeOpen && { hasOpenChange: true as const }),

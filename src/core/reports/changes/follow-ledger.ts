@@ -61,7 +61,9 @@ export function followLedger(following: Following): Followed {
   return { ledger: withApps(stream.ledger, { ...following, ledger }, marksByApp(rule)), isBehind: false };
 }
 
-/** A push can be a pull request that the host had not named yet. Only the newest is worth a question after a restart. */
+/**
+ * Turns pushes into pull requests that the host has named late. After a restart, the host is asked only about the newest push.
+ */
 function withLateLandings(ledger: Ledger, { knowledge, now }: Following): Ledger {
   return ledger.entries.reduce((named, { number, commit, state }) => {
     const isRecent = commit === ledger.commit && (state.word === "open" || now - state.ms < limits.commitUnknownForNowMs);
@@ -70,7 +72,7 @@ function withLateLandings(ledger: Ledger, { knowledge, now }: Following): Ledger
   }, ledger);
 }
 
-/** Begins at the ledger's own commit, or at an earlier one that has proved since to run on every cluster. */
+/** The commits that the ledger must go through: from its own commit, or from an earlier one since proved to run everywhere. */
 function unseenTurns({ commit, runs }: Ledger, { turns, runs: running }: Journal): readonly SeenCommit[] {
   if (commit === "") return turns;
   const hasProved = (it: SeenCommit) => it.commit === running && running !== runs && it.outcome === "ran";
@@ -79,7 +81,10 @@ function unseenTurns({ commit, runs }: Ledger, { turns, runs: running }: Journal
   return first === -1 ? turns.slice(-1) : turns.slice(first);
 }
 
-/** later: the commit counts with the next one, or with a later look. null: an answer is missing. */
+/**
+ * Moves the ledger to the turn's commit. "later": the move is left to the next commit or a later pass. null: an answer of the git
+ * host is missing.
+ */
 function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger | "later" | null {
   const { stream, rule, rollout, journal, knowledge, now } = following;
   const isCurrent = turn === journal.turns.at(-1);
@@ -88,7 +93,8 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   if (countsWithNextCommit || (isUnderWay && isSkippedForNow(turn, ledger, following))) return "later";
   const move = moveBetween(ledger.commit, turn.commit, knowledge);
   if (move === "unknownYet") return null;
-  // A git host may still be given access, and then hears of all that it missed. That ends once it has the success without them.
+  // A destination on the git host may still be given access, and then gets all the landings that it missed. So the ledger gives
+  // them up only once the success was reported without them.
   const mayGiveUp = isOnHost(rule.config) ? hasRun(turn) && isDeliveredOrLeftOut(turn) : !isUnderWay;
   if (move === "unknownEver" && !mayGiveUp) return "later";
   const reading = { place: placing(knowledge.layout), numberPrefix: numberPrefixOf(rule) };
@@ -104,7 +110,9 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   return bounded(hasGap ? { ...next, gapVersion: next.version, bundles: undefined } : next, bounds);
 }
 
-/** Under `unchanged: skip`, the ledger ignores a deploying commit that has changed nothing so far, unless an author may have news. */
+/**
+ * Under `unchanged: skip`, the ledger ignores a deploying commit that has changed nothing so far, unless an author may have news.
+ */
 function isSkippedForNow(turn: SeenCommit, ledger: Ledger, following: Following): boolean {
   const { rule, rollout } = following;
   // A change that waits for its own bundles must not wait for other bundles, only because a commit without changes came.
@@ -128,7 +136,7 @@ function moveBetween(base: string, head: string, knowledge: Knowledge): Landings
   return between === "unknownEver" ? move : { ...move, between, isExact: between.isExact };
 }
 
-/** Gives the words that follow from what Fleet did with the ledger's commit. null: an answer is missing. */
+/** Gives the entries the states that follow from what Fleet did with the turn's commit. null: an answer is missing. */
 function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledger | null {
   const { rule, rollout, journal, now } = following;
   const { commit } = turn;
@@ -138,7 +146,7 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const isFinal = !isCurrent || rollout.phase !== "deploying" || isShown;
   const change = turn.change ?? (isShown ? "none" : undefined);
   const unapplied = [unappliedCommits(journal, rollout)].find((it) => it?.has(commit));
-  // The changes that Fleet has applied stay those of their own commits, for as long as it has not applied this one.
+  // While Fleet has not applied this commit, the changes that it has applied belong to the earlier commits alone.
   const mingledWith = unapplied === undefined ? commitsMingledWith(turn, journal) : [];
   const underWay = withImpactsByFiles(
     whileUnderWay(arrived, moment),
@@ -160,7 +168,7 @@ function decidingPlaces(following: Following): readonly FilePlace[] {
   return isJobSlow(following) ? ["inside"] : [];
 }
 
-/** Tells nobody again what the release before the ledger has told. */
+/** After an upgrade from a version without a ledger, keeps the states that the old version reported from being news again. */
 function resumedAt(turn: SeenCommit, ledger: Ledger, { stream, rule, rollout, journal }: Following): Ledger {
   const told = isDeliveredOrLeftOut(turn) ? withoutNews(ledger, { commit: turn.commit }) : ledger;
   if (turn !== journal.turns.at(-1)) return told;
@@ -169,7 +177,7 @@ function resumedAt(turn: SeenCommit, ledger: Ledger, { stream, rule, rollout, jo
   return { ...(hasFailed === (rollout.phase === "failed") ? told : ledger), isResumed: undefined };
 }
 
-/** True once Fleet's ids show all that its commit does, whatever becomes of that. */
+/** True once Fleet's ids show all that its commit changes, whether or not the rollout succeeds. */
 function hasShownAll({ targetBundles }: Rollout): boolean {
   return (
     targetBundles?.isSettled === true && [...targetBundles.byName.values()].every((it) => it.isKnown || it.phase === "failed")
@@ -190,7 +198,7 @@ function commitsMingledWith(turn: SeenCommit, { turns }: Journal): readonly stri
     .map((it) => it.commit);
 }
 
-/** "No change" can still turn into a change until the commit has its outcome. */
+/** Records in the entries whether the commit changed the target. "none" must be final, as it can still turn into a change. */
 function withShownChange(
   ledger: Ledger,
   {
@@ -202,7 +210,7 @@ function withShownChange(
 ): Ledger {
   if (change === undefined || (change === "none" && !isFinal)) return ledger;
   const placed = withImpacts(ledger, { ...shown, change });
-  // Under `skip` these get no word, and their files show that they lose nothing in a rollback.
+  // Under `unchanged: skip` such entries are never reported, and their files show that a rollback does not affect them.
   const isSkipped = ({ impact, place }: Entry) => impact === "none" && !mayConcern(place);
   // A status by app must know of such a commit that it changed nothing.
   if (rule.unchanged !== "skip" || marksByApp(rule) || !placed.entries.some(isSkipped)) return placed;

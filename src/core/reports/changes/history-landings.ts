@@ -10,7 +10,7 @@ import type { Draft } from "../pass.ts";
 import { namedPullRequests, newsIn, withoutState } from "./pull-request-news.ts";
 import { reportBundles } from "./report-bundles.ts";
 
-/** A push whose text is not in memory, as after a restart, costs a question. Older ones go without their title. */
+/** The most pushes whose title is fetched, as after a restart. Each costs a request, so older pushes go without a title. */
 const askedPushesMax = 10;
 
 /** What a history reads from the ledger beside the message's pull requests. null: an answer is missing. */
@@ -24,7 +24,7 @@ export function historyLandings(
   const news = [...listed, ...others];
   // After a gap, Fleet's ids show what all the unlisted commits did together. Only a landing's files say what it did itself.
   const touches = (entry: Entry) => (hasGap(draft) ? mayConcern(entry.place) : mayHaveChanged(entry) && !changesNoBundle(entry));
-  // The history keeps the last change of the rollout that a commit without a change continues.
+  // A commit without a change continues the previous rollout, so the history keeps that rollout's last change.
   const isQuiet = journal.turns.at(-1)?.change === "none" && !message.rollout.changed && !hasGap(draft);
   const last = isQuiet ? undefined : lastChangeIn(draft);
   const ofBundles = entriesForBundles(draft);
@@ -59,7 +59,10 @@ export function historyLandings(
   };
 }
 
-/** A change that has failed and lost lines waits only for its word. No bundle may list it as running meanwhile. */
+/**
+ * The entries that the bundles' histories list. A change that has failed and lost lines is left out until it has its final state,
+ * so that no bundle lists it as running.
+ */
 function entriesForBundles({ ledger, received, rollout }: Draft): readonly Entry[] {
   if (rollout.bundles < 2) return [];
   return ledger.entries.filter((it) => {
@@ -75,7 +78,7 @@ export function hasGap({ ledger, received }: Pick<Draft, "ledger" | "received">)
   return (ledger.gapVersion ?? 0) > received.toldVersion;
 }
 
-/** Among landings that came together, one in the GitRepo's own folders explains the change best. */
+/** The newest landing that changed the target. Among landings that came together, one in the GitRepo's folders is preferred. */
 function lastChangeIn(draft: Draft): Entry | undefined {
   const { ledger, rollout } = draft;
   if (ledger.commit !== rollout.key.commit) return undefined;

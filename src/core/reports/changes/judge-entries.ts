@@ -34,7 +34,7 @@ export interface Following extends Pass {
   readonly now: number;
 }
 
-/** Gives the words that follow from the rollout of Fleet's current commit. null: an answer is missing. */
+/** Gives the entries the states that follow from the rollout of Fleet's current commit. null: an answer is missing. */
 export function judgeEntries(arrived: Ledger, following: Following): Ledger | null {
   const { rule, rollout, now } = following;
   const { targetBundles } = rollout;
@@ -55,11 +55,11 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   });
   const ran = withSuccesses(withTags(matched, rollout), moment, following);
   if (ran === null || rollout.phase === "ready") return ran;
-  const held = withFailures(ran, job, following);
-  return targetBundles?.isWritten === true ? withTrouble(held, targetBundles, numberPrefixOf(rule)) : held;
+  const judged = withFailures(ran, job, following);
+  return targetBundles?.isWritten === true ? withTrouble(judged, targetBundles, numberPrefixOf(rule)) : judged;
 }
 
-/** Each entry that is held up stores the error. */
+/** The Job's error is cut to this length, because each entry that is held up stores a copy. */
 const jobErrorMax = 500;
 
 function failedJobOf(rollout: Rollout): FailedJob | undefined {
@@ -72,7 +72,7 @@ function stagesOf({ rule, rollout: { target, gitRepo } }: Following): Stages {
   return { own: target || (gitRepo.app?.stage ?? ""), others };
 }
 
-/** Finds who has failed, and then who is held up. */
+/** Finds the entries that are blamed for a failure, and then the entries that are held up by it. */
 function withFailures(ledger: Ledger, job: FailedJob | undefined, following: Following): Ledger {
   const { rule, rollout } = following;
   const { failure } = rollout;
@@ -86,7 +86,10 @@ function withFailures(ledger: Ledger, job: FailedJob | undefined, following: Fol
   return withHeldUp(blamed, { ofWhole, ofBundles: isByBundle ? ofBundles : [], isPartial }, numberPrefix);
 }
 
-/** A GitRepo whose bundle stays sick has no success. The tags of its other bundles go on all the same. */
+/**
+ * Updates the image tags from Helm values after a success. A GitRepo with a bundle that stays unhealthy has no success, so the
+ * tags of its other bundles are also updated during a standing failure.
+ */
 function withTags(ledger: Ledger, rollout: Rollout): Ledger {
   const { phase, failure, bundles, targetBundles } = rollout;
   const isBesideFailure = failure?.standingSinceMs !== undefined && bundles > 1 && targetBundles?.isSettled === true;
@@ -98,7 +101,7 @@ function withTags(ledger: Ledger, rollout: Rollout): Ledger {
   return tags === ledger.tags ? ledger : { ...ledger, tags };
 }
 
-/** An entry has its success as soon as its own bundles have theirs. The next commit may come before that of the whole GitRepo. */
+/** Gives an entry its success once its own bundles are ready, as the next commit may come before the whole GitRepo is ready. */
 function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Ledger | null {
   const { rule, rollout } = following;
   const { phase, targetBundles } = rollout;
@@ -122,7 +125,7 @@ function runningPart({ byName, leaving }: TargetBundles): Pick<Success, "hasSett
   };
 }
 
-/** Empty for a GitRepo of one bundle, and for a failed Job that has written none. */
+/** The failure of each bundle by itself. Empty for a GitRepo of one bundle, and if a failed Job has written no Bundle. */
 function bundleTroubles(following: Following): readonly Trouble[] {
   const { rule, rollout } = following;
   return verdictsApart(rollout).flatMap(({ bundle: { facts, isChanged }, verdict }) => {
@@ -145,13 +148,13 @@ function asTrouble(rollout: Rollout & { readonly failure: Failure }, { journal, 
     standingSinceMs,
     causeCommit,
     hasOpenChange,
-    // If every cluster runs the commit before, that may count as deployed in a moment.
+    // If every cluster runs the previous commit, that commit may count as deployed in a moment.
     onlyOf: unappliedCommits(journal, rollout) ?? (former?.hasSettled === false ? new Set([key.commit]) : undefined),
     failedNames: clusters.failedNames,
   };
 }
 
-/** How Fleet came from each commit whose landings it has left. null: an answer is missing. */
+/** For each commit whose landings are gone, how Fleet left it: by rollback, rewrite or switch. null: an answer is missing. */
 function departuresTo(commit: string, { entries }: Ledger, { journal, knowledge }: Following): Map<string, Departure> | null {
   const order = withReturns(knowledge.relation, journal.visits);
   const departures = new Map<string, Departure>();

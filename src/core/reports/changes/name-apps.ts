@@ -34,7 +34,9 @@ export function appsOfMessage({ rollout: { changes } }: Message, sources: Source
   };
 }
 
-/** Fleet's ids show only the changes of earlier commits then. The files of the landings that failed name the apps. */
+/**
+ * The apps of a commit that Fleet cannot apply. Fleet's ids show only earlier changes, so the failed landings' files are used.
+ */
 function unappliedApps(sources: Sources): NamedApps {
   const { rollout, ledger } = sources;
   const failed = ledger.entries.filter(({ state }) => state.word === "failed" && state.commit === rollout.key.commit);
@@ -59,7 +61,7 @@ function failingApps(
   };
 }
 
-/** Fleet's ids show the first changes before `changes` are known. */
+/** The bundles that the rollout changes. Until `changes` is known, Fleet's ids show the first of them. */
 function changedBundles({ targetBundles }: Rollout, changes: Changes | undefined): { bundles: readonly string[]; count: number } {
   if (changes === undefined) {
     const bundles = [...(targetBundles?.byName ?? [])].flatMap(([name, it]) => (it.isChanged ? name : []));
@@ -69,7 +71,7 @@ function changedBundles({ targetBundles }: Rollout, changes: Changes | undefined
   return { bundles: [...added, ...changed, ...removed].map((it) => it.name), count: addedCount + changedCount + removedCount };
 }
 
-/** A failure of this commit goes before an older one. */
+/** The bundles that began to fail with this commit; if there are none, the bundles with an older failure. */
 export function failingBundles(rollout: Rollout): readonly string[] {
   const failing = verdictsApart(rollout).filter((it) => it.verdict.phase === "failed");
   const fresh = failing.filter((it) => it.verdict.failure?.standingSinceMs === undefined);

@@ -21,7 +21,7 @@ export function withOwnCauses(ledger: Ledger, rollout: Rollout): Ledger {
   return withEntries(ledger, (entry) => {
     if (!isOpen(entry.state) || hasLeft(entry)) return entry;
     const found = causeNow(entry, rollout, isShown);
-    // Once a later change has overwritten some of its lines, another cause may be that change's.
+    // Once a later change has overwritten some of the entry's lines, a new cause may be the fault of that later change.
     const isOwn = entry.content === "whole" || found?.text === entry.details.cause?.text;
     const kept = entry.details.cause && (isShown ? { text: entry.details.cause.text } : entry.details.cause);
     const cause = (isOwn && found) || kept;
@@ -42,13 +42,13 @@ function causeNow(entry: Entry, rollout: Rollout, isShown: boolean): OwnCause | 
   return text ? { text: causeLine(text) } : undefined;
 }
 
-/** The entry's bundle that is in trouble now. A fault of Pods tells the most. */
+/** The entry's bundle that is in trouble now. A bundle with a fault of Pods is preferred, as that explains the most. */
 export function troubledBundleOf({ troubled = [] }: Entry, { targetBundles }: Rollout): TargetBundle | undefined {
   const bundles = troubled.flatMap((it) => targetBundles?.byName.get(it.name) ?? []).filter((it) => it.trouble !== undefined);
   return bundles.find((it) => it.trouble?.pods !== undefined) ?? bundles[0];
 }
 
-/** A crashing Pod restarts for ever, and each count would be another write. */
+/** Shortens a cause to one line without restart counts. A crashing Pod restarts for ever, and each count would cost a write. */
 export function causeLine(text: string): string {
   return cutToCause(withoutRestarts(oneLine(splitHint(text)[0])), causeMax);
 }

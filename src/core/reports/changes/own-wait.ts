@@ -16,26 +16,26 @@ import { waitingTimes } from "../waiting.ts";
 import { causeLine, verdictOn } from "./own-cause.ts";
 import { followsBundles, showsProgress } from "./pull-request-news.ts";
 
-// A rollout's own text begins anew with each commit, and ends with a neighbour's failure. So each entry keeps what its own bundles wait
-// for. Its author hears that after two minutes, and again only for another cause.
+// A rollout's waiting text starts again with each commit, and ends when any bundle fails. So each entry records what its own
+// bundles wait for. That is reported to the entry's author after two minutes, and again only if the cause changes.
 
 type Waiting = Pass & { readonly now: number };
 
-/** Another cause waits for this share of the entry's age, so that a day of changing causes costs some thirty writes. */
+/** A new cause waits for this share of the entry's age, so that a day of changing causes costs some thirty writes. */
 const pauseShare = 0.2;
 
 function tellsWaits(rule: Rule): boolean {
   return marksByApp(rule) || (traitsOf(rule.config.type).keepsRow && followsBundles(rule) && rule.events.has("GitRepoWaiting"));
 }
 
-/** True if the authors of Fleet's commit are owed a word, although its Job has not shown yet what it changes. */
+/** True if Fleet's Job takes so long that the wait must be reported, although the commit's changes are not known yet. */
 export function isJobSlow({ rule, rollout: { waitingFor, startedMs }, now }: Waiting): boolean {
   return now >= startedMs + slowStartMs && tellsWaits(rule) && waitingFor.some((it) => it.code === "JobUnfinished");
 }
 
 export function withOwnWaits(ledger: Ledger, { rule, rollout, journal, now }: Waiting & Pick<Draft, "journal">): Ledger {
   if (!tellsWaits(rule) || rollout.phase === "ready" || rollout.awaitsCause === true) return ledger;
-  // A change that joins a long wait is told sooner (waiting.ts), and must not hear the same again.
+  // A change that joins a long wait is reported sooner (../waiting.ts), and must not get the same report again.
   const isLong = waitingTimes({ rule, rollout, journal }).longMs <= now;
   return withEntries(ledger, (entry) => {
     const joinsLongWait = isLong && entry.state.wait === undefined;
@@ -52,7 +52,7 @@ export function withOwnWaits(ledger: Ledger, { rule, rollout, journal, now }: Wa
   });
 }
 
-/** The times at which an entry may get a word, although Fleet shows nothing new. */
+/** The times at which the wait of an entry may have to be reported, although Fleet shows nothing new. */
 export function ownWaitTimesMs({ stream, rule, rollout }: Pass): readonly number[] {
   if (!tellsWaits(rule) || rollout.phase === "ready") return [];
   const ofEntries = stream.ledger.entries.filter((it) => isWaiting(it, rule)).map((it) => dueMs(it, rollout));
@@ -83,7 +83,7 @@ function isNews({ reason, ms }: OwnWait, entry: Entry, rollout: Rollout): boolea
   return isOther && ms >= dueMs(entry, rollout);
 }
 
-/** undefined if its outcome is near, or Fleet's Job is about to show its bundles. */
+/** Says what the entry waits for; undefined if its outcome is near, or Fleet's Job is about to show its bundles. */
 function waitSentence(
   entry: Entry,
   { ledger, rollout }: { ledger: Ledger; rollout: Rollout },

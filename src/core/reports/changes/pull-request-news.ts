@@ -27,7 +27,7 @@ import type { Knowledge } from "../../state/knowledge.ts";
 import type { Draft } from "../pass.ts";
 import { awaitsList } from "../../delivery/stream/received.ts";
 
-// News is the difference between the ledger and what the receiver was told. These functions put it into a message.
+// News is the difference between the ledger and what was reported to the receiver. These functions put it into a message.
 
 const namingEvents: readonly EventType[] = [
   "GitRepoWaiting",
@@ -48,7 +48,7 @@ export function namesPullRequests(rule: Rule): boolean {
   return names;
 }
 
-/** A history also lists the pull requests of a rollout that has just begun. */
+/** True if this message lists pull requests. A history also lists those of a rollout that has just begun. */
 export function isNaming(draft: Draft): boolean {
   const { rule, event } = draft;
   return (
@@ -58,8 +58,8 @@ export function isNaming(draft: Draft): boolean {
 }
 
 /**
- * A comment, a history, and statuses and receivers of apps give a pull request the outcome of its own bundles. All others give it that
- * of the whole GitRepo.
+ * True if a pull request gets the outcome of its own bundles: in a comment, a history, a status with `scope: apps`, and for a
+ * rule with only app events. Everywhere else it gets the outcome of the whole GitRepo.
  */
 export function followsBundles(rule: Rule): boolean {
   const { keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
@@ -70,16 +70,16 @@ export function numberPrefixOf({ account }: Pick<Rule, "account">): string {
   return hosts[account?.host ?? "github"].numberPrefix;
 }
 
-/** True if the destination shows a word on each pull request, and corrects it. The others get lists with each success. */
+/** True if the destination shows a state on each pull request, and corrects it. The others get lists with each success. */
 function showsWords({ config }: Rule): boolean {
   const { marksCommits, keepsRow } = traitsOf(config.type);
   return marksCommits || keepsRow;
 }
 
-/** True if a change of this target has a word that the receiver was not told, and that the rollout's event can bring. */
+/** True if a change of this target has a state that was not reported yet, and that the rollout's event can bring. */
 export function hasNews({ rule, rollout, ledger, received }: Pick<Draft, "rule" | "rollout" | "ledger" | "received">): boolean {
   const { repeatsMessage, keepsRow } = traitsOf(rule.config.type);
-  // If the whole GitRepo is about to succeed, the words wait for that, so that one message tells them all.
+  // If the whole GitRepo is about to succeed, the new states wait for that success, so that one message reports them all.
   if (rollout.confirming) return false;
   if (rollout.phase === "deploying" && !marksByApp(rule))
     return keepsRow && ledger.entries.some((it) => it.version > received.toldVersion && hasOwnOutcome(it));
@@ -129,7 +129,7 @@ export function withoutState({ impact: _impact, state: _state, ...pullRequest }:
   return pullRequest;
 }
 
-/** The entries that the event is about, and the others that have a new word. */
+/** The entries that the event is about, and the others that have a new state. */
 export function newsIn(draft: Draft): { readonly listed: readonly Entry[]; readonly others: readonly Entry[] } {
   const { rule, ledger, received } = draft;
   const entries = ledger.entries.filter((it) => isAskedFor(it, rule));
@@ -153,7 +153,7 @@ function listedIn(
 ): readonly Entry[] {
   const isShown = showsWords(rule);
   if (event === "GitRepoRolledBack") return entries.filter((it) => it.state.word === "rolledBack" && isNews(it));
-  // The message about a neighbour's outcome has acknowledged the entries that were open then, without telling them.
+  // A message about another bundle's outcome has acknowledged the entries that were open then, without reporting them.
   const isUntold = ({ bundles, state }: Entry) =>
     event === "GitRepoWaiting" && bundles !== undefined && rollout.startedMs - state.ms < rule.timing.notReadyDeadlineMs;
   const present = entries.filter(
@@ -175,21 +175,22 @@ function listedIn(
   return failed.length > 0 ? failed : troubled.filter((it) => it.state.word === "heldUp");
 }
 
-/** The fault of a neighbour's Pods is told at once. That is no news to a pull request whose own Pods are just starting. */
+/** True if only other bundles have a fault of Pods. That is reported at once, but not to a pull request whose Pods just start. */
 function isBesideCause({ bundles }: Entry, rollout: Rollout): boolean {
   const own = bundles?.flatMap((it) => rollout.targetBundles?.byName.get(it) ?? []);
   const isCalm = (bundle: TargetBundle) => (healthOf(bundle, rollout).ofCommit?.causeId ?? bundle.trouble) === undefined;
   return rollout.causeId !== undefined && own?.every(isCalm) === true;
 }
 
-/** Under `unchanged: skip`, a pull request that changed nothing here hears nothing. */
+/** Under `unchanged: skip`, a pull request that changed nothing on the target gets no report. */
 export function isAskedFor({ impact }: Pick<Entry, "impact">, rule: Rule | null): boolean {
   return impact !== "none" || rule?.unchanged !== "skip";
 }
 
 /**
- * A change outside the GitRepo's folders counts as its own only until a later commit explains Fleet's ids better (`withImpacts`).
- * Under `unchanged: skip` it then hears nothing more, so it must not have heard of progress.
+ * True if the entry may be shown as in progress. A landing outside the GitRepo's folders counts as a change only until a later
+ * commit explains Fleet's ids better (`withImpacts`). Under `unchanged: skip` it then gets no outcome, so it must not have shown
+ * progress.
  */
 export function showsProgress(entry: Entry, rule: Rule | null): boolean {
   return mayHaveChanged(entry) && (rule?.unchanged !== "skip" || (mayConcern(entry.place) && !changesNoBundle(entry)));
@@ -225,7 +226,10 @@ export function namedPullRequests(entries: readonly Entry[], knowledge: Knowledg
   return found.every((it) => it !== null) ? found : null;
 }
 
-/** Git says that every later commit contains a commit. Only its lines say whether it shares that one's success. */
+/**
+ * Corrects the successes among the fates by the ledger. In git, a later commit contains an earlier one even after a revert, so
+ * only the earlier commit's lines show whether it shares the success.
+ */
 export function withEvidence(fates: readonly Fate[], { entries }: Ledger): readonly Fate[] {
   return fates.map((fate) => {
     if (fate.fate !== "deployed" && fate.fate !== "ran") return fate;
@@ -245,7 +249,7 @@ function fatesOfMerges(entries: readonly Entry[], { stream, rollout }: Draft): r
   return entries.flatMap(({ number, commit, state }): readonly Fate[] => {
     const turn = shown.get(commit);
     // The journal gives the fates of its own commits, but cannot know that a change is back.
-    // `wait` gives a push without a status the success of a later commit, and cannot know of its trouble.
+    // The `wait` command gives a push without a status the success of a later commit, and cannot know of its trouble.
     const isOwed = number !== 0 || (state.word === "changed" && !isGreen(state));
     const isNew = turn === undefined ? isOwed : isWithoutSuccess(turn) && isGreen(state);
     const fate = fateOfState(state, rollout);

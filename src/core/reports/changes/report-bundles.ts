@@ -80,7 +80,7 @@ export function reportBundles(draft: Draft, landings: BundlesReport["landings"])
   };
 }
 
-/** See `BundlesReport.text`. A report is worth no message of its own if the rollout's success is near. */
+/** See `BundlesReport.text`. A report needs no message of its own if the rollout's success is near. */
 export function bundlesText({ rollout, journal }: Sources): string | undefined {
   const { targetBundles, phase, confirming, gitRepo } = rollout;
   if (targetBundles?.isWritten !== true || (confirming && !hasEarlySuccess(rollout)) || helmOpNameOf(gitRepo.name) !== null)
@@ -145,7 +145,10 @@ function contentOf(bundles: readonly TargetBundle[], draft: Sources): Content {
   };
 }
 
-/** A bundle that fails, or that Fleet holds back from some clusters, may not show its digest for long. Its revision then stands for that. */
+/**
+ * Identifies the content of the bundles; undefined while it is not known. A bundle that fails, or that Fleet holds back from some
+ * clusters, may lack its digest for a long time. Its revision is used instead.
+ */
 function stampOf(bundles: readonly TargetBundle[]): string | undefined {
   if (bundles.some((it) => !it.isKnown && it.phase !== "failed" && (!it.isChanged || hasVariants(it)))) return undefined;
   const stamps = bundles.map(({ facts: { revision, digest } }): Stamp => ({

@@ -10,7 +10,7 @@ import { type LastRun, withDifference } from "../../delivery/stream/last-run.ts"
 import type { Draft } from "../pass.ts";
 import { bundlesOnTarget, withValueTags } from "./versions.ts";
 
-/** Carries `lastRun` from a stream's journal, `before`, into its next one. That is returned itself if it needs no change. */
+/** Carries `lastRun` from a stream's journal, `before`, into the next one. Returns `journal` itself if it needs no change. */
 export function withLastRun(journal: Journal, { before, rollout }: { before: Journal; rollout: Rollout }): Journal {
   const stored = withBesideTaken(before.lastRun ?? firstSeen(before, rollout), rollout.key.commit);
   const known = withBeside(followed(stored, { runs: before.runs, rollout }), rollout);
@@ -18,7 +18,7 @@ export function withLastRun(journal: Journal, { before, rollout }: { before: Jou
   const previous = hasAnotherRun ? before.runs : known.previous;
   let lastRun = known;
   if (rollout.phase === "ready") lastRun = { previous, bundles: bundlesOf(rollout, known), changes: changesOf(known, rollout) };
-  // The clusters have proved the former commit, while Fleet shows a failed one.
+  // Every cluster has turned out to run the former commit, while Fleet's current commit has failed.
   else if (hasAnotherRun) lastRun = { previous, bundles: bundlesOf(rollout, known), touched: [] };
   return isSameRun(lastRun, journal.lastRun) ? journal : { ...journal, lastRun };
 }
@@ -38,7 +38,7 @@ export function withChanges(
   };
 }
 
-/** undefined while it is not known what the rollout does. */
+/** The bundles that the rollout adds, changes and removes; undefined while that is not known. */
 export function rolloutChanges({
   journal: { lastRun },
   rollout,
@@ -56,7 +56,7 @@ export function withAllRemoved(message: Message, { runs, lastRun }: Journal): Me
   return { ...message, rollout: { ...message.rollout, changes } };
 }
 
-/** A GitRepo that is new, or has deployed nothing, begins with no bundles. What any other ran before is not known. */
+/** A GitRepo that is new, or has deployed nothing, begins with no bundles. What any other GitRepo ran before is not known. */
 function firstSeen(journal: Journal, { gitRepo, bundles, startedMs, targetBundles }: Rollout): LastRun {
   const isEmpty = (bundles === 0 && !gitRepo.hasDeployments) || startedMs - gitRepo.creationMs <= limits.newGitRepoMs;
   const isKnown = isEmpty && journal.runs === "" && targetBundles !== undefined;
@@ -84,7 +84,10 @@ function followed(known: LastRun, { runs, rollout }: { runs: string; rollout: Ro
   };
 }
 
-/** A GitRepo with a sick bundle may have no success for weeks. Its other bundles go on from version to version meanwhile. */
+/**
+ * Notes the bundles that were deployed or removed while another bundle fails. A GitRepo with an unhealthy bundle may have no
+ * success for weeks, and its other bundles get new versions meanwhile.
+ */
 function withBeside(known: LastRun, { phase, key, targetBundles }: Rollout): LastRun {
   if (phase !== "failed" || known.bundles === undefined || known.touched === undefined || targetBundles?.isSettled !== true)
     return known;

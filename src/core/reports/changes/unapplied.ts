@@ -4,8 +4,8 @@ import { type Journal, unmarkedSeenCommitsMax } from "../../delivery/stream/jour
 import type { Draft } from "../pass.ts";
 
 /**
- * The commits since the one that Fleet's Bundles still have, if Fleet has not applied its current commit. Only these can be why it
- * cannot. undefined if it has applied the commit, or if the journal does not show which ones it had applied before.
+ * The commits that can be blamed if Fleet cannot apply its current commit: those after the commit that the Bundles still have.
+ * undefined if Fleet has applied its commit, or if the journal does not show which commits it applied before.
  */
 export function unappliedCommits({ turns }: Journal, { applied, targetBundles, key }: Rollout): ReadonlySet<string> | undefined {
   if (applied || targetBundles === undefined) return undefined;

@@ -36,7 +36,7 @@ export function withValueTags(changes: Changes, sources: Sources): Changes {
     const tagsIn = (bundles: readonly BundleTags[]) => bundles.find((it) => it.name === change.name)?.tags ?? [];
     const added = tagsIn(now).filter((tag) => !tagsIn(before).some((it) => isSameVersion(it, tag)));
     const replaced = tagsIn(before).filter((tag) => !tagsIn(now).some((it) => isSameVersion(it, tag)));
-    // A removed line is this target's former tag only if there is no other.
+    // A tag that the diff removed counts as this target's former tag only if the diff removed no other tag of that image.
     const removed = listedVersions(edits?.removed ?? []);
     const isSole = (tag: Version) => removed.filter((it) => it.name === tag.name).length === 1;
     const former = replaced.length > 0 ? replaced : removed.filter(isSole);
@@ -48,7 +48,7 @@ export function withValueTags(changes: Changes, sources: Sources): Changes {
   return { ...changes, added: changes.added.map(corrected), changed: changes.changed.map(corrected) };
 }
 
-/** A HelmOp has its versions in place of a commit. A range is none. */
+/** The chart versions of a HelmOp, which has them in place of a commit. A version range is left out. */
 function chartsOf({ gitRepo, key }: Rollout): readonly Version[] {
   const name = gitRepo.repo.split(/[/ ]/).at(-1) ?? "";
   return key.commit

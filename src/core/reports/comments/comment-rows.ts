@@ -41,7 +41,7 @@ export function commentRows(
     const latest = entry !== undefined && isShown(entry, other) ? shownRow(other) : null;
     return entry && latest ? finished(rowWithWord(entry, latest, other.deployedRow), other, copiedAs(entry)) : [];
   });
-  // Its row may have shown progress before its bundles proved to be unchanged. That row goes, unless it is the only one.
+  // This stream's row may have shown progress before the bundles proved unchanged. It is removed, unless it is the only row.
   if (impact === "none" && stream.rule?.unchanged === "skip" && others.length > 0) return others.sort(byName);
   const seen = asSeenByPullRequest(pullRequest, message);
   const latest = { ...rowOf(message), changed: seen.rollout.changed, headline: headlineOf(seen) };
@@ -54,14 +54,14 @@ function asRemoved(row: CommentRow): CommentRow {
   return isRemoving ? { ...row, state: "removed", headline: keptHeadline(row) } : row;
 }
 
-/** False for a word that the sibling would not write itself. Nothing would correct that row later. */
+/** False for a state that the sibling stream would not write itself. Nothing would correct that row later. */
 function isShown(entry: Entry, { rule, journal, toldVersion, queue }: StreamState): boolean {
   if (entry.state.word === "open") return showsProgress(entry, rule);
   const isPassedOver = entry.version > toldVersion && queue.length === 0 && journal.turns.at(-1)?.isLeftOut === true;
   return isAskedFor({ impact: impactOf(entry) }, rule) && entry.isLeftOut !== true && !isPassedOver;
 }
 
-/** The row of an application's pull request names a commit of the application, which the board does not know. */
+/** Adds the link to the board. The board does not know an application's commits, so the link of such a row has no commit. */
 function withLink(row: CommentRow, { rule, identity }: StreamState): CommentRow {
   const commit = sourceNameIn(identity.subject) === undefined ? row.commit : "";
   const link = boardLink(rule ?? {}, { ...row, commit });

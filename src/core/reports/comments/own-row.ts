@@ -22,11 +22,11 @@ import {
 import type { BundleFacts } from "../../verdict/rollout.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 
-// A stream's row is about its newest commit. These functions make it say the word of one pull request.
+// A stream's row is about its newest commit. These functions make it show the state of one pull request.
 
 type Told = Pick<NamedPullRequest, "impact"> & { readonly state: EntryState };
 
-/** `latest` is the stream's newest row. null if that has not shown the rollout which the pull request waits for. */
+/** The row for a pull request's state. null if `latest`, the stream's newest row, does not show the awaited rollout yet. */
 export function rowWithWord(told: Told, latest: CommentRow, deployedRow: CommentRow | null): CommentRow | null {
   const { state } = told;
   const { word, commit } = state;
@@ -39,12 +39,12 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
     return { ...closedRow(state, latest), ...words, owners, changes };
   }
   if (latest.state === "inProgress") {
-    // If that commit fails too, this pull request is left alone. Its row must stay true then.
+    // If the newer commit fails too, this comment is not edited again. So the headline must stay true in that case.
     const overtaken = word === "open" ? undefined : `${shortSha(commit)} failed; Fleet went on to another commit`;
     return { ...latest, changed: words.changed, headline: latest.headline ?? overtaken };
   }
   if (latest.state !== "failed") return null;
-  // The failure is another change's. Without a row, the comment would turn green for the other stages.
+  // Another change is blamed for the failure. Without a row, the comment would turn green for the other stages.
   if (word === "open") return { ...rowAt(state, latest), state: "inProgress", ready: 0, changed: words.changed };
   return {
     ...latest,
@@ -82,7 +82,7 @@ function closedRow(state: EntryState, latest: CommentRow): CommentRow {
   };
 }
 
-/** Keeps `changes` only for an owner, and sets `isAlarming`. */
+/** Narrows a stream's row to one pull request. Only a pull request in `owners` gets `changes` and `isAlarming`. */
 export function withOwnChange(whole: CommentRow, stream: StreamState, number: number): CommentRow {
   const { rule, ledger } = stream;
   const entry = ledger.entries.find((it) => it.number === number);
@@ -99,7 +99,7 @@ export function withOwnChange(whole: CommentRow, stream: StreamState, number: nu
   return withMovesOut({ ...row, ...(changes && isBrought && { changes }), ...(isAlarming && { isAlarming }) }, entry);
 }
 
-/** A row's texts name Bundles. The stream knows what their apps are called, also for one that is gone. */
+/** Adds the app names for the Bundles in the row's texts. The stream also knows the name of an app that was removed. */
 function withNames(row: CommentRow, { app, ledger, journal }: StreamState): CommentRow {
   const nameIn = (known: readonly BundleFacts[] | undefined, bundle: string) =>
     known?.find((it) => it.name === bundle)?.app?.name;
@@ -110,7 +110,9 @@ function withNames(row: CommentRow, { app, ledger, journal }: StreamState): Comm
   };
 }
 
-/** The stream's row says what Fleet's commit waits for. That may be another app, or the change that has replaced this one. */
+/**
+ * Shows what the entry itself waits for. The stream's row may be about another app, or about a change that replaced the entry.
+ */
 function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, entry: Entry | undefined): CommentRow {
   if (entry === undefined || row.state !== "inProgress") return row;
   const { bundles, cameWith } = entry;
@@ -125,7 +127,7 @@ function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, entr
   return wait === undefined || isOwn ? row : { ...saying(writeSentence(wait, limits.summaryMax)), ready, total };
 }
 
-/** The stream's row may be about a later commit, or about another bundle. The entry knows what was wrong with its own change. */
+/** Shows what was wrong with the entry's own change. The stream's row may be about a later commit, or about another bundle. */
 function withOwnCause(row: CommentRow, entry: Entry | undefined): CommentRow {
   if (entry?.details.cause === undefined) return row;
   const { text, podFault } = entry.details.cause;
@@ -136,7 +138,7 @@ function withOwnCause(row: CommentRow, entry: Entry | undefined): CommentRow {
   return isOfUnappliedCommit ? { ...row, commit, ready, total, failed: total - ready, failureMessage: text } : row;
 }
 
-/** Among several bundles, a pull request is shown what happened to its own, and not all that the rollout did. */
+/** In a GitRepo of several bundles, shows only what happened to the pull request's own bundles. */
 function withOwnBundles(whole: CommentRow, { entries }: Ledger, number: number): CommentRow {
   const entry = entries.find((it) => it.number === number);
   const remedies = whole.remedies?.filter((it) => entry?.bundles?.includes(it.bundle) !== false);
@@ -147,7 +149,7 @@ function withOwnBundles(whole: CommentRow, { entries }: Ledger, number: number):
   const together = entries.filter(
     (it) => it === entry || (it.cameWith === entry.cameWith && it.impact === "own" && sharesBundle(it, entry)),
   );
-  // The versions with which it came may never have run, if it ran only with a later change of its bundles.
+  // The entry's versions may never have run, if the entry ran only together with a later change of its bundles.
   const isOvertaken = entries
     .slice(entries.indexOf(entry))
     .some(

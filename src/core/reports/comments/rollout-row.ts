@@ -36,7 +36,7 @@ export function rowOf(message: Message): CommentRow {
   };
 }
 
-/** The words of a row that says more than its state. */
+/** The text for a row that must say more than its state, such as what the rollout waits for. */
 export function headlineOf(message: Message): string | undefined {
   const { event, rollout } = message;
   if (event === "GitRepoWaiting") return waitingHeadline(rollout);

@@ -12,38 +12,42 @@ import { closePositions } from "../../delivery/stream/received.ts";
 import { replaceAccount } from "../../delivery/stream/attachment.ts";
 
 /**
- * Hands the pending marks to a cleanup stream, because the stream writes to another place from now on. The cleanup stream closes them like
- * any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in flight.
+ * Hands the pending marks to a cleanup stream, because the stream writes to another place from now on. The cleanup stream closes
+ * them like any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in
+ * flight.
  */
 export function handMarksToCleanup(state: DeliveryState, stream: StreamState, now: number): void {
-  const part = state.deliveryOf.get(stream.key);
-  if (part === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
+  const delivery = state.deliveryOf.get(stream.key);
+  if (delivery === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
   const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;
   const identity = cleanupIdentityOf(stream.identity, place);
-  const left: StreamState = { ...stream, identity, key: streamKey(identity), rolloutMemory: "", ledger: emptyLedger };
-  const former = state.streams.get(left.key);
+  const cleanup: StreamState = { ...stream, identity, key: streamKey(identity), rolloutMemory: "", ledger: emptyLedger };
+  const former = state.streams.get(cleanup.key);
   if (former !== undefined) {
-    const own = new Set(left.journal.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
+    const own = new Set(cleanup.journal.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
     const others = former.journal.turns.filter((it) => !own.has(it.commit));
-    recordJournal(left, { ...left.journal, turns: [...others, ...left.journal.turns.filter((it) => own.has(it.commit))] });
+    recordJournal(cleanup, {
+      ...cleanup.journal,
+      turns: [...others, ...cleanup.journal.turns.filter((it) => own.has(it.commit))],
+    });
     // A muted stream may have queued a message that closes only its own marks. `orphan` makes a new one for both streams.
-    withdrawWaiting(left);
+    withdrawWaiting(cleanup);
     closeStream(state, former, now);
   }
-  // Use the same part, so that one write stores both streams.
-  addStream(state, left, part);
-  orphan(state, { stream: left, reason: "unreported" }, now);
+  // Use the same Delivery, so that one write stores both streams.
+  addStream(state, cleanup, delivery);
+  orphan(state, { stream: cleanup, reason: "unreported" }, now);
   closePositions(stream);
   dropQueue(stream);
 }
 
-/** Retries a refused leftover (its token may be replaced) with the destination's current account, if on the same server. */
-export function changeAccount(state: DeliveryState, left: StreamState, now: number): void {
-  const heir = state.streams.get(writerOf(left.key));
-  if (heir === undefined || isSame(heir.account, left.account) || !areOnOneHost([heir.account, left.account])) return;
-  replaceAccount(left, heir.account);
-  orphan(state, { stream: left, reason: "unreported" }, now);
-  becomeQueued(left, now);
+/** Retries a refused cleanup stream, whose token may be outdated, with the destination's current account on the same server. */
+export function changeAccount(state: DeliveryState, cleanup: StreamState, now: number): void {
+  const heir = state.streams.get(writerOf(cleanup.key));
+  if (heir === undefined || isSame(heir.account, cleanup.account) || !areOnOneHost([heir.account, cleanup.account])) return;
+  replaceAccount(cleanup, heir.account);
+  orphan(state, { stream: cleanup, reason: "unreported" }, now);
+  becomeQueued(cleanup, now);
 }
 
 function isSame(one: HostAccount | null, other: HostAccount | null): boolean {

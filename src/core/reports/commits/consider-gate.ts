@@ -38,7 +38,7 @@ interface GatePass extends Considered {
 }
 
 interface Result {
-  /** When to call again even without a change: by the clock, and by how far the watches have come. */
+  /** When to call again even without a change. `wakeAtMs` goes by the clock, `lookAtMs` by the time the watches have reached. */
   readonly wakeAtMs: number;
   readonly lookAtMs: number;
   readonly effects: DeliveryEffect[];
@@ -46,16 +46,20 @@ interface Result {
 
 const idle: Result = { wakeAtMs: Infinity, lookAtMs: Infinity, effects: [] };
 
-/** The commits whose success can still be taken back. */
+/** The number of recent commits whose success can still be taken back. */
 const rememberedMax = 20;
-/** A success is queued only if the watches were heard this recently. It may then wait for as long as a live watch is quiet. */
+/**
+ * A success is queued only if the Kubernetes watches were up to date at most `toQueue` ago. It may then stay queued until
+ * `toWait`, which is as long as a healthy watch can be silent.
+ */
 const heardMs = { toQueue: 10_000, toWait: 150_000 };
 /** GitHub takes 1,000 statuses for a commit. So after some messages, each pending text waits longer than the one before. */
 const pendingPause = { freeMessages: 10, stepMs: 10_000 };
 
 /**
- * What `consider` is for other streams. A gate reports no events: it says what each commit must show, and sends that until it
- * has arrived. So nothing is left out at first sight, and no commit shares another's success.
+ * Passes the rollout to a gate's stream, as `consider` does for other streams. A gate reports no events: it computes the status
+ * of each commit, and sends it until it has arrived. So nothing is left out at first sight, and no commit shares the success of
+ * another commit.
  */
 export function considerGate(state: DeliveryState, considered: Considered, now: number): Result {
   const { rule, rollout, memory } = considered;
@@ -63,7 +67,7 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
   const attachment = attachStream(state, { stream, rule, rollout, isDeserted: false }, now);
   if (attachment.kind === "postponed") return { ...hold(state, { stream, rule }, now), wakeAtMs: attachment.untilMs };
   const before = stream.gate;
-  // The destination may have been an ordinary status until now. Its outcomes are not the gate's to close.
+  // The destination may have been an ordinary status until now. The gate must not overwrite the outcomes of that status.
   if (before === undefined) recordJournal(stream, { ...emptyJournal, turns: stream.journal.turns.filter(isOpen) });
   const isSure = isCommitSure(stream, considered);
   const look = isSure ? considered : { ...considered, rollout: { ...rollout, key: { ...rollout.key, commit: "" } } };
@@ -118,7 +122,7 @@ function report(state: DeliveryState, pass: GatePass, now: number): Result {
     const wakeAtMs = stream.lastSentMs + (gate.messages - pendingPause.freeMessages) * pendingPause.stepMs;
     if (wakeAtMs > now) return { ...idle, wakeAtMs };
   }
-  // A dip takes no success back. But one that has not arrived yet waits for its end.
+  // A dip, a short loss of health, revokes no success. But a success that is not delivered yet waits until the dip is over.
   if (message.event === "GitRepoReady" && isInDip(gate)) return hold(state, pass, now);
   const last = stream.queue.at(-1);
   const isQueued = last !== undefined && isSameValue(last.gate, message.gate);

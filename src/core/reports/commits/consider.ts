@@ -67,7 +67,7 @@ export function consider(
   noteWaits(stream, { decision, lacksDetails, known }, now);
   const effects = [...requeued, ...carryOut(state, { stream, rule, rollout, decision }, now)];
   if (stream.queue.length > 0) state.active.add(stream);
-  return { wakeAtMs: nextLookMs(pass, decision, now), isReportDue: stream.conditionError !== formerError, effects };
+  return { wakeAtMs: nextPassMs(pass, decision, now), isReportDue: stream.conditionError !== formerError, effects };
 }
 
 /** Queues the messages that a late write of the former Lease holder has set aside (storage/adopt.ts). Usually there are none. */
@@ -104,12 +104,12 @@ function noteWaits(
   if (decision.kind === "awaitGit") return awaitGit(stream, now);
   // Keep `awaitsGitSinceMs` after `maxHold`, or the next pass waits again and withdraws this message.
   if (!known.hasGuessed) stopAwaitingGit(stream);
-  // This wait begins only once the order is known, because a host that comes back answers one question after the other.
+  // The wait for details begins once the order is known, because after an outage the host's answers come one by one.
   if (lacksDetails && decision.kind !== "unconfirmed") awaitDetails(stream, now);
 }
 
 /** The next time at which the decision can change although Fleet shows nothing new. */
-function nextLookMs(pass: Pass & Pick<Draft, "journal">, decision: Decision, now: number): number {
+function nextPassMs(pass: Pass & Pick<Draft, "journal">, decision: Decision, now: number): number {
   const { slowMs, longMs } = waitingTimes(pass);
   const times = [
     slowMs,

@@ -6,12 +6,12 @@ import { type Deciding, type Decision, decide } from "./decide.ts";
 import type { KnowledgeWithDeadline } from "../git-deadline.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 
-/** An outcome is at most a minute late. The rest of that minute is for learning the order, storing and sending. */
+/** How long a message waits for its details. With learning the order, storing and sending, it is at most a minute late. */
 const detailsAwaitedMs = 45_000;
 
 /**
- * Decides like `decide`, but a message needs only the order from the git host. If its details stay away, it goes without them.
- * The ledger stays where it is meanwhile, so its pull requests are news when the host answers.
+ * Decides like `decide`, but limits the wait for details such as pull requests. If the git host does not give them in time, the
+ * message is sent without them. The ledger does not advance meanwhile, so its pull requests are news when the host answers.
  */
 export function decideInTime(
   deciding: Deciding,

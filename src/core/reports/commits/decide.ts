@@ -28,7 +28,9 @@ import type { Draft, Pass } from "../pass.ts";
 import type { Journal } from "../../delivery/stream/journal.ts";
 import { withoutBlameForUnapplied } from "../changes/unapplied.ts";
 
-/** The pause is also at least this share of the rollout's age: a year is some 600 statuses, leaving room for the outcome. */
+/**
+ * Pending updates pause for at least this share of the rollout's age. A year then costs some 600 of a commit's 1,000 statuses.
+ */
 const pendingUpdateShare = 0.02;
 /** Comments and deployments are updated less often. */
 const looseUpdateMs = 300_000;
@@ -64,7 +66,7 @@ const nothing = (reason: SilenceReason, wakeAtMs = Infinity): Decision => ({ kin
 const awaitDetails: Decision = { kind: "awaitDetails", wakeAtMs: Infinity };
 
 export interface Deciding extends Pass, Followed, Pick<Draft, "journal" | "gate" | "eachCluster" | "pullRequestsPending"> {
-  /** Where the message's details are read, if that is not where its order is read. */
+  /** The source of the message's details, such as pull requests. By default it is the `knowledge` that gives the order. */
   readonly details?: Knowledge;
 }
 
@@ -98,10 +100,10 @@ export function decide(
   // Unplaced messages were decided earlier, so they must be queued first.
   if (admission.kind === "awaitGit" || stream.unplaced.length > 0) return { kind: "awaitGit", wakeAtMs: knowledge.deadlineMs };
   if (admission.kind === "unconfirmed") return admission;
-  const back = rollbackOf(received, { ...admission, commit }, { relation });
-  if (back === null) return { kind: "awaitGit", wakeAtMs: knowledge.deadlineMs };
+  const rollback = rollbackOf(received, { ...admission, commit }, { relation });
+  if (rollback === null) return { kind: "awaitGit", wakeAtMs: knowledge.deadlineMs };
   const focus = failureFocus({ rule, rollout, ledger, received });
-  const news = nextEvent({ stream, received, rule, rollout, journal, ledger, focus }, back, now);
+  const news = nextEvent({ stream, received, rule, rollout, journal, ledger, focus }, rollback, now);
   const isReady = rollout.phase === "ready";
   const all = marksCommits ? withoutBlameForUnapplied(fatesToReport(journal, { isReady }, knowledge), { journal, rollout }) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
@@ -124,7 +126,7 @@ export function decide(
     rollout,
     admission,
     event,
-    rolledBackFrom: back.from,
+    rolledBackFrom: rollback.from,
     journal,
     ledger,
     fates: withEvidence(fates, ledger),
@@ -147,7 +149,10 @@ function hasRunItself({ commit }: Fate, { turns }: Journal): boolean {
   return turns.some((it) => it.commit === commit && it.outcome === "ran");
 }
 
-/** A ledger may ask for a new commit's range only with its outcome. If it is asked now, its parents save the comparisons. */
+/**
+ * Asks the git host early for the landings up to a new commit, which the ledger may need only at the commit's outcome. The answer
+ * lists the parents of the commits, and so saves the requests that compare them.
+ */
 function askForRange({ stream, rule, rollout, ledger }: Pass & Pick<Followed, "ledger">, knowledge: Knowledge): void {
   const { commit } = rollout.key;
   const isPutOff = namesPullRequests(rule) && knowledge.preview === undefined && ledger.commit !== "" && ledger.commit !== commit;
@@ -198,7 +203,10 @@ function decideDraft(
   return { kind: "say", message };
 }
 
-/** The pause before a text update is the longest of: `pauseMs`, a share of the rollout's age, and a time for each pull request or bundle. */
+/**
+ * The pause before a text update is the longest of: `pauseMs`, a share of the rollout's age, and a time for each pull request or
+ * bundle.
+ */
 interface Pauses {
   readonly pauseMs: number;
   readonly share: number;
@@ -215,7 +223,10 @@ const restating = {
   never: { pauseMs: Infinity, share: 0, ofPullRequestMs: 0 },
 } as const;
 
-/** The earliest time to show a commit as pending, to tell of a further failure, or to give a history another cause. Any other message is due at once. */
+/**
+ * The earliest time to show a commit as pending, to report a further failure, or to give a history another cause. Any other
+ * message is due at once.
+ */
 function earliestMs(draft: Draft, now: number): number {
   const { event, rule, rollout, rolledBackFrom, focus, stream, received } = draft;
   if (focus?.isFurther === true && received.acknowledged?.commit === rollout.key.commit)

@@ -64,7 +64,7 @@ function withShownParts(message: Message, draft: Draft): Message {
   };
 }
 
-/** A row quotes the cause of one bundle. The advice for another, which is Modified, would read as the answer to that. */
+/** Keeps the advice for the bundle whose cause the row quotes. Advice for another bundle would read as a fix for that cause. */
 function remediesForCause({ remedies, failure, waitingFor }: Rollout): Rollout["remedies"] {
   const { bundle } = (failure === null ? waitingFor[0] : failure.clusters[0]) ?? {};
   const own = remedies?.filter((it) => it.bundle === bundle);
@@ -76,7 +76,7 @@ export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowled
   const isNamed = isNaming(draft);
   const message = isNamed ? withNews(draft, bare, knowledge) : bare;
   const text = knowledge.commitText?.(bare.commit);
-  // The text comes with the ledger's ranges, unless the ledger had no need to ask, or asked before a restart.
+  // The commit's text comes with the ledger's landings, unless the ledger had no need to ask, or asked before a restart.
   const lacksText = isNamed && bare.event !== "GitRepoDegraded" && text === null && !traitsOf(draft.rule.config.type).keepsRow;
   if (lacksText && knowledge.landings("", bare.commit) === "unknownYet") return null;
   return message && withBlame(draft, { ...message, ...(text && { commitText: reportedText(text) }) }, knowledge);

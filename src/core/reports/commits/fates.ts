@@ -39,7 +39,7 @@ export function fatesToReport(
     const awaitsSuccess = !isReady && (fate === "deployed" || fate === "rolledBack");
     if (awaitsSuccess || !changesMark(fate, turn)) return [];
     const isRevised = mayReplaceOutcome(fate, turn, journal);
-    // After a crash this mark cannot be told from the commit's own failure, so it may stay for ever.
+    // After a crash of Signalman, this mark looks like the commit's own failure, so it may stay for ever.
     const hasFailed = fate === "failed" && turn.outcome === "failed";
     return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
   });
@@ -65,8 +65,8 @@ function changesMark(fate: Fate["fate"], turn: SeenCommit): boolean {
 }
 
 /**
- * The value of `Fate.isRevised`. Even a mark that counts as pending may show another commit's outcome, if only a part of a message
- * arrived. A commit's own failure stays.
+ * The value of `Fate.isRevised`. Even a mark that counts as pending may show another commit's outcome, if only a part of a
+ * message arrived. A commit's own failure stays.
  */
 function mayReplaceOutcome(fate: Fate["fate"], turn: SeenCommit, { turns }: Journal): boolean {
   if (fate === "rolledBack" || turn.shows === "ended") return false;

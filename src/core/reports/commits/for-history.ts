@@ -17,7 +17,7 @@ import { withPullRequests } from "./draft.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Draft } from "../pass.ts";
 
-/** The folders only serve to tell apps apart, and each waiting message has them. */
+/** Limits on the GitRepo's `paths` in a message. They only distinguish apps, and each waiting message has a copy. */
 const pathsMax = 10;
 const pathMax = 200;
 
@@ -51,7 +51,7 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
   return { ...message, forHistory };
 }
 
-/** The commit at which the ledger began, if that is its only gap, and the history has had that commit's success without it. */
+/** The commit at which the ledger began, if that is its only gap, and the history got that commit's success before then. */
 function lateBeginningOf(draft: Draft): string | undefined {
   const [first, ...later] = draft.journal.turns;
   const isOnlyGap = hasGap(draft) && draft.ledger.gapVersion === emptyLedger.version + 1;
@@ -73,8 +73,8 @@ export function restatedForHistory(restating: Restating): EventType | null {
 }
 
 /**
- * False if the gate's time, the versions, the names, the clusters or the bundles have changed, the commit has turned out to be a change,
- * or its pull requests have become known.
+ * False if the gate's time, the versions, the names, the clusters or the bundles have changed, the commit has turned out to be a
+ * change, or its pull requests have become known.
  */
 export function hasAllButCauses(restating: Restating): boolean {
   const { received, journal, gate, rollout, ledger, eachCluster, pullRequestsPending } = restating;

@@ -87,7 +87,9 @@ function failsAfterSuccess({ stream, rule, rollout: { key }, received }: Situati
   return (isSuccessUnwanted || isSuccessReceived) && attemptOf(key) === stream.journal.attempt;
 }
 
-/** A mark must not stay green if a change is blamed for the failure, or if the commit was ready only for a moment (a crash loop). */
+/**
+ * A mark must not stay green if a change is blamed for the failure, or if the commit was ready only for a moment (a crash loop).
+ */
 function mustRevokeSuccess({ stream, rule, ledger }: Situation, now: number): boolean {
   const wouldStayGreen = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
   const isChangeBlamed = ledger.entries.some((it) => it.state.word === "failed");

@@ -81,7 +81,10 @@ function isGone(reason: Orphaned | ""): boolean {
   return reason === "removed" || reason === "vacant";
 }
 
-/** The fates that close the marks; null: not known yet. A deleted GitRepo's commit that ran, even in a newer one, says so. */
+/**
+ * The fates that close the marks; null: not known yet. If the GitRepo was deleted, the mark of a commit that ran still says so,
+ * even if it ran only within a newer commit.
+ */
 function closingFates({ stream, reason, knowledge }: Required<Left>): readonly Fate[] | null {
   const { journal, destinationType } = stream;
   const open = mayBePending(journal);
@@ -107,7 +110,7 @@ function closingFates({ stream, reason, knowledge }: Required<Left>): readonly F
 function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readonly PullRequest[] | null {
   const { acknowledged, row, rule, ledger } = stream;
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
-  // The pull request that emptied the target was told, and the earlier ones keep their rows.
+  // The pull request that emptied the target shows the removal already, and earlier pull requests keep their rows.
   if (isRemovalRow(row)) return [];
   if (row.previewOf !== undefined) return [row.previewOf];
   const shown = ledger.entries.filter((it) => {
@@ -139,9 +142,9 @@ export function setFinalRule(rule: Rule | null, stream: StreamState): void {
 }
 
 /**
- * Forgets leftovers and the streams of removed GitRepos once nothing is pending, and other orphans after a day. Messages that
- * cannot be delivered for three days are given up, with a note. A stream stays while `isInAnotherShard`: its GitRepo may return.
- * A commit closed as deleted is remembered for a day, so that its status is updated if a recreated GitRepo deploys it.
+ * Forgets cleanup streams and the streams of removed GitRepos once nothing is pending, and other orphans after a day. Messages
+ * that cannot be delivered for three days are given up, with a note. A stream stays while `isInAnotherShard`: its GitRepo may
+ * return. A commit closed as deleted is remembered for a day, so that its status is updated if a recreated GitRepo deploys it.
  */
 export function sweepOrphans(
   state: DeliveryState,
@@ -240,7 +243,7 @@ function closingRule(
   };
 }
 
-/** The last message of an orphan. It leaves the receiver at the commit that it has. */
+/** The last message of an orphan. It names the last reported commit, so the receiver's commit does not change. */
 export function closingMessage(stream: StreamState, moved: Pick<Message, "fates" | "pullRequests">, now: number): Message {
   const { commit = "", epoch = 0, rolledBackFrom = "" } = possiblePositions(stream).at(-1) ?? {};
   const { gitRepoNamespace: namespace, gitRepoName: name, target } = stream.identity;

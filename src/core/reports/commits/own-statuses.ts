@@ -9,15 +9,16 @@ import { changesNoBundle, copiedAs, hasLeft, hasWord, isOpen, mayHaveChanged, na
 import { verdictOn } from "../changes/own-cause.ts";
 import { isAskedFor } from "../changes/pull-request-news.ts";
 import type { Draft } from "../pass.ts";
-// With `scope: apps`, a stream still follows the whole GitRepo: that gives the order, and the messages. But what a message writes on
-// a commit comes from the commit's entry in the ledger. Only a commit of which the ledger knows nothing gets the whole's outcome.
+// With `scope: apps`, a stream still follows the whole GitRepo, which gives the order and the messages. But the status of a
+// commit comes from the commit's entry in the ledger. Only a commit that the ledger does not know gets the whole GitRepo's
+// outcome.
 
 type Sources = Pick<Draft, "rule" | "rollout" | "journal" | "ledger">;
 
 /** What a commit shows of its own apps; undefined if it gets the outcome of the whole GitRepo. */
 function statusOn(commit: string, sources: Sources): OwnStatus | undefined {
   const { rollout, journal, ledger } = sources;
-  // A pinned commit is a release, and stands for all that came with it.
+  // A pinned commit is a release, so its status covers all landings that came with it.
   const isOfIt = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && it.cameWith === commit);
   const entries = ledger.entries.filter((it) => isOfIt(it) && copiedAs(it) === undefined);
   const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
@@ -26,7 +27,7 @@ function statusOn(commit: string, sources: Sources): OwnStatus | undefined {
   const turn = journal.turns.find((it) => it.commit === commit);
   const changing = entries.filter((it) => !isIdle(it));
   if (changing.length === 0) return entries.length === 0 && turn?.change === "some" ? undefined : idleStatus(commit, sources);
-  // A release that has the unreadable change is not held up by it.
+  // A release that contains the change which broke Fleet's Job shows that failure, and not "Held up".
   const statuses = narrowed(changing, ({ state }) => state.word === "failed" && state.jobError !== undefined).map((it) =>
     ownStatusOf(it, { verdict: verdictOn(it, rollout), isCurrent: commit === rollout.key.commit }),
   );
@@ -47,7 +48,7 @@ function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources)
   const isKnownOf = (it: Entry) =>
     !isOpen(it.state) || it.impact === "none" || (it.impact === "own" && it.matching === undefined);
   const isKnown = entries.length === 0 ? turn?.change === "none" : entries.every(isKnownOf);
-  // Until Fleet's commit is confirmed, its ids may be those of another.
+  // Until Fleet's commit is confirmed, Fleet's ids may belong to another commit.
   const isSettled = commit !== rollout.key.commit || rollout.targetBundles?.isSettled === true;
   const showsOutcome = turn !== undefined && turn.shows !== "" && turn.shows !== "ended" && !isOpenTurn(turn);
   const over = rule.unchanged === "skip" && !showsOutcome ? "pending" : "unlessSuccess";
@@ -68,7 +69,7 @@ export function isOwnOutcomeDue(sources: Sources): boolean {
   return (statusOn(turn.commit, sources)?.state ?? "pending") !== "pending";
 }
 
-/** Keeps a fate only as the sign that its commit needs a write. No commit shares the outcome of other apps. */
+/** With `scope: apps`, keeps only the fates of commits whose status needs a write. No commit shares the outcome of other apps. */
 export function fatesByApp(fates: readonly Fate[], sources: Sources): readonly Fate[] {
   if (!marksByApp(sources.rule)) return fates;
   return fates.filter(({ commit, fate }) => {
@@ -105,7 +106,8 @@ export function ownStatuses(draft: Draft): OwnStatuses | undefined {
       status.state === "pending" && status.over !== "pending" && commit !== rollout.key.commit && !slow.has(commit);
     return [{ ...status, commit, ...(keepsText && { over: "unlessPending" as const }) }];
   });
-  // A commit that Fleet skipped needs a pending status only once a later commit has an outcome, which `wait` would take for its own.
+  // A commit that Fleet skipped needs a pending status only once a later commit has an outcome. Without a status, the `wait`
+  // command would take that outcome for the skipped commit's.
   const lastOutcome = all.findLastIndex((it) => it.state !== "pending" && it.over !== "pending");
   return { commits: all.filter((it, index) => due.has(it.commit) || index < lastOutcome), heads: headStatuses(news, draft) };
 }

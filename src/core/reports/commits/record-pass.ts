@@ -45,7 +45,7 @@ function quietFlushMs({ stream, rollout, memory, decision }: Remembered, journal
   const isSilent = "wakeAtMs" in decision && stream.queue.length === 0;
   if (!isSilent || !isQuietStep(stream.journal, journal)) return null;
   if (memory === "") return unhurriedFlushMs;
-  // The GitRepo's memory has its deadlines, and `explain` knows only from it that the commit was confirmed.
+  // The GitRepo's memory contains the deadlines, and the `explain` command reads there that the commit was confirmed.
   if (rollout.phase !== "ready") return limits.storedSinceMs;
   return journal.attempt === stream.journal.attempt ? unhurriedFlushMs : null;
 }
@@ -71,7 +71,7 @@ function recordRollout(
     markUnsaved(state, stream, { isUrgent: true, now });
   }
   if (stream.rolloutMemory !== memory) {
-    // What is left after a success is a further poll, which the next process sees as well.
+    // After a success, the only progress is a further poll by Fleet. The next process sees that poll too, so saving can wait.
     const progressMs =
       quietMs ?? (rollout.phase === "ready" && stream.journal.attempt === attemptOf(rollout.key) ? unhurriedFlushMs : null);
     saveWithin(progressMs !== null && differsOnlyInProgress(stream.rolloutMemory, memory) ? progressMs : null);

@@ -4,12 +4,12 @@ import type { ParkCode } from "../../delivery/stream/outcome.ts";
 import { withShownStates } from "../../delivery/stream/shown-states.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 
-/** The repository is missing or closed to us. The other codes are faults of the account, which say nothing about the repository. */
+/** The codes that mean that the repository is missing or denies access. The other codes are faults of the account. */
 const refusals: ReadonlySet<string> = new Set<ParkCode>(["NotFound", "Gone", "NotInstalled", "NotOnGitHub", "Refused"]);
 
 /**
- * Forgets the marks that were only intended, if the repository refuses the stream: there is nothing to close. A mark that the host
- * has acknowledged stays. Returns true if any was forgotten.
+ * Forgets the marks that were only intended, if the repository refuses the stream: there is nothing to close. A mark that the
+ * host has acknowledged stays. Returns true if any was forgotten.
  */
 export function forgetRefusedMarks(stream: StreamState): boolean {
   const { front, journal } = stream;

@@ -8,9 +8,10 @@ import type { StreamState } from "../../delivery/stream/stream.ts";
 import { possiblePositions, positionOf } from "../../delivery/stream/receiver-position.ts";
 
 /**
- * Queues `StreamState.unplaced` behind the former holder's messages, oldest first, with updated relations and pull requests. A
- * message about an older commit is stale and dropped. If Fleet still wants that commit, it is decided again as a rollback. Stops
- * at the first message whose git history is not known yet. Returns the number of messages that fell off the queue.
+ * Queues `StreamState.unplaced` behind the former Lease holder's messages, oldest first, with updated relations and pull
+ * requests. A message about an older commit is stale and dropped. If Fleet still wants that commit, it is decided again as a
+ * rollback. Stops at the first message whose git history is not known yet. Returns the number of messages that fell off the
+ * queue.
  */
 export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
   const { visits } = stream.journal;

@@ -18,8 +18,9 @@ export interface Rollback {
 }
 
 /**
- * The order of commits for one rollout: git's, with returns as "behind". If the host cannot be asked, a pin back to a commit that
- * ran before is "behind" too. A guess in an outage is not, because the host may yet say that the commit is the newer one.
+ * The order of commits for one rollout: git's order, in which a return to an earlier commit counts as "behind". If the host
+ * cannot be asked at all, a pin back to a commit that ran before is "behind" too. That does not apply during an outage, because
+ * the host may yet say that the commit is the newer one.
  */
 export function orderOf(
   { rule, rollout: { gitRepo, wanted }, journal: { visits } }: Pick<Draft, "rule" | "rollout" | "journal">,
@@ -35,9 +36,9 @@ export function orderOf(
 }
 
 /**
- * Finds the newer commit that the receiver saw before a rollback. The rollback may have begun with an earlier rollout: it
- * applies until a commit is reported that is not behind the newer one (docs/reference/guarantees-in-detail.md#order). `relation` counts a return as
- * "behind" (`orderOf`). null: not known yet.
+ * Finds the newer commit that the receiver saw before a rollback. The rollback may have begun with an earlier rollout: it applies
+ * until a commit is reported that is not behind the newer one (docs/reference/guarantees-in-detail.md#order). `relation` counts a
+ * return as "behind" (`orderOf`). null: not known yet.
  */
 export function rollbackOf(
   received: Received,

@@ -3,7 +3,7 @@ import { type Journal, type SeenCommit, hasRun, showsSuccess } from "../../deliv
 import type { Knowledge } from "../../state/knowledge.ts";
 
 // Only a rollback changes the mark of a commit that has its outcome. The journal's tip is a commit from which no earlier turn
-// descends. While Fleet's commits contain the tip, none of those turns can be rolled back, so one comparison stands for them all.
+// descends. While Fleet's commits contain the tip, none of those turns can be rolled back, so one comparison covers them all.
 
 /** Moves the tip to the running commit, once no earlier turn can descend from it. Returns `journal` itself if the tip stays. */
 export function withTip(journal: Journal, knowledge: Pick<Knowledge, "relation">): Journal {
@@ -26,7 +26,10 @@ export function withTip(journal: Journal, knowledge: Pick<Knowledge, "relation">
   return { ...journal, turns: moved };
 }
 
-/** The replaced commits whose marks may have to change. The others wait while the tip's own relation is not known. */
+/**
+ * The replaced commits whose marks may have to change. Finished commits before the tip are left out, also while the tip's
+ * relation to Fleet's commit is not known yet.
+ */
 export function unsettledTurns({ turns, runs, visits }: Journal, relation: Knowledge["relation"]): readonly SeenCommit[] {
   const others = turns.slice(0, -1);
   const [tip, now] = [turns.findLast((it) => it.isTip === true), turns.at(-1)];

@@ -37,7 +37,7 @@ export function asksForBehind(rule: Rule): boolean {
 /**
  * Reports `GitRepoBehind` if the host shows another head than Fleet's commit, and does so again after the next poll was due and
  * `errorGrace` has passed. Each new commit in Fleet begins that time anew, so a busy branch that Fleet follows is never behind.
- * `GitRepoCaughtUp` ends it. Only the unnamed target's rule reports them. Returns when to look again even if nothing changes.
+ * `GitRepoCaughtUp` ends it. Only the unnamed target's rule reports them. Returns when to call again even if nothing changes.
  */
 export function reportBehind(
   state: CoreState,
@@ -73,7 +73,10 @@ function overdueMs({ timing }: Rule, { gitRepo, memory }: Subject): number {
   return memory.behindMs + explainedByPollingMs(gitRepo) + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
 }
 
-/** null if it is uncertain whether Fleet is behind. A state that was told keeps its commit, so that a later push is no news. */
+/**
+ * GitRepoBehind or GitRepoCaughtUp; null if it is uncertain whether Fleet is behind. A state that was reported keeps its commit,
+ * so that a later push is no news.
+ */
 function newsOf({ rule, told }: Listener, subject: Subject & { head: BranchHead | null }, now: number): Message | null {
   const { gitRepo, memory, head } = subject;
   const shown = memory.key?.commit ?? "";
@@ -86,7 +89,7 @@ function newsOf({ rule, told }: Listener, subject: Subject & { head: BranchHead 
     const commit = told?.event === "GitRepoBehind" && !hasMoved ? told.commit : head.sha;
     return { ...message, commit, previousCommit: shown, relation: "unknownEver" };
   }
-  // A busy branch may always be one push ahead. A new commit shows that Fleet reads it, unless a late webhook can have set that.
+  // A busy branch may always be one push ahead. A new commit shows that Fleet follows, unless it may come from a late webhook.
   const follows = head !== null && (head.sha === shown || (hasMoved && !mayBeLateWebhook(shown, gitRepo)));
   if (!follows && gitRepo.revision === "") return null;
   const message = composeNews({ ...content, event: "GitRepoCaughtUp", startedMs: now, failure: "" }, now);

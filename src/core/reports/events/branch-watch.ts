@@ -10,7 +10,7 @@ import { knownGitOf } from "../../state/known-git-of.ts";
 const regularPollingMaxMs = 3_600_000;
 /** A poll can come a tenth of the interval late. */
 const pollingJitterShare = 0.1;
-/** A branch is never asked for more often, however many GitRepos need an answer. */
+/** The shortest time between two requests for a branch's head, however many GitRepos need an answer. */
 const askSoonestMs = 60_000;
 
 /** False for a pinned, a paused and an unreadable GitRepo. Their own fields say why no new commit is deployed. */

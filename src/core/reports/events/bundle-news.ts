@@ -30,7 +30,7 @@ export function asksForBundles(rule: Rule): boolean {
 }
 
 /**
- * Reports the state of each bundle on each cluster to the rules that ask for it (all of one `TargetSet`). Returns when to look
+ * Reports the state of each bundle on each cluster to the rules that ask for it (all of one `TargetSet`). Returns when to call
  * again even if nothing changes. Costs O(BundleDeployments + those of the rules' targets for each rule).
  */
 export function reportBundles(
@@ -96,7 +96,9 @@ function reportBundle(
   return effects;
 }
 
-/** Notes the bundle's state in `reported`. Returns true if the state can be news: a failure, a drift, or the success of a change. */
+/**
+ * Notes the bundle's state in `reported`. Returns true if the state can be news: a failure, a drift, or the success of a change.
+ */
 function observeBundle({ awaited, deployed }: ReportedBundles, bundle: BundleState): boolean {
   const { uid } = bundle.deployment;
   const hasUnreportedChange = bundle.isNew && !deployed.has(uid);
@@ -110,7 +112,7 @@ function observeBundle({ awaited, deployed }: ReportedBundles, bundle: BundleSta
   return false;
 }
 
-/** Trouble that was told keeps its commit, so that a commit which leaves the bundle alone is no news. */
+/** A failure or drift that was reported keeps its commit, so that a commit which leaves the bundle alone is no news. */
 function asTold(message: Message, stream: StreamState | undefined): Message {
   const told = stream?.gitRepoUid === message.gitRepo.uid ? lastTold(stream) : null;
   return told?.event === message.event ? { ...message, commit: told.commit } : message;
@@ -119,7 +121,7 @@ function asTold(message: Message, stream: StreamState | undefined): Message {
 /**
  * Handles the streams of bundles that are gone, or moved to another target with their cluster. Under `every` the queue is still
  * sent. The receiver's position is kept for a day, as for clusters: otherwise a failed bundle that comes back healthy would stay
- * failed for the receiver. It is dropped if other bundles need the room (`isFull`).
+ * failed for the receiver. It is dropped if other bundles need a free stream (`isFull`).
  */
 function leaveOthers(
   state: CoreState,
@@ -164,7 +166,9 @@ export function forgetBundles(
   for (const name of known.keys()) if (!names.has(name)) known.delete(name);
 }
 
-/** Bundles that were already deployed when the rule first asked are not news (docs/reference/guarantees-in-detail.md#first-sight). */
+/**
+ * Bundles that were already deployed when the rule first asked are not news (docs/reference/guarantees-in-detail.md#first-sight).
+ */
 function reportedBundles(
   state: CoreState,
   { rule, division, states }: { rule: Rule; division: Division; states: readonly BundleState[] },

@@ -84,7 +84,10 @@ function reportToRules(state: CoreState, { rules, namespace, clusters, open }: C
   return effects;
 }
 
-/** Also schedules a check for when an online cluster would be offline. `skipsGrace` skips the extra interval after the start. */
+/**
+ * True if the cluster is offline. Otherwise, schedules a check for the time when it would be. `skipsGrace` skips the extra
+ * interval that agents get after Signalman starts.
+ */
 function isOfflineAt(
   { clusterWatch }: CoreState,
   { cluster, skipsGrace }: { cluster: ClusterRecord; skipsGrace: boolean },

@@ -25,9 +25,9 @@ interface Gone {
 }
 
 /**
- * Ends the failure or the living message of a GitRepo or target that is gone, so that no alert stays open and no message says
- * "deploying" for ever. The message goes into the rollout's own stream, where it cannot overtake what it ends. A history is told of a
- * removal whatever came before, and of nothing else. Calling this again is harmless.
+ * Ends the failure or the living message (a chat message that is edited in place) of a GitRepo or target that is gone, so that no
+ * alert stays open and no message says "deploying" for ever. The message goes into the rollout's own stream, where it cannot
+ * overtake what it ends. A history gets every real removal, but no change of the targets. Calling this again is harmless.
  */
 export function reportFailureGone(
   state: DeliveryState,
@@ -39,10 +39,10 @@ export function reportFailureGone(
   const ending = whatRemovalEnds(stream, rule, isDeleted ? "gitRepo" : "target");
   if (ending === null) return;
   const { endsFailure, endsRollout } = ending;
-  // `when` has let the failure through. It is not asked about the GitRepo again, whose labels are gone with it.
+  // `when` accepted the failure. It is not evaluated on the GitRepo again, because the GitRepo's labels are gone.
   if (!mayAskFor(rule, { type: "GitRepoRemoved", endsFailure })) return;
   const message = closingMessage(stream, { fates: [], pullRequests: [] }, now);
-  // A receiver that hears of every deletion gets this one from `reportRemoved`, and must not get it twice.
+  // A receiver that asks for every deletion gets this one from `reportRemoved`, and must not get it twice.
   const isOfWhole = isDeleted && !isHistory(rule) && rule.target === "" && endsRollout === undefined;
   if (isOfWhole && asksFor(rule, message).kind === "yes") return;
   finishByRule(stream, rule);
@@ -77,7 +77,10 @@ export function showsRollout(stream: StreamState, rule: Rule): boolean {
   return isLivingMessage(rule.config) && last !== undefined && meansUnsettled(last.event);
 }
 
-/** Ends the failure or drift of a bundle that has left its cluster; undefined if there is none, or the rule does not ask for its end. */
+/**
+ * Ends the failure or drift of a bundle that has left its cluster; undefined if there is none, or the rule does not ask for its
+ * end.
+ */
 export function reportBundleGone(
   state: DeliveryState,
   { stream, rule }: { stream: StreamState; rule: Rule },
@@ -102,6 +105,6 @@ export function reportBundleGone(
     },
     now,
   );
-  // `when` has let the failure through. It is not asked about the GitRepo again, whose labels may be gone with it.
+  // `when` accepted the failure. It is not evaluated on the GitRepo again, because the GitRepo's labels may be gone.
   return reportNews(state, { identity, rule: { ...rule, when: null }, message, isQuiet: true }, now);
 }

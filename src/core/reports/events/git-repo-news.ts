@@ -21,8 +21,8 @@ import { isHistory } from "../../notification/resolving/context-conflicts.ts";
 const addedMsMax = 86_400_000;
 
 /**
- * Reports `GitRepoAdded` for a GitRepo that was created with or after the Notification. This concerns the whole GitRepo, so only the
- * unnamed target's rule reports it. The stream stays open, or each restart would report it again.
+ * Reports `GitRepoAdded` for a GitRepo that was created with or after the Notification. This concerns the whole GitRepo, so only
+ * the unnamed target's rule reports it. The stream stays open, or each restart would report it again.
  */
 export function reportAdded(
   state: CoreState,
@@ -82,7 +82,9 @@ function ruleForRemoval(state: CoreState, stream: StreamState): Rule | null {
   return isSuspendedForGood ? null : rule;
 }
 
-/** True if a chat message shows the whole GitRepo as deploying. `reportFailureGone` edits that message, so no new one is needed. */
+/**
+ * True if a chat message shows the whole GitRepo as deploying. `reportFailureGone` edits that message, so no new one is needed.
+ */
 function endsLivingMessage({ delivery }: CoreState, { identity }: StreamState, rule: Rule): boolean {
   const unnamed = delivery.streams.get(streamKey({ ...identity, target: "", subject: "" }));
   return unnamed !== undefined && (showsRollout(unnamed, rule) || unnamed.queue.at(-1)?.endsRollout === "gitRepo");

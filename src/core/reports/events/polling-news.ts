@@ -18,7 +18,7 @@ export function asksForPolling(rule: Rule): boolean {
 /**
  * Reports `GitRepoUnreadable` once Fleet's polls have failed for `errorGrace` (an expired token, a wrong branch, a host that is
  * down), and `GitRepoReadable` once a poll succeeds. These concern the whole GitRepo, so only the unnamed target's rule reports
- * them. Returns when to look again even if nothing changes.
+ * them. Returns when to call again even if nothing changes.
  */
 export function reportPolling(
   state: CoreState,
@@ -41,8 +41,8 @@ export function reportPolling(
 }
 
 /**
- * Counts from Fleet's timestamp, which survives a restart of Signalman. A minimum grace still applies, because Fleet can briefly
- * show an old failure again with its old timestamp (fleet-facts §1.6).
+ * The time to report failing polls. It counts from Fleet's timestamp, which survives a restart of Signalman. A minimum grace
+ * still applies, because Fleet can briefly show an old failure again with its old timestamp (fleet-facts §1.6).
  */
 function unreadableAtMs({ timing }: Rule, { gitRepo, memory }: { gitRepo: GitRepoRecord; memory: RolloutMemory }): number {
   const { failingMs } = memory.polls;

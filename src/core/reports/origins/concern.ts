@@ -20,7 +20,7 @@ export interface FollowingRule extends JudgedRule {
 /**
  * What a rollout means for the stream of `subject`.
  *
- * - report: `rollout` is the rollout as the stream's pull requests see it, and `knowledge` is their history.
+ * - report: `rollout` is the rollout as the stream's pull requests see it, and `knowledge` is their git history.
  * - hold: nothing can be said now. What was said stays.
  * - vacant: the application is no longer deployed · unreported: the pull request is closed.
  */

@@ -23,8 +23,8 @@ import { isRemoval } from "../../message/is-removal.ts";
  *
  * | field         | pull requests                           | reported by                                          |
  * |---------------|-----------------------------------------|------------------------------------------------------|
- * | `cherryPicks` | the originals of its copied commits     | the GitRepo's stream, whose history then lists them  |
- * | `sources`     | those of the applications that it bumps | a stream for each application, in that one's history |
+ * | `cherryPicks` | the originals of its copied commits     | the GitRepo's stream, whose ledger then lists them   |
+ * | `sources`     | those of the applications that it bumps | a stream for each application, in its own repository |
  * | `previews`    | the open ones of its branch             | a stream for each of them                            |
  *
  * Shows the rollout to each of these streams. They do not wait for each other, so a bad reference stops no other report. Only the
@@ -38,7 +38,7 @@ export function considerConcerned(
   const { rule, rollout, memory, knowledge, gate, eachCluster } = judged;
   if (asksForOriginals(rule)) noteUnknownOriginals(state, judged);
   const own = consider(state.delivery, { rule, rollout, memory, knowledge, gate, eachCluster }, now);
-  // The other streams hear of a removal when the target becomes vacant.
+  // The streams of applications and previews report a removal later, when the target becomes vacant.
   if ((!asksForPreviews(rule) && sourcesOf(rule).length === 0) || isRemoval(rollout)) return own;
   const followed = considerFollowed(state, judged, now);
   return {

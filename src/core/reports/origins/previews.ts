@@ -11,7 +11,9 @@ import { knowledgeOf } from "../../state/knowledge-of.ts";
 import { type Concern, type FollowingRule, asChange } from "./concern.ts";
 import { isPreview, previewSubject } from "../../delivery/stream/followed.ts";
 
-/** A pull request is often opened after its branch was deployed. So the host is asked again, after a share of the rollout's age. */
+/**
+ * A pull request is often opened after its branch was deployed. So the host is asked again, after a share of the rollout's age.
+ */
 const askAgain = { minMs: 60_000, maxMs: 600_000, share: 0.1 } as const;
 
 /** The open pull requests of the GitRepo's branch, and the streams of those that were closed. */
@@ -56,7 +58,7 @@ function openPullRequests(
   if (repository === null || gitRepo.revision !== "") return { open: [], wakeAtMs: Infinity };
   const inquiry = { kind: "openPullRequests", repository, branch: followedBranch(gitRepo) } as const;
   const { pullRequests = null, askedMs = -Infinity } = git.openPullRequests(inquiry) ?? {};
-  // A start that another machine stored may lie in the future. Asking until then would never rest.
+  // A start time that another machine stored may lie in the future. The host must not be asked without pause until then.
   const isFresh = askedMs >= startedMs || (pullRequests !== null && startedMs > now);
   const pauseMs = Math.min(Math.max(Math.round((askedMs - startedMs) * askAgain.share), askAgain.minMs), askAgain.maxMs);
   if (isFresh && askedMs + pauseMs > now) return { open: pullRequests, wakeAtMs: askedMs + pauseMs };
