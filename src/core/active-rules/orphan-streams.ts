@@ -80,26 +80,33 @@ function check(
   if (isOfCluster(stream.identity) || state.handover.arrivals.has(stream.gitRepoUid)) return;
   if (!state.seesHelmOps && helmOpNameOf(stream.identity.gitRepoName) !== null) return;
   const reason = orphanedFor(state, stream, gitRepos);
-  if (reason === "removed") {
-    const isUnwanted = hadNoListener(stream);
-    const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
-    if (isUnwanted) withdrawWaiting(stream);
-    const rule = ruleForDeletedGitRepo(state, stream);
-    setFinalRule(rule && holdsApps(stream.identity) ? holdingRule(rule) : rule, stream);
-    if (!isUnwanted) endApps(state.delivery, { stream, rule, reason }, now);
-    if (isNews) reportRemoved(state, stream, now);
-    if (isNews && rule !== null && stream.identity.subject.startsWith(bundlePrefix))
-      reportBundleGone(state.delivery, { stream, rule }, now);
-    reportFailureGone(state.delivery, { stream, rule: stream.rule, isDeleted: true }, now);
-  }
+  if (reason === null) return resumeIfRecreated(state, stream, now);
+  if (reason === "removed") reportDeletion(state, stream, now);
   if (reason === "unreported") {
     const rule = ruleOfLostTarget(state, stream, gitRepos);
     reportFailureGone(state.delivery, { stream, rule, isStillDeployed: true }, now);
     endApps(state.delivery, { stream, rule, reason }, now);
   }
-  if (reason !== null) orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
-  // A GitRepo of this name exists again but is not judged yet. Keep the stream's pending marks and messages until then.
-  else if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
+  orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
+}
+
+/** Queues the last messages of a stream whose GitRepo was deleted. Call it before `orphan`, which overwrites `orphanedFor`. */
+function reportDeletion(state: CoreState, stream: StreamState, now: number): void {
+  const isUnwanted = hadNoListener(stream);
+  const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
+  if (isUnwanted) withdrawWaiting(stream);
+  const rule = ruleForDeletedGitRepo(state, stream);
+  setFinalRule(rule && holdsApps(stream.identity) ? holdingRule(rule) : rule, stream);
+  if (!isUnwanted) endApps(state.delivery, { stream, rule, reason: "removed" }, now);
+  if (isNews) reportRemoved(state, stream, now);
+  if (isNews && rule !== null && stream.identity.subject.startsWith(bundlePrefix))
+    reportBundleGone(state.delivery, { stream, rule }, now);
+  reportFailureGone(state.delivery, { stream, rule: stream.rule, isDeleted: true }, now);
+}
+
+/** Resumes an orphan whose GitRepo exists again, so that its pending marks and messages are kept until the GitRepo is judged. */
+function resumeIfRecreated(state: CoreState, stream: StreamState, now: number): void {
+  if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
     const rule = ruleForDeletedGitRepo(state, stream);
     if (rule !== null) takeRule(state.delivery, { stream, rule }, now);
   } else if (stream.orphanedFor === "removed") resume(state.delivery, stream, now);

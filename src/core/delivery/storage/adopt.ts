@@ -38,12 +38,8 @@ export function adopt(
 }
 
 function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamState; other: StreamState }, now: number): void {
-  const isOlder =
-    other.revision < stream.revision &&
-    other.sequence > 0 &&
-    other.sequence <= Math.min(lastFinishedSequence(stream), stream.stored.sequence);
+  const isOlder = isOldCopy(other, stream);
   raiseRevision(stream, other.revision);
-  // An old copy of our own state was restored. All its messages were sent since.
   if (isOlder) return;
   adoptApps(stream, other);
   if (other.apps !== undefined) state.toJudge.add(stream.gitRepoUid);
@@ -58,20 +54,36 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   if (isElsewhere && !isSending) dropQueue(stream);
   if (isFurther) continueFrom(stream, other);
   else adoptPossible(stream, { possible: unknown, hasOpenFailure: other.hasOpenFailure });
-  // Waiting messages say up to which version they tell a ledger. If only the former holder has such messages, its ledger goes on.
-  const isLevel = !isSending && lastFinishedSequence(other) === lastFinishedSequence(stream);
-  const isOnlyTeller = !isFurther && isLevel && isTellingLedger(other) && !isTellingLedger(stream);
-  if (isOnlyTeller) {
+  const takesLedger = !isFurther && !isSending && needsOtherLedger(stream, other);
+  if (takesLedger) {
     recordLedger(stream, other.ledger);
     adoptReceived(stream, { ...stream, toldVersion: other.toldVersion });
   }
-  adoptQueue(stream, other, { isLedgerTheirs: isFurther || isOnlyTeller });
+  adoptQueue(stream, other, { isLedgerTheirs: isFurther || takesLedger });
   // Decide again with the adopted state. That also queues the unplaced messages.
   if (followsGit(stream)) state.toJudge.add(stream.gitRepoUid);
   if (!isSending) awaitOtherProcess(stream, now);
 }
 
-function isTellingLedger({ queue }: StreamState): boolean {
+/** True if `other` is an old copy of our own stream, as from a backup. All of its messages were sent since. */
+function isOldCopy(other: StreamState, stream: StreamState): boolean {
+  return (
+    other.revision < stream.revision &&
+    other.sequence > 0 &&
+    other.sequence <= Math.min(lastFinishedSequence(stream), stream.stored.sequence)
+  );
+}
+
+/**
+ * True if both processes have finished the same messages, and only the former Lease holder has queued news of its ledger. Such
+ * messages name a version of that ledger, so the stream must continue with it.
+ */
+function needsOtherLedger(stream: StreamState, other: StreamState): boolean {
+  const isLevel = lastFinishedSequence(other) === lastFinishedSequence(stream);
+  return isLevel && hasQueuedLedgerNews(other) && !hasQueuedLedgerNews(stream);
+}
+
+function hasQueuedLedgerNews({ queue }: StreamState): boolean {
   return queue.some((it) => it.ledgerVersion !== undefined);
 }
 
