@@ -105,7 +105,7 @@ export const limits = {
   conditionMax: 1_024,
   /**
    * Open streams of one destination about one GitRepo's bundles or one namespace's clusters. A stream is open while its subject
-   * fails, drifts or is offline, or has a message to send. At some 600 bytes each they fill ten parts. Further subjects wait.
+   * fails, drifts or is offline, or has a message to send. At some 600 bytes each they fill ten Deliveries. Further subjects wait.
    */
   newsStreamsMax: 1_000,
   /** Names of destinations: part of Kubernetes names and of comment markers (a DNS label). */

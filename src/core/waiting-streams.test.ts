@@ -24,13 +24,15 @@ test("a message visits no stream, orphan or Delivery that waits for a dead recei
   const player = new DeadReceiver(99);
   const { streams, deliveryOf } = player.state.delivery;
   // A write serializes the whole Delivery, so the streams that share one with the busy GitRepo do not count.
-  const parts = [...new Set(deliveryOf.values())].filter((it) => ![...it.streams.keys()].some((key) => key.includes("/busy:")));
-  const waiting = parts.flatMap((it) => [...it.streams.values()]).filter((it) => it.queue.length > 0);
+  const deliveries = [...new Set(deliveryOf.values())].filter(
+    (it) => ![...it.streams.keys()].some((key) => key.includes("/busy:")),
+  );
+  const waiting = deliveries.flatMap((it) => [...it.streams.values()]).filter((it) => it.queue.length > 0);
   expect([waiting.length, waiting.filter((it) => it.orphanedFor === "removed").length]).toEqual([80, 40]);
   // The first step makes the periodic report on Notifications, which reads every stream. The next ones let the busy streams grow:
   // if that splits their Delivery, the numbers of the others are read.
   player.deploy(20, 1);
-  const visited = visitsTo([...waiting, ...parts]);
+  const visited = visitsTo([...waiting, ...deliveries]);
   expect(player.deploy(20, 1)).toBe(20);
   expect(visited.size).toBe(0);
 

@@ -23,13 +23,13 @@ import { adoptThread } from "../stream/thread.ts";
  */
 export function adopt(
   state: DeliveryState,
-  { part, stored }: { part: Delivery; stored: DeliveryDocument | null },
+  { delivery, stored }: { delivery: Delivery; stored: DeliveryDocument | null },
   now: number,
 ): void {
-  if (stored !== null && part.ours.includes(digest(stored.spec.streams))) return;
+  if (stored !== null && delivery.ours.includes(digest(stored.spec.streams))) return;
   for (const other of stored?.spec.streams.flatMap((text) => restoreStream(text) ?? []) ?? []) {
     const stream = state.streams.get(other.key);
-    if (stream === undefined) addRestored(state, { stream: other, part }, now);
+    if (stream === undefined) addRestored(state, { stream: other, delivery }, now);
     else {
       adoptStream(state, { stream, other }, now);
       if (stream.queue.length > 0) state.active.add(stream);

@@ -10,14 +10,14 @@ import { raiseRevision, beginWrite, confirmWrite } from "../stream/saves.ts";
 /** Writes of a Delivery with unknown outcome whose content is remembered. More than a handful in a row is rare. */
 const ownWritesMax = 8;
 
-/** Serializes the part's streams in order, and updates their revisions and `part.bytes`. */
-export function storeStreams(part: Delivery): readonly string[] {
-  const texts = [...part.streams.values()].map((stream) => {
+/** Serializes the Delivery's streams in order, and updates their revisions and `delivery.bytes`. */
+export function storeStreams(delivery: Delivery): readonly string[] {
+  const texts = [...delivery.streams.values()].map((stream) => {
     // A moved stream keeps its revision, so that this copy never looks later than the other shard's copy.
     if (stream.orphanedFor !== "moved") raiseRevision(stream, stream.revision + 1);
     return storeStream(stream);
   });
-  part.bytes = bytesOf(texts);
+  delivery.bytes = bytesOf(texts);
   return texts;
 }
 
@@ -26,29 +26,29 @@ export function bytesOf(texts: readonly string[]): number {
   return texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
 }
 
-/** Begins a write of the texts from `storeStreams`. Returns the document, and keeps its intents in `part.saving`. */
-export function beginSave(part: Delivery, texts: readonly string[]): DeliveryDocument {
+/** Begins a write of the texts from `storeStreams`. Returns the document, and keeps its intents in `delivery.saving`. */
+export function beginSave(delivery: Delivery, texts: readonly string[]): DeliveryDocument {
   const saving = new Map<string, StreamState["stored"]>();
-  for (const [key, stream] of part.streams) {
+  for (const [key, stream] of delivery.streams) {
     const written = storedNow(stream);
     saving.set(key, written);
     beginWrite(stream, written);
   }
-  part.saving = saving;
-  part.dirtySinceMs = Infinity;
-  part.isUrgent = false;
-  part.ours = [...part.ours.slice(1 - ownWritesMax), digest(texts)];
-  const streams = [...part.streams.values()];
+  delivery.saving = saving;
+  delivery.dirtySinceMs = Infinity;
+  delivery.isUrgent = false;
+  delivery.ours = [...delivery.ours.slice(1 - ownWritesMax), digest(texts)];
+  const streams = [...delivery.streams.values()];
   const lastSentMs = Math.max(0, ...streams.map((it) => it.lastSentMs));
   const failures = streams.map(failureOf).filter((it) => it !== "");
   return {
-    namespace: part.namespace,
-    name: part.name,
+    namespace: delivery.namespace,
+    name: delivery.name,
     spec: {
-      notification: part.notification,
-      destination: part.destination,
-      shard: part.shard,
-      part: part.part,
+      notification: delivery.notification,
+      destination: delivery.destination,
+      shard: delivery.shard,
+      part: delivery.part,
       streamCount: streams.length,
       // The message of an unhurried stream will have arrived long before the next write.
       pending: streams.filter((it) => isPending(it) && !isUnhurried(it)).length,
@@ -62,21 +62,22 @@ export function beginSave(part: Delivery, texts: readonly string[]): DeliveryDoc
 }
 
 /** Records a successful write. Its intents cover the streams' messages from now on. */
-export function saved(part: Delivery): void {
-  for (const [key, stored] of part.saving ?? []) {
-    const stream = part.streams.get(key);
+export function saved(delivery: Delivery): void {
+  for (const [key, stored] of delivery.saving ?? []) {
+    const stream = delivery.streams.get(key);
     if (stream !== undefined) confirmWrite(stream, stored);
   }
-  part.saving = null;
-  part.failures = 0;
-  part.refusal = "";
-  part.notBeforeMs = 0;
+  delivery.saving = null;
+  delivery.failures = 0;
+  delivery.refusal = "";
+  delivery.notBeforeMs = 0;
 }
 
 /** Delays the retry of a write that is not known to be stored. Messages that depend on it keep waiting. */
-export function saveFailed(part: Delivery, reason: string, now: number): void {
-  part.saving = null;
-  part.failures += 1;
-  part.refusal = reason;
-  part.notBeforeMs = now + backoffMs(part.failures, part.name, { minMs: limits.saveRetryMinMs, maxMs: limits.saveRetryMaxMs });
+export function saveFailed(delivery: Delivery, reason: string, now: number): void {
+  delivery.saving = null;
+  delivery.failures += 1;
+  delivery.refusal = reason;
+  delivery.notBeforeMs =
+    now + backoffMs(delivery.failures, delivery.name, { minMs: limits.saveRetryMinMs, maxMs: limits.saveRetryMaxMs });
 }

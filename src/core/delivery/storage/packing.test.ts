@@ -109,8 +109,8 @@ class PiledUp {
 
 const stories = fc.array(happening, { minLength: 5, maxLength: 60 });
 
-describe("the packing of streams into parts of a Delivery", () => {
-  test("no part that is written is larger than deliveryBytesMax", () => {
+describe("the packing of streams into Deliveries", () => {
+  test("no Delivery that is written is larger than deliveryBytesMax", () => {
     const property = fc.property(stories, (story) => {
       const piled = new PiledUp();
       for (const it of story) piled.happen(it);
@@ -126,8 +126,8 @@ describe("the packing of streams into parts of a Delivery", () => {
       for (const it of story) piled.happen(it);
       piled.restart();
       const revisions = new Map<string, number>();
-      for (const part of new Set(piled.state.deliveryOf.values())) {
-        for (const stream of part.streams.values()) {
+      for (const delivery of new Set(piled.state.deliveryOf.values())) {
+        for (const stream of delivery.streams.values()) {
           expect(revisions.has(stream.identity.gitRepoName)).toBe(false);
           revisions.set(stream.identity.gitRepoName, stream.revision);
         }

@@ -26,10 +26,10 @@ export function reportedFailureOf(state: DeliveryState, stream: StreamState): st
 /** The reason why the front cannot be stored, and so is not sent; "" if the write has failed only a few times, or never. */
 export function refusedWriteOf({ deliveryOf }: DeliveryState, stream: StreamState): string {
   if (!isPending(stream) || stream.front.phase !== "storing") return "";
-  let part = deliveryOf.get(stream.key);
-  while (part !== undefined && part.after !== null) part = part.after;
-  if (part === undefined || !isRefused(part)) return "";
-  return `Delivery ${part.namespace}/${part.name} cannot be written: ${part.refusal}`;
+  let delivery = deliveryOf.get(stream.key);
+  while (delivery !== undefined && delivery.after !== null) delivery = delivery.after;
+  if (delivery === undefined || !isRefused(delivery)) return "";
+  return `Delivery ${delivery.namespace}/${delivery.name} cannot be written: ${delivery.refusal}`;
 }
 
 /** True if writing a Delivery has failed often enough to report it to users. */

@@ -31,22 +31,25 @@ export type SaveInput =
   | { readonly kind: "saveFailed"; readonly namespace: string; readonly name: string; readonly reason: string };
 
 /**
- * Returns a `save` or `remove` for each Delivery (`Delivery`) that is due, the longest due first, up to `savesInFlightMax` in
+ * Returns a `save` or `remove` for each Delivery that is due, the longest due first, up to `savesInFlightMax` in
  * each namespace. One write has all that has changed in the Delivery by then.
  */
 export function saveDue(state: DeliveryState, now: number): DeliveryEffect[] {
   const roomIn = roomForSaves(state);
-  const due = [...state.unwritten].filter((part) => deliveryDueMs(part, state) <= now);
+  const due = [...state.unwritten].filter((delivery) => deliveryDueMs(delivery, state) <= now);
   due.sort((one, other) => deliveryDueMs(one, state) - deliveryDueMs(other, state) || one.place - other.place);
-  const chosen = [...Map.groupBy(due, (it) => it.namespace)].flatMap(([namespace, parts]) => parts.slice(0, roomIn(namespace)));
-  return chosen.map((part) => save(state, part, now));
+  const chosen = [...Map.groupBy(due, (it) => it.namespace)].flatMap(([namespace, deliveries]) =>
+    deliveries.slice(0, roomIn(namespace)),
+  );
+  return chosen.map((delivery) => save(state, delivery, now));
 }
 
-/** The next time when `saveDue` has a part to write; Infinity if there is none, or if a write must end first. */
+/** The next time when `saveDue` has a Delivery to write; Infinity if there is none, or if a write must end first. */
 export function saveDueMs(state: DeliveryState): number {
   const roomIn = roomForSaves(state);
   let next = Infinity;
-  for (const part of state.unwritten) if (roomIn(part.namespace) > 0) next = Math.min(next, deliveryDueMs(part, state));
+  for (const delivery of state.unwritten)
+    if (roomIn(delivery.namespace) > 0) next = Math.min(next, deliveryDueMs(delivery, state));
   return next;
 }
 
@@ -58,69 +61,72 @@ function roomForSaves({ unwritten }: DeliveryState): (namespace: string) => numb
 }
 
 export function learnSave(state: DeliveryState, input: SaveInput, now: number): DeliveryEffect[] {
-  const part = [...state.unwritten].find((it) => it.namespace === input.namespace && it.name === input.name);
-  if (part === undefined) return [];
-  const delivery = `${input.namespace}/${input.name}`;
-  if (input.kind !== "saved") markDirty(state, part, { isUrgent: true, now });
+  const delivery = [...state.unwritten].find((it) => it.namespace === input.namespace && it.name === input.name);
+  if (delivery === undefined) return [];
+  const name = `${input.namespace}/${input.name}`;
+  if (input.kind !== "saved") markDirty(state, delivery, { isUrgent: true, now });
   switch (input.kind) {
     case "saved": {
-      const { failures } = part;
-      saved(part);
-      for (const stream of part.streams.values()) state.active.add(stream);
-      for (const other of state.unwritten) if (other.after === part) other.after = null;
-      if (part.dirtySinceMs === Infinity) state.unwritten.delete(part);
-      if (part.streams.size === 0 && part.dirtySinceMs === Infinity) removeDelivery(state, part);
-      return [{ kind: "note", note: { kind: "saved", delivery, failures } }];
+      const { failures } = delivery;
+      saved(delivery);
+      for (const stream of delivery.streams.values()) state.active.add(stream);
+      for (const other of state.unwritten) if (other.after === delivery) other.after = null;
+      if (delivery.dirtySinceMs === Infinity) state.unwritten.delete(delivery);
+      if (delivery.streams.size === 0 && delivery.dirtySinceMs === Infinity) removeDelivery(state, delivery);
+      return [{ kind: "note", note: { kind: "saved", delivery: name, failures } }];
     }
     case "saveFailed":
-      saveFailed(part, input.reason, now);
-      return [{ kind: "note", note: { kind: "saveFailed", delivery, reason: input.reason, failures: part.failures } }];
+      saveFailed(delivery, input.reason, now);
+      return [{ kind: "note", note: { kind: "saveFailed", delivery: name, reason: input.reason, failures: delivery.failures } }];
     case "saveConflicted": {
       const reason = input.stored === null ? "deleted" : "changed by another writer";
-      adopt(state, { part, stored: input.stored }, now);
-      saveFailed(part, reason, now);
-      return [{ kind: "note", note: { kind: "saveConflicted", delivery, reason, failures: part.failures } }];
+      adopt(state, { delivery, stored: input.stored }, now);
+      saveFailed(delivery, reason, now);
+      return [{ kind: "note", note: { kind: "saveConflicted", delivery: name, reason, failures: delivery.failures } }];
     }
   }
 }
 
-/** An overfull part is split. The new part is written first, and may be split again. The old part follows once that is stored. */
-function save(state: DeliveryState, part: Delivery, now: number): DeliveryEffect {
-  const texts = storeStreams(part);
-  if (isOverfull(part)) return save(state, moveHalf(state, part, now), now);
-  const document = beginSave(part, texts);
-  if (part.streams.size > 0) return { kind: "save", document };
-  return { kind: "remove", namespace: part.namespace, name: part.name };
+/** An overfull Delivery is split. The new Delivery is written first, and may be split again. The old Delivery follows once that is stored. */
+function save(state: DeliveryState, delivery: Delivery, now: number): DeliveryEffect {
+  const texts = storeStreams(delivery);
+  if (isOverfull(delivery)) return save(state, moveHalf(state, delivery, now), now);
+  const document = beginSave(delivery, texts);
+  if (delivery.streams.size > 0) return { kind: "save", document };
+  return { kind: "remove", namespace: delivery.namespace, name: delivery.name };
 }
 
-/** Returns the new part. */
-function moveHalf(state: DeliveryState, part: Delivery, now: number): Delivery {
-  const to = addDelivery(state, part);
-  split(part, to);
-  for (const it of [to, part]) markDirty(state, it, { isUrgent: true, now });
+/** Returns the new Delivery. */
+function moveHalf(state: DeliveryState, delivery: Delivery, now: number): Delivery {
+  const to = addDelivery(state, delivery);
+  split(delivery, to);
+  for (const it of [to, delivery]) markDirty(state, it, { isUrgent: true, now });
   for (const key of to.streams.keys()) state.deliveryOf.set(key, to);
   return to;
 }
 
 /**
  * Restores the streams of a Delivery (see `addRestored`). A crash during a split leaves two copies of a stream. The older copy is
- * removed from its part, or it would come back once the later copy is gone.
+ * removed from its Delivery, or it would come back once the later copy is gone.
  */
 export function load(state: DeliveryState, { namespace, name, spec }: DeliveryDocument, now: number): void {
   const { notification, destination, part: number } = spec;
-  const part = putDelivery(state, { ...newDelivery({ notification, destination, namespace, shard: state.shard }, number), name });
+  const delivery = putDelivery(state, {
+    ...newDelivery({ notification, destination, namespace, shard: state.shard }, number),
+    name,
+  });
   for (const stream of spec.streams.flatMap((text) => restoreStream(text) ?? [])) {
     const known = state.streams.get(stream.key);
     if (known !== undefined && !isLater(stream, known)) {
-      markDirty(state, part, { isUrgent: false, now });
+      markDirty(state, delivery, { isUrgent: false, now });
       continue;
     }
     if (known !== undefined) closeStream(state, known, now);
-    addRestored(state, { stream, part }, now);
+    addRestored(state, { stream, delivery }, now);
   }
   // The Delivery has no usable stream, and may never get one. Marking it dirty leads to its removal.
   // One with an earlier version's errors is written again too, because viewers may read it.
-  if (part.streams.size === 0 || spec.streams.some(hasUnreadError)) markDirty(state, part, { isUrgent: false, now });
-  part.bytes = bytesOf(spec.streams);
-  part.ours = [digest(spec.streams)];
+  if (delivery.streams.size === 0 || spec.streams.some(hasUnreadError)) markDirty(state, delivery, { isUrgent: false, now });
+  delivery.bytes = bytesOf(spec.streams);
+  delivery.ours = [digest(spec.streams)];
 }

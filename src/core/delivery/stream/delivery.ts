@@ -15,14 +15,15 @@ export const unhurriedFlushMs = 3_600_000;
 /**
  * One Delivery in memory.
  *
- * A part is **clean** or **dirty**. Its write is urgent if a stream waits for its intent to be stored; an acknowledgement can
- * wait. Only one write is in flight (`saving`), and a change during it makes the part dirty again. A failed write is retried with
+ * A Delivery is **clean** or **dirty**. Its write is urgent if a stream waits for its intent to be stored; an acknowledgement can
+ * wait. Only one write is in flight (`saving`), and a change during it makes the Delivery dirty again. A failed write is retried with
  * backoff, and the messages that depend on it wait.
  */
 export interface Delivery extends DeliveryGroup {
   readonly name: string;
+  /** The number of the Delivery within its group, from 1. The name ends with it. */
   readonly part: number;
-  /** Grows with each part in this process. Of two parts that are due at the same time, the older is written first. */
+  /** Grows with each Delivery in this process. Of two Deliveries that are due at the same time, the older is written first. */
   readonly place: number;
   readonly streams: Map<string, StreamState>;
   dirtySinceMs: number;
@@ -35,16 +36,16 @@ export interface Delivery extends DeliveryGroup {
   /** Writes that failed in a row, and why the last one did; 0 and "" after one that succeeded. */
   failures: number;
   refusal: string;
-  /** The size of its streams when they were last serialized. A full part takes no new streams. */
+  /** The size of its streams when they were last serialized. A full Delivery takes no new streams. */
   bytes: number;
   /** Digests of content that this process loaded or may have written. A conflict with such content has nothing to adopt. */
   ours: readonly string[];
-  /** The part that took streams from this part. It must be stored before this part is written without those streams. */
+  /** The Delivery that took streams from this Delivery. It must be stored before this Delivery is written without those streams. */
   after: Delivery | null;
 }
 
 /**
- * A part takes new streams up to this size. The rest of `deliveryBytesMax` is room for a message to each of them at once: in a
+ * A Delivery takes new streams up to this size. The rest of `deliveryBytesMax` is room for a message to each of them at once: in a
  * burst, a split would double the writes.
  */
 const fillBytes = 32_768;
@@ -65,7 +66,7 @@ export interface DeliveryGroup {
   readonly shard: string;
 }
 
-/** The key of a group of parts: one Notification × destination × GitRepo namespace × shard. */
+/** The key of a group of Deliveries: one Notification × destination × GitRepo namespace × shard. */
 export function deliveryGroup({ notification, destination, namespace, shard }: DeliveryGroup): string {
   return [notification.kind, notification.namespace, notification.name, destination, namespace, shard].join("/");
 }
@@ -99,31 +100,31 @@ export function newDelivery(group: DeliveryGroup, part: number): Omit<Delivery, 
   };
 }
 
-/** Moves the newer half of the streams to a new part, which is stored first: a crash in between leaves two copies, never none. */
-export function split(part: Delivery, to: Delivery): void {
-  for (const [key, stream] of [...part.streams].slice(Math.ceil(part.streams.size / 2))) {
-    part.streams.delete(key);
+/** Moves the newer half of the streams to a new Delivery, which is stored first: a crash in between leaves two copies, never none. */
+export function split(delivery: Delivery, to: Delivery): void {
+  for (const [key, stream] of [...delivery.streams].slice(Math.ceil(delivery.streams.size / 2))) {
+    delivery.streams.delete(key);
     to.streams.set(key, stream);
   }
-  part.after = to;
+  delivery.after = to;
 }
 
-/** True if a part's streams are to be divided. A single stream always fits (`queuedBytesMax`). */
-export function isOverfull(part: Delivery): boolean {
-  return (part.bytes > deliveryBytesMax || hasLargeStreams(part)) && part.streams.size > 1;
+/** True if a Delivery's streams are to be divided. A single stream always fits (`queuedBytesMax`). */
+export function isOverfull(delivery: Delivery): boolean {
+  return (delivery.bytes > deliveryBytesMax || hasLargeStreams(delivery)) && delivery.streams.size > 1;
 }
 
-export function hasSpace(part: Delivery): boolean {
-  return part.bytes < fillBytes && !hasLargeStreams(part);
+export function hasSpace(delivery: Delivery): boolean {
+  return delivery.bytes < fillBytes && !hasLargeStreams(delivery);
 }
 
 function hasLargeStreams({ bytes, streams }: Delivery): boolean {
   return bytes > Math.max(streams.size, 1) * sharedStreamBytesMax;
 }
 
-/** The time to write the part; Infinity if it is clean or must wait for a write. `isEnding` makes every write urgent. */
-export function saveDueMs(part: Delivery, { isEnding }: { isEnding: boolean }): number {
-  if (part.saving !== null || part.dirtySinceMs === Infinity || part.after !== null) return Infinity;
-  const quietMs = part.isUrgent || isEnding ? 0 : part.flushMs;
-  return Math.max(part.dirtySinceMs + quietMs, part.notBeforeMs);
+/** The time to write the Delivery; Infinity if it is clean or must wait for a write. `isEnding` makes every write urgent. */
+export function saveDueMs(delivery: Delivery, { isEnding }: { isEnding: boolean }): number {
+  if (delivery.saving !== null || delivery.dirtySinceMs === Infinity || delivery.after !== null) return Infinity;
+  const quietMs = delivery.isUrgent || isEnding ? 0 : delivery.flushMs;
+  return Math.max(delivery.dirtySinceMs + quietMs, delivery.notBeforeMs);
 }

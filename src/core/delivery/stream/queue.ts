@@ -13,7 +13,7 @@ import { type Change, changeStream } from "./change.ts";
 
 /** `order: every`, for each stream. */
 export const queuedMessagesMax = 200;
-/** One stream's waiting messages may fill a part of their own, with room for the stream itself: some 40 messages. */
+/** One stream's waiting messages may fill a Delivery of their own, with room for the stream itself: some 40 messages. */
 export const queuedBytesMax = 57_344;
 
 /** A stream's messages. Their numbers grow along the queue, and a message in flight stays first until it is answered. */

@@ -18,7 +18,7 @@ import { onChange, stopListening } from "./change.ts";
 import { otherRequestMs } from "./thread.ts";
 
 /**
- * Streams of one part. A message waits for the write of its whole part, and larger parts are slower (p50 from change to
+ * Streams of one Delivery. A message waits for the write of its whole Delivery, and larger Deliveries are slower (p50 from change to
  * request: 27.5 ms with 90 streams, 17.2 ms with 20). A burst still needs only one write for 20 messages.
  */
 const streamsInDeliveryMax = 20;
@@ -33,20 +33,20 @@ export interface DeliveryState {
   readonly streamsIn: StreamIndex;
   /** The orphans that have changed since `sweepOrphans` ran, and the time when each of the others can be forgotten. */
   readonly orphans: { readonly changed: Set<StreamState>; readonly ends: Wakes<StreamState> };
-  /** The part that holds each stream, by the stream's key. */
+  /** The Delivery that holds each stream, by the stream's key. */
   readonly deliveryOf: Map<string, Delivery>;
-  /** The parts of a group, in the order of their numbers. */
+  /** The Deliveries of a group, in the order of their numbers. */
   readonly groups: Map<string, Delivery[]>;
-  /** The parts with changes that are not known to be stored. Every step checks each for a due write. */
+  /** The Deliveries with changes that are not known to be stored. Every step checks each for a due write. */
   readonly unwritten: Set<Delivery>;
-  /** The number of parts that were ever made or loaded. */
+  /** The number of Deliveries that were ever made or loaded. */
   deliveriesMade: number;
   readonly endpoints: Endpoints;
   /** The address of each message in flight, by stream key. The stream may be gone or have a new address when the answer comes. */
   readonly inFlight: Map<string, Address>;
   /**
    * The streams that `dispatch` serves. It removes those that have no message or that wait for a write. A stream is added when it
-   * gets a message, and when its part is saved.
+   * gets a message, and when its Delivery is saved.
    */
   readonly active: ActiveStreams;
   /**
@@ -93,14 +93,14 @@ export function openStream(state: DeliveryState, identity: StreamIdentity): Stre
   return stream;
 }
 
-export function addStream(state: DeliveryState, stream: StreamState, part: Delivery): void {
+export function addStream(state: DeliveryState, stream: StreamState, delivery: Delivery): void {
   state.streams.set(stream.key, stream);
   state.streamsAbout.add(aboutOf(gitRepoNameOf(stream)), stream);
   state.streamsIn.add(repositoryKeyOf(stream.repo), stream);
   recheckOrphan(state, stream);
   followChanges(state, stream);
-  state.deliveryOf.set(stream.key, part);
-  part.streams.set(stream.key, stream);
+  state.deliveryOf.set(stream.key, delivery);
+  delivery.streams.set(stream.key, stream);
   if (stream.queue.length > 0) state.active.add(stream);
 }
 
@@ -133,23 +133,27 @@ export function streamsNamed(state: DeliveryState, name: string): StreamState[] 
 }
 
 /** Adds a stored stream. If a request may have been in flight, the stream waits for it to end before it sends again. */
-export function addRestored(state: DeliveryState, { stream, part }: { stream: StreamState; part: Delivery }, now: number): void {
+export function addRestored(
+  state: DeliveryState,
+  { stream, delivery }: { stream: StreamState; delivery: Delivery },
+  now: number,
+): void {
   if (stream.front.verify) becomeQueued(stream, now + otherRequestMs(stream));
   postponeGivingUp(stream, now);
-  addStream(state, stream, part);
+  addStream(state, stream, delivery);
 }
 
 /** Takes over a stream that another shard stored. It replaces this shard's copy. */
 export function receiveStream(state: DeliveryState, stream: StreamState, now: number): void {
   const own = state.streams.get(stream.key);
   if (own !== undefined) closeStream(state, own, now);
-  addRestored(state, { stream, part: roomFor(state, stream.identity) }, now);
+  addRestored(state, { stream, delivery: roomFor(state, stream.identity) }, now);
   markUnsaved(state, stream, { isUrgent: true, now });
 }
 
-/** Forgets a stream; its part is written without it. */
+/** Forgets a stream; its Delivery is written without it. */
 export function closeStream(state: DeliveryState, stream: StreamState, now: number): void {
-  const part = state.deliveryOf.get(stream.key);
+  const delivery = state.deliveryOf.get(stream.key);
   state.streams.delete(stream.key);
   stopListening(stream);
   state.streamsAbout.delete(aboutOf(gitRepoNameOf(stream)), stream);
@@ -158,8 +162,8 @@ export function closeStream(state: DeliveryState, stream: StreamState, now: numb
   state.orphans.ends.delete(stream);
   state.deliveryOf.delete(stream.key);
   state.active.delete(stream);
-  part?.streams.delete(stream.key);
-  if (part !== undefined) markDirty(state, part, { isUrgent: false, now });
+  delivery?.streams.delete(stream.key);
+  if (delivery !== undefined) markDirty(state, delivery, { isUrgent: false, now });
 }
 
 /** When a change must be written. One that is not urgent goes with the next write, which comes after `flushMs` at the latest. */
@@ -170,8 +174,8 @@ interface Urgency {
 }
 
 export function markUnsaved(state: DeliveryState, stream: StreamState, urgency: Urgency): void {
-  const part = state.deliveryOf.get(stream.key);
-  if (part !== undefined) markDirty(state, part, urgency);
+  const delivery = state.deliveryOf.get(stream.key);
+  if (delivery !== undefined) markDirty(state, delivery, urgency);
 }
 
 /**
@@ -189,40 +193,40 @@ export function flushMsOf(stream: StreamState): number {
 
 export function markDirty(
   state: DeliveryState,
-  part: Delivery,
+  delivery: Delivery,
   { isUrgent, flushMs = acknowledgementFlushMs, now }: Urgency,
 ): void {
-  if (now + flushMs < part.dirtySinceMs + part.flushMs) {
-    part.dirtySinceMs = now;
-    part.flushMs = flushMs;
+  if (now + flushMs < delivery.dirtySinceMs + delivery.flushMs) {
+    delivery.dirtySinceMs = now;
+    delivery.flushMs = flushMs;
   }
-  part.isUrgent ||= isUrgent;
-  state.unwritten.add(part);
+  delivery.isUrgent ||= isUrgent;
+  state.unwritten.add(delivery);
 }
 
-/** A new part at the end of its group. */
+/** A new Delivery at the end of its group. */
 export function addDelivery(state: DeliveryState, group: DeliveryGroup): Delivery {
-  const parts = state.groups.get(deliveryGroup(group)) ?? [];
-  return putDelivery(state, newDelivery(group, 1 + Math.max(0, ...parts.map((it) => it.part))));
+  const deliveries = state.groups.get(deliveryGroup(group)) ?? [];
+  return putDelivery(state, newDelivery(group, 1 + Math.max(0, ...deliveries.map((it) => it.part))));
 }
 
 export function putDelivery(state: DeliveryState, made: Omit<Delivery, "place">): Delivery {
-  const part = { ...made, place: state.deliveriesMade++ };
-  const key = deliveryGroup(part);
-  state.groups.set(key, [...(state.groups.get(key) ?? []), part]);
-  return part;
+  const delivery = { ...made, place: state.deliveriesMade++ };
+  const key = deliveryGroup(delivery);
+  state.groups.set(key, [...(state.groups.get(key) ?? []), delivery]);
+  return delivery;
 }
 
-export function removeDelivery(state: DeliveryState, part: Delivery): void {
-  const key = deliveryGroup(part);
-  const rest = (state.groups.get(key) ?? []).filter((it) => it !== part);
+export function removeDelivery(state: DeliveryState, delivery: Delivery): void {
+  const key = deliveryGroup(delivery);
+  const rest = (state.groups.get(key) ?? []).filter((it) => it !== delivery);
   if (rest.length === 0) state.groups.delete(key);
   else state.groups.set(key, rest);
 }
 
 function roomFor(state: DeliveryState, { notification, destination, gitRepoNamespace }: StreamIdentity): Delivery {
   const group = { notification, destination, namespace: gitRepoNamespace, shard: state.shard };
-  const parts = state.groups.get(deliveryGroup(group)) ?? [];
-  // A part's bytes are known after its first write: until then its streams are counted.
-  return parts.find((it) => hasSpace(it) && it.streams.size < streamsInDeliveryMax) ?? addDelivery(state, group);
+  const deliveries = state.groups.get(deliveryGroup(group)) ?? [];
+  // A Delivery's bytes are known after its first write: until then its streams are counted.
+  return deliveries.find((it) => hasSpace(it) && it.streams.size < streamsInDeliveryMax) ?? addDelivery(state, group);
 }
