@@ -1,4 +1,4 @@
-/** Limits that several files share; any other number stands beside its use. Durations end in Ms, sizes in Bytes or Max. */
+/** Limits that several files share; any other number is declared beside its use. Durations end in Ms, sizes in Bytes or Max. */
 export const limits = {
   /** In code points. GitHub refuses a longer description with 422 (github-facts §1.1). */
   statusDescriptionMax: 140,
@@ -18,7 +18,7 @@ export const limits = {
   gitHubRequestMs: 10_000,
   /** Fleet's default (fleet-facts §2.4). */
   checkinIntervalDefaultMs: 900_000,
-  /** A check-in may be this late. If it is later, the agent was away. */
+  /** A cluster's check-in may be this late. A later check-in means that its agent was offline. */
   checkinLateMs: 60_000,
 
   // -- core/git
@@ -30,14 +30,14 @@ export const limits = {
   askUnknownCommitMs: 10_000,
   /** The end of the exponential backoff for a history request that failed. */
   askRetryMaxMs: 300_000,
-  /** A routine question is asked this often, and no sooner after a failure. */
+  /** A question that no report waits for (`isRoutine`) is asked this often, and no sooner after a failure. */
   askRoutineMs: 300_000,
   /** Answered and open questions that are remembered; an answered one costs some 200 bytes. */
   inquiriesMax: 20_000,
   // -- core/delivery
   /**
    * A GitRepo that is already deployed at first sight is not news, unless it was created within this time. A cut watch or a
-   * killed process is back within it.
+   * killed process recovers within this time.
    */
   newGitRepoMs: 60_000,
   /** The pause before the first retry. It doubles with each failure, with jitter. */
@@ -55,7 +55,10 @@ export const limits = {
   hostInFlightMax: 64,
   /** Messages in flight to one owner on a host. Writes go one a second, and an outcome cannot overtake a message in flight. */
   ownerInFlightMax: 8,
-  /** Questions in flight for one owner on a host, about the order and about details each. With the messages in flight, far below GitHub's limit of 100 at once. */
+  /**
+   * Questions in flight for one owner on a host. Questions about the order and about details each have this limit. Together with
+   * the messages in flight, that is far below GitHub's limit of 100 concurrent requests.
+   */
   ownerQuestionsMax: 8,
   /**
    * A pending description is updated at most this often: most rollouts are over by then. A destination that does not announce
@@ -75,7 +78,7 @@ export const limits = {
   // -- core/message, core/template, http, destinations/webhook
   /** Three names and an error must fit into a description; Kubernetes allows cluster names of 253, people use 63. */
   nameInTextMax: 63,
-  /** One line for a chat. */
+  /** The length of a one-line summary for a chat. */
   summaryMax: 300,
   /** GitHub's limit is 65,536 of an unnamed unit; this value fits whichever unit it is (github-facts §1.4). */
   commentBodyMax: 60_000,
@@ -93,7 +96,7 @@ export const limits = {
   kubernetesPageItemsMax: 100,
   /** One object as JSON: etcd takes 1.5 MB by default, and JSON may need more room than what is stored. */
   kubernetesObjectBytesMax: 8_388_608,
-  /** A watch that was cut after this time was healthy: it is opened again at once. */
+  /** A watch that lasted this long before it was cut is opened again at once. */
   watchShortMs: 10_000,
   /** A watch that lasts this long resets the count of failures. */
   watchHealthyMs: 60_000,
@@ -101,11 +104,12 @@ export const limits = {
   // -- core/notification
   /** Destinations of one Notification, one per receiver. Each has a stream for each GitRepo. */
   destinationsMax: 20,
-  /** `when`, in characters. */
+  /** The length of a `when` expression, in characters. */
   conditionMax: 1_024,
   /**
    * Open streams of one destination about one GitRepo's bundles or one namespace's clusters. A stream is open while its subject
-   * fails, drifts or is offline, or has a message to send. At some 600 bytes each they fill ten Deliveries. Further subjects wait.
+   * fails, drifts or is offline, or has a message to send. At some 600 bytes each they fill ten Deliveries. Further subjects
+   * wait.
    */
   newsStreamsMax: 1_000,
   /** Names of destinations: part of Kubernetes names and of comment markers (a DNS label). */
@@ -116,7 +120,7 @@ export const limits = {
   labelValueMax: 63,
   /** The length that browsers, proxies and servers all accept. */
   urlMax: 2_048,
-  /** Servers take 8 KiB for all headers together; ours and 20 of these stay well below. */
+  /** Servers take 8 KiB for all headers together. Our own headers and 20 values of this length stay well below that. */
   headerValueMax: 256,
   /** Aliases of one YAML document: enough for any real file, and too few to make a small one huge. */
   yamlAliasesMax: 100,
@@ -132,7 +136,7 @@ export const limits = {
   errorGraceMinMs: 10_000,
   /** After this, a refusal (Accepted=False) is attributed to the polled commit. Blips of 0.5 s were seen (fleet-facts §1.6). */
   refusedMs: 5_000,
-  /** `status.commit` was seen up to 283 ms before its Job (fleet-facts §1.6): without a Job seen, nothing is concluded sooner. */
+  /** `status.commit` was seen up to 283 ms before its Job (fleet-facts §1.6). So a Job counts as absent only after this time. */
   watchLagMs: 2_000,
   /** A cluster that was ready for less than this has not recovered (a crash loop): its deadline keeps running. */
   steadyMinMs: 15_000,

@@ -167,7 +167,10 @@ function takeSent(state: CoreState, input: Extract<CoreInput, { kind: "sent" }>,
   return effects;
 }
 
-/** Another process may have stored streams whose GitRepo or rule is gone, or whose bundle or cluster was never reported here. */
+/**
+ * Merges another process's write, and checks all streams again. That process may have stored streams whose GitRepo or rule is
+ * gone, or whose bundle or cluster was never reported here.
+ */
 function takeConflict(state: CoreState, input: Extract<CoreInput, { kind: "saveConflicted" }>, now: number): CoreEffect[] {
   state.checksAllForOrphans = true;
   const effects = takeDelivery(state.delivery, input, now);
@@ -183,7 +186,7 @@ function takeArrivals(state: CoreState, input: Extract<CoreInput, { kind: "taken
   return effects;
 }
 
-/** Follows a GitRepo of another shard; null if it is no longer there. The GitRepos here may gain or lose a context by it. */
+/** Records a GitRepo of another shard; `after` is null once it has left. This shard's GitRepos may gain or lose a context. */
 function takeElsewhere(state: CoreState, uid: string, after: GitRepoRecord | null): void {
   recheckSiblings(state, state.gitReposElsewhere.replace(uid, after), after);
 }
@@ -261,7 +264,7 @@ function isReported(note: Note): boolean {
   return note.kind === "superseded" || note.kind === "undecided";
 }
 
-/** Has the subject of a failed message judged again before the retry: the message may no longer be true. */
+/** Schedules a new verdict on the subject of a failed message, because the message may no longer be true at its retry. */
 function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInput, { kind: "sent" }>): void {
   const stream = state.delivery.streams.get(key);
   if (stream === undefined || outcome.kind === "delivered") return;

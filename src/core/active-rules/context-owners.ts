@@ -22,31 +22,35 @@ import { contextKey } from "../destination/status-context.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 
-/** A rule's wish to write under a name. */
+/** A rule's claim to write under a name on the git host, such as a status context. */
 interface Claim extends ContextOwner {
   /** The name, as a `contextKey`. */
   readonly key: string;
+  /** True if the GitRepo belongs to another shard. */
   readonly isElsewhere: boolean;
 }
 
 /**
- * Finds the owner of each context that several GitRepos of the repository claim: their streams would overwrite each other. Returns
+ * Finds the owner of each context that several GitRepos of a repository claim: their streams would overwrite each other. Returns
  * only contested contexts, usually none.
  */
 function findContextOwners(state: CoreState, repository: string): ContextOwners {
   const [own, elsewhere] = [state.gitRepos.of(repository), state.gitReposElsewhere.of(repository)];
-  const holders = new Map<string, ContextOwner>();
-  if (own.length + elsewhere.length < 2) return holders;
+  const winners = new Map<string, ContextOwner>();
+  if (own.length + elsewhere.length < 2) return winners;
   const all = [...claimsOf(state, own, { isElsewhere: false }), ...claimsOf(state, elsewhere, { isElsewhere: true })];
   for (const [key, claims] of Map.groupBy(all, (it) => it.key)) {
     if (new Set(claims.map((it) => it.owner)).size < 2) continue;
-    const holder = holderAmong(state, claims);
-    if (holder !== undefined) holders.set(key, holder);
+    const winner = winnerAmong(state, claims);
+    if (winner !== undefined) winners.set(key, winner);
   }
-  return holders;
+  return winners;
 }
 
-/** A gate keeps its claim while it is muted or its GitRepo is being deleted, because a branch rule still trusts the name. */
+/**
+ * The claims of the GitRepos' rules. A gate keeps its claim while it is muted or its GitRepo is being deleted, because a branch
+ * protection rule still trusts the name.
+ */
 function claimsOf(state: CoreState, gitRepos: readonly GitRepoRecord[], { isElsewhere }: { isElsewhere: boolean }): Claim[] {
   const ownerOf = owners(state);
   return gitRepos.flatMap((gitRepo) =>
@@ -63,10 +67,11 @@ function isActive({ rule, gitRepo }: Pick<Claim, "rule" | "gitRepo">): boolean {
 }
 
 /**
- * Of the rules that can write in this shard, a final one wins, then the oldest Notification, and within it the first GitRepo by
- * namespace and name. But if a gate claims the name, only the namespace with the strongest claim takes part.
+ * Chooses the owner of a contested name. Among the rules that can write in this shard, a final rule wins, then the oldest
+ * Notification, then the first GitRepo by namespace and name. If a gate claims the name, only the rules in the namespace with the
+ * strongest claim compete.
  */
-function holderAmong(state: CoreState, claims: readonly Claim[]): Claim | undefined {
+function winnerAmong(state: CoreState, claims: readonly Claim[]): Claim | undefined {
   const inOrder = claims.toSorted(byPriority);
   const writers = inOrder.filter((it) => !it.isElsewhere && isActive(it));
   if (!claims.some((it) => isGate(it.rule))) return writers[0];
@@ -78,8 +83,9 @@ function holderAmong(state: CoreState, claims: readonly Claim[]): Claim | undefi
 
 /**
  * Ranks the claims to a gate's name: the platform's gate, then a final gate, then the rule that has the name already. Age cannot
- * decide, because anyone can add a gate to an old Notification. Another shard's streams are not known here, so its rule may have
- * the name. A status that is no gate counts only if it is the platform's, which no tenant may take by calling its own a gate.
+ * decide, because anyone can add a gate to an old Notification. Another shard's streams are not known here, so a rule of that
+ * shard may have the name. A status that is not a gate counts only if it is the platform's, so that a tenant cannot take its name
+ * by declaring a gate.
  */
 function strengthOf(state: CoreState, claim: Claim): number {
   const isPlatform = isPlatformNamespace(claim.gitRepo.namespace);
@@ -104,14 +110,14 @@ function hasWritten(state: CoreState, { rule, gitRepo, key }: Claim): boolean {
 export function withoutLostContexts(state: CoreState, gitRepo: GitRepoRecord, rules: readonly Rule[]): Settled {
   const { contextOwners } = state.notifications;
   const repository = repositoryKeyOf(gitRepo.repo);
-  const holders = contextOwners.get(repository) ?? findContextOwners(state, repository);
-  contextOwners.set(repository, holders);
-  if (holders.size === 0) return { rules, problems: [] };
+  const winners = contextOwners.get(repository) ?? findContextOwners(state, repository);
+  contextOwners.set(repository, winners);
+  if (winners.size === 0) return { rules, problems: [] };
   const ownerOf = owners(state);
   const lost = new Map<Rule, ContextOwner>();
   for (const rule of rules) {
-    const holder = holders.get(contextKey(state.installation, claimedNameOf(rule, gitRepo, state.isOwnHost)));
-    if (holder !== undefined && holder.owner !== ownerOf(rule, gitRepo)) lost.set(rule, holder);
+    const winner = winners.get(contextKey(state.installation, claimedNameOf(rule, gitRepo, state.isOwnHost)));
+    if (winner !== undefined && winner.owner !== ownerOf(rule, gitRepo)) lost.set(rule, winner);
   }
   if (lost.size === 0) return { rules, problems: [] };
   return {
@@ -122,7 +128,7 @@ export function withoutLostContexts(state: CoreState, gitRepo: GitRepoRecord, ru
   };
 }
 
-/** False for a problem of the clusters outside of all targets, while the GitRepo has no such cluster. */
+/** False if the problem concerns only clusters that are in no named target, and the GitRepo deploys to no such cluster. */
 export function hasEffect({ inventory }: CoreState, gitRepo: GitRepoRecord, { outsideOf }: RuleProblem): boolean {
   if (outsideOf === undefined) return true;
   const deployments = inventory.view(gitRepo.uid)?.bundleDeployments.values() ?? [];
@@ -132,7 +138,7 @@ export function hasEffect({ inventory }: CoreState, gitRepo: GitRepoRecord, { ou
   });
 }
 
-/** All GitRepos of a group are one owner. */
+/** Returns a function that gives the id under which a rule claims a name. All GitRepos of a group count as one owner. */
 function owners(state: CoreState): (rule: Rule, gitRepo: GitRepoRecord) => string {
   const groupOf = groupsIn(state);
   return (rule, gitRepo) =>

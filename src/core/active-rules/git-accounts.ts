@@ -8,7 +8,7 @@ import type { Notification } from "../notification/schema/notification.ts";
 import type { WrittenSpec } from "../notification/schema/written-target.ts";
 import type { CoreState } from "../state/core-state.ts";
 
-/** Accounts that are asked about one repository's commits, if its GitRepos have several: each costs a request. */
+/** The most accounts that are asked about one repository's commits. Each account costs a request. */
 const accountsAskedMax = 3;
 
 /** A rule that reads a repository's commits, with the namespace of its GitRepo. */
@@ -18,8 +18,8 @@ interface Reader {
 }
 
 /**
- * The accounts that are asked before Signalman's own; at most `accountsAskedMax`. A tenant's accounts come first, and are asked
- * only for itself. The platform's accounts are asked for everybody.
+ * The accounts that are asked about a repository before Signalman's own account; at most `accountsAskedMax`. A tenant's accounts
+ * come first, and serve only that tenant's questions. The platform's accounts serve everybody's questions.
  */
 export function accountsFor(
   state: CoreState,
@@ -36,7 +36,10 @@ export function accountsFor(
   return [...accounts.values()].slice(0, accountsAskedMax);
 }
 
-/** Follows a change of the Notifications: who has a `KnownGit` of its own, and what can be asked now. `changed` is null if it is gone. */
+/**
+ * Updates which tenants have a separate `KnownGit` and which hosts can be asked, after a Notification has changed. `changed` is
+ * that Notification, or null if it is deleted or invalid.
+ */
 export function followAccounts(
   state: CoreState,
   { valid, changed }: { valid: readonly Notification[]; changed: Notification | null },
@@ -52,7 +55,7 @@ export function followAccounts(
   (isOfPlatform(changed) ? knownGit : knownGit.of(changed.identity.namespace)).retryFailed(now);
 }
 
-/** The tenants that name no account any more, and may still need their `KnownGit` to close the marks that one has written. */
+/** The tenants that no longer name an account, but may need their `KnownGit` to close the marks of a former account. */
 function closingTenants({ knownGit, delivery }: CoreState, named: ReadonlySet<string>): readonly string[] {
   const former = knownGit.tenants.filter((it) => !named.has(it));
   return former.filter((tenant) =>

@@ -46,7 +46,7 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   unpark(state.delivery, (stream) => isReportedBy(stream, identity), now);
 }
 
-/** Notes a namespace that has a Cluster or a GitRepo. The contexts that name it are its own from then on. */
+/** Notes a namespace that has a Cluster or a GitRepo. Status contexts that name the namespace are then reserved for it. */
 export function noteWorkspace(state: CoreState, namespace: string): void {
   const { workspaces } = state.notifications;
   if (workspaces.has(namespace) || isPlatformNamespace(namespace)) return;
@@ -54,7 +54,7 @@ export function noteWorkspace(state: CoreState, namespace: string): void {
   resolveAgain(state);
 }
 
-/** Replaces all rules, and has every GitRepo judged by them. Returns the valid Notifications. */
+/** Resolves all rules again, and schedules every GitRepo for a new verdict. Returns the valid Notifications. */
 function resolveAgain(state: CoreState): readonly Notification[] {
   const { notifications, repositoryPolicy: policy, isOwnHost, ownSite, boardUrl, installation } = state;
   const all = [...notifications.known.values()];
@@ -70,7 +70,7 @@ function resolveAgain(state: CoreState): readonly Notification[] {
   return valid;
 }
 
-/** Also true if `by` overrides the ClusterNotification of the same name: the streams then belong to the ClusterNotification. */
+/** True if the stream belongs to the Notification `by`, or to the ClusterNotification of the same name that `by` overrides. */
 function isReportedBy({ identity: { notification, gitRepoNamespace } }: StreamState, by: NotificationIdentity): boolean {
   const isOverridden = notification.kind === "ClusterNotification" && gitRepoNamespace === by.namespace;
   return keyOf(notification) === keyOf(by) || (isOverridden && notification.name === by.name);
@@ -143,7 +143,10 @@ export function warnOfOtherWriters(state: CoreState, effects: readonly CoreEffec
   });
 }
 
-/** The text names no GitRepo, so that a dead receiver causes one event and not one for each GitRepo. */
+/**
+ * The warning for a note about messages that were given up; null for any other note. The text names no GitRepo, so that a dead
+ * receiver causes one event and not one for each GitRepo.
+ */
 function lostBy({ delivery }: CoreState, note: Note): { notification: NotificationIdentity; message: string } | null {
   if (note.kind === "abandoned") {
     const { notification, destination } = note.rule;
@@ -159,7 +162,7 @@ function lostBy({ delivery }: CoreState, note: Note): { notification: Notificati
   };
 }
 
-/** The time of the next report; Infinity if nothing has happened and nothing waits. */
+/** The time of the next update of the Notifications' statuses; Infinity if nothing has happened and no stream waits. */
 export function reportDueMs(state: CoreState): number {
   return state.isReportDue ? state.reportAtMs : Math.max(state.reportAtMs, state.waits.dueMs);
 }
@@ -182,7 +185,10 @@ function put(known: Map<string, KnownNotification>, object: unknown): Notificati
   return identity;
 }
 
-/** The `overridden` streams are only counted. Their errors stay with the ClusterNotification (`shownBy`). */
+/**
+ * Builds a Notification's status. The `overridden` streams are only counted, because their errors are shown on the
+ * ClusterNotification (`shownBy`).
+ */
 function reportOf(
   state: CoreState,
   { known, streams, overridden }: { known: KnownNotification } & Record<"streams" | "overridden", readonly StreamState[]>,
@@ -231,9 +237,9 @@ function failingOf(
   const unstored = failing.find((it) => refusedWriteOf(delivery, it) !== "");
   if (unstored !== undefined) return { code: "NotStored", message: about(unstored, refusedWriteOf(delivery, unstored)) };
   const refused = failing.find((it) => isPending(it) && it.front.failures > 0 && it.lastError !== "");
-  const held = failing.find((it) => it.stuck !== undefined);
-  if (refused === undefined && held?.stuck !== undefined) {
-    const message = `The report of destination "${held.identity.destination}" about ${subjectOf(state, held)} is stuck: ${held.stuck.reason}`;
+  const waiting = failing.find((it) => it.stuck !== undefined);
+  if (refused === undefined && waiting?.stuck !== undefined) {
+    const message = `The report of destination "${waiting.identity.destination}" about ${subjectOf(state, waiting)} is stuck: ${waiting.stuck.reason}`;
     return { code: "HeldBack", message };
   }
   const retrying = refused ?? failing[0];

@@ -72,6 +72,7 @@ function gitReposOfStreams(state: CoreState): (stream: StreamState) => readonly 
   };
 }
 
+/** Orphans the stream if it has lost its GitRepo or its rule, and resumes it if a deleted GitRepo is back. */
 function check(
   state: CoreState,
   { stream, gitRepos }: { stream: StreamState; gitRepos: readonly GitRepoRecord[] },
@@ -122,7 +123,7 @@ export function orphanEmptyTarget(state: CoreState, vacancy: Vacancy, now: numbe
     if (!isRuleOf(rule, stream.identity) || !isAboutRollouts(stream.identity) || !asksAbout(rule, stream.identity.subject))
       continue;
     if (isFollowed(stream.identity.subject) && !state.repositoryPolicy({ ...gitRepo, repo: stream.repo })) continue;
-    // Only what a receiver shows could say "removed". Other streams must still send their queue.
+    // Only marks, comment rows and histories could wrongly show "removed". Other streams must still send their queue.
     const { marksCommits, keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
     const reason = (marksCommits || keepsRow || keepsRollouts) && wasDivided(stream, vacancy) ? "unreported" : "vacant";
     // After a restart only this line gives the stream a rule for the rest of its queue.
@@ -141,8 +142,9 @@ interface Vacancy {
 }
 
 /**
- * True if the unnamed target is empty because new targets took its clusters. Nothing was removed then, and its stream ends as that
- * of a target that was taken out. After a restart the former targets are unknown, but a cluster that left has taken objects along.
+ * True if the unnamed target is empty because new targets took its clusters. Nothing was removed from a cluster then, so the
+ * stream ends as if its target had been deleted from the Notification. After a restart the former targets are unknown. Lost
+ * objects then show that a cluster has really left.
  */
 function wasDivided({ orphanedFor, rule: former }: StreamState, { rule, hasLostObjects }: Vacancy): boolean {
   if (rule.target !== "" || orphanedFor === "vacant") return false;
@@ -163,12 +165,12 @@ function hasTarget({ notifications }: CoreState, { notification, gitRepoNamespac
   return target === "" || notifications.resolution.hasTarget(notification, { namespace, target });
 }
 
-/** Asks the history of the repository that the stream last reported on. */
+/** The known git history of the repository that the stream last reported on. */
 function knowledgeIn(state: CoreState, { repo, rule, identity }: StreamState, now: number): Knowledge {
   return knowledgeOf(state, { repo, branch: "", namespace: identity.gitRepoNamespace, rule }, now);
 }
 
-/** `gitRepos`: the stream's GitRepo, or the members of its group. */
+/** Why the stream is an orphan; null if it is not. `gitRepos` has the stream's GitRepo, or the members of its group. */
 function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly GitRepoRecord[]): Orphaned | null {
   const { identity } = stream;
   if (gitRepos.length === 0 && isOfGroup(identity) && haveMembersLeft(state, stream)) return "unreported";

@@ -12,9 +12,9 @@ import type { CoreState } from "../state/core-state.ts";
 import { keyOf } from "../state/notification-set.ts";
 
 /**
- * Chooses the object that shows each problem of a GitRepo's rules. A ClusterNotification is everybody's, and a tenant may not even
- * be able to read it. So a tenant's problem goes to its Notification of the same name. If there is none, it becomes a Warning
- * event of the GitRepo: once for each commit, because events expire.
+ * Chooses the object that shows each problem of a GitRepo's rules. A ClusterNotification is shared by all namespaces, and a
+ * tenant may not be able to read it. So a tenant's problem is shown on the tenant's Notification of the same name. Without such a
+ * Notification, the problem becomes a Warning event of the GitRepo: once for each commit, because events expire.
  */
 export function placeProblems(
   state: CoreState,
@@ -49,8 +49,9 @@ export function warnGitRepos({ notifications, inventory }: CoreState): CoreEffec
 }
 
 /**
- * The Notification whose status shows a stream. A tenant answers for a request that it has made its own, and for its `when`. Other
- * failures stay with the ClusterNotification, because their text can quote the platform's receiver.
+ * The Notification whose status shows a stream. That is the tenant's override if it has changed the request (`inheritsNoSecret`),
+ * or if its `when` has failed. Other failures are shown on the ClusterNotification, because their text can quote the platform's
+ * receiver.
  */
 export function shownBy(
   state: CoreState,

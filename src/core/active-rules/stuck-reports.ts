@@ -16,12 +16,15 @@ import { isOnHost } from "../destination/kinds.ts";
 import { hostTitleOf } from "../destination/account.ts";
 import { noteStuck } from "../delivery/stream/obstacles.ts";
 
-/** Stable; the label of a metric. */
+/** Why a report is stuck. The values are labels of a metric, so they must not change. */
 export const stuckCauses = ["history", "order", "storage", "writeBudget", "receiver"] as const;
 
-/** A shorter wait is part of normal work. */
+/** A report is stuck once it has waited this long. A shorter wait is normal. */
 const overdueMs = 120_000;
-/** For a wait for history after an error. No write is tried meanwhile, so nothing else would show a wrong token or address. */
+/**
+ * A wait for git history counts as stuck sooner if the host gave an error. No write is tried during that wait, so nothing else
+ * would show a wrong token or address.
+ */
 const overdueAfterErrorMs = 30_000;
 
 interface Wait {
@@ -37,7 +40,7 @@ export function findStuck(state: CoreState, now: number): void {
   waits.sinceMs = new Map();
   waits.dueMs = Infinity;
   for (const stream of state.delivery.streams.values()) {
-    // A restored stream keeps what was stored until it is judged.
+    // A restored stream keeps its stored `stuck` until its GitRepo is judged.
     if (stream.rule === null && stream.orphanedFor === "") continue;
     const wait = waitOf(state, stream, now);
     let stuck: Wait | undefined;
@@ -76,14 +79,14 @@ function gitErrorOf(state: CoreState, { identity, rule, repo }: StreamState): st
   return state.waits.gitErrors.get(`${tenant} ${repositoryKeyOf(repo)}`);
 }
 
-/** null if the stream has nothing to report, or is meant to be silent. */
+/** What the stream's next report waits for; null if the stream has nothing to report, or is meant to be silent. */
 function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null {
   const { rule, awaitsGitSinceMs, awaitsDetailsSinceMs, staleCommit, orphanedFor } = stream;
   if (rule === null || rule.suspended || isMuted(stream) || orphanedFor === "moved" || isCleanup(stream.identity)) return null;
   const [message] = stream.queue;
   if (message !== undefined) return waitToSend(state, { stream, rule }, message.createdMs);
   const patienceMs = isOnHost(rule.config) ? Infinity : rule.timing.maxHoldMs;
-  // On a git host, the pull requests themselves are owed a report.
+  // A destination on a git host reports to the pull requests themselves, so a wait for the list of pull requests counts too.
   const sinceMs = Math.min(awaitsGitSinceMs, isOnHost(rule.config) ? awaitsDetailsSinceMs : Infinity);
   if (sinceMs <= now && now < sinceMs + patienceMs) {
     const error = gitErrorOf(state, stream);
@@ -98,7 +101,7 @@ function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null
 function waitToSend({ delivery }: CoreState, { stream, rule }: { stream: StreamState; rule: Rule }, sinceMs: number): Wait {
   const { front, lastError } = stream;
   const hindrance = delivery.endpoints.hindranceOf(nextAddress(stream, rule));
-  // In a busy repository each "No changes" is replaced while it is young, so the time of its lane counts.
+  // In a busy repository each "No changes" is replaced before it is overdue, so the wait of its whole side lane counts.
   if (hindrance?.isOverBudget === true)
     return { cause: "writeBudget", reason: hindrance.reason, sinceMs: Math.min(sinceMs, hindrance.sinceMs) };
   if (front.phase === "storing") return { cause: "storage", reason: "waiting until its Delivery is written", sinceMs };

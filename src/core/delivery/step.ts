@@ -31,7 +31,8 @@ export function take(state: DeliveryState, input: DeliveryInput, now: number): D
 }
 
 /**
- * Returns the sends and writes that are due (see `DeliveryEffect` for their order). Call it once after all inputs were taken and considered, and at `dueMs`.
+ * Returns the sends and writes that are due (see `DeliveryEffect` for their order). Call it once after all inputs were taken and
+ * considered, and at `dueMs`.
  */
 export function dueEffects(state: DeliveryState, now: number): DeliveryEffect[] {
   // Dispatch first: it records intents, and the saves then write them in the same batch.

@@ -3,13 +3,14 @@ import type { FleetRecord, RecordChange } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { CoreState } from "../state/core-state.ts";
 
-// Fleet labels every Bundle and BundleDeployment anew for each commit, one by one. A verdict reads them all, so a verdict for each
+// Fleet relabels every Bundle and BundleDeployment for each commit, one by one. A verdict reads them all, so a verdict for each
 // change would make a commit's cost grow with the square of the apps.
 
 /** A GitRepo with fewer bundles is judged at each change. */
 const bundlesMin = 10;
+/** The pause between two verdicts grows by this for each bundle of the GitRepo. */
 const pauseForBundleMs = 20;
-/** No outcome is later than this for it. Deadlines, and changes of any other kind, are judged at once. */
+/** The longest pause, and so the longest delay of an outcome. Deadlines and changes of other objects are judged at once. */
 const pauseMaxMs = 1_000;
 
 /** A change of a Bundle or a BundleDeployment of the GitRepo `uid`. */
@@ -19,14 +20,14 @@ interface BundleEvent {
   readonly change: RecordChange;
 }
 
-/** Has a GitRepo judged after a change of one of its Bundles or BundleDeployments, together with the changes that follow soon. */
+/** Schedules a verdict after a change of a Bundle or BundleDeployment. A short pause lets one verdict cover many changes. */
 export function judgeWithMore({ inventory, decided, wakes, toJudge }: CoreState, event: BundleEvent, now: number): void {
   const { uid } = event;
   const bundles = inventory.view(uid)?.bundles.size ?? 0;
   const pauseMs = bundles < bundlesMin ? 0 : Math.min(bundles * pauseForBundleMs, pauseMaxMs);
   const dueMs = (decided.get(uid) ?? -Infinity) + pauseMs;
   const namespace = pauseMs === 0 ? undefined : relabelledNamespace(event);
-  // Only the last new label in a namespace can end a rollout, so each further one postpones the verdict.
+  // Only the last relabelled object in a namespace can end a rollout, so each relabelling there postpones the verdict.
   if (namespace !== undefined) wakes.replace(relabellingKey(uid, namespace), now + pauseMs);
   else if (dueMs <= now) toJudge.add(uid);
   else wakes.setSooner(uid, dueMs);
@@ -43,12 +44,12 @@ function relabelledNamespace({ before, change }: BundleEvent): string | undefine
   return isHealthy && isSameValue({ ...before, commit: after.commit }, after) ? after.namespace : undefined;
 }
 
-/** A key of `CoreState.wakes`. No uid has a line break. */
+/** The key in `CoreState.wakes` for a GitRepo's relabelling in one namespace. No uid has a line break, so keys cannot collide. */
 function relabellingKey(uid: string, namespace: string): string {
   return `${uid}\n${namespace}`;
 }
 
-/** Has each GitRepo and group judged whose time has come. The verdict sets the next time under the uid itself. */
+/** Adds each GitRepo and group whose timer is due to `toJudge`. Relabelling timers are deleted; the verdict resets the others. */
 export function takeDueWakes({ wakes, toJudge }: CoreState, now: number): void {
   for (const key of wakes.due(now)) {
     const [uid = key] = key.split("\n", 1);
@@ -57,7 +58,7 @@ export function takeDueWakes({ wakes, toJudge }: CoreState, now: number): void {
   }
 }
 
-/** A verdict sees all labels that have come, so they need no further verdict. */
+/** Cancels the GitRepo's relabelling timers. Call it with each verdict, which covers all labels that have changed so far. */
 export function cancelRelabellingWakes({ wakes }: CoreState, { gitRepo, bundles, bundleDeployments }: GitRepoView): void {
   if (bundles.size < bundlesMin) return;
   const namespaces = new Set([gitRepo.namespace]);

@@ -28,13 +28,16 @@ export function decideGate(
     { fromMs, untilMs: Math.min(untilMs, now) },
   );
   const { wakeAtMs, lookAtMs, effects } = considerGate(delivery, { ...judged, sight }, now);
-  // A recording is known to its end, so the clock decides there.
+  // In a replay the watched span reaches to the end of the recording, so the clock must wake the gate.
   if (lookAtMs <= untilMs) return { wakeAtMs: Math.min(wakeAtMs, lookAtMs), effects, isReportDue: false };
   watched.wakes.setSooner(judged.view.gitRepo.uid, lookAtMs);
   return { wakeAtMs, effects, isReportDue: false };
 }
 
-/** For a history: the time of its target's gate, or of the longest if there are several. undefined for other rules, and without a gate. */
+/**
+ * The gate's times that a history shows for its target. Of several gates, the one with the longest `healthyFor` counts. undefined
+ * if the rule is not a history, or if the target has no gate.
+ */
 export function gateTimeFor(
   { delivery }: CoreState,
   { rule, rules, rollout }: { rule: Rule; rules: readonly Rule[]; rollout: Rollout },
@@ -50,6 +53,7 @@ export function gateTimeFor(
   return gate && gateTimeOf(gate, rollout, healthyForMsOf(longest));
 }
 
+/** Records how far the watches have come, and schedules a verdict for the GitRepos whose gates waited for that. */
 export function takeWatched({ watched, toJudge }: CoreState, span: WatchedSpan): [] {
   watched.span = span;
   for (const uid of watched.wakes.due(span.untilMs)) {

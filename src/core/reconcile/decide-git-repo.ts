@@ -33,8 +33,8 @@ import { storeMemory } from "../verdict/tracking/stored-memory.ts";
 import { type RolloutMemory, answerBranchHead, newMemory, track } from "../verdict/tracking/track.ts";
 
 /**
- * The pause between two verdicts on a GitRepo, for each full hundred of its BundleDeployments: 50 ms for 1,000 clusters. A verdict
- * on those takes some 7 ms, so a GitRepo whose clusters keep changing takes a seventh of the time at most.
+ * The pause between two verdicts on a GitRepo, for each full hundred of its BundleDeployments: 50 ms for 1,000 clusters. A
+ * verdict on 1,000 clusters takes some 7 ms, so a GitRepo whose clusters keep changing takes a seventh of the time at most.
  */
 const judgePauseMs = 5;
 
@@ -56,7 +56,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     return [];
   }
   if (state.handover.arrivals.has(uid)) {
-    // Another shard may still report on this GitRepo. `takeOver` has it judged again.
+    // Another shard may still report on this GitRepo. `takeOver` schedules the next verdict.
     state.wakes.delete(uid);
     return [];
   }
@@ -121,7 +121,7 @@ function soonestVerdictMs({ decided }: CoreState, { gitRepo, bundleDeployments }
 
 type Judged = Parameters<typeof decideGate>[1] & Parameters<typeof considerConcerned>[1];
 
-/** The apps come after the GitRepo's own stream, whose journal and ledger they read. */
+/** Passes a verdict to a rule's streams. The apps come after the GitRepo's stream, whose journal and ledger they read. */
 function passToStreams(state: CoreState, judged: Judged, now: number): ReturnType<typeof considerConcerned> {
   if (healthyForMsOf(judged.rule) > 0) return decideGate(state, judged, now);
   const { wakeAtMs, isReportDue, effects } = considerConcerned(state, judged, now);
@@ -129,7 +129,7 @@ function passToStreams(state: CoreState, judged: Judged, now: number): ReturnTyp
   return { wakeAtMs: Math.min(wakeAtMs, ofApps.wakeAtMs), isReportDue, effects: [...effects, ...ofApps.effects] };
 }
 
-/** Histories come last, because they show what the gates have found. */
+/** The GitRepo's rules that are not muted. Histories come last, because they show what the gates have found. */
 function rulesInOrder(state: CoreState, gitRepo: GitRepoRecord): readonly Rule[] {
   const rules = rulesOf(state, gitRepo).filter((rule) => !isMutedFor(rule, gitRepo));
   return rules.sort((one, other) => Number(isHistory(one)) - Number(isHistory(other)));
@@ -170,7 +170,10 @@ function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly J
   if (former !== null && repositoryGroups.get(former) === null) recheckRules(state, gitRepo);
 }
 
-/** Returns a function that judges the GitRepo once for each set of targets. The git host is not asked for the gauge alone. */
+/**
+ * Returns a function that judges the GitRepo once for each set of targets. `asksHost` is false if only the gauge of failing apps
+ * needs the verdict: the gauge alone causes no request to the git host.
+ */
 function judging(
   state: CoreState,
   { asksHost, ...subject }: { view: GitRepoView; memory: RolloutMemory; asksHost: boolean },

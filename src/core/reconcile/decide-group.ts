@@ -36,7 +36,10 @@ export function decideGroup(state: CoreState, uid: string, now: number): CoreEff
   return effects;
 }
 
-/** A group has one status. If an override gives its members different rules, the first member by name supplies the rule. */
+/**
+ * Combines the members' rollouts for one destination and target, and passes the result to the group's stream. If an override
+ * gives the members different rules, the first member by name supplies the rule.
+ */
 function considerGroup(
   state: CoreState,
   { judged, known: { group, members } }: { judged: readonly JudgedMember[]; known: KnownGroup },
@@ -84,8 +87,8 @@ function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], com
 }
 
 /**
- * Withdraws the waiting messages while the newest commit is unknown: they were made before a member showed another commit.
- * The host's answer about history has the group judged again.
+ * Withdraws the waiting messages while the newest commit is unknown: they were made before a member showed another commit. The
+ * group is judged again when the git host answers.
  */
 function holdGroup(state: CoreState, member: JudgedMember & { group: RepositoryGroup }, now: number): CoreEffect[] {
   const stream = streamOf(state, member);

@@ -5,16 +5,16 @@ import { withdraw } from "../delivery/stream/withdraw.ts";
 import { decideGroup } from "./decide-group.ts";
 import { isGroupUid } from "../group/repository-group.ts";
 
-/** A GitRepo that a bug of ours kept from being judged is judged again after this, even if nothing changes. */
+/** If judging a GitRepo throws, the GitRepo is judged again after this time, even if nothing changes. */
 export const defectPauseMs = 300_000;
-/** One turn judges GitRepos until their BundleDeployments add up to this: some 7 ms, besides the turn's other work. */
+/** One step judges GitRepos until their BundleDeployments add up to this: some 7 ms, besides the step's other work. */
 export const decidedObjectsMax = 1_000;
 /** The fixed cost of judging a GitRepo, counted in BundleDeployments. */
 export const objectsInDecision = 50;
 
 /**
- * Judges the touched GitRepos in order, up to the budget of one turn. A changed Notification touches every GitRepo, and the Lease
- * cannot be renewed while they are judged.
+ * Judges the GitRepos in `toJudge` in order, up to the budget of one step. The budget is needed because a changed Notification
+ * touches every GitRepo, and the Lease cannot be renewed during a step.
  */
 export function decideTouched(state: CoreState, now: number): CoreEffect[] {
   const effects: CoreEffect[] = [];

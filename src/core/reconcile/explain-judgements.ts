@@ -9,7 +9,7 @@ import type { CoreState } from "../state/core-state.ts";
 import { withWorkloads } from "../workloads/with-workloads.ts";
 import type { WorkloadAnswer, WorkloadRead } from "../workloads/workload-reads.ts";
 
-/** Answers that come together cost one verdict. */
+/** The pause after an answer about workloads, so that one verdict covers all answers that arrive together. */
 const answersGatheredMs = 250;
 
 /** Returns a function that adds what the workloads show to a rule's verdict, once for each target in this pass. */
@@ -21,7 +21,7 @@ export function explaining(
   if (reads === undefined) return (judgement) => judgement;
   const explained = new Map<Judgement, Judgement>();
   return (judgement, rule) => {
-    // A gate decides, so not even its text depends on workloads.
+    // A gate decides whether a change may go on, so nothing of it, not even its text, may depend on reading workloads.
     if (healthyForMsOf(rule) > 0) return judgement;
     const known = explained.get(judgement);
     if (known !== undefined) return known;

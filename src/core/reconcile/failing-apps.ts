@@ -15,7 +15,7 @@ import { harms } from "../event-schema/app-data.ts";
 // The gauge of failing apps belongs to no destination, so no filter, typo or suspension can hide an app from it. Its alerts are
 // stored with the GitRepo's memory, so that the next Lease holder goes on with them.
 
-/** Room for some 2,000 alerts. If there are more, the next Lease holder begins with the apps that it sees failing. */
+/** Enough for some 2,000 alerts. If there are more, the next Lease holder begins with the apps that it sees failing. */
 const storedLengthMax = 32_768;
 
 const text = z.string();
@@ -36,7 +36,7 @@ interface Followed {
   readonly judge: (targets: TargetSet) => ReadonlyMap<string, Judgement>;
 }
 
-/** Brings the GitRepo's series up to date. Returns the time at which they may change by themselves. */
+/** Updates the GitRepo's series in the gauge. Returns the time at which they may change without a new input. */
 export function followFailingApps(state: CoreState, { gitRepo, memory, judge }: Followed, now: number): number {
   const { failingApps, notifications } = state;
   if (failingApps === undefined) {

@@ -19,8 +19,9 @@ export function withoutForeignCommit(memory: RolloutMemory, rollout: Rollout): R
 }
 
 /**
- * True if the commit may belong to another repository. A deployed commit was confirmed, and a refused commit was polled.
- * Otherwise Fleet must have observed the spec. A commit that both repositories may have must also be wanted.
+ * True if the commit may belong to another repository. A ready rollout has confirmed its commit. Otherwise Fleet must have
+ * observed the current spec, or the rollout must have failed: a refused commit was polled. If the former repository showed the
+ * same commit, Fleet must also be known to want it (`wanted`).
  */
 function mayBeOfAnother({ gitRepo, key, phase, wanted }: Rollout, shown: ShownCommit | null): boolean {
   if (phase === "ready") return false;

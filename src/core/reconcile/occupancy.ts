@@ -21,8 +21,8 @@ import type { CoreState } from "../state/core-state.ts";
  * - unsettled: no cluster is seen, but Fleet is still working (bundles come and go with a commit). No message is queued or
  *   withdrawn meanwhile.
  *
- * If a commit takes the GitRepo off a target, a comment, a history and a receiver of apps first get that as a success on 0 clusters (`isRemoval`). For
- * other destinations the target is vacant at once, because their success would read as a deployment.
+ * A commit may take the GitRepo off a target. Comments, histories and receivers of app events first get that as a success on 0
+ * clusters (`isRemoval`). For other destinations the target is vacant at once, because their success would read as a deployment.
  */
 export type Occupancy =
   | { readonly kind: "occupied"; readonly rollout: Rollout; readonly eachCluster?: Judgement["eachCluster"] }
@@ -83,7 +83,7 @@ function failedOn(lost: readonly ClusterRecord[], rollout: Rollout): Occupancy {
   };
 }
 
-/** True from the commit that empties the target until the stream has told it, also if other commits come meanwhile. */
+/** True if a commit has emptied the target and the stream has not reported that yet, even if other commits have come since. */
 function owesRemoval(stream: StreamState | undefined, { rule, division, rollout }: Occupant): boolean {
   const { keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
   if (stream?.orphanedFor === "" && asksOnlyForApps(rule)) {

@@ -5,7 +5,10 @@ import { repositoryKey } from "../git/parse-repository.ts";
 import type { CommitNode, Repository } from "../git/relation.ts";
 import type { CoreState } from "../state/core-state.ts";
 
-/** A push comes from the host of Signalman's own App, which every namespace with a grant believes. */
+/**
+ * Adds the commits of a push to the known git history. Pushes come from the host of Signalman's own GitHub App, so every
+ * namespace that may read the repository trusts them.
+ */
 export function takePush(
   state: CoreState,
   { repository, commits }: { repository: Repository; commits: readonly CommitNode[] },
@@ -14,15 +17,15 @@ export function takePush(
     .of(repositoryKey(repository))
     .filter(state.repositoryPolicy)
     .map((it) => it.namespace);
-  // An App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later asks GitHub instead.
+  // The GitHub App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later asks GitHub instead.
   if (namespaces.length === 0) return;
   for (const git of new Set(["", ...namespaces].map((it) => state.knownGit.of(it)))) git.learn(repository, commits);
   touchRepository(state, { repository });
 }
 
 /**
- * Touches all that may wait for the repository's history: its GitRepos, and orphans that have pending marks to close. A tenant's
- * `KnownGit` has readers only in that namespace.
+ * Schedules a new check of all that may wait for the repository's history: its GitRepos, and orphans that have pending marks to
+ * close. A tenant's `KnownGit` has readers only in the tenant's namespace.
  */
 export function touchRepository(state: CoreState, { repository, tenant }: Pick<Inquiry, "repository" | "tenant">): void {
   const key = repositoryKey(repository);
@@ -39,7 +42,7 @@ export function touchRepository(state: CoreState, { repository, tenant }: Pick<I
   }
 }
 
-/** Has these GitRepos and their groups judged again. */
+/** Schedules a new verdict for these GitRepos and their groups. */
 export function touchGitRepos(state: CoreState, gitRepos: readonly GitRepoRecord[]): void {
   for (const { uid } of gitRepos) {
     state.toJudge.add(uid);

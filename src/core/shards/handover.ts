@@ -2,15 +2,18 @@ import { type StreamState, gitRepoNameOf } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 
 /**
- * A GitRepo moves between shards when its shard label changes (docs/internals/decisions/0013-a-git-repo-takes-its-streams-along.md).
+ * A GitRepo moves between shards when its shard label changes
+ * (docs/internals/decisions/0013-a-git-repo-takes-its-streams-along.md).
  *
- * The former shard (`leave`) sends nothing more about it. Requests in flight finish, then its streams are stored as **moved**.
+ * The former shard (`leave`) sends nothing more about the GitRepo. Requests in flight finish, then its streams are stored as
+ * **moved**.
  *
- * The new shard (`arrive`) decides nothing about it before reading the streams that other shards have stored. It waits while
- * another shard still owns one. Then it continues them as after a restart (`takeOver`), and reads the marks on the host again.
+ * The new shard (`arrive`) decides nothing about the GitRepo before reading the streams that other shards have stored. It waits
+ * while another shard still owns any of these streams. Then it continues them as after a restart (`takeOver`), and reads the
+ * marks on the host again.
  *
- * The former shard keeps its copies while the GitRepo exists, because it may come back from a shard that never ran. Of two copies
- * of a stream, the later one counts.
+ * The former shard keeps its copies while the GitRepo exists, because the GitRepo may come back from a shard that never ran. Of
+ * two copies of a stream, the later one counts.
  */
 export interface Handover {
   /** GitRepos that arrived in this shard and are not taken over yet, by uid. */

@@ -54,7 +54,7 @@ export function forgetGitRepo({ handover, delivery }: ShardState, uid: string): 
   }
 }
 
-/** Moved streams are kept while their GitRepo is in another shard. That may be over for the GitRepo of this name. */
+/** Schedules a check whether the GitRepo's moved streams can be forgotten. They are kept while it is in another shard. */
 function recheckMoved(delivery: DeliveryState, name: string): void {
   for (const stream of streamsNamed(delivery, name)) recheckOrphan(delivery, stream);
 }
@@ -111,7 +111,8 @@ export function takeOver(
   }
   if (hasStreams) {
     effects.push({ kind: "forgetSlots" });
-    // The host may show part of a waiting message, or of one that it replaced. `forgetSlots` forgets that too, so verify first.
+    // The host may show part of a waiting message, or of a message that it replaced. `forgetSlots` clears the record of such
+    // writes, so these streams must read the host before they write.
     for (const stream of delivery.streams.values()) if (stream.queue.length > 0) verifyFirst(stream);
   }
   for (const [name, uid] of taken) {
@@ -129,6 +130,7 @@ function reclaim(state: DeliveryState, { stream, uid }: { stream: StreamState; u
 
 type Outcome = Extract<Note, { kind: "handover" }>["outcome"] | "new";
 
+/** Takes over the other shards' streams of one GitRepo where they are later than ours. Returns "new" if there are none. */
 function receive(
   { delivery }: ShardState,
   { arrival, streams }: { arrival: Arrival; streams: readonly StreamState[] },

@@ -12,7 +12,10 @@ import type { CoreState, KeptNames } from "./core-state.ts";
 
 // The names of apps are made once for all GitRepos of a repository, and kept until something that they depend on changes.
 
-/** The view with the names of its apps. Costs O(its bundles and streams), and O(the repository's bundles) if a name may have changed. */
+/**
+ * Adds the names of the apps to a GitRepo's view. Costs O(the GitRepo's bundles and streams), and O(the repository's bundles) if
+ * a name may have changed.
+ */
 export function withAppNames(state: CoreState, view: GitRepoView): GitRepoView {
   const { gitRepo } = view;
   const kept = state.appNames.get(gitRepo.uid);
@@ -20,7 +23,10 @@ export function withAppNames(state: CoreState, view: GitRepoView): GitRepoView {
   return { ...view, gitRepo: { ...gitRepo, ...state.appNames.get(gitRepo.uid)?.names } };
 }
 
-/** Forgets the names that a GitRepo which came, went or changed may have a part in. Returns its siblings, and the GitRepos that are named like it. */
+/**
+ * Forgets the app names that may depend on a GitRepo which was created, changed or deleted. Returns the affected GitRepos: those
+ * of the same repository, and those whose names differ only in a stage.
+ */
 export function forgetAppNames({ gitRepos, appNames }: CoreState, gitRepo: GitRepoRecord): readonly GitRepoRecord[] {
   const siblings = [...new Set([...gitRepos.of(repositoryKeyOf(gitRepo.repo)), ...gitRepos.namedLike(gitRepo)])];
   for (const { uid } of [gitRepo, ...siblings]) appNames.delete(uid);
@@ -50,7 +56,7 @@ function pastOf({ delivery }: CoreState, { namespace, name }: GitRepoRecord): Pa
   return pastIn(streamsNamed(delivery, `${namespace}/${name}`));
 }
 
-/** Any of a GitRepo's streams may be the only one that is old enough to know. */
+/** What the ledgers remember for naming a GitRepo's apps. All are read, because only the oldest stream may know a fact. */
 export function pastIn(streams: readonly StreamState[]): Past {
   const ledgers = streams.filter((it) => it.identity.subject === "" && it.orphanedFor !== "removed").map((it) => it.ledger);
   return {
@@ -59,11 +65,11 @@ export function pastIn(streams: readonly StreamState[]): Past {
   };
 }
 
-/** Names the apps of a GitRepo's repository. Its siblings are judged again if theirs have changed. */
+/** Names the apps of all GitRepos of a repository. The other GitRepos are judged again if their app names have changed. */
 function nameRepository(state: CoreState, gitRepo: GitRepoRecord): void {
   const indexes = [state.gitRepos, state.gitReposElsewhere];
   const repository = repositoryKeyOf(gitRepo.repo);
-  // The addresses that name no repository have nothing in common.
+  // All addresses that cannot be parsed have the key "", but their GitRepos do not share a repository.
   const own = [gitRepo, ...(repository === "" ? [] : indexes.flatMap((it) => it.of(repository)))];
   const ownUids = new Set(own.map((it) => it.uid));
   const related = new Map(
@@ -85,7 +91,7 @@ interface NameSources {
   readonly inventory: Inventory;
   readonly policy: RepositoryPolicy;
   readonly past: Past;
-  /** Notes the GitRepos whose clusters were asked for. */
+  /** An output: gets the number of BundleDeployments of each GitRepo whose clusters were read for a name, by uid. */
   readonly deploymentCounts?: Map<string, number>;
 }
 

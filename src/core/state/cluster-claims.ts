@@ -17,15 +17,15 @@ interface Known extends Claim {
 /**
  * Assigns clusters to targets. Each claim is cached, so a cluster is matched again only when it or a ClusterGroup changes.
  *
- * - A cluster that **moves** between targets restarts the settle time of both. Labels are changed in several steps, and a passing state
- *   must not be reported as an outcome.
+ * - A cluster that **moves** between targets restarts the settle time of both. Labels are changed in several steps, and an
+ *   intermediate state must not be reported as an outcome.
  * - A **deleted** cluster keeps its target until its BundleDeployments are gone too, so its last errors affect no other target.
  */
 export class ClusterClaims {
   /** By `TargetSet.key`, then by `namespace/name` of the cluster; at most `claimsMax` in each. */
   readonly #claims = new Map<string, Map<string, Known>>();
 
-  /** null: the cluster was never seen. */
+  /** The target that has the BundleDeployment's cluster; null if the cluster was never seen. */
   claimOn(
     set: TargetSet,
     { deployment, inventory }: { deployment: DeploymentPlace; inventory: Inventory },

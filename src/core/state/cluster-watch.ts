@@ -2,6 +2,7 @@
 export interface ClusterWatch {
   /** Infinity if no check is due. */
   dueMs: number;
+  /** The time of the last check. */
   lookedMs: number;
   /** Since when this process knows the clusters. */
   syncedMs: number;

@@ -25,7 +25,7 @@ export interface NotificationReport {
 /** A Warning event about a Notification, for an incident that no later status shows. */
 export interface NotificationWarning {
   readonly notification: NotificationIdentity;
-  /** Set if the event is shown on this GitRepo or HelmOp instead. `uid` is then its own. */
+  /** Set if the event is shown on this GitRepo or HelmOp instead of the Notification. `uid` is then the uid of that object. */
   readonly gitRepo?: { readonly namespace: string; readonly name: string };
   readonly uid: string;
   /** CamelCase, stable; docs/reference/troubleshooting.md explains each. */
@@ -39,7 +39,7 @@ export type CoreEffect =
   | HandoverEffect
   /** Answered by exactly one `answered` input. */
   | { readonly kind: "ask"; readonly inquiry: Inquiry }
-  /** Answered by exactly one `workloadsRead` input. Nothing waits for that. */
+  /** Answered by exactly one `workloadsRead` input. No message waits for the answer. */
   | { readonly kind: "readWorkloads"; readonly read: WorkloadRead }
   | { readonly kind: "report"; readonly report: NotificationReport }
   | { readonly kind: "warn"; readonly warning: NotificationWarning };

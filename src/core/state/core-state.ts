@@ -27,17 +27,20 @@ import { gitHubCom } from "../destination/hosts/github-site.ts";
 export interface KeptNames {
   readonly names: GitRepoNames;
   readonly toName: ToName;
-  /** The number of its BundleDeployments. Set only if a name depends on their clusters. */
+  /** The number of the GitRepo's BundleDeployments. Set only if a name depends on their clusters. */
   readonly deploymentCount: number | undefined;
 }
 
-/** All that the core owns. Only `step` and its parts mutate it. */
+/** The whole state of the core. Only `step` and the functions that it calls mutate it. */
 export interface CoreState {
   readonly inventory: Inventory;
   /** The memory of each GitRepo's current rollout, by uid. */
   readonly memories: Map<string, RolloutMemory>;
   readonly gitRepos: GitRepoIndex;
-  /** The GitRepos of other shards, whose gates keep their contexts here too. One that moves here stays until it is taken over. */
+  /**
+   * The GitRepos of other shards, because their gates reserve status contexts in this shard too. A GitRepo that moves to this
+   * shard stays in the index until its streams are taken over.
+   */
   readonly gitReposElsewhere: GitRepoIndex;
   /** By GitRepo uid. */
   readonly appNames: Map<string, KeptNames>;
@@ -50,18 +53,18 @@ export interface CoreState {
   readonly boardUrl: string;
   /** `SIGNALMAN_NAME`; "" by default. */
   readonly installation: string;
-  /** True if a host's history can be read without a Notification's account. A recording has it for any host. */
+  /** True if git history can be read from the host without a Notification's account. In a replay, that holds for every host. */
   readonly canAskGitOf: (host: string) => boolean;
   readonly clusterClaims: ClusterClaims;
   /** By GitRepo uid, then by rule. */
   readonly reportedBundles: Map<string, Map<string, ReportedBundles>>;
   readonly clusterWatch: ClusterWatch;
-  /** Read it with `knownGitOf`. */
+  /** The known git history. Read it only with `knownGitOf`, which checks the reader's grant. */
   readonly knownGit: KnownGitByTenant;
   readonly references: References;
-  /** undefined unless the operator allows a look at workloads. */
+  /** undefined unless the operator allows reading workloads. */
   readonly workloads: WorkloadReads | undefined;
-  /** The series of the gauge, by GitRepo uid. undefined unless the operator has turned it on. */
+  /** The series of the gauge of failing apps, by GitRepo uid. undefined unless the operator has turned the gauge on. */
   readonly failingApps: Map<string, readonly FailingApp[]> | undefined;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
@@ -89,9 +92,9 @@ export interface CoreState {
 
 /** What core/active-rules/stuck-reports.ts remembers of the reports that wait. */
 interface Waits {
-  /** By stream key. */
+  /** When each stream began to wait, by stream key. */
   sinceMs: Map<string, number>;
-  /** When the next of them becomes overdue; Infinity if none does. */
+  /** When the next waiting report will count as stuck; Infinity if none will. */
   dueMs: number;
   /** The last error of a question about git, by tenant ("" for the shared `KnownGit`) and repository. */
   readonly gitErrors: Map<string, string>;
@@ -152,7 +155,7 @@ export function newCoreState({
   };
 }
 
-/** Notes that the GitRepo may have other rules or another group now. Its siblings may then gain or lose a context. */
+/** Notes that the GitRepo's rules or group may have changed. Other GitRepos of its repository may then gain or lose a context. */
 export function recheckRules({ toCheckForOrphans, notifications }: CoreState, gitRepo: GitRepoReference): void {
   toCheckForOrphans.push(gitRepo);
   notifications.contextOwners.delete(repositoryKeyOf(gitRepo.repo));

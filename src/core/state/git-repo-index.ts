@@ -12,8 +12,8 @@ interface Indexed {
 }
 
 /**
- * Finds GitRepos by repository. The GitRepos of one repository share its history, status contexts and groups, so a
- * change of one GitRepo concerns these siblings. Only the name of an app can also depend on those that are named like it.
+ * Finds GitRepos by repository. The GitRepos of one repository share its history, status contexts and groups, so a change of one
+ * GitRepo concerns these siblings. Only the name of an app can also depend on GitRepos of other repositories (`namedLike`).
  */
 export class GitRepoIndex {
   readonly #byUid = new Map<string, Indexed>();
@@ -37,7 +37,7 @@ export class GitRepoIndex {
     return [...(this.#byRepository.get(repositoryKey)?.values() ?? [])];
   }
 
-  /** The GitRepos of its namespace whose names differ from its own at most in a stage. */
+  /** The GitRepos in the same namespace whose names differ at most in a stage, such as `shop-dev` and `shop-prod`. */
   namedLike(gitRepo: GitRepoRecord): readonly GitRepoRecord[] {
     const { stemKey } = this.#byUid.get(gitRepo.uid) ?? indexed(gitRepo);
     return [...(this.#byStem.get(stemKey)?.values() ?? [])];

@@ -18,7 +18,7 @@ export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, 
   const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule) };
   // Another namespace's GitRepo must not be able to silence a report here.
   const otherPaths = () => gitRepos.of(repositoryKeyOf(repo)).flatMap((it) => (it.namespace === namespace && it.paths) || []);
-  // A status or a webhook is of use without the pull requests. A comment or a history would lack them for good.
+  // A comment or a history waits for access to pull requests, or it would lack them for ever. Others are useful without them.
   const { keepsRow, keepsRollouts = false } = traitsOf(rule?.config.type ?? "");
   const awaitsAccess = keepsRow || keepsRollouts;
   return {

@@ -10,7 +10,7 @@ export interface Knowledge {
   /** True while the host refuses to list landings until a person gives access. No message waits for that. */
   readonly refusesLandings?: () => boolean;
   pullRequest(number: number): PullRequest | Unknown;
-  /** The pull request's landing that has this commit, if the host named it only after it had called the commit a push. */
+  /** The landing of the commit's pull request, if the host first listed the commit as a push and named the pull request later. */
   readonly lateLanding?: (commit: string, options: { readonly isRecent: boolean }) => Landing | null;
   /** null if the text is not known. Records no question. */
   readonly commitText?: (commit: string) => LandedText | null;

@@ -4,7 +4,7 @@ import { isOfTenant } from "../notification/resolving/repository-policy.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { CoreState } from "./core-state.ts";
 
-/** Who reads git: the namespace of a GitRepo, the repository that it reads, and the rule if it is read for one. */
+/** Who reads git history: a GitRepo's namespace, the repository, and the rule that needs the answer, if any. */
 export interface ReaderOfGit {
   readonly namespace: string;
   readonly repo: string;
@@ -13,7 +13,7 @@ export interface ReaderOfGit {
 
 /**
  * The only way to read git, and so the only place that checks the grant for reading. Anybody can name a private repository and
- * one of its SHAs in a GitRepo. Without a grant that brings no answer, not even a cached one, and costs no request.
+ * one of its SHAs in a GitRepo. A reader without a grant gets no answer, not even a cached one, and causes no request.
  */
 export function knownGitOf(state: CoreState, reader: ReaderOfGit): KnownGit {
   const { namespace, repo } = reader;
@@ -21,8 +21,8 @@ export function knownGitOf(state: CoreState, reader: ReaderOfGit): KnownGit {
 }
 
 /**
- * The namespace whose own `KnownGit` the reader gets; "" for the shared one. What is written with an account of the platform
- * never rests on a tenant's server: it can be a comment that has the rows of other namespaces too.
+ * The namespace whose separate `KnownGit` the reader gets; "" for the shared `KnownGit`. A rule that writes with the platform's
+ * account never trusts a tenant's server, because it may write a comment that has the rows of other namespaces too.
  */
 export function tenantOf({ knownGit }: CoreState, { namespace, rule = null }: Omit<ReaderOfGit, "repo">): string {
   if (!knownGit.isApart(namespace)) return "";

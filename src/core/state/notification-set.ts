@@ -10,7 +10,10 @@ export interface KnownNotification {
   readonly generation: number;
   /** null if the Notification is invalid: its last valid form does not keep running silently. */
   readonly notification: Notification | null;
-  /** Its stages, which count also while it is invalid. If they cannot be read, they are the last that could. */
+  /**
+   * The Notification's targets (`readStages`), which apply even while it is invalid. If the targets themselves are invalid, the
+   * last valid ones are kept.
+   */
   readonly stages: Notification | undefined;
   readonly problems: readonly Problem[];
   /** The last report, as JSON; "" before the first. */
@@ -22,13 +25,16 @@ export interface NotificationSet {
   /** By `keyOf`. */
   readonly known: Map<string, KnownNotification>;
   resolution: Resolution;
-  /** The namespaces in which this process has seen a Cluster or a GitRepo. They keep their contexts when those are gone. */
+  /** The namespaces in which this process has ever seen a Cluster or a GitRepo. Their status contexts stay reserved. */
   readonly workspaces: Set<string>;
   /** A cache by repository key. An entry is dropped when one of its GitRepos, or any Notification, changes. */
   readonly contextOwners: Map<string, ContextOwners>;
   /** The conflicts that GitRepos' rules have with each other, by GitRepo uid. */
   readonly conflicts: Map<string, readonly { notification: NotificationIdentity; problem: Problem }[]>;
-  /** The problems that no Notification shows, by GitRepo uid: as they were last found, and those that are not yet events. */
+  /**
+   * The problems that no Notification shows, by GitRepo uid. `text` identifies the problems that were found last, and `due` has
+   * the warnings that are not yet Kubernetes events.
+   */
   readonly warnings: Map<string, { readonly text: string; readonly due: NotificationWarning[] }>;
 }
 

@@ -8,7 +8,7 @@ interface Reference {
   readonly problem?: string;
 }
 
-/** What each GitRepo refers to outside its own history. It is found anew whenever the GitRepo is judged. */
+/** What each GitRepo refers to outside its own git history, such as an application's repository. Rebuilt with each verdict. */
 export class References {
   readonly #byUid = new Map<string, Reference[]>();
 
@@ -27,7 +27,7 @@ export class References {
     );
   }
 
-  /** Each problem once, however many targets and destinations meet it. */
+  /** The problems of the selected rules' references. Each is listed once, even if several targets or destinations have it. */
   problemsOf(isOurs: (rule: Rule) => boolean): readonly string[] {
     const ours = [...this.#byUid.values()].flat().filter((it) => isOurs(it.rule));
     return [...new Set(ours.flatMap((it) => it.problem ?? []))].sort();

@@ -22,13 +22,16 @@ export function ruleForDeletedGitRepo(state: CoreState, { rule, identity, repo }
   return last.suspended === suspended ? last : { ...last, suspended };
 }
 
-/** The stream's existence proves that the GitRepo had the labels. */
+/** True if the Notification selects by label and otherwise matches the GitRepo. The stream proves that the labels matched. */
 function isSelectedByLabels({ notifications }: CoreState, identity: StreamIdentity): boolean {
   const known = notifications.known.get(keyOf(identity.notification))?.notification ?? null;
   return known !== null && selectsWithLabels(known, { namespace: identity.gitRepoNamespace, name: identity.gitRepoName });
 }
 
-/** After a restart, a deleted GitRepo's labels are unknown, so this lookup misses rules that select by label. */
+/**
+ * Finds a stream's rule as if its GitRepo had no labels, because a deleted GitRepo's labels are unknown after a restart. So this
+ * lookup misses rules that select by label.
+ */
 export function ruleWithoutLabels(state: CoreState, identity: StreamIdentity & { repo: string }): Rule | null {
   const gitRepo = {
     namespace: identity.gitRepoNamespace,

@@ -1,10 +1,13 @@
 import type { WatchedSpan } from "../gate/sight.ts";
 import { Wakes } from "../delivery/stream/wakes.ts";
 
-/** How far the watches have come. Gates count by this and not by the clock, which also runs while a watch is cut. */
+/** The time span that the watches are known to cover. Gates count by it, because the clock also runs while a watch is cut. */
 export interface Watched {
   span: WatchedSpan;
-  /** GitRepos to judge once `span` reaches their time. The edge reads `soonestMs`, and then tests a quiet watch. */
+  /**
+   * GitRepos to judge once `span` reaches their time. At `soonestMs`, the caller of the core tests whether a quiet watch is
+   * alive.
+   */
   readonly wakes: Wakes;
 }
 

@@ -17,9 +17,9 @@ import { SideLanes } from "./side-lanes.ts";
 import { withWebhookId } from "../stream/webhook-id.ts";
 
 /**
- * Advances the front of every due stream (see `FrontPhase`), and returns the due sends by `urgency`, as many as each endpoint has room
- * for. An endpoint that keeps failing gets one request at a time. The stream and repository with the fewest failures go first
- * then, because the fault may be in one message or one repository.
+ * Advances the first message of every due stream (see `FrontPhase`). Returns the due sends by `urgency`, as many as each endpoint
+ * can take. An endpoint that keeps failing gets one request at a time. The stream and repository with the fewest failures go
+ * first then, because the fault may be in one message or one repository.
  */
 export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
   const { endpoints } = state;
@@ -35,7 +35,7 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
     if (stream.front.phase === "queued" && traitsOf(rule.config.type).keepsRow) awaitSettlingStages(state, { stream, rule });
     if (address.isSideLane !== true || sideLanes.admit(stream, address)) advance(state, stream, now);
     const { phase } = stream.front;
-    // A side lane must count its streams in every pass.
+    // A stream that waits for a write is added again after it. A side lane keeps its streams, to count them in every pass.
     if (phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
     else state.active.sleep(stream, pausedUntilMs(stream), phase === "stored" ? address : undefined);
     const [message] = stream.queue;
@@ -48,7 +48,7 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
   return due.flatMap((it) => (endpoints.roomFromMs(it.address) > now ? [] : send(state, it, now)));
 }
 
-/** A message that may be sent now, if its endpoint still has room when its turn comes. */
+/** A message that may be sent now, unless the messages before it use up its endpoint's capacity. */
 interface Due {
   readonly stream: StreamState;
   readonly rule: Rule;
@@ -89,7 +89,7 @@ function sideLaneOf(state: DeliveryState, stream: StreamState): Address | null {
   return address?.isSideLane === true ? address : null;
 }
 
-/** null if the stream has no rule yet or may not send now. It then needs no urgent write of an intent either. */
+/** The rule by which the stream sends; null if it has no rule yet or may not send now. Such a stream stores no intent either. */
 function ruleToSendBy(state: DeliveryState, stream: StreamState): Rule | null {
   return isSilenced(stream) || isToBeJudged(state, stream) || state.inFlight.has(stream.key) ? null : stream.rule;
 }
@@ -99,7 +99,10 @@ function isToBeJudged({ toJudge }: DeliveryState, { gitRepoUid, memberUids }: St
   return toJudge.has(gitRepoUid) || memberUids.some((it) => toJudge.has(it));
 }
 
-/** True if the stream is moved, muted or suspended. The last two still close their pending marks (orphan.ts). */
+/**
+ * True if the stream must not send because it is moved, muted or suspended. A muted or suspended stream still closes its pending
+ * marks (reports/commits/orphan.ts).
+ */
 function isSilenced(stream: StreamState): boolean {
   const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
   const isClosing = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
@@ -107,7 +110,7 @@ function isSilenced(stream: StreamState): boolean {
   return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
 }
 
-/** Moves the front towards the phase "stored", as far as possible now. */
+/** Moves the stream's first message towards the phase "stored", as far as is possible now. */
 function advance(state: DeliveryState, stream: StreamState, now: number): void {
   const [message] = stream.queue;
   if (message === undefined) return;
@@ -125,7 +128,7 @@ function advance(state: DeliveryState, stream: StreamState, now: number): void {
 
 function send(state: DeliveryState, { stream, rule, message, address }: Due, now: number): DeliveryEffect[] {
   const { front } = stream;
-  // A changed template or destination makes another body.
+  // A changed template or destination changes the body. The message then needs a new id, which must be stored first.
   if (traitsOf(rule.config.type).repeatsMessage && withWebhookId(message, stream.key, rule).id !== message.id) {
     renewFront(stream, message);
     advance(state, stream, now);
@@ -135,19 +138,19 @@ function send(state: DeliveryState, { stream, rule, message, address }: Due, now
   state.inFlight.set(stream.key, address);
   forgetUnanswered(stream);
   becomeSending(stream, now);
-  // The destination chooses the budget by this flag.
+  // The destination chooses the write budget by `isUnchanged`, so the flag is dropped if a real change waits behind the message.
   const { isUnchanged: _, ...urgent } = message;
   const sent = { stream: stream.key, rule, message: hasOnlyUnchanged(stream) ? message : urgent, verify: front.verify };
   return [{ kind: "send", send: { ...sent, ...leftAtReceiver(stream, rule) } }];
 }
 
-/** What earlier messages of a webhook left, and the next one continues or closes. */
+/** The thread or the pending commits that a webhook's earlier messages left, and that the next message continues or closes. */
 function leftAtReceiver(stream: StreamState, { config }: Rule): Pick<Send, "thread" | "pendingCommits"> {
   if (!isWebhook(config) || config.perCommit !== true) return stream.thread === null ? {} : { thread: stream.thread };
   return { pendingCommits: possiblePositions(stream).flatMap((it) => (meansUnsettled(it.event) ? [it.commit] : [])) };
 }
 
-/** A lower value is sent first: what changed or failed before "No changes", and in each, outcomes before progress. */
+/** A lower value is sent first. Changes and failures go before "No changes". Within both groups, outcomes go before progress. */
 function urgency({ stream, message }: Due): number {
   return (hasOnlyUnchanged(stream) ? 2 : 0) + (meansUnsettled(message.event) ? 1 : 0);
 }

@@ -13,7 +13,7 @@ import { positionOf } from "../stream/receiver-position.ts";
 import { acknowledgeThread } from "../stream/thread.ts";
 
 /**
- * Applies the outcome of a send to its stream, and returns a note of what happened. `afterSend` reads that note. After a failure the
+ * Applies the outcome of a send to its stream, and returns a note of what happened, which `afterSend` reads. After a failure the
  * GitRepo is also judged again (`touchAfter` in core/step.ts), which under `latest` withdraws a message that is no longer true.
  */
 export function learn(
@@ -67,7 +67,7 @@ function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSen
   return { kind: outcome.kind === "retry" ? "retried" : "unknown", ...send, reason };
 }
 
-/** A server's refusal may pass within seconds, as while a token is replaced. So the first pauses after one are short. */
+/** The first pause after a server's refusal. It is short: a refusal may end within seconds, as when a token is replaced. */
 const refusedMinMs = 15_000;
 
 function parkedMsOf(code: ParkCode, parkings: number): number {
@@ -85,7 +85,7 @@ function settleEndpoint(state: DeliveryState, { key, outcome }: { key: string; o
 }
 
 function deliver(state: DeliveryState, { stream, message }: { stream: StreamState; message: Message }, now: number): void {
-  // This comes first, while the stream still has the error that the Delivery shows.
+  // Mark the stream before `shiftFront` clears `lastError`: a Delivery that shows an error must be written soon.
   markUnsavedInTime(state, stream, now);
   acknowledge(stream, message);
 

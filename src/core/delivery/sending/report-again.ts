@@ -8,7 +8,10 @@ import { noteClosedInFlight } from "../stream/front.ts";
 import { beginAt } from "../stream/observed.ts";
 import { endAcknowledged } from "../stream/received.ts";
 
-/** Closing marks may overwrite those that another stream wrote, or is writing, to the same slot. That stream reports again. */
+/**
+ * Makes other streams report again after this stream has closed its marks. The closing marks may have overwritten marks that
+ * another stream wrote, or is writing, under the same name on the same commit.
+ */
 export function reportOthersAgain(
   state: DeliveryState,
   { stream: { key, repo, destinationType, markName }, closed }: { stream: StreamState; closed: readonly Fate[] },
@@ -27,7 +30,7 @@ export function reportOthersAgain(
   }
 }
 
-/** Ends the silence of a stream at first sight: the commit's mark in its slot was closed, so the outcome is news. */
+/** Makes a stream that has reported nothing yet report the commit's outcome, because another stream closed the commit's mark. */
 function begin(state: DeliveryState, { stream, commit }: { stream: StreamState; commit: string }, now: number): void {
   beginAt(stream, commit);
   markUnsaved(state, stream, { isUrgent: true, now });

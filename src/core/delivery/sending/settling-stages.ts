@@ -10,8 +10,8 @@ import type { StreamState } from "../stream/stream.ts";
 const waitMaxMs = 30_000;
 
 /**
- * Lets a success wait for the other rows of its comment that are only settling, because an e-mail shows only a comment's first text.
- * The last of them does not wait, and writes all rows. This message is then left with nothing to write.
+ * Delays a success while other rows of its comment only wait for their settle time, because an e-mail shows only a comment's
+ * first text. The stream that settles last does not wait, and writes all rows. The delayed message then has nothing to write.
  */
 export function awaitSettlingStages(state: DeliveryState, { stream, rule }: { stream: StreamState; rule: Rule }): void {
   const [message] = stream.queue;

@@ -6,16 +6,22 @@ import { traitsOf } from "../../destination/traits.ts";
 import { deferUntil } from "../stream/front.ts";
 import { recordLedger } from "../stream/observed.ts";
 
-/** Enough to keep a lane busy while the next intents are written. */
+/** Messages of one side lane that get an intent at a time: enough to keep the lane busy while the next intents are written. */
 const preparedMax = 2;
-/** Longer than Fleet's default polling interval, in which every GitRepo of a repository finds a commit. */
+/**
+ * How long a comment row waits for the rows of other GitRepos. This is longer than Fleet's default polling interval, in which
+ * every GitRepo of a repository finds a commit.
+ */
 const gatherMs = 20_000;
 
-/** How messages that say "No changes" wait for a git host (see `addressOf`). One instance serves one pass over the streams. */
+/**
+ * Paces the messages that say "No changes". They reach a git host through side lanes (see `addressOf`), so that they do not delay
+ * real changes. One instance serves one pass over the streams.
+ */
 export class SideLanes {
   readonly #state: DeliveryState;
   readonly #now: number;
-  /** By endpoint. */
+  /** The number of streams with marks that this pass has visited, by endpoint. */
   readonly #prepared = new Map<string, number>();
 
   constructor(state: DeliveryState, now: number) {
@@ -31,9 +37,9 @@ export class SideLanes {
     if (stream.rule?.order !== "latest") return true;
     const { marksCommits, keepsRow, repeatsMessage } = traitsOf(stream.destinationType);
     const { phase, notBeforeMs } = stream.front;
-    if (!repeatsMessage && this.#state.endpoints.hindranceOf(address)?.isOverBudget === true) this.#keepPullRequests(stream);
+    if (!repeatsMessage && this.#state.endpoints.hindranceOf(address)?.isOverBudget === true) this.#dropReplacedEntries(stream);
     if (keepsRow && phase === "queued") this.#gather(stream, address);
-    // A message that waits for its own retry keeps no other from being sent.
+    // A message that waits for a retry is not counted, so that it blocks no other message.
     if (!marksCommits || notBeforeMs > this.#now) return true;
     const before = this.#prepared.get(address.endpoint) ?? 0;
     this.#prepared.set(address.endpoint, before + 1);
@@ -44,8 +50,11 @@ export class SideLanes {
     return !isPaused && before < preparedMax;
   }
 
-  /** Leaves out a "No changes" that was replaced unsent. A real change would pay for all of them from its own budget. */
-  #keepPullRequests(stream: StreamState): void {
+  /**
+   * Drops the ledger's entries whose "No changes" was replaced before it was sent. Otherwise the next real change would write all
+   * of them, and use up the write budget for real changes.
+   */
+  #dropReplacedEntries(stream: StreamState): void {
     const { ledger, toldVersion } = stream;
     const isReplaced = ({ state, version }: Entry) =>
       state.word === "unchanged" && version > toldVersion && state.commit !== ledger.commit;

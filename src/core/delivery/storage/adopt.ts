@@ -94,7 +94,7 @@ function lastFinishedSequence({ queue, sequence, stored }: StreamState): number 
   return waiting === undefined ? sequence : waiting.sequence - 1;
 }
 
-/** Follows a former holder that has sent more than we know, or has started on another repository. */
+/** Takes over the state of a former Lease holder that has sent more than we know, or has started on another repository. */
 function continueFrom(stream: StreamState, other: StreamState): void {
   followGitRepo(stream, { uid: stream.gitRepoUid, repo: other.repo, app: stream.app ?? other.app });
   adoptObserved(stream, other);
@@ -104,7 +104,10 @@ function continueFrom(stream: StreamState, other: StreamState): void {
   forgetUnanswered(stream);
 }
 
-/** The former holder's positions after `acknowledged`; the receiver is past the earlier ones. All, if it lacks that position. */
+/**
+ * The positions in the other process's copy that follow `acknowledged`; the receiver is past the earlier ones. Returns all
+ * positions if the copy lacks `acknowledged`.
+ */
 function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): readonly ReceiverPosition[] {
   const positions = possiblePositions(other);
   return positions.slice(
@@ -113,8 +116,8 @@ function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): r
 }
 
 /**
- * Merges the queues. The former holder's messages keep their numbers and ids, because it may have sent the first. Our unstored
- * messages were never sent, so they go behind. A stored message that the former holder no longer has was delivered.
+ * Merges the queues. The former Lease holder's messages keep their numbers and ids, because it may have sent the first. Our
+ * unstored messages were never sent, so they go behind. A stored message that the former holder no longer has was delivered.
  */
 function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }: { isLedgerTheirs: boolean }): void {
   // The versions of one process's ledger mean nothing in the other's.
@@ -122,7 +125,7 @@ function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }:
   const [front] = stream.queue;
   const inFlight = stream.front.phase === "sending" && front !== undefined ? [front] : [];
   const isOwn = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
-  // The former holder's records of apps count now. What they lack is decided again.
+  // Our messages about apps are dropped. The adopted records of apps count, and any news that they lack is decided again.
   const own = stream.queue
     .filter((it) => isOwn(it) && it.appNews === undefined)
     .map((it): Message => ({ ...(isLedgerTheirs ? ofOtherLedger(it) : it), id: "", sequence: 0 }));
@@ -146,7 +149,7 @@ function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }:
   if (!followsGit(stream)) for (const it of own) appendNews(stream, it);
 }
 
-/** Both processes may have seen the same event, such as an added GitRepo or a failed bundle. It is queued once. */
+/** Queues a message unless the last one reports the same event. Both processes may have seen an added GitRepo, for example. */
 function appendNews(stream: StreamState, message: Message): void {
   const last = stream.queue.at(-1);
   if (last === undefined || !isSameEvent(last, message)) append(stream, message);

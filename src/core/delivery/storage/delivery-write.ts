@@ -7,7 +7,7 @@ import { type StreamState, isPending, isUnhurried } from "../stream/stream.ts";
 import { storedNow, storeStream } from "./stored-stream.ts";
 import { raiseRevision, beginWrite, confirmWrite } from "../stream/saves.ts";
 
-/** Writes of a Delivery with unknown outcome whose content is remembered. More than a handful in a row is rare. */
+/** The number of recent writes whose digests a Delivery remembers. More than a few unknown outcomes in a row are rare. */
 const ownWritesMax = 8;
 
 /** Serializes the Delivery's streams in order, and updates their revisions and `delivery.bytes`. */
@@ -21,7 +21,7 @@ export function storeStreams(delivery: Delivery): readonly string[] {
   return texts;
 }
 
-/** UTF-8. */
+/** The total size of the texts in UTF-8. */
 export function bytesOf(texts: readonly string[]): number {
   return texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
 }
@@ -50,7 +50,7 @@ export function beginSave(delivery: Delivery, texts: readonly string[]): Deliver
       shard: delivery.shard,
       part: delivery.part,
       streamCount: streams.length,
-      // The message of an unhurried stream will have arrived long before the next write.
+      // An unhurried stream does not count as pending, because its message will have arrived long before the next write.
       pending: streams.filter((it) => isPending(it) && !isUnhurried(it)).length,
       failing: failures.length,
       abandoned: streams.reduce((sum, it) => sum + it.dropped, 0),

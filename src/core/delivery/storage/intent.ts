@@ -23,7 +23,7 @@ export function intend(stream: StreamState, message: Message): void {
   const earlier = stream.possible.find((it) => it.epoch === position.epoch);
   const isAlone = earlier === undefined || (isSamePosition(earlier, position) && earlier.event === position.event);
   const event = isCoarse || !isAlone ? "any" : position.event;
-  // A deployment takes two requests, so any message may leave one without a status, also for a commit that had its outcome.
+  // A GitHub deployment takes two requests. So any message may leave a deployment without a status, even after an outcome.
   const mayLeavePending = showsEnvironment || message.event === "GitRepoDeploying";
   // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback.
   const isNoChanges =
@@ -42,22 +42,25 @@ function fatesOf({ destinationType }: StreamState, { event, commit, fates }: Mes
   return isMarked ? [...fates, { commit, fate: "rolledBack" }] : fates;
 }
 
-/** A message may be sent only if a stored intent covers it (docs/internals/decisions/0002-possible-is-stored-before-the-send.md). */
+/** A message is sent only if a stored intent covers it (docs/internals/decisions/0002-possible-is-stored-before-the-send.md). */
 export function isIntentStored(stream: StreamState, message: Message): boolean {
   if (traitsOf(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
   // Store a new mark name before using it, so that its marks can be closed after a crash.
   if (stream.stored.markName !== stream.markName) return false;
-  // After a crash, a mark is written again only if the stored journal does not take it for settled.
+  // After a crash, a mark is written again only if the stored journal lists its commit as open. So that must be stored first.
   const unstored = fatesOf(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
   if (unstored.some((it) => openCommits(stream.journal).includes(it.commit))) return false;
-  // The same holds for the word of a pull request.
+  // Likewise, the stored ledger must show that a pull request has a state to report, before that state is sent.
   const untold = new Set(untoldPullRequests(stream).filter((it) => !stream.stored.untold.includes(it)));
   if (concernedBy(message).some((it) => untold.has(it.number)) && message.isUnchanged !== true) return false;
   const position = positionOf(message);
   return stream.stored.possible.some((it) => isSamePosition(it, position) && (it.event === "any" || it.event === position.event));
 }
 
-/** The pull requests whose next word is news for certain. Only a destination that shows words can have a wrong one after a crash. */
+/**
+ * The pull requests whose next state will certainly be reported: they have an unreported state, or are still open. Empty unless
+ * the destination has marks or comment rows, because only those can show a wrong state after a crash.
+ */
 export function untoldPullRequests({ ledger, toldVersion, destinationType }: StreamState): readonly number[] {
   const { marksCommits, keepsRow } = traitsOf(destinationType);
   if (!marksCommits && !keepsRow) return [];

@@ -2,25 +2,26 @@ import { isFullSha } from "../../git/copies.ts";
 import type { Visit } from "../../git/visits.ts";
 import { type Journal, type SeenCommit, showsSuccess } from "../stream/journal.ts";
 
-// The settled past is most of a journal, and every write carries it. So it is stored as words, in a quarter of the room. The rest
-// stays in the plain lists, which are all that the release before this format reads: to it, the past is forgotten early.
+// Settled commits are most of a journal, and every write carries them. So each is packed into a short string (a "word"), at a
+// quarter of the size. The other commits stay in the plain lists. The release before this format reads only those lists, so after
+// a downgrade the packed commits are merely forgotten early.
 
-/** The stored digits are places in these lists. Only `marks` may grow, and only at its end. */
+/** The stored digits encode indexes into these lists. Only `marks` may grow, and only at its end. */
 const outcomes = ["open", "ran", "ill", "failed"] as const;
 const marks = ["", "ended", "deployed", "ran"] as const;
 const changes = [undefined, "some", "none"] as const;
 const flags = ["mayHaveComeEarlier", "isRecovery", "isLeftOut"] as const;
 
-/** Stands for the next turn of the plain list. */
+/** The placeholder for a turn that is not packed. It refers to the next turn of the plain list. */
 const plain = "*";
-/** The release before this format can still mark these as rolled back. */
+/** This many recent successes stay unpacked, so that the release before this format can still mark them as rolled back. */
 const plainSuccessesMax = 5;
 const codeLength = 2;
 const radix = 36;
 
-/** A word is two digits for the turn's state, and its commit in base64url. */
+/** Packs the journal's settled turns. Each becomes two digits for its state, followed by its commit in base64url. */
 export function packTurns({ turns, runs }: Journal): { turns: readonly SeenCommit[]; packedTurns?: string } {
-  // The commit before the running one is named if that is rolled back or fails.
+  // The commit before the running commit stays unpacked: a message names it if the running commit fails or is rolled back.
   const settledCount = turns.findIndex((it) => it.commit === runs) - 1;
   const lastSuccesses = new Set(turns.filter(showsSuccess).slice(-plainSuccessesMax));
   const words = turns.map((it, index) => (index < settledCount && !lastSuccesses.has(it) ? wordOf(it) : plain));
@@ -34,7 +35,10 @@ export function unpackTurns(packed: string | undefined, turns: readonly SeenComm
   return [...unpacked, ...rest];
 }
 
-/** The tip and a HelmOp's version have no word. Nor has a mark that is pending or red, because any release must be able to correct it. */
+/**
+ * Packs one turn. The tip and a HelmOp's version stay in the plain list. So does a commit with a pending or failed mark, because
+ * every release must be able to correct that mark.
+ */
 function wordOf(turn: SeenCommit): string {
   const mark = marks.findIndex((it) => it === turn.shows);
   if (mark < 0 || turn.isTip === true || !isFullSha(turn.commit)) return plain;
@@ -56,7 +60,7 @@ function turnOf(word: string): SeenCommit | undefined {
   return { commit, outcome, shows, ...(change && { change }), ...Object.fromEntries(set) };
 }
 
-/** Packs the first visits that ran from the same branch as the visit after them. A word is the visit's commit. */
+/** Packs the oldest visits, as long as each ran from the same branch as the next. Only their commits are stored. */
 export function packVisits({ visits }: Journal): { visits?: readonly Visit[]; packedVisits?: string } {
   const isPlain = ({ commit, ref, state }: Visit, next: Visit | undefined) =>
     state !== "ran" || next?.state !== "ran" || ref !== next.ref || commit.includes(" ");

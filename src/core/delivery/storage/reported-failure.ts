@@ -9,7 +9,7 @@ import { type StreamState, isMuted, isPending } from "../stream/stream.ts";
 const saveFailuresMax = 5;
 
 /**
- * Returns the last error if a message is pending, else the error of the rule's `when`, else why a report is overdue, else "". A
+ * Returns the last error if a message is pending, else the error of the rule's `when`, else why a report is stuck, else "". A
  * withdrawn message no longer counts as failing. Neither does a stream about a place that is no longer reported to, such as a
  * former repository: users have nothing to fix.
  */
@@ -18,12 +18,12 @@ export function failureOf(stream: StreamState): string {
   return (isPending(stream) ? stream.lastError : "") || stream.conditionError || (stream.stuck?.reason ?? "");
 }
 
-/** The failure shown to users, including refused writes. The Delivery omits those: once it is written, they are over. */
+/** The failure shown to users, including a refused write. A Delivery never stores that failure: a successful write ends it. */
 export function reportedFailureOf(state: DeliveryState, stream: StreamState): string {
   return refusedWriteOf(state, stream) || failureOf(stream);
 }
 
-/** The reason why the front cannot be stored, and so is not sent; "" if the write has failed only a few times, or never. */
+/** Why the stream's first message cannot be stored, and so is not sent; "" if the write has failed only a few times, or never. */
 export function refusedWriteOf({ deliveryOf }: DeliveryState, stream: StreamState): string {
   if (!isPending(stream) || stream.front.phase !== "storing") return "";
   let delivery = deliveryOf.get(stream.key);

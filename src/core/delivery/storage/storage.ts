@@ -53,7 +53,10 @@ export function saveDueMs(state: DeliveryState): number {
   return next;
 }
 
-/** Counts by namespace, so that writes which hang in one (on an admission webhook, for example) delay no other namespace. */
+/**
+ * Returns a function that says how many more writes may begin in a namespace. Each namespace has a separate limit, so that writes
+ * which hang there (on an admission webhook, for example) delay no other namespace.
+ */
 function roomForSaves({ unwritten }: DeliveryState): (namespace: string) => number {
   const inFlight = new Map<string, number>();
   for (const { saving, namespace } of unwritten) if (saving !== null) inFlight.set(namespace, (inFlight.get(namespace) ?? 0) + 1);
@@ -87,7 +90,10 @@ export function learnSave(state: DeliveryState, input: SaveInput, now: number): 
   }
 }
 
-/** An overfull Delivery is split. The new Delivery is written first, and may be split again. The old Delivery follows once that is stored. */
+/**
+ * Begins the write of a Delivery, or its removal if it is empty. An overfull Delivery is split: the new half is written first,
+ * and may be split again. The old half follows once the new half is stored.
+ */
 function save(state: DeliveryState, delivery: Delivery, now: number): DeliveryEffect {
   const texts = storeStreams(delivery);
   if (isOverfull(delivery)) return save(state, moveHalf(state, delivery, now), now);
@@ -96,7 +102,7 @@ function save(state: DeliveryState, delivery: Delivery, now: number): DeliveryEf
   return { kind: "remove", namespace: delivery.namespace, name: delivery.name };
 }
 
-/** Returns the new Delivery. */
+/** Moves half of the streams to a new Delivery, and returns the new Delivery. */
 function moveHalf(state: DeliveryState, delivery: Delivery, now: number): Delivery {
   const to = addDelivery(state, delivery);
   split(delivery, to);
@@ -124,8 +130,8 @@ export function load(state: DeliveryState, { namespace, name, spec }: DeliveryDo
     if (known !== undefined) closeStream(state, known, now);
     addRestored(state, { stream, delivery }, now);
   }
-  // The Delivery has no usable stream, and may never get one. Marking it dirty leads to its removal.
-  // One with an earlier version's errors is written again too, because viewers may read it.
+  // A Delivery without a usable stream may never get one, and marking it dirty leads to its removal. A Delivery with an earlier
+  // version's unfiltered errors is written again too, because viewers may read it.
   if (delivery.streams.size === 0 || spec.streams.some(hasUnreadError)) markDirty(state, delivery, { isUrgent: false, now });
   delivery.bytes = bytesOf(spec.streams);
   delivery.ours = [digest(spec.streams)];

@@ -14,7 +14,7 @@ const texts = z.array(text);
 const storedApp = z.object({
   identity: storedIdentity,
   serial: z.number(),
-  /** true stands for the bundle's facts in the stream's last success. */
+  /** true means that the facts equal the bundle's facts in the stream's last success. */
   ran: z.union([z.literal(true), bundleFacts]).optional(),
   landings: texts,
   failure: z
@@ -43,13 +43,16 @@ export const storedToldApps = z.object({
 
 type Ran = readonly BundleFacts[] | undefined;
 
-/** Room for some 2,000 apps with versions of their own. The API server refuses a stream at 256 KiB. */
+/** Enough for some 2,000 apps whose versions are stored in their records. The API server refuses a stream at 256 KiB. */
 const packedLengthMax = 65_536;
 
-/** Every save serializes each stream of a Delivery, and most records have not changed. */
+/** A cache, because every save serializes each stream of a Delivery, and most records have not changed. */
 const packed = new WeakMap<ToldApps["records"], { readonly ran: Ran; readonly text: string }>();
 
-/** `ran`: the bundles of the stream's last success. Nearly every record has the same facts, which are not stored again. */
+/**
+ * Serializes the records of apps. `ran` has the bundles of the stream's last success. Nearly every record has the same facts as
+ * its bundle there, and such facts are not stored twice.
+ */
 export function storeApps(apps: ToldApps, ran: Ran): unknown {
   const known = packed.get(apps.records);
   const records = known !== undefined && known.ran === ran ? known.text : pack([...apps.records.values()], ran);
@@ -57,7 +60,10 @@ export function storeApps(apps: ToldApps, ran: Ran): unknown {
   return { ...apps, records };
 }
 
-/** A list that is too long loses its versions. The next message about such an app does not say which version it replaces. */
+/**
+ * Compresses the records, without their versions if the text would be too long. After a restart, the next message about such an
+ * app does not say which version it replaces.
+ */
 function pack(records: readonly ToldApp[], ran: Ran): string {
   const base = new Map(ran === undefined || packBundles(ran) === undefined ? [] : ran.map((it) => [it.name, it]));
   const packWith = (kept: (facts: BundleFacts) => BundleFacts) =>

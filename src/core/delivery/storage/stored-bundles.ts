@@ -21,18 +21,24 @@ export const bundleFacts = z.object({
   keepsResources: z.literal(true).optional(),
 } satisfies Record<keyof SeenBundle, z.ZodType>);
 
-/** A longer list is packed, in a field that earlier releases pass over. */
+/** A list with more bundles than this is compressed, into a field that earlier releases ignore. */
 export const plainBundlesMax = 4;
 
-/** Room for some 2,000 bundles with a version each. A stream has two such lists at most, and the API server refuses it at 256 KiB. */
+/**
+ * Enough for some 2,000 bundles with a version each. A stream has two such lists at most, and the API server refuses a stream at
+ * 256 KiB.
+ */
 const packedLengthMax = 65_536;
 
 export const packedBundles = z.string().transform(inflated).pipe(z.array(bundleFacts));
 
-/** Every save serializes each stream of a Delivery, and most lists have not changed. */
+/** A cache, because every save serializes each stream of a Delivery, and most lists have not changed. */
 const packed = new WeakMap<readonly SeenBundle[], string | undefined>();
 
-/** A list that is too long loses its versions. undefined if that is not enough. Either shows only in the rollout after a restart. */
+/**
+ * Compresses the bundles, without their versions if the text would be too long; undefined if it is still too long. Either loss
+ * affects only the first rollout after a restart.
+ */
 export function packBundles(bundles: readonly SeenBundle[]): string | undefined {
   const fitting = (list: readonly SeenBundle[]) => [deflated(list)].find((it) => it.length <= packedLengthMax);
   const slim = ({ versions: _versions, byVariant: _byVariant, running: _running, ...it }: SeenBundle) => it;
@@ -42,7 +48,10 @@ export function packBundles(bundles: readonly SeenBundle[]): string | undefined 
 
 type Bundles = readonly SeenBundle[] | undefined;
 
-/** A ledger's bundles are nearly always those of the last success. Only the others are stored, and one that is gone has no revision. */
+/**
+ * The bundles that differ from `base`. A removed bundle is listed with an empty revision. A ledger stores only this difference,
+ * because its bundles nearly always equal the bundles of the last success.
+ */
 export function differenceTo(base: Bundles, bundles: readonly SeenBundle[]): readonly SeenBundle[] {
   const [known, names] = [new Map(base?.map((it) => [it.name, it])), new Set(bundles.map((it) => it.name))];
   const gone = [...known.keys()].filter((it) => !names.has(it)).map((name) => ({ name, revision: "" }));

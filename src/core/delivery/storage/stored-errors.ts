@@ -6,7 +6,7 @@ import type { StreamState } from "../stream/stream.ts";
 
 type WithErrors = Pick<StreamState, "queue" | "unanswered" | "row" | "deployedRow" | "gate" | "shownText">;
 
-/** The fields of an earlier version's stream that quote Fleet's errors, without what may come from a Secret. */
+/** Removes all that may come from a Secret from the errors that an earlier version stored with a stream. */
 export function rereadErrors({ queue, unanswered, row, deployedRow, gate, shownText }: WithErrors): WithErrors {
   const setback = gate?.setback && { ...gate.setback, description: rereadSentence(gate.setback.description) };
   return {
@@ -19,7 +19,10 @@ export function rereadErrors({ queue, unanswered, row, deployedRow, gate, shownT
   };
 }
 
-/** The status still shows the value. So the result must equal no text of today's, or the status would not be written again. */
+/**
+ * Replaces a stored status text that quotes an unsafe error. The status on the host still shows that error. So the result must
+ * differ from every text that this version writes, or the status would not be written again.
+ */
 function rereadShownText(shownText: string): string {
   const [, state, description = ""] = /^(failure|pending|error) (.*)/s.exec(shownText) ?? [];
   return rereadSentence(description) === description ? shownText : `${state} with an earlier version's error`;
@@ -57,7 +60,10 @@ function rereadMessage(message: Message): Message {
   };
 }
 
-/** A row does not say what kind of failure it shows. That of a cluster counts the cluster, or names it as overdue. */
+/**
+ * Filters the errors in a row. A row does not store the kind of its failure. A cluster's failure is recognized by the count of
+ * failed clusters, or by a message that names an overdue cluster.
+ */
 function rereadRow(row: CommentRow): CommentRow {
   const { failed, failureMessage, headline } = row;
   const isOfCluster = failed > 0 || /[( ]cluster [^)]+\)/.test(failureMessage);

@@ -37,11 +37,11 @@ export const storedJournal = z.object({
   packedTurns: z.string().optional(),
   packedVisits: z.string().optional(),
   packedBundles: packedBundles.optional(),
-  /** The places of `lastRun.touched` among the packed bundles. */
+  /** `lastRun.touched`, as indexes into the packed bundles. */
   touchedPlaces: z.array(z.number()).optional(),
 });
 
-/** Every save serializes each stream of a Delivery, and most journals have not changed. */
+/** A cache, because every save serializes each stream of a Delivery, and most journals have not changed. */
 const stored = new WeakMap<Journal, unknown>();
 
 export function storeJournal(journal: Journal): unknown {

@@ -50,7 +50,10 @@ const unusual = z.object({
   state: storedEntryState.partial().optional(),
 } satisfies Record<Exclude<FlatField, "number" | "commit" | "version" | "hashes">, z.ZodType>);
 
-/** A list, because a Delivery holds up to some hundred entries, and their fields' names would take more room than their values. */
+/**
+ * An entry is stored as a tuple (`usualEntry` names its elements). A Delivery holds up to some hundred entries, and the names of
+ * their fields would be longer than the values.
+ */
 const storedEntry = z.tuple([number, text, z.enum(words), number, number, number, text, unusual]);
 type StoredEntry = z.infer<typeof storedEntry>;
 
@@ -74,17 +77,17 @@ export const storedLedger = z.object({
   entries: text.transform((it) => (it === "" ? [] : inflated(it))).pipe(z.array(storedEntry)),
   tags: valueTags.optional(),
   packedTags: text.transform(inflated).pipe(valueTags).optional(),
-  /** See `differenceTo`. null if they are not known. */
+  /** The bundles that differ from the last success (`differenceTo`); null if the ledger's bundles are not known. */
   bundles: packedBundles.nullish(),
 } satisfies Record<keyof Ledger | "packedTags", z.ZodType>);
 
-/** Room for the tags of some 1,500 bundles. More are forgotten at a restart. */
+/** Enough for the tags of some 1,500 bundles. A longer text is not stored, so a restart loses the tags. */
 const packedTagsMax = 49_152;
 
-/** Every save serializes each stream of a Delivery, and most ledgers and entries have not changed. */
+/** Caches, because every save serializes each stream of a Delivery, and most ledgers and entries have not changed. */
 const [packedEntries, stored] = [new WeakMap<Ledger["entries"], string>(), new WeakMap<Entry, unknown>()];
 
-/** `ran`: the bundles of the stream's last success. */
+/** Serializes a ledger. `ran` has the bundles of the stream's last success, which are not stored twice. */
 export function storeLedger(ledger: Ledger, ran?: readonly BundleFacts[]): unknown {
   const entries = packedEntries.get(ledger.entries) ?? packed(ledger.entries);
   packedEntries.set(ledger.entries, entries);
@@ -101,7 +104,7 @@ function storeBundles({ bundles, entries }: Ledger, ran: readonly BundleFacts[] 
   return difference.length === 0 ? undefined : (isBaseStored && packBundles(difference)) || null;
 }
 
-/** The entries are two thirds of an old stream, and every write carries them. Deflated, they take less than half of their room. */
+/** Compresses the entries to less than half their size. They are two thirds of an old stream, and every write carries them. */
 function packed(entries: readonly Entry[]): string {
   if (entries.length === 0) return "";
   return deflated(entries.map((it) => stored.get(it) ?? storeEntry(it)));
@@ -119,7 +122,10 @@ export function restoreLedger(
   };
 }
 
-/** Most entries changed the GitRepo's own files, and got their word with their own commit, on every cluster. */
+/**
+ * An entry with the default values, which are not stored. Most entries changed the GitRepo's own files, and reached their state
+ * with their own commit, on every cluster.
+ */
 function usualEntry([number, commit, word, version, ms, total, hashes]: StoredEntry): Entry {
   const state = { word, commit, ms, ready: total, total };
   const ran = isGreen(state) ? { version, ms } : undefined;
@@ -177,20 +183,20 @@ function differences(one: Readonly<Record<string, unknown>> | object, usual: obj
   return Object.fromEntries(keys.map((it) => [it, own.get(it) ?? null]));
 }
 
-/** What a version without a ledger has stored. */
+/** The fields that an earlier version of Signalman stored instead of a ledger. */
 interface Former {
   readonly deployedCommit: string;
   /** For each cluster that successes left out, the last commit that was reported before. The longest absence comes first. */
   readonly missed: readonly { readonly after: string }[];
   readonly queue: readonly Message[];
   readonly deployedRow: CommentRow | null;
-  /** The pull requests that were told of a change. It does not say which of them ran. */
+  /** The pull requests that got a report of a change. The list does not say which of them ran. */
   readonly touched: readonly number[];
 }
 
 /**
- * Begins a ledger at the last success, so that the open pull requests arrive again, and those that a cluster has missed. The
- * successes that wait in the queue have the version 1, and all that was told has 0.
+ * Builds a ledger from an earlier version's fields. It begins at the last success, so that pull requests are found again if they
+ * have no outcome yet or a cluster has missed them. Queued successes get the version 1, and reported entries get 0.
  */
 export function ledgerOf({ deployedCommit: deployed, missed, queue, deployedRow, touched }: Former): Ledger {
   const { commit: at = deployed, updatedMs: ms = 0, total = 0, ready = 0, owners = [] } = deployedRow ?? {};

@@ -77,7 +77,7 @@ const storedPullRequest = z.looseObject({
 export const namedPullRequest = storedPullRequest.transform(({ part, ...it }) => ({ ...it, ...(part && { impact: part }) }));
 const storePullRequest = ({ impact, ...it }: NamedPullRequest) => ({ ...it, part: impact });
 
-/** The lists that a version without a ledger has in place of `alsoConcerned`. */
+/** The lists that an earlier version of Signalman, which had no ledger, stored in place of `alsoConcerned`. */
 const formerLists = z.object({
   arrivedPullRequests: z.array(namedPullRequest).optional(),
   departed: z

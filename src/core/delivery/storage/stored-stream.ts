@@ -49,7 +49,7 @@ const storedStream = z.object({
   }),
   gitRepoUid: z.string(),
   repo: z.string(),
-  /** Absent if it is called like its GitRepo. */
+  /** The GitRepo's name as an app. Absent if that is just the GitRepo's name. */
   app: storedAppName.optional(),
   destinationType: z.enum([...hostKindNames, "webhook", "history", ""]),
   shownBy: z.object({ commit: z.string(), uids: z.array(z.string()) }).default({ commit: "", uids: [] }),
@@ -186,16 +186,16 @@ export function restoreStream(text: string): StreamState | null {
     queue: queue.map(restoreMessage),
     unanswered: unanswered && restoreMessage(unanswered),
   };
-  // An earlier version stored only the positions.
+  // An earlier version did not store `hasOpenFailure`, so it is derived from the positions.
   const mayHaveFailed = stream.runningUnreported === "" && possiblePositions(stream).some((it) => meansFailed(it.event));
   return {
     ...stream,
     ledger: ledger === undefined ? ledgerOf({ ...stream, missed, touched }) : restoreLedger(ledger, journal.lastRun?.bundles),
     ...(errorsRead !== true && rereadErrors(stream)),
     hasOpenFailure: stream.hasOpenFailure || mayHaveFailed,
-    // Loaded intents cover no message: until our first write, a former holder's late write can still remove them.
+    // Loaded intents cover no message: until our first write, a former Lease holder's late write can still remove them.
     stored: { ...stream.stored, sequence: stream.sequence },
-    // The former process may have sent the front.
+    // The former process may have sent the first message.
     front: { ...stream.front, verify: stream.possible.length > 0, leftMs: stream.queue[0]?.createdMs ?? 0 },
   };
 }
@@ -215,9 +215,9 @@ function parseStored(text: string): z.infer<typeof storedStream> | null {
 }
 
 /**
- * The messages to store: all under `every`, or if the rule is unknown (after a restart while it is suspended). Under `latest`,
- * a git host's slots are derived again, so only `repeatsMessage` destinations store any: the front that may be in flight, to repeat
- * its id and body, and a removal, which cannot be composed again.
+ * The messages to store: all under `order: every`, or if the rule is unknown (after a restart while it is suspended). Under
+ * `latest`, marks and comments are derived again, so only `repeatsMessage` destinations store messages. They store the first
+ * message if it may be in flight, to repeat its id and body, and a removal, which cannot be composed again.
  */
 function keptQueue(stream: StreamState): readonly Message[] {
   if (stream.rule === null || stream.rule.order === "every") return stream.queue;

@@ -6,12 +6,15 @@ interface Entry {
   readonly stream: StreamState;
   /** Grows with each added stream. Of two equally urgent messages, the one that has waited longer is sent first. */
   readonly place: number;
-  /** Where it has slept last. While it is awake, its time there is Infinity. */
+  /** The timers among which the stream last slept. While the stream is awake, its time there is Infinity. */
   sleepsIn: Wakes<Entry> | null;
   lane: Lane | null;
 }
 
-/** The streams of one side lane. Each depends on those before it (sending/side-lanes.ts), so all are visited together. */
+/**
+ * The streams of one side lane. Whether a stream may advance depends on the streams before it (sending/side-lanes.ts), so all are
+ * visited together.
+ */
 interface Lane {
   readonly address: Address;
   readonly entries: Set<Entry>;
@@ -20,8 +23,9 @@ interface Lane {
 }
 
 /**
- * The streams that may have a message to send. A stream is **awake**, or sleeps until a time, or stands in its endpoint's **line**
- * until that has room. Every change of a stream wakes it. A step costs O(due streams + endpoints that have a line).
+ * The streams that may have a message to send. A stream is **awake**, or sleeps until a time, or waits in its endpoint's **line**
+ * until the endpoint can take a request. Every change of a stream wakes it. A step costs O(due streams + endpoints that have a
+ * line).
  */
 export class ActiveStreams {
   readonly #endpoints: Endpoints;
@@ -29,7 +33,7 @@ export class ActiveStreams {
   readonly #entries = new WeakMap<StreamState, Entry>();
   readonly #awake = new Set<Entry>();
   readonly #sleeping = new Wakes<Entry>();
-  /** Both by endpoint. */
+  /** The lines and the side lanes, by endpoint. */
   readonly #lines = new Map<string, { readonly address: Address; readonly wakes: Wakes<Entry> }>();
   readonly #lanes = new Map<string, Lane>();
   #places = 0;
@@ -72,7 +76,7 @@ export class ActiveStreams {
     this.#awake.add(entry);
   }
 
-  /** Lets an awake stream sleep until `untilMs`. With an `address`, it then sleeps on until that endpoint has room. */
+  /** Lets an awake stream sleep until `untilMs`. With an `address`, it sleeps on until that endpoint can take a request. */
   sleep(stream: StreamState, untilMs: number, address?: Address): void {
     const entry = this.#entries.get(stream);
     if (entry === undefined || !this.#awake.delete(entry)) return;

@@ -4,12 +4,12 @@ import type { DestinationConfig } from "../../destination/kinds.ts";
 import type { HostAccount } from "../../destination/account.ts";
 import { type Change, changeStream } from "./change.ts";
 
-/** What a stream reports on, and where. The place of its marks outlives the rule, so that they can still be closed. */
+/** What a stream reports on, and where. The name and account of its marks outlive the rule, so the marks can still be closed. */
 export interface Attachment {
-  /** The GitRepo's uid and repository: another uid with the same repository continues in a new epoch. */
+  /** The GitRepo's uid and repository. If only the uid changes (a recreated GitRepo), the stream continues in a new epoch. */
   readonly gitRepoUid: string;
   readonly repo: string;
-  /** What the GitRepo was last called as an app. Its labels and its siblings may be gone before the last message. */
+  /** The GitRepo's last name as an app. The labels and GitRepos that decide the name may be gone before the last message. */
   readonly app?: AppName | undefined;
   /** The GitRepos of the group, if the stream is about a group. Known once one of them was judged. */
   readonly memberUids: readonly string[];
@@ -25,7 +25,7 @@ export interface Attachment {
   readonly markName: string;
   /** The account that wrote the marks (`Rule.account`), kept for closing them. */
   readonly account: HostAccount | null;
-  /** `Rule.owner`, or "". It says in which comment the stream's row stands, also while the rule is not known. */
+  /** `Rule.owner`, or "". It decides which comment has the stream's row, also while the rule is not known. */
   readonly owner: string;
 }
 
@@ -39,18 +39,18 @@ export function followMembers(stream: Attachment, { memberUids, shownBy }: Pick<
   change(stream, { memberUids, shownBy });
 }
 
-/** The stream writes where the rule says from now on. A stream about rollouts passes the name of its marks. */
+/** Attaches the stream to the rule. A stream about rollouts also passes the name of its marks. */
 export function followRule(stream: Attachment, rule: Rule, markName?: string): void {
   change(stream, { rule, destinationType: rule.config.type, owner: rule.owner ?? "" });
   if (markName !== undefined) change(stream, { markName, account: rule.account });
 }
 
-/** Sets the rule for an orphan's remaining messages. The place of its marks stays. */
+/** Sets the rule for an orphan's remaining messages. The type, name and account of its marks do not change. */
 export function finishByRule(stream: Attachment, rule: Rule | null): void {
   change(stream, { rule });
 }
 
-/** The rule names the former account, so it goes too. */
+/** Sets the account that closes the stream's marks. The rule is cleared, because it names the former account. */
 export function replaceAccount(stream: Attachment, account: Attachment["account"]): void {
   change(stream, { account, rule: null });
 }

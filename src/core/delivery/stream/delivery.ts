@@ -3,50 +3,51 @@ import type { NotificationIdentity } from "../../notification/rule.ts";
 import type { StreamState } from "./stream.ts";
 
 /**
- * The streams of one Delivery, as text. Escaped quotes make the object a fifth larger. Such a write takes about 10 ms; etcd's
- * own limit is 1.5 MB.
+ * The largest size of one Delivery's serialized streams. Escaped quotes make the object a fifth larger. Such a write takes about
+ * 10 ms; etcd's own limit is 1.5 MB.
  */
 export const deliveryBytesMax = 81_920;
 /** An acknowledgement that no other write carries is written after this quiet time. */
 export const acknowledgementFlushMs = 1_000;
-/** The same for commits that changed nothing, and for a history, which ignores a message that it has had. */
+/** The longest delay of a write for commits that changed nothing, and for a history, which ignores a repeated message. */
 export const unhurriedFlushMs = 3_600_000;
 
 /**
  * One Delivery in memory.
  *
  * A Delivery is **clean** or **dirty**. Its write is urgent if a stream waits for its intent to be stored; an acknowledgement can
- * wait. Only one write is in flight (`saving`), and a change during it makes the Delivery dirty again. A failed write is retried with
- * backoff, and the messages that depend on it wait.
+ * wait. Only one write is in flight (`saving`), and a change during the write makes the Delivery dirty again. A failed write is
+ * retried with backoff, and the messages that depend on it wait.
  */
 export interface Delivery extends DeliveryGroup {
   readonly name: string;
   /** The number of the Delivery within its group, from 1. The name ends with it. */
   readonly part: number;
-  /** Grows with each Delivery in this process. Of two Deliveries that are due at the same time, the older is written first. */
+  /** The order in which this process made or loaded its Deliveries. If two are due at once, the older is written first. */
   readonly place: number;
   readonly streams: Map<string, StreamState>;
+  /** The time of the unsaved change that is due first; Infinity if the Delivery is clean. */
   dirtySinceMs: number;
   isUrgent: boolean;
-  /** How long the change at `dirtySinceMs` may wait for a write. Of all unsaved changes, it is the one that is due first. */
+  /** How long the change at `dirtySinceMs` may wait for a write. */
   flushMs: number;
   /** Each stream's `stored` value in the write in flight; null if no write is in flight. */
   saving: ReadonlyMap<string, StreamState["stored"]> | null;
   notBeforeMs: number;
-  /** Writes that failed in a row, and why the last one did; 0 and "" after one that succeeded. */
+  /** The number of writes that failed in a row, and the reason of the last failure; 0 and "" after a success. */
   failures: number;
   refusal: string;
   /** The size of its streams when they were last serialized. A full Delivery takes no new streams. */
   bytes: number;
   /** Digests of content that this process loaded or may have written. A conflict with such content has nothing to adopt. */
   ours: readonly string[];
-  /** The Delivery that took streams from this Delivery. It must be stored before this Delivery is written without those streams. */
+  /** The new Delivery of a split. It must be stored before this Delivery is written without the streams that moved. */
   after: Delivery | null;
 }
 
 /**
- * A Delivery takes new streams up to this size. The rest of `deliveryBytesMax` is room for a message to each of them at once: in a
- * burst, a split would double the writes.
+ * A Delivery takes new streams up to this size. The rest of `deliveryBytesMax` is kept free so that all of its streams can queue
+ * a message at once: in a burst, a split would double the writes.
  */
 const fillBytes = 32_768;
 /**
@@ -100,7 +101,7 @@ export function newDelivery(group: DeliveryGroup, part: number): Omit<Delivery, 
   };
 }
 
-/** Moves the newer half of the streams to a new Delivery, which is stored first: a crash in between leaves two copies, never none. */
+/** Moves the newer half of the streams to `to`, which is stored first: a crash in between leaves two copies, never none. */
 export function split(delivery: Delivery, to: Delivery): void {
   for (const [key, stream] of [...delivery.streams].slice(Math.ceil(delivery.streams.size / 2))) {
     delivery.streams.delete(key);
@@ -109,7 +110,7 @@ export function split(delivery: Delivery, to: Delivery): void {
   delivery.after = to;
 }
 
-/** True if a Delivery's streams are to be divided. A single stream always fits (`queuedBytesMax`). */
+/** True if the Delivery must be split. A single stream always fits (`queuedBytesMax`). */
 export function isOverfull(delivery: Delivery): boolean {
   return (delivery.bytes > deliveryBytesMax || hasLargeStreams(delivery)) && delivery.streams.size > 1;
 }

@@ -8,7 +8,7 @@ import { type Pace, paceAfter, requestsAtOnce } from "./patience.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isOnHost, isWebhook } from "../../destination/kinds.ts";
 
-/** Requests in flight to a URL in a Secret, whose host is not known: several of them may share the connections to one. */
+/** The limit of concurrent requests to a URL in a Secret. Its host is unknown, so several such URLs may share one host. */
 export const unknownHostInFlightMax = 16;
 /**
  * An endpoint may have this many requests in flight for each free place at its host. A hanging endpoint takes 48 of 64, and
@@ -25,9 +25,9 @@ export const endpointsMax = 10_000;
 /**
  * The address of a message. Failures are counted per **endpoint**, concurrent requests per **host**.
  *
- * A webhook's endpoint is its URL as written with its credentials, and many endpoints may share a host. A tenant that owns a webhook
- * (`Rule.owner`) has its own of both. On a git host, each pair of owner and account is a separate endpoint and host, because each
- * installation and each token has its own rate limits.
+ * A webhook's endpoint is its URL as written with its credentials, and many endpoints may share a host. A tenant that owns a
+ * webhook (`Rule.owner`) gets a separate endpoint and host. On a git host, each pair of repository owner and account is a
+ * separate endpoint and host, because each installation and each token has its own rate limits.
  */
 export interface Address {
   readonly endpoint: string;
@@ -41,8 +41,9 @@ export interface Address {
 }
 
 /**
- * Pass `isUnchanged` for a message that says "No changes". On a git host such messages have endpoints of their own, the **side lanes**:
- * one for comments and one for the rest. Writes go one a second, so each message in flight delays the next outcome.
+ * The address of a rule's messages about `repo`. Pass `isUnchanged` for a message that says "No changes". On a git host such
+ * messages have separate endpoints, the **side lanes**: one for comments and one for the rest. A host gets one write a second, so
+ * each message in flight delays the next outcome.
  */
 export function addressOf(rule: Rule, repo: string, { isUnchanged = false } = {}): Address {
   const { config } = rule;
@@ -66,15 +67,15 @@ function addressOnHost({ account }: Rule, repo: string): Address {
 }
 
 /**
- * A URL template has a literal host. A URL in a Secret is unknown here, so the Secret's name stands for endpoint and host.
+ * A URL template has a literal host. A URL in a Secret is unknown here, so the Secret's name is used as endpoint and host.
  * Another CA or client certificate makes another endpoint: it has its own connections, which fail separately. So does another
- * token, because a receiver such as Slack has one URL for all, and counts its limits by token.
+ * token, because a receiver such as Slack has one URL for all customers, and counts its limits by token.
  */
 function addressOfWebhook({ url, urlSecret, tls, auth }: WebhookConfig, owner: string | undefined): Address {
   const written = urlSecret === null ? url : `Secret ${nameOf(urlSecret)}`;
   const secrets = tls === null ? [] : [tls.ca, tls.client?.certificate ?? null];
   const token = auth.kind === "none" ? [] : [`as ${nameOf(auth.kind === "basic" ? auth.password : auth.secret)}`];
-  // The owner comes first: a tenant writes the URL, and could end it with any words.
+  // The owner comes first in the key. A tenant writes the URL, and could imitate any text that follows the URL.
   const whose = owner === undefined ? "" : `${owner}'s `;
   const endpoint = [`${whose}webhook`, written, ...secrets.map((it) => (it === null ? "-" : nameOf(it))), ...token].join(" ");
   if (urlSecret !== null) {
@@ -99,7 +100,7 @@ interface Endpoint {
   /** `failures` by repository. */
   readonly failuresOf: Map<string, number>;
   pausedUntilMs: number;
-  patience: Pace | null;
+  pace: Pace | null;
   hindrance: Hindrance | null;
 }
 
@@ -131,9 +132,8 @@ export class Endpoints {
     const known = this.#known.get(endpoint);
     if (known === undefined) return 0;
     const share = endpoint === host ? Infinity : left * endpointShare;
-    const hasRoom =
-      known.inFlight < (isProbing(known) || isSideLane === true ? 1 : Math.min(share, requestsAtOnce(known.patience)));
-    return hasRoom ? Math.max(known.pausedUntilMs, known.patience?.nextMs ?? 0) : Infinity;
+    const hasRoom = known.inFlight < (isProbing(known) || isSideLane === true ? 1 : Math.min(share, requestsAtOnce(known.pace)));
+    return hasRoom ? Math.max(known.pausedUntilMs, known.pace?.nextMs ?? 0) : Infinity;
   }
 
   /** The repository's failures in a row, so that the next probe can prefer another repository. null if the endpoint is open. */
@@ -154,7 +154,7 @@ export class Endpoints {
       failures: 0,
       failuresOf: new Map(),
       pausedUntilMs: 0,
-      patience: null,
+      pace: null,
       hindrance: null,
     };
     this.#known.set(endpoint, known);
@@ -173,7 +173,7 @@ export class Endpoints {
     known.inFlight -= 1;
     judge(known, { address, outcome }, now);
     this.#known.delete(endpoint);
-    if (known.inFlight > 0 || known.failures > 0 || known.pausedUntilMs > now || known.patience !== null)
+    if (known.inFlight > 0 || known.failures > 0 || known.pausedUntilMs > now || known.pace !== null)
       this.#known.set(endpoint, known);
     this.#forgetOldest();
   }
@@ -191,10 +191,11 @@ function isProbing({ failures }: Endpoint): boolean {
   return failures >= breakerFailures;
 }
 
+/** Updates the endpoint's pace, failure count and pause from the outcome of one request. */
 function judge(known: Endpoint, { address, outcome }: { address: Address; outcome: Outcome }, now: number): void {
   const isRetry = outcome.kind === "retry";
   const sinceMs = known.hindrance?.sinceMs ?? now;
-  known.patience = paceAfter(known.patience, outcome, now);
+  known.pace = paceAfter(known.pace, outcome, now);
   if (isRetry && outcome.isOverBudget === true && address.isSideLane === true) {
     known.pausedUntilMs = outcome.notBeforeMs;
     known.hindrance = { reason: outcome.reason, isOverBudget: true, sinceMs };

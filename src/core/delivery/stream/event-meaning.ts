@@ -40,7 +40,10 @@ export function isNews({ phase, key }: Rollout, position: ReceiverPosition): boo
   return meansUnsettled(position.event) || meansDeployed(position.event);
 }
 
-/** True if the rollout seems deployed before Signalman saw it. Its progress is not reported (docs/reference/guarantees-in-detail.md#first-sight). */
+/**
+ * True if the rollout seems deployed before Signalman saw it. Its progress is not reported
+ * (docs/reference/guarantees-in-detail.md#first-sight).
+ */
 export function looksSettled(rollout: Rollout): boolean {
   const { clusters } = rollout;
   return clusters.total > 0 && clusters.ready === clusters.total && rollout.waitingFor.every(isConfirmation);

@@ -1,6 +1,7 @@
 import type { Rule } from "../../notification/rule.ts";
 
-// A preview and an application each have a stream of their own, beside the stream of their GitRepo. `subject` tells them apart.
+// A comment can also follow the pull request of a preview, or the source repository of an application. Each has a separate stream
+// beside the GitRepo's stream, with another `subject`.
 
 /** An entry of `pullRequestComment.sources`. */
 export interface Source {
@@ -12,7 +13,7 @@ export function previewSubject({ number }: { readonly number: number }): string 
   return `preview/${number}`;
 }
 
-/** Has the repository, so that nothing of a stream is sent to a repository that is no longer named. */
+/** The subject of a source's stream. It includes the repository, so that the stream ends when the source names another one. */
 export function sourceSubject({ name, repository }: Source): string {
   return `source/${name}/${repository.toLowerCase()}`;
 }
@@ -21,11 +22,12 @@ export function isPreview(subject: string): boolean {
   return subject.startsWith("preview/");
 }
 
-/** undefined for the subject of another kind of stream. */
+/** The source's name in a subject from `sourceSubject`; undefined for any other subject. */
 export function sourceNameIn(subject: string): string | undefined {
   return subject.startsWith("source/") ? subject.split("/")[1] : undefined;
 }
 
+/** True for the subject of a preview's or a source's stream. */
 export function isFollowed(subject: string): boolean {
   return isPreview(subject) || sourceNameIn(subject) !== undefined;
 }
@@ -47,7 +49,7 @@ export function asksToFollow(rule: Rule, subject: string): boolean {
   return sourcesOf(rule).some((it) => sourceSubject(it) === subject);
 }
 
-/** False for the streams of news, such as those of a bundle or a cluster. */
+/** True if the stream reports rollouts. False for the streams of other events, such as those about a bundle or a cluster. */
 export function isAboutRollouts({ subject }: { readonly subject: string }): boolean {
   return subject === "" || isFollowed(subject);
 }

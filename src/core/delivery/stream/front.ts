@@ -15,18 +15,19 @@ const triedAgainMs = 3_600_000;
  *
  * - queued: waits for its turn.
  * - storing: waits until its intent ("the receiver may see this position") is saved. Skipped if an earlier intent covers it.
- * - stored: waits until its pause is over and its endpoint has room.
- * - sending: is in flight. `delivered` ends it; `retry` and `unknown` return it to stored. After `unknown`, the host is read before
- *   the next write, and a webhook gets the identical message.
+ * - stored: waits until its pause is over and its endpoint can take a request.
+ * - sending: is in flight. `delivered` ends it; `retry` and `unknown` return it to stored. After `unknown`, the host is read
+ *   before the next write, and a webhook gets the identical message.
  * - parked: is queued again after a change, after a pause, or when another commit must be reported.
  */
 export type FrontPhase = "queued" | "storing" | "stored" | "sending" | "parked";
 
+/** The sending state of a queue's first message, its **front**. */
 export interface Front {
   readonly phase: FrontPhase;
   /** The earliest time to send, or to try a parked message again. */
   readonly notBeforeMs: number;
-  /** The end of a pause for this message alone. A message that replaces it may be more urgent, and does not inherit it. */
+  /** The end of a pause for this message alone. A message that replaces it may be more urgent, and does not inherit the pause. */
   readonly deferredUntilMs: number;
   /** Tries that failed in a row. */
   readonly failures: number;
@@ -36,10 +37,11 @@ export interface Front {
   readonly leftMs: number;
   /** True if a try may have arrived: the destination must read before it writes. */
   readonly verify: boolean;
+  /** The `ParkCode` of the error that parked the message. */
   readonly parkedFor: string;
   /** The commit of the parked message. A message about another commit gets its own try. */
   readonly parkedCommit: string;
-  /** True if another stream closed this mark while the message was in flight. It may be overwritten, so it is sent again. */
+  /** True if another stream closed the mark while the message was in flight. That may overwrite the mark, so it is sent again. */
   readonly isClosed: boolean;
 }
 
@@ -58,7 +60,7 @@ export function newFront(): Front {
   };
 }
 
-/** A stream's tries to send. Each function below is one move between the phases, or a note on the way. */
+/** A stream's tries to send. The functions below change the phase of the first message, or record a fact about it. */
 export interface Tries {
   readonly front: Front;
   /** The time when any process first prepared to send the front; 0 if none has yet. */
@@ -121,7 +123,7 @@ export function awaitRetry(
   change(stream, { lastError: outcome.reason });
 }
 
-/** The next message starts with no pause and no failures. */
+/** Records that the first message was delivered. The next message starts with no pause and no failures. */
 export function succeed(stream: Tries, { event }: Message, now: number): void {
   // A closing message does not read the mark of the running commit, so the next message must still verify.
   startWith(stream, { verify: stream.front.verify && event === "GitRepoRemoved" });
@@ -155,7 +157,10 @@ export function resetFront(stream: Tries): void {
   startWith(stream, {});
 }
 
-/** A parked stream stays parked: another message about the same commit fixes nothing, and `unpark` must find the stream. */
+/**
+ * Prepares for a new first message, which inherits the pause, the failures and `verify`. A parked stream stays parked: another
+ * message about the same commit fixes nothing, and `unpark` must find the stream.
+ */
 export function resetFrontKeepingPause(stream: Tries): void {
   const { phase, verify, notBeforeMs, failures, parkings, parkedFor, parkedCommit } = stream.front;
   const parked = phase === "parked" ? { phase, parkedFor, parkedCommit } : {};

@@ -5,14 +5,14 @@ import { meansDeployed } from "./event-meaning.ts";
 import { positionOf } from "./receiver-position.ts";
 
 /**
- * Repairs the queue behind a dropped message. The next message takes over its `previousCommit`. If it was a success, the next
- * success names its pull requests. Its commit did run, so a failure names them only if that same commit fails.
+ * Repairs the queue behind a dropped message. The next message takes over its `previousCommit`. If the dropped message was a
+ * success, the next success names its pull requests. They did run, so a failure names them only if that same commit fails.
  */
 export function closeGap(dropped: Message, behind: readonly Message[]): readonly Message[] {
   const [next, ...others] = dropped.endsFailure === true ? withEnd(behind) : behind;
   if (next === undefined) return [];
   const continued = { ...next, previousCommit: dropped.previousCommit, relation: relationOver(dropped, next) };
-  return withWords(
+  return withPullRequestStates(
     dropped,
     dropped.event === "GitRepoReady" ? withArrivals(dropped, [continued, ...others]) : [continued, ...others],
   );
@@ -43,8 +43,8 @@ function withArrivals({ commit, pullRequests }: Message, behind: readonly Messag
   });
 }
 
-/** The next message that tells the ledger's news also tells the words of the dropped one, unless it has newer ones. */
-function withWords(dropped: Message, behind: readonly Message[]): readonly Message[] {
+/** Passes the dropped message's states of pull requests to the next message with news of the ledger. Newer states win. */
+function withPullRequestStates(dropped: Message, behind: readonly Message[]): readonly Message[] {
   const heir = behind.find((it) => it.ledgerVersion !== undefined);
   if (heir === undefined) return behind;
   const known = new Set(concernedBy(heir).map(({ number }) => number));

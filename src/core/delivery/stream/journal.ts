@@ -5,7 +5,10 @@ import { looksSettled } from "./event-meaning.ts";
 import { attemptOf } from "./receiver-position.ts";
 import type { LastRun } from "./last-run.ts";
 
-/** The commits that Fleet was seen to deploy, and the state that each shows. reports/commits/fates.ts derives fates from this. */
+/**
+ * The commits that Fleet was seen to deploy (the **turns**), and the state that the receiver shows for each.
+ * reports/commits/fates.ts derives the final states of replaced commits from the journal.
+ */
 export interface Journal {
   /** Oldest first, each commit once: a commit that returns moves to the end. The last is Fleet's current commit. */
   readonly turns: readonly SeenCommit[];
@@ -27,25 +30,28 @@ export interface SeenCommit {
   readonly commit: string;
   /** The observed result. ill: the commit ran, and has failed since. */
   readonly outcome: "open" | "ran" | "ill" | "failed";
-  /** The state at the receiver. "": no message was ever intended · unknown: one may have arrived · ended: its own outcome. */
+  /**
+   * What the receiver shows for the commit. "": no message was ever intended · unknown: a message may have arrived · ended: the
+   * commit's own outcome.
+   */
   readonly shows: "" | "unknown" | "pending" | "ended" | Fate["fate"];
   /** Whether the commit changed the GitRepo. Absent if that was never seen: its changes then show with the next commit. */
   readonly change?: "some" | "none" | undefined;
   /** See `Rollout.mayHaveComeEarlier`. */
   readonly mayHaveComeEarlier?: true | undefined;
-  /** Set if a bundle showed trouble of this commit's own (`BundleTrouble`), until the commit runs. */
+  /** Set if a bundle had trouble that began with this commit (`BundleTrouble`). Cleared when the commit runs. */
   readonly hadTrouble?: true | undefined;
-  /** Set if the commit's success ended a failure: its own, or that of an earlier commit. */
+  /** Set if the commit's success ended a failure of this commit or of an earlier commit. */
   readonly isRecovery?: true | undefined;
   /** Set if the rule did not ask for the commit's outcome. The stream goes on as if it had been sent. */
   readonly isLeftOut?: true | undefined;
-  /** Set on one commit at most: no earlier turn descends from it (reports/commits/tip.ts). A commit that returns loses it. */
+  /** Set on one commit at most, from which no earlier turn descends (reports/commits/tip.ts). Cleared if the commit returns. */
   readonly isTip?: true | undefined;
 }
 
 /** Commits remembered by a stream that marks commits, waiting ones included. */
 export const seenCommitsMax = 100;
-/** The same for a stream that marks no commits: a webhook's queue may fill all but 8 KiB of a Delivery. */
+/** Commits remembered by a stream that marks no commits. They are few, because a webhook's queue may fill most of a Delivery. */
 export const unmarkedSeenCommitsMax = 8;
 
 export const emptyJournal: Journal = { turns: [], runs: "", attempt: "", readyMs: 0 };
@@ -79,7 +85,7 @@ export function observe(journal: Journal, rollout: Rollout, { seenCommitsMax, le
   };
 }
 
-/** A commit that returns keeps its mark, and its change if no outcome has been reported since. */
+/** A new turn for the rollout's commit. A commit that returns keeps `shows`, and `change` if no outcome was reported since. */
 function begunTurn({ key: { commit }, mayHaveComeEarlier }: Rollout, turns: readonly SeenCommit[]): SeenCommit {
   const index = turns.findIndex((it) => it.commit === commit);
   const { shows = "", change } = turns[index] ?? {};
@@ -112,7 +118,10 @@ function turnAfter(turn: SeenCommit, rollout: Rollout, turns: readonly SeenCommi
   return { ...kept, outcome, change: isTheFix ? "some" : change, isRecovery: true };
 }
 
-/** `Rollout.changed` is also false while Fleet has not yet handed the commit to the clusters. */
+/**
+ * Whether the rollout's commit changed the GitRepo; undefined if that is not known yet. `Rollout.changed` alone cannot say,
+ * because it is also false while Fleet has not yet handed the commit to the clusters.
+ */
 function changeShownBy(rollout: Rollout, turns: readonly SeenCommit[]): SeenCommit["change"] {
   // An inherited change belongs to an earlier commit, unless the stream has not seen that commit.
   if (rollout.isChangeInherited === true && turns.some((it) => it.change === "some"))
@@ -129,8 +138,8 @@ function isFailing(turns: readonly SeenCommit[]): boolean {
 }
 
 /**
- * True if all that `after` adds to `before` is about commits that have changed nothing so far, and of which nobody was told. A
- * process that starts without that knowledge takes them for commits that came while it was stopped, and has nothing to say either.
+ * True if `after` adds only unreported commits that have changed nothing so far. Such a step need not be stored soon: after a
+ * crash, the next process treats them as commits that came while it was stopped, and reports nothing either.
  */
 export function isQuietStep(before: Journal, after: Journal): boolean {
   const loud = after.turns.findLast((it) => !isQuiet(it));
@@ -175,8 +184,8 @@ function outcomeAfter(before: SeenCommit["outcome"], seen: "open" | "ran" | "fai
 }
 
 /**
- * Trims to `commitsMax`, oldest first: unchanged commits that the next one stands for, then closed commits, then open ones.
- * The current commit stays, and so do the `kept` ones: the running commit, and the ledger's.
+ * Trims the turns to `commitsMax`, oldest first. It drops unreported, unchanged commits that have the same outcome as the next
+ * commit, then closed commits, then open ones. The current commit stays, and so do the running commit and the ledger's (`kept`).
  */
 function newest(
   turns: readonly SeenCommit[],
@@ -192,8 +201,8 @@ function newest(
     open = [],
   } = Object.groupBy(others, (it) => (alike.has(it) ? "spare" : isOpen(it) ? "open" : "ended"));
   const forgotten = new Set([...spare, ...ended, ...open].slice(0, turns.length - commitsMax));
-  // A change that has not run yet, or that the ledger has not seen, counts with the next commit. Otherwise, its pull requests
-  // would not hear of the success.
+  // If a dropped commit has a change that has not run yet, or that the ledger has not seen, the next commit inherits the change.
+  // Otherwise the success would not be reported to its pull requests.
   const settled = turns.findIndex((it) => kept.includes(it.commit));
   const inherits = (index: number): boolean => {
     const before = turns[index - 1];
@@ -221,7 +230,7 @@ export function mayBePending({ turns }: Journal): readonly SeenCommit[] {
   return turns.filter(isOpen);
 }
 
-/** The commits whose marks are written again after a crash. The red mark of a commit that failed would stay. */
+/** The commits whose marks are written again after a crash. A failed commit is left out, because its failed mark would stay. */
 export function openCommits(journal: Journal): readonly string[] {
   return mayBePending(journal).flatMap((it) => (it.outcome === "failed" ? [] : it.commit));
 }
@@ -244,12 +253,15 @@ export function ranBefore({ turns, runs }: Journal, commit: string): string {
   return turns.findLast((it) => it.commit !== commit && hasRun(it))?.commit ?? "";
 }
 
-/** True if the commit shows that its change did not run, although later commits contain it. Only the ledger can end that. */
+/**
+ * True if the commit's mark says that its change did not run, although later commits contain the commit. Only a new state in the
+ * ledger can replace such a mark.
+ */
 export function isWithoutSuccess({ shows }: SeenCommit): boolean {
   return shows === "reverted" || shows === "replaced" || shows === "unconfirmed";
 }
 
-/** The replaced commits after the last of them that ran. */
+/** The turns after the last replaced commit that ran, without the current commit. */
 export function sinceLastRun(turns: readonly SeenCommit[]): readonly SeenCommit[] {
   const replaced = turns.slice(0, -1);
   return replaced.slice(replaced.findLastIndex(hasRun) + 1);

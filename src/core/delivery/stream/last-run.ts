@@ -1,24 +1,27 @@
 import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
 import type { BundleFacts } from "../../verdict/rollout.ts";
 
-/** What a journal keeps about the commit that `runs`, to say what it changed and what the next one changes (reports/changes/since-last-run.ts). */
+/**
+ * What a journal keeps about the running commit (`Journal.runs`), to say what that commit changed and what the next commit
+ * changes (reports/changes/since-last-run.ts).
+ */
 export interface LastRun {
-  /** The commit that ran before it; "" if none is known. */
+  /** The commit that ran before the running commit; "" if none is known. */
   readonly previous: string;
-  /** The target's bundles when it was last seen ready. Absent if they are not known. */
+  /** The target's bundles when the commit was last seen ready. Absent if they are not known. */
   readonly bundles?: readonly BundleFacts[] | undefined;
-  /** What it changed, until another commit comes. Absent if that is not known. */
+  /** What the running commit changed, kept until another commit comes. Absent if that is not known. */
   readonly changes?: Changes | undefined;
-  /** Set once another commit has come: the names of those `bundles` that the clusters have got a change of since. */
+  /** The names of the `bundles` that have changed on the clusters since. Set once another commit has come. */
   readonly touched?: readonly string[] | undefined;
   /**
-   * The bundles whose change has run well beside another's failure, and the commit with which it did. They replace those in
-   * `bundles` when the next commit comes. One that was removed has no revision.
+   * The bundles whose change was deployed while another bundle failed, and the commit that deployed them. They replace their
+   * entries in `bundles` when the next commit comes. A removed bundle has an empty revision.
    */
   readonly beside?: { readonly commit: string; readonly bundles: readonly BundleFacts[] } | undefined;
 }
 
-/** Replaces some of the bundles. One without a revision is gone. */
+/** Adds or replaces the bundles in `difference`, and removes those that have an empty revision there. */
 export function withDifference<Facts extends BundleFacts>(
   base: readonly Facts[] | undefined,
   difference: readonly Facts[] | undefined,

@@ -21,12 +21,11 @@ export interface Observed {
 
 const change: Change<Observed> = changeStream;
 
-/** Ends the silence of the first sight. */
+/** Sets `origin`, so that outcomes are news although the stream has reported nothing yet. */
 export function beginAt(stream: Observed, commit: string): void {
   change(stream, { origin: commit });
 }
 
-/** The functions of journal.ts make the new value from the old one. */
 export function recordJournal(stream: Observed, journal: Journal): void {
   change(stream, { journal });
 }
@@ -43,7 +42,7 @@ export function recordGate(stream: Observed, gate: Observed["gate"]): void {
   change(stream, { gate });
 }
 
-/** Forgets the former repository. `commit`, the first of the new one, is news. */
+/** Forgets the former repository. `commit` is the first commit seen in the new repository, and its outcome is news. */
 export function observeRepository(stream: Observed, commit: string): void {
   change(stream, { origin: commit, journal: emptyJournal, ledger: emptyLedger, rolloutMemory: "" });
 }

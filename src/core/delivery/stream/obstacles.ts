@@ -6,11 +6,14 @@ export interface Obstacles {
   readonly conditionError: string;
   /** The commit that is not admitted because it is behind a reported commit or diverged from it, or "". */
   readonly staleCommit: string;
-  /** The time when the stream began to wait for the order of commits; Infinity if it does not wait. A webhook waits at most `maxHold`. */
+  /** When the stream began to wait for the order of commits; Infinity if it does not wait. A webhook waits at most `maxHold`. */
   readonly awaitsGitSinceMs: number;
-  /** The comparison without which a webhook last went on. While it has no answer, the outage that was waited for goes on. */
+  /**
+   * The comparison of commits for which a webhook last stopped waiting. While it has no answer, the git host's outage is taken to
+   * last, and later commits wait only briefly (reports/git-deadline.ts).
+   */
   readonly guessed?: { readonly base: string; readonly head: string } | undefined;
-  /** The time since when pull requests or other details are missing, through all later commits; Infinity if none is missing. */
+  /** When the stream began to wait for pull requests or other details; Infinity if it does not. A new commit keeps the time. */
   readonly awaitsDetailsSinceMs: number;
   /** Set while a report is overdue (core/active-rules/stuck-reports.ts). It is stored, so that `explain` can show it. */
   readonly stuck: { readonly cause: string; readonly reason: string; readonly sinceMs: number } | undefined;
@@ -18,7 +21,7 @@ export interface Obstacles {
 
 const change: Change<Obstacles> = changeStream;
 
-/** A wait that has begun keeps its start, or its deadline would never come. */
+/** Notes that the stream waits for git history. A wait that has begun keeps its start, or its deadline would never come. */
 export function awaitGit(stream: Obstacles, now: number): void {
   change(stream, { awaitsGitSinceMs: Math.min(stream.awaitsGitSinceMs, now) });
 }

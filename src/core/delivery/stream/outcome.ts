@@ -22,7 +22,7 @@ export type Outcome =
       readonly endpoint?: "answered" | "unasked";
       /** A webhook's receiver said that it gets too many requests. */
       readonly isTooFast?: true;
-      /** Signalman's own hourly budget of writes has no room for this write. It may have room for a more important one. */
+      /** Signalman's own hourly budget of writes does not allow this write. It may still allow a more important write. */
       readonly isOverBudget?: true;
     }
   | { readonly kind: "park"; readonly code: ParkCode; readonly reason: string }
@@ -47,7 +47,7 @@ export const noRequestCodes: ReadonlySet<ParkCode> = new Set<ParkCode>([
   "NotOnGitHub",
 ]);
 
-/** Stable; the condition's reason on the Notification and the metric's label. */
+/** Why a message is parked. The codes must not change: each is a reason in a Notification's condition and a metric's label. */
 export type ParkCode =
   | "SecretMissing"
   | "NotInstalled"

@@ -2,7 +2,7 @@ import type { Outcome } from "./outcome.ts";
 
 /** The pace for a receiver that has answered 429: first one request a second, then one at a time, then two, and so on. */
 export interface Pace {
-  /** Messages that it has accepted since. */
+  /** The number of messages that the receiver has accepted since its 429. */
   readonly accepted: number;
   /** The earliest time for the next request. */
   readonly nextMs: number;
@@ -12,11 +12,11 @@ export interface Pace {
 
 /** Slack's pace for one channel. */
 const gapMs = 1_000;
-/** Each step may cost a refused request, so it is earned by this many accepted ones. */
+/** The pace rises after this many accepted requests. It rises slowly, because each rise may cost a refused request. */
 const acceptedInStep = 5;
 const lastsMs = 600_000;
 
-/** The patience after an answer; null if none is needed. */
+/** The pace after the receiver's answer; null if requests need not be slowed down. */
 export function paceAfter(before: Pace | null, outcome: Outcome, now: number): Pace | null {
   if (outcome.kind === "retry" && outcome.isTooFast === true) {
     const nextMs = Math.max(now + gapMs, outcome.endpointUntilMs);
@@ -30,6 +30,6 @@ export function paceAfter(before: Pace | null, outcome: Outcome, now: number): P
 }
 
 /** The requests that the receiver gets at a time. */
-export function requestsAtOnce(patience: Pace | null): number {
-  return patience === null ? Infinity : Math.max(1, Math.floor(patience.accepted / acceptedInStep));
+export function requestsAtOnce(pace: Pace | null): number {
+  return pace === null ? Infinity : Math.max(1, Math.floor(pace.accepted / acceptedInStep));
 }

@@ -11,9 +11,9 @@ import type { Attachment } from "./attachment.ts";
 import type { Received } from "./received.ts";
 import { type Change, changeStream } from "./change.ts";
 
-/** `order: every`, for each stream. */
+/** The longest queue of one stream under `order: every`. */
 export const queuedMessagesMax = 200;
-/** One stream's waiting messages may fill a Delivery of their own, with room for the stream itself: some 40 messages. */
+/** The largest size of one stream's queue: some 40 messages. The queue and the rest of the stream must fit into one Delivery. */
 export const queuedBytesMax = 57_344;
 
 /** A stream's messages. Their numbers grow along the queue, and a message in flight stays first until it is answered. */
@@ -22,7 +22,7 @@ export interface Queue {
   readonly sequence: number;
   /** The installation's name in the last numbered message; "" if it had none. */
   readonly installation: string;
-  /** `latest`: the one being sent and at most one that waits. `every`: all, oldest first, bounded by count and bytes. */
+  /** Under `latest`: the message in flight and at most one more. Under `every`: all, oldest first, bounded by count and bytes. */
   readonly queue: readonly Message[];
   /**
    * A withdrawn webhook message that may have arrived, or null. If the next message reports the same event, this message is sent
@@ -30,7 +30,7 @@ export interface Queue {
    */
   readonly unanswered: Message | null;
   /**
-   * Under `every`: the unsent, unstored messages that were queued when a former holder's late write was adopted (adopt.ts),
+   * Under `every`: the unsent, unstored messages that were queued when a former Lease holder's late write was adopted (adopt.ts),
    * oldest first. requeue-unplaced.ts queues them again once their git relations are known. Bounded like the queue.
    */
   readonly unplaced: readonly Message[];
@@ -120,7 +120,7 @@ export function appendUnnumbered(stream: Queue, message: Message): void {
   change(stream, { queue: [...stream.queue, message] });
 }
 
-/** Notes on the last message what has happened since, unreported. That counts as received when the message arrives. */
+/** Notes on the last message what has happened since without a report. The stream records it once the message is delivered. */
 export function amendLast(stream: Queue, since: Pick<Message, "endedIn" | "runningUnreported">): void {
   const last = stream.queue.at(-1);
   if (last !== undefined) change(stream, { queue: [...stream.queue.slice(0, -1), { ...last, ...since }] });
@@ -167,14 +167,20 @@ function withNumber(stream: Queuing, message: Message): Message {
   return { ...unnamed, sequence: nextSequence(stream, message), ...(installation !== "" && { installation }) };
 }
 
-/** A receiver finds an open alert by a key that has the name in it. So a stream takes a new name only between two failures. */
+/**
+ * The installation's name for the next message. A receiver finds an open alert by a key that contains this name, so a stream
+ * keeps the former name while a failure is open.
+ */
 function installationFor({ rule, installation, sequence, queue, hasOpenFailure, destinationType }: Queuing): string {
   const isFailing = hasOpenFailure || queue.some((it) => it.sequence !== 0 && it.rollout.failure !== null);
   const keepsName = isFailing && sequence !== 0 && traitsOf(destinationType).repeatsMessage;
   return keepsName || rule === null ? installation : (rule.installation ?? "");
 }
 
-/** Starts at Unix time in seconds: a recreated stream must use greater numbers, or receivers would drop its messages. */
+/**
+ * Takes the next sequence number. Numbers start at the Unix time in seconds, because a recreated stream must use greater numbers,
+ * or receivers would drop its messages.
+ */
 function nextSequence(stream: Queuing, { createdMs }: Message): number {
   raiseSequence(stream, (stream.sequence || Math.floor(createdMs / 1_000)) + 1);
   return stream.sequence;
@@ -191,7 +197,7 @@ export function numberFront(stream: Queuing, message: Message): Message {
   return placed;
 }
 
-/** Takes the id from the first message, whose body has changed. It must be stored under a new id before it is sent. */
+/** Clears the id of the first message, whose body has changed. The message must be stored under a new id before it is sent. */
 export function renewFront(stream: Queuing, message: Message): void {
   change(stream, { queue: stream.queue.with(0, { ...message, id: "" }) });
   becomeQueued(stream, stream.front.notBeforeMs);
@@ -202,6 +208,7 @@ export function forgetUnanswered(stream: Queue): void {
   change(stream, { unanswered: null });
 }
 
+/** Removes the first message, which was delivered. */
 export function shiftFront(stream: Queuing, message: Message, now: number): void {
   change(stream, { queue: stream.queue.slice(1) });
   succeed(stream, message, now);
@@ -233,8 +240,8 @@ export function dropFront(stream: Queuing): void {
 }
 
 /**
- * New fates make a new message. New cluster counts do so only if the destination follows text closely, as a status does. Neither
- * does under `every`, because such updates would push outcomes out of the queue.
+ * True if `b` says nothing new after `a`. Other fates are new. Other cluster counts are new only if the destination follows text
+ * closely, as a status does. Under `every` neither counts, because such updates would push outcomes out of the queue.
  */
 function reportsTheSame(a: Message, b: Message, rule: Rule): boolean {
   if (!isSameEvent(a, b)) return false;
@@ -246,9 +253,9 @@ function reportsTheSame(a: Message, b: Message, rule: Rule): boolean {
   return a.rollout.confirming === b.rollout.confirming && isSameValue(a.rollout.clusters, b.rollout.clusters);
 }
 
-/** Ignores the attempt: the same event after a forceSync or a changed spec is not news. */
+/** True if `b` repeats the event of `a`. The attempt is ignored: a repeat after a forceSync or a changed spec is not news. */
 export function isSameEvent(a: Message, b: Message): boolean {
-  // A message about apps is made once, from a change of their records.
+  // A message about apps is never a repetition: it is made only once, when their records change.
   if (a.appNews !== undefined) return false;
   if (a.failing !== undefined && b.failing?.some((it) => a.failing?.includes(it) !== true) === true) return false;
   if (a.gitRepo.uid !== b.gitRepo.uid || a.event !== b.event || a.commit !== b.commit) return false;

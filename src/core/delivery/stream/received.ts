@@ -8,7 +8,7 @@ import { type ReceiverPosition, positionAfter, isSamePosition, positionOf, possi
 import type { Attachment } from "./attachment.ts";
 import { type Change, changeStream } from "./change.ts";
 
-/** Epochs opened in a row by attempts of unknown outcome; more than a handful means a receiver that never answers. */
+/** The most possible positions that are kept, one for each epoch. More than a few mean that the receiver never answers. */
 export const possibleMax = 20;
 
 /** The receiver's acknowledged and possible positions. The next message is compared with them and continues from them. */
@@ -17,9 +17,9 @@ interface Fields {
   readonly acknowledged: ReceiverPosition | null;
   /** Later positions that the receiver may have seen, oldest first. Only the latest of each epoch is kept. */
   readonly possible: readonly ReceiverPosition[];
-  /** The last commit acknowledged as deployed, or "". A version without a ledger counts pull requests from there. */
+  /** The last commit acknowledged as deployed, or "". An earlier release, which has no ledger, lists pull requests from there. */
   readonly deployedCommit: string;
-  /** The version of the stream's ledger that the receiver was told. */
+  /** The version of the stream's ledger up to which the receiver has all news. */
   readonly toldVersion: number;
   /** A running commit that the rule did not ask to report, or "". Going back from it is still a rollback. */
   readonly runningUnreported: string;
@@ -28,11 +28,11 @@ interface Fields {
   /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
   readonly shownText: string;
   /**
-   * For a webhook: the bundles whose failure it was told, and that have not run well since. Absent without an open failure, and if
-   * an earlier version has told that.
+   * For a webhook: the bundles that were reported as failed and have not recovered. Absent if no failure is open, or if an
+   * earlier release reported the failure.
    */
   readonly failing?: readonly string[] | undefined;
-  /** With an open failure of a bundle: the name by which the receiver knows its cluster, which may be deleted before the end. */
+  /** The cluster's name as reported with a bundle's failure. The cluster may be deleted before the recovery. */
   readonly shownCluster?: string | undefined;
   /** `Rollout.causeId` in the last message. */
   readonly shownCauseId?: string | undefined;
@@ -84,10 +84,10 @@ export function lacksCause({ shownCauseId }: Received, { causeId }: Pick<Rollout
   return causeId !== undefined && causeId !== shownCauseId;
 }
 
-/** The receiver may get `message` from now on. `position` replaces the possible one of its epoch. */
+/** Records that the receiver may get `message` from now on. `position` replaces the possible position of the same epoch. */
 export function makePossible(stream: Received, position: ReceiverPosition, message: Message): void {
   const possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), position].slice(-possibleMax);
-  // Without a list, an open failure would look like one that an earlier version has told.
+  // Without a list, the open failure would seem to have been reported by an earlier release (see `failing`).
   const failing = stream.failing ?? (message.failing && !stream.hasOpenFailure ? [] : undefined);
   const { shownCluster = message.bundle && message.cluster?.name } = stream;
   change(stream, { possible, failing, shownCluster, hasOpenFailure: stream.hasOpenFailure || message.rollout.failure !== null });
@@ -121,7 +121,10 @@ export function noteFailing(stream: Received, failing: readonly string[]): void 
   change(stream, { failing });
 }
 
-/** For a stream that sends nothing itself: the next commit is compared with this one, and the ledger may forget what it has. */
+/**
+ * Treats a commit and a version of the ledger as reported, in a stream that sends nothing itself. The next commit is compared
+ * with this commit, and the ledger need not keep its entries for a report.
+ */
 export function assumeTold(stream: Received, { commit, version }: { commit: string; version: number }): void {
   const acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt: "", rolledBackFrom: "" } as const;
   change(stream, { acknowledged, possible: [], runningUnreported: "", toldVersion: version });
@@ -135,13 +138,13 @@ export function doubtShownText(stream: Received): void {
   change(stream, { shownText: "" });
 }
 
-/** Another stream closes all that the receiver may have seen. The last commit still counts for the order. */
+/** Treats all positions as closed, because a cleanup stream closes their marks. The last commit still counts for the order. */
 export function closePositions(stream: Received): void {
   const last = possiblePositions(stream).at(-1);
   change(stream, { acknowledged: last === undefined ? null : { ...last, event: "GitRepoRemoved" }, possible: [] });
 }
 
-/** An open failure stays, because the receiver still waits for its end. */
+/** Forgets the receiver's positions. An open failure stays, because the receiver still waits for its end. */
 export function forgetPositions(stream: Received): void {
   change(stream, { acknowledged: null, possible: [] });
 }

@@ -52,7 +52,7 @@ export function attemptOf({ commit, generation, forceSyncGeneration }: RolloutKe
   return `${commit.slice(0, 12)}/${generation}/${forceSyncGeneration}`;
 }
 
-/** True if `attempt` is one at this commit. */
+/** True if `attempt`, an id from `attemptOf`, is an attempt to deploy this commit. */
 export function isAttemptAt(attempt: string, commit: string): boolean {
   return attempt.startsWith(`${commit.slice(0, 12)}/`);
 }

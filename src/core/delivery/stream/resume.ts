@@ -14,7 +14,10 @@ export function resume(state: DeliveryState, stream: StreamState, now: number): 
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 
-/** For a stream that has not followed its GitRepo for a while, and so may have missed changes. The next success is its new baseline. */
+/**
+ * Forgets the bundles of the last success, for a stream that has not followed its GitRepo for a while and may have missed
+ * changes. The next success is the new baseline.
+ */
 export function withoutBundles(journal: Journal): Journal {
   return journal.lastRun === undefined ? journal : { ...journal, lastRun: { previous: journal.lastRun.previous } };
 }

@@ -3,7 +3,10 @@ import type { BundleWait } from "../../message/comment/bundle-waits.ts";
 import type { CommentRow } from "../../message/comment/comment-row.ts";
 import { type Change, changeStream } from "./change.ts";
 
-/** The rollouts that a stream shows in comments. The ledger says which pull request has which. `deployedRow` is `row` or older. */
+/**
+ * The rollouts that a stream shows as rows in comments. The ledger says which row each pull request gets. `deployedRow` is never
+ * newer than `row`.
+ */
 export interface Rows {
   /** The row of the last acknowledged message; null if there is none. */
   readonly row: CommentRow | null;
@@ -11,7 +14,7 @@ export interface Rows {
   readonly deployedRow: CommentRow | null;
   /** The pull requests that run on every cluster, and lack only their confirmation or the settle time. Never stored. */
   readonly settling: readonly number[];
-  /** What single bundles wait for, if the Pods of one show a cause. Those with a cause are first. Never stored. */
+  /** What each bundle waits for, if the Pods of any bundle show a cause. Bundles with a cause come first. Never stored. */
   readonly bundleWaits?: readonly BundleWait[] | undefined;
 }
 

@@ -7,9 +7,9 @@ export interface Saves {
   /** The last successful save, which must cover a message before it is sent. Numbers above `sequence` are in memory only. */
   readonly stored: {
     readonly possible: readonly ReceiverPosition[];
-    /** The commits whose marks the stored journal does not take for settled. */
+    /** The commits whose marks would be written again after a crash (`openCommits` of the stored journal). */
     readonly openCommits: readonly string[];
-    /** The pull requests that the stored ledger would tell their next word. */
+    /** The pull requests whose next state would be reported after a crash (`untoldPullRequests` of the stored ledger). */
     readonly untold: readonly number[];
     readonly markName: string;
     readonly messageId: string;

@@ -8,8 +8,8 @@ import type { StreamState } from "./stream.ts";
 const gone: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>(["moved", "unreported", "vacant"]);
 
 /**
- * True if another stream of the repository writes to the same comments. Previews have a comment of their own.
- * A tenant's override can send a destination to another server, or give it another text. That comment shares no rows with this one.
+ * True if another stream of the repository writes to the same comments. Previews have a separate comment. So does a tenant whose
+ * override sends the destination to another server, or gives it another text.
  */
 export function sharesComment(other: StreamState, stream: StreamState): boolean {
   const { notification, destination, subject } = stream.identity;

@@ -7,8 +7,9 @@ import { type Journal, type SeenCommit, isOpen } from "./journal.ts";
 const turningFates: ReadonlySet<Fate["fate"]> = new Set<Fate["fate"]>(["deployed", "ran", "failed", "rolledBack"]);
 
 /**
- * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
- * that gets another outcome by it. The commit's own "ended" is reset only if the message may leave it pending.
+ * Sets `shows` to "unknown" for a message's commit, and for each commit whose outcome the message changes. Call it before
+ * sending, because only some of the message's marks may arrive. If the message's commit shows "ended", that is reset only if the
+ * message may leave the commit pending.
  */
 export function withStatesInDoubt(
   journal: Journal,
@@ -21,7 +22,7 @@ export function withStatesInDoubt(
     if (isOpen(it) && !(it.outcome === "failed" && rolledBack.has(it.commit))) return it;
     if (it.commit === commit) return mayLeavePending || it.shows !== "ended" ? { ...it, shows: "unknown" } : it;
     if (!turning.has(it.commit)) return it;
-    // Its own failure is being replaced, so a red mark on it must no longer be taken for that failure.
+    // The commit's own failure is being replaced, so a failed mark on the commit must no longer be taken for that failure.
     return { ...it, shows: "unknown", outcome: it.outcome === "failed" ? "open" : it.outcome };
   });
   return turns.some((it, index) => it !== journal.turns[index]) ? { ...journal, turns } : journal;

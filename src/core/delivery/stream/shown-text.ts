@@ -7,7 +7,7 @@ import type { DestinationConfig } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { withoutRestarts } from "../../verdict/reasons/pod-cause-text.ts";
 
-/** Stands for the text of a success that a webhook got without its pull requests. */
+/** The `shownText` of a webhook that got a success without its list of pull requests. */
 export const pendingListText = "pull requests pending";
 
 /** The text shown beside the event. On a git host, a change of this text alone is reported. */

@@ -18,8 +18,8 @@ import { onChange, stopListening } from "./change.ts";
 import { otherRequestMs } from "./thread.ts";
 
 /**
- * Streams of one Delivery. A message waits for the write of its whole Delivery, and larger Deliveries are slower (p50 from change to
- * request: 27.5 ms with 90 streams, 17.2 ms with 20). A burst still needs only one write for 20 messages.
+ * The most streams in one Delivery. A message waits for the write of its whole Delivery, and larger Deliveries are slower (p50
+ * from change to request: 27.5 ms with 90 streams, 17.2 ms with 20). A burst still needs only one write for 20 messages.
  */
 const streamsInDeliveryMax = 20;
 
@@ -35,7 +35,7 @@ export interface DeliveryState {
   readonly orphans: { readonly changed: Set<StreamState>; readonly ends: Wakes<StreamState> };
   /** The Delivery that holds each stream, by the stream's key. */
   readonly deliveryOf: Map<string, Delivery>;
-  /** The Deliveries of a group, in the order of their numbers. */
+  /** The Deliveries of each group, by `deliveryGroup`. */
   readonly groups: Map<string, Delivery[]>;
   /** The Deliveries with changes that are not known to be stored. Every step checks each for a due write. */
   readonly unwritten: Set<Delivery>;
@@ -55,8 +55,8 @@ export interface DeliveryState {
    */
   readonly toJudge: Set<string>;
   /**
-   * The first `when` error of core/reports/events per destination and namespace, since the last change of a Notification. It is kept here
-   * because the event may have no stream, and may never be evaluated again.
+   * The first `when` error of core/reports/events per destination and namespace, since the last change of a Notification. It is
+   * kept here because the event may have no stream, and may never be evaluated again.
    */
   readonly undecided: Map<string, { readonly identity: StreamIdentity; readonly conditionError: string }>;
   /** True during shutdown: acknowledgements are then written without delay. */
@@ -89,7 +89,7 @@ export function openStream(state: DeliveryState, identity: StreamIdentity): Stre
   const known = state.streams.get(streamKey(identity));
   if (known !== undefined) return known;
   const stream = newStream(identity);
-  addStream(state, stream, roomFor(state, identity));
+  addStream(state, stream, deliveryWithSpace(state, identity));
   return stream;
 }
 
@@ -104,7 +104,7 @@ export function addStream(state: DeliveryState, stream: StreamState, delivery: D
   if (stream.queue.length > 0) state.active.add(stream);
 }
 
-/** Tells the next step of each change, so that no caller of a transition can forget to. */
+/** Wakes the stream and updates the indexes after each change of the stream, so that no caller can forget to do so. */
 function followChanges(state: DeliveryState, stream: StreamState): void {
   let { repo } = stream;
   onChange(stream, () => {
@@ -117,12 +117,12 @@ function followChanges(state: DeliveryState, stream: StreamState): void {
   });
 }
 
-/** Has `sweepOrphans` look at the stream, if it is an orphan. */
+/** Schedules the stream for the next `sweepOrphans`, if it is an orphan. */
 export function recheckOrphan({ orphans }: DeliveryState, stream: StreamState): void {
   if (stream.orphanedFor !== "") orphans.changed.add(stream);
 }
 
-/** Groups of one repository differ in what follows the "@". */
+/** The key in `streamsAbout`. It drops the "@branch" of a group's name, so that all groups of a repository share a key. */
 function aboutOf(name: string): string {
   return name.replace(/@.*/s, "");
 }
@@ -147,7 +147,7 @@ export function addRestored(
 export function receiveStream(state: DeliveryState, stream: StreamState, now: number): void {
   const own = state.streams.get(stream.key);
   if (own !== undefined) closeStream(state, own, now);
-  addRestored(state, { stream, delivery: roomFor(state, stream.identity) }, now);
+  addRestored(state, { stream, delivery: deliveryWithSpace(state, stream.identity) }, now);
   markUnsaved(state, stream, { isUrgent: true, now });
 }
 
@@ -166,7 +166,7 @@ export function closeStream(state: DeliveryState, stream: StreamState, now: numb
   if (delivery !== undefined) markDirty(state, delivery, { isUrgent: false, now });
 }
 
-/** When a change must be written. One that is not urgent goes with the next write, which comes after `flushMs` at the latest. */
+/** When a change must be written. A change that is not urgent goes with the next write, after `flushMs` at the latest. */
 interface Urgency {
   readonly isUrgent: boolean;
   readonly flushMs?: number;
@@ -179,8 +179,8 @@ export function markUnsaved(state: DeliveryState, stream: StreamState, urgency: 
 }
 
 /**
- * Notes a step of a rollout that needs no write of its own if the destination keeps the rollouts: the next intent takes it along.
- * A process that dies before that is followed by one that sends the message again.
+ * Schedules a write for a step of a rollout, without urgency. A history's step can wait until the next intent is written
+ * (`isUnhurried`). If the process dies before that, the next process sends the message again.
  */
 export function markUnsavedInTime(state: DeliveryState, stream: StreamState, now: number): void {
   markUnsaved(state, stream, { isUrgent: false, flushMs: flushMsOf(stream), now });
@@ -224,7 +224,8 @@ export function removeDelivery(state: DeliveryState, delivery: Delivery): void {
   else state.groups.set(key, rest);
 }
 
-function roomFor(state: DeliveryState, { notification, destination, gitRepoNamespace }: StreamIdentity): Delivery {
+/** Finds or creates a Delivery with space for a new stream. */
+function deliveryWithSpace(state: DeliveryState, { notification, destination, gitRepoNamespace }: StreamIdentity): Delivery {
   const group = { notification, destination, namespace: gitRepoNamespace, shard: state.shard };
   const deliveries = state.groups.get(deliveryGroup(group)) ?? [];
   // A Delivery's bytes are known after its first write: until then its streams are counted.

@@ -22,11 +22,14 @@ export interface StreamIdentity {
   readonly gitRepoName: string;
   /** "" for the unnamed target. */
   readonly target: string;
-  /** "" for rollouts. Else the GitRepo itself, apps, a bundle on a cluster or a cluster (core/reports/events), or a cleanup stream's place. */
+  /**
+   * What the stream is about; "" for rollouts. Other subjects are the GitRepo itself, apps, a bundle on a cluster, a cluster
+   * (core/reports), a preview or a source (followed.ts), or the place where a cleanup stream closes marks.
+   */
   readonly subject: string;
 }
 
-/** All fields are read-only. Each group has a file beside this one, and only the functions of that file change it. */
+/** A stream's state, all read-only. Each group of fields has a file in this folder, and only that file changes the group. */
 export interface StreamState
   extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Received, Rows, Threaded, Apps {
   readonly key: string;
@@ -38,7 +41,10 @@ export function isPending({ queue, orphanedFor }: StreamState): boolean {
   return queue.length > 0 && orphanedFor !== "moved";
 }
 
-/** True for a history that is written without trouble, and whose stream does not store the GitRepo's memory for the others. */
+/**
+ * True if the stream's changes may stay unsaved for long: it writes a history, has no trouble, and is not the stream that stores
+ * the GitRepo's rollout memory.
+ */
 export function isUnhurried({ destinationType, rolloutMemory, lastError, stuck, orphanedFor }: StreamState): boolean {
   const isCalm = lastError === "" && stuck === undefined && orphanedFor === "";
   return traitsOf(destinationType).keepsRollouts === true && rolloutMemory === "" && isCalm;
@@ -48,7 +54,7 @@ export function isUnhurried({ destinationType, rolloutMemory, lastError, stuck, 
 export function isMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphanedFor" | "rule" | "queue">): boolean {
   if (orphanedFor === "muted" || orphanedFor === "suspended") return true;
   const isLeft = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
-  // The end of a failure or of a living message is still sent for a target that is gone (core/reports/events/failure-gone.ts).
+  // A target that is gone still gets the message that ends an open failure or rollout (core/reports/events/failure-gone.ts).
   const { event, endsFailure, endsRollout } = queue.at(-1) ?? {};
   return isLeft && event !== "AppRemoved" && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
 }

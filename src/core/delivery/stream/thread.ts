@@ -3,7 +3,7 @@ import type { Message } from "../../message/message.ts";
 import type { Thread } from "../../message/webhook/webhook-thread.ts";
 import { type Change, changeStream } from "./change.ts";
 
-/** What a webhook with `followUp` continues at its receiver. */
+/** The thread, such as a chat message, that a webhook with `followUp` continues at its receiver. */
 export interface Threaded {
   /** null if the next message begins a thread, and for all other destinations. */
   readonly thread: Thread | null;
@@ -11,7 +11,7 @@ export interface Threaded {
 
 const change: Change<Threaded> = changeStream;
 
-/** Keeps the thread that a delivered message has left. Its failure may have ended unreported while the message was on its way. */
+/** Keeps the thread of a delivered message, unless it is the thread of a failure that has since ended without a report. */
 export function acknowledgeThread(stream: Threaded, thread: Thread | null, { endedIn, runningUnreported }: Message): void {
   if (stream.thread !== thread) change(stream, { thread });
   if (endedIn !== undefined || Boolean(runningUnreported)) endThreadOfFailure(stream);

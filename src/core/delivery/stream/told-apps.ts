@@ -7,27 +7,28 @@ import { appEvents } from "../../event-schema/event-types.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /*
- * What a receiver knows of each app of a GitRepo in a target. The GitRepo's own stream keeps the apps that are at rest. An app with a
- * waiting message, an open failure or a message that says "on the way" is **held** by another stream, which exists only for that time.
+ * What a receiver knows of each app of a GitRepo in a target. The GitRepo's own stream keeps the records of settled apps. An app
+ * with a waiting message, an open failure or a message that says "on the way" is **held** by a separate stream, the app's stream,
+ * which exists only for that time.
  *
- * Two streams may be stored in different Deliveries, so no change may need both writes. A record is therefore stored with the message
- * that it results from, and of an app's records the one with the greatest `serial` counts.
+ * Two streams may be stored in different Deliveries, so no change may need both writes. A record is therefore stored with the
+ * message that it results from, and of an app's records the one with the greatest `serial` counts.
  */
 
 export interface ToldApp {
   readonly identity: AppIdentity;
   /** Grows with each change of the app's state. */
   readonly serial: number;
-  /** The content that last ran well. Absent if none has. */
+  /** The app's content that was last deployed and healthy. Absent if there was none. */
   readonly ran?: BundleFacts | undefined;
-  /** The landings that changed it and are no news any more, by `idOf`. */
+  /** The landings that changed the app and need no further report, by `idOf`. */
   readonly landings: readonly string[];
   readonly failure?: ToldFailure | undefined;
-  /** Set while the last message says that this content is on its way. `cause` is "" until one has said why it takes long. */
+  /** Set while the last message says that the content `stamp` is on its way. `cause` is "" until a message explains the delay. */
   readonly underWay?: { readonly stamp: string; readonly cause: string } | undefined;
-  /** Set from a warning about the Pods of this content until the app has an outcome, or has stopped crashing. */
+  /** Set after a warning about the Pods of the content `stamp`, until the app has an outcome or has stopped crashing. */
   readonly warning?: { readonly stamp: string; readonly fault: PodFault } | undefined;
-  /** Set once it is removed. Such a record only keeps the older ones from counting. */
+  /** Set once the app is removed. Such a record exists only to override older records of the app in other streams. */
   readonly isGone?: true | undefined;
 }
 
@@ -35,22 +36,22 @@ export interface ToldApp {
 export interface ToldFailure extends Omit<Alert, "harm"> {
   /** Absent in a record of an earlier version, like `clusterCount`. */
   readonly harm?: Alert["harm"] | undefined;
-  /** The content that fails; "" while Fleet has not shown it. */
+  /** Identifies the content that fails; "" while Fleet has not shown it. */
   readonly stamp: string;
-  /** Equal for apps that fail for one reason. */
+  /** A key that is equal for all apps that fail for the same reason. */
   readonly cause: string;
   /** The number of clusters that the last message counted, without those that have recovered since. */
   readonly clusterCount?: number | undefined;
   /** Set if the receiver has two alerts open: one for an edit, and one for the outage that followed it. */
   readonly isEscalated?: true | undefined;
-  /** The apps that are still about to fail for the same reason, by their bundles. Only the first app of an alert has them. */
+  /** The Bundle names of the apps that are expected to fail for the same reason. Set only on the first app of an alert. */
   readonly expected?: readonly string[] | undefined;
-  /** Set if the rule did not ask for the failure. It is told if the rule does so later. */
+  /** Set if the rule did not ask for the failure. The failure is reported if the rule asks for it later. */
   readonly isUnheard?: true | undefined;
 }
 
 export interface ToldApps {
-  /** The last commit that the order has admitted; "" in a stream that holds apps. */
+  /** The last commit that passed the check of git's order; "" in an app's stream. */
   readonly commit: string;
   /** The newer commit that Fleet has left for `commit`; "" outside a rollback. */
   readonly rolledBackFrom: string;
@@ -61,7 +62,7 @@ export interface ToldApps {
 }
 
 export interface Apps {
-  /** Absent if the rule asks for no events about apps, and before the first sight. */
+  /** Absent if the rule asks for no app events, and before the GitRepo is first judged. */
   readonly apps?: ToldApps | undefined;
   /** Since when each piece of news has waited for other apps or for the git host. Never stored. */
   readonly appWaits?: ReadonlyMap<string, number> | undefined;
@@ -89,7 +90,7 @@ export function noteAppWaits(stream: Apps, appWaits: ReadonlyMap<string, number>
     change(stream, { appWaits: appWaits.size === 0 ? undefined : appWaits });
 }
 
-/** Takes the records of another process that are as late as ours, or later. */
+/** Takes over the records of another process, except where our record has a greater `serial`. */
 export function adoptApps(stream: Apps, { apps }: Apps): void {
   if (apps === undefined) return;
   if (stream.apps === undefined) return recordApps(stream, apps);
@@ -105,7 +106,7 @@ export function isUnsettled({ failure, underWay }: ToldApp): boolean {
   return underWay !== undefined || (failure !== undefined && failure.isUnheard !== true);
 }
 
-/** The start of the subject of a stream that holds apps. */
+/** The subject of an app's stream begins with this prefix. */
 export const appPrefix = "app/";
 
 export function holdsApps({ subject }: { readonly subject: string }): boolean {
@@ -116,7 +117,7 @@ export function asksForApps({ events }: Pick<Rule, "events">): boolean {
   return appEvents.some((it) => events.has(it));
 }
 
-/** True if the rule leaves the GitRepo's own stream nothing to send. That stream then only follows the commits for the apps. */
+/** True if the rule asks for app events and no rollout events. The GitRepo's stream then only tracks commits for the apps. */
 export function asksOnlyForApps(rule: Pick<Rule, "events">): boolean {
   return asksForApps(rule) && !rolloutEvents.some((it) => rule.events.has(it));
 }

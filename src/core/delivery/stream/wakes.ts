@@ -1,9 +1,9 @@
-/** The times at which GitRepos or streams are looked at again without a change. The soonest is cached: every turn reads it. */
+/** Timers: when each GitRepo or stream is due again without a change. The soonest time is cached, because every step reads it. */
 export class Wakes<Key = string> {
   readonly #atMs = new Map<Key, number>();
-  /** No time is before this one. */
+  /** A lower bound of all times. */
   #floorMs = Infinity;
-  /** The number of keys with exactly that time. While there is one, the floor is the soonest time. */
+  /** The number of keys whose time is `#floorMs`. While that number is above 0, `#floorMs` is the soonest time. */
   #onFloor = 0;
 
   /** Infinity clears the key's time. */
