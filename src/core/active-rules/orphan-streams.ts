@@ -1,7 +1,7 @@
 import { resume } from "../delivery/stream/resume.ts";
-import { asksForApps, holdsApps } from "../delivery/stream/told-apps.ts";
+import { asksForApps, isAppStream } from "../delivery/stream/told-apps.ts";
 import { endApps } from "../reports/apps/app-removal.ts";
-import { holdingRule } from "../reports/apps/app-records.ts";
+import { appStreamRule } from "../reports/apps/app-records.ts";
 import { asksForBehind } from "../reports/events/behind-news.ts";
 import { asksForBundles } from "../reports/events/bundle-news.ts";
 import { isOfCluster } from "../reports/events/cluster-news.ts";
@@ -97,7 +97,7 @@ function reportDeletion(state: CoreState, stream: StreamState, now: number): voi
   const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
   if (isUnwanted) withdrawWaiting(stream);
   const rule = ruleForDeletedGitRepo(state, stream);
-  setFinalRule(rule && holdsApps(stream.identity) ? holdingRule(rule) : rule, stream);
+  setFinalRule(rule && isAppStream(stream.identity) ? appStreamRule(rule) : rule, stream);
   if (!isUnwanted) endApps(state.delivery, { stream, rule, reason: "removed" }, now);
   if (isNews) reportRemoved(state, stream, now);
   if (isNews && rule !== null && stream.identity.subject.startsWith(bundlePrefix))
@@ -212,7 +212,7 @@ function hadNoListener(stream: StreamState): boolean {
 function asksAbout(rule: Rule, subject: string): boolean {
   if (subject === "") return true;
   if (isFollowed(subject)) return asksToFollow(rule, subject);
-  if (holdsApps({ subject })) return asksForApps(rule);
+  if (isAppStream({ subject })) return asksForApps(rule);
   if (subject === behindSubject) return asksForBehind(rule);
   if (subject === pollingSubject) return asksForPolling(rule);
   return subject === gitRepoSubject ? asksForGitRepos(rule) : asksForBundles(rule);

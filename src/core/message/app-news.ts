@@ -54,7 +54,7 @@ export function appData({ alertKey = "", listed = [], count = 0 }: Partial<AppNe
 }
 
 /** The fields of an app that a `when` condition can read before the app's message is composed. */
-export function filteredOf(app: AppIdentity, { target }: { readonly target: string }): Pick<SeenData, "app" | "stage"> {
+export function filterDataOf(app: AppIdentity, { target }: { readonly target: string }): Pick<SeenData, "app" | "stage"> {
   return { app: appData({ listed: [app] }).app, stage: stageOn(target, app.stage) };
 }
 

@@ -30,7 +30,7 @@ export interface UnreadyWorkload {
 }
 
 /** A bundle's unready workloads, with the causes read so far. `own` are the bundle's BundleDeployments on the target. */
-export function troublesOf(
+export function unreadyWorkloadsOf(
   { bundle, own, rollout }: { bundle: TargetBundle; own: readonly JudgedDeployment[]; rollout: Rollout },
   sampling: Sampling,
 ): readonly UnreadyWorkload[] {

@@ -1,6 +1,6 @@
 import type { Judgement } from "../verdict/judge.ts";
 import type { BundleFacts, Rollout, TargetBundle } from "../verdict/rollout.ts";
-import { type UnreadyWorkload, troublesOf, withCauses, podTroubleOf } from "./causes.ts";
+import { type UnreadyWorkload, unreadyWorkloadsOf, withCauses, podTroubleOf } from "./causes.ts";
 import { runningImagesOf } from "./images.ts";
 import type { Sampling } from "./sample.ts";
 
@@ -30,7 +30,7 @@ export function withWorkloads(
   const byName = new Map<string, TargetBundle>();
   for (const [name, bundle] of targetBundles.byName) {
     const own = byBundle.get(name) ?? [];
-    const troubles = troublesOf({ bundle, own, rollout }, sampling);
+    const troubles = unreadyWorkloadsOf({ bundle, own, rollout }, sampling);
     const running = reads.access.covers && runningImagesOf({ bundle, own, stored: storedByName.get(name) ?? [] }, sampling);
     const facts = running === undefined ? bundle.facts : { ...bundle.facts, running };
     const [alone, failed] = [bundle.alone, bundle.failed].map((it) => it && withCauses(it, troubles, sampling));

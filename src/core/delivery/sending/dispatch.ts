@@ -8,7 +8,7 @@ import { isWebhook } from "../../destination/kinds.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { numberFront, renewFront, forgetUnanswered } from "../stream/queue.ts";
 import { meansUnsettled } from "../stream/event-meaning.ts";
-import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../stream/state.ts";
+import { type DeliveryState, markUnsaved, markUnsavedWithoutUrgency } from "../stream/state.ts";
 import { becomeQueued, becomeStoring, becomeStored, becomeSending } from "../stream/front.ts";
 import { type StreamState, isMuted } from "../stream/stream.ts";
 import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
@@ -121,7 +121,7 @@ function advance(state: DeliveryState, stream: StreamState, now: number): void {
     becomeStoring(stream, now);
     const isStored = isIntentStored(stream, placed);
     if (isStored) becomeStored(stream);
-    if (isStored) markUnsavedInTime(state, stream, now);
+    if (isStored) markUnsavedWithoutUrgency(state, stream, now);
     else markUnsaved(state, stream, { isUrgent: true, now });
   } else if (stream.front.phase === "storing" && isIntentStored(stream, message)) becomeStored(stream);
 }

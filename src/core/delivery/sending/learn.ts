@@ -6,7 +6,7 @@ import type { Outcome, ParkCode } from "../stream/outcome.ts";
 import { dropFront, giveUp, shiftFront } from "../stream/queue.ts";
 import { reportOthersAgain, reportAgain } from "./report-again.ts";
 import { acknowledge } from "../stream/received.ts";
-import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../stream/state.ts";
+import { type DeliveryState, markUnsaved, markUnsavedWithoutUrgency } from "../stream/state.ts";
 import { becomeParked, awaitRetry } from "../stream/front.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
@@ -86,7 +86,7 @@ function settleEndpoint(state: DeliveryState, { key, outcome }: { key: string; o
 
 function deliver(state: DeliveryState, { stream, message }: { stream: StreamState; message: Message }, now: number): void {
   // Mark the stream before `shiftFront` clears `lastError`: a Delivery that shows an error must be written soon.
-  markUnsavedInTime(state, stream, now);
+  markUnsavedWithoutUrgency(state, stream, now);
   acknowledge(stream, message);
 
   if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")

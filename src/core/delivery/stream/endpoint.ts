@@ -4,7 +4,7 @@ import { accountKey, hostNameOf } from "../../destination/account.ts";
 import type { Rule, SecretReference, WebhookConfig } from "../../notification/rule.ts";
 import { backoffMs } from "./backoff.ts";
 import { type Outcome, noRequestCodes } from "./outcome.ts";
-import { type Pace, paceAfter, requestsAtOnce } from "./patience.ts";
+import { type Pace, paceAfter, requestsAtOnce } from "./pace.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isOnHost, isWebhook } from "../../destination/kinds.ts";
 

@@ -182,7 +182,7 @@ export function markUnsaved(state: DeliveryState, stream: StreamState, urgency: 
  * Schedules a write for a step of a rollout, without urgency. A history's step can wait until the next intent is written
  * (`isUnhurried`). If the process dies before that, the next process sends the message again.
  */
-export function markUnsavedInTime(state: DeliveryState, stream: StreamState, now: number): void {
+export function markUnsavedWithoutUrgency(state: DeliveryState, stream: StreamState, now: number): void {
   markUnsaved(state, stream, { isUrgent: false, flushMs: flushMsOf(stream), now });
 }
 

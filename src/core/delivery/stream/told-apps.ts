@@ -109,7 +109,7 @@ export function isUnsettled({ failure, underWay }: ToldApp): boolean {
 /** The subject of an app's stream begins with this prefix. */
 export const appPrefix = "app/";
 
-export function holdsApps({ subject }: { readonly subject: string }): boolean {
+export function isAppStream({ subject }: { readonly subject: string }): boolean {
   return subject.startsWith(appPrefix);
 }
 

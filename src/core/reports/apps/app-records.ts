@@ -68,7 +68,7 @@ const appStreamRules = new WeakMap<Rule, Rule>();
  * The rule for an app's stream. Its messages cannot be made again from Fleet's objects, because the records count them as
  * reported. So they are all stored and sent, as under `order: every`, unless `tell` replaces one.
  */
-export function holdingRule(rule: Rule): Rule {
+export function appStreamRule(rule: Rule): Rule {
   const known = appStreamRules.get(rule) ?? { ...rule, order: "every" };
   appStreamRules.set(rule, known);
   return known;

@@ -4,7 +4,7 @@ import { closingMessage, orphan } from "../commits/orphan.ts";
 import { finishByRule } from "../../delivery/stream/attachment.ts";
 import type { DeliveryState } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { asksForApps, holdsApps, recordApps } from "../../delivery/stream/told-apps.ts";
+import { asksForApps, isAppStream, recordApps } from "../../delivery/stream/told-apps.ts";
 import { sourceKindOf } from "../../fleet/helm-op.ts";
 import { movedOutText } from "../../message/sentences/app-words.ts";
 import { composeNews } from "../../message/compose-news.ts";
@@ -14,7 +14,7 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import { hasLeft, idOf } from "../../pull-requests/ledger.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { batchesOf } from "./batches.ts";
-import { type RecordInStream, appRecordsOf, holdingRule } from "./app-records.ts";
+import { type RecordInStream, appRecordsOf, appStreamRule } from "./app-records.ts";
 import { tell } from "./tell.ts";
 
 /** The change of an app that is no longer on the target; undefined if it is there, or Fleet is still taking it away. */
@@ -68,7 +68,7 @@ interface Ending {
  * stream or an app's stream. Calling this again is harmless.
  */
 export function endApps(state: DeliveryState, { stream, rule, reason }: Ending, now: number): void {
-  if (rule === null || !asksForApps(rule) || !(stream.identity.subject === "" || holdsApps(stream.identity))) return;
+  if (rule === null || !asksForApps(rule) || !(stream.identity.subject === "" || isAppStream(stream.identity))) return;
   const appRecords = appRecordsOf(state, { rule, identity: stream.identity });
   if (appRecords.own?.apps === undefined && appRecords.appStreams.length === 0) return;
   const remark =
@@ -89,7 +89,7 @@ export function endApps(state: DeliveryState, { stream, rule, reason }: Ending, 
   for (const batch of batchesOf(changes)) tell(appRecords, { batch, base }, now);
   if (appRecords.own?.apps !== undefined) recordApps(appRecords.own, undefined);
   for (const appStream of appRecordsOf(state, appRecords).appStreams) {
-    finishByRule(appStream, holdingRule(rule));
+    finishByRule(appStream, appStreamRule(rule));
     orphan(state, { stream: appStream, reason }, now);
   }
 }

@@ -3,7 +3,7 @@ import type { AppIdentity } from "../../app/apps-on.ts";
 import { blockingFailure } from "../../app/health.ts";
 import { appOfGitRepo } from "../../app/name.ts";
 import type { ToldApp } from "../../delivery/stream/told-apps.ts";
-import { filteredOf } from "../../message/app-news.ts";
+import { filterDataOf } from "../../message/app-news.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { shortSha } from "../../message/sentences/names.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
@@ -112,6 +112,6 @@ function blamedApp(changed: readonly AppIdentity[], { appRecords, rollout, targe
   const isOwn =
     only !== undefined &&
     others.length === 0 &&
-    mayAskFor(appRecords.rule, { type: "AppFailed", ...filteredOf(only, appRecords.rule) });
+    mayAskFor(appRecords.rule, { type: "AppFailed", ...filterDataOf(only, appRecords.rule) });
   return isOwn ? { ...only, bundle: "" } : { bundle: "", ...appOfGitRepo(rollout.gitRepo), namespace: "" };
 }

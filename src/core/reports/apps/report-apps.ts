@@ -27,7 +27,7 @@ import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
 import { removalOfApp } from "./app-removal.ts";
 import { Gathering, batchesOf } from "./batches.ts";
 import { changeOfGitRepo } from "./git-repo-failure.ts";
-import { appRecordsOf, holdingRule, keepRecords, closeFinishedAppStreams } from "./app-records.ts";
+import { appRecordsOf, appStreamRule, keepRecords, closeFinishedAppStreams } from "./app-records.ts";
 import { isNewsTo, tell, unheard } from "./tell.ts";
 
 /*
@@ -62,7 +62,7 @@ export function reportApps(
   const appRecords = appRecordsOf(state, { rule, identity });
   for (const appStream of appRecords.appStreams) {
     if (appStream.gitRepoUid !== gitRepo.uid) followGitRepo(appStream, gitRepo);
-    takeRule(state, { stream: appStream, rule: holdingRule(rule) }, now);
+    takeRule(state, { stream: appStream, rule: appStreamRule(rule) }, now);
   }
   const alarm = new Alarm(now);
   const gathering = new Gathering(stream, alarm);

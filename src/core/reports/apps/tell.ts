@@ -4,10 +4,10 @@ import { enqueue, withdrawLast } from "../../delivery/stream/queue.ts";
 import { openStream } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { endThreadOfFailure } from "../../delivery/stream/thread.ts";
-import { type ToldApp, appPrefix, holdsApps, isUnsettled } from "../../delivery/stream/told-apps.ts";
+import { type ToldApp, appPrefix, isAppStream, isUnsettled } from "../../delivery/stream/told-apps.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { limits } from "../../limits.ts";
-import { appData, filteredOf } from "../../message/app-news.ts";
+import { appData, filterDataOf } from "../../message/app-news.ts";
 import { asksFor, mayAskFor } from "../../message/asks-for.ts";
 import { withPagesOf } from "../../message/links/commit-urls.ts";
 import { templateContext, eventDocument } from "../../message/event-document.ts";
@@ -22,7 +22,7 @@ import { alertKeysOf, isEscalated } from "./alert-keys.ts";
 import { type Sources, appMessage } from "./app-message.ts";
 import { type AppChange, endsOwnFailure, harmIn } from "./app-pass.ts";
 import { type Batch, isMass } from "./batches.ts";
-import { type AppRecords, holdingRule, keepRecords, unsettledIn } from "./app-records.ts";
+import { type AppRecords, appStreamRule, keepRecords, unsettledIn } from "./app-records.ts";
 import { templatesReading } from "./templates-reading.ts";
 
 interface Telling extends Sources {
@@ -58,7 +58,7 @@ export function isNewsTo(rule: Rule, change: AppChange): boolean {
   // An app that never ran here, or that is only reported elsewhere now, gets no AppRemoved.
   if (event === "AppRemoved" && (before?.record.ran === undefined || details?.removal === "unreported")) return false;
   const harm = harmIn(change);
-  const known = { ...filteredOf(after.identity, rule), endsFailure: endsOwnFailure(change), ...(harm && { harm }) };
+  const known = { ...filterDataOf(after.identity, rule), endsFailure: endsOwnFailure(change), ...(harm && { harm }) };
   return mayAskFor(rule, { type: event, ...known });
 }
 
@@ -131,11 +131,11 @@ function send(appRecords: AppRecords, telling: Telling, now: number): DeliveryEf
   const { batch, base } = telling;
   const stream = streamFor(appRecords, batch);
   followGitRepo(stream, base.gitRepo);
-  followRule(stream, holdingRule(rule));
+  followRule(stream, appStreamRule(rule));
   // An app's messages keep their order, so another stream must have sent its last one first.
   if (
     batch.changes.some(
-      ({ before }) => before && before.stream !== stream && holdsApps(before.stream.identity) && before.stream.queue.length > 0,
+      ({ before }) => before && before.stream !== stream && isAppStream(before.stream.identity) && before.stream.queue.length > 0,
     )
   )
     return [];
@@ -148,7 +148,7 @@ function send(appRecords: AppRecords, telling: Telling, now: number): DeliveryEf
   return alertKeysOf(stream, { isEscalated: escalated, endsFailure }).flatMap((alertKey) => {
     const keyed = { ...message, appNews: { ...appNews, alertKey } };
     const { superseded, news } = rule.order === "latest" ? superseding(stream, keyed) : { superseded: 0, news: keyed };
-    const { overflowed } = enqueue(stream, holdingRule(rule), news);
+    const { overflowed } = enqueue(stream, appStreamRule(rule), news);
     return [...noteUnsent("superseded", stream.key, superseded), ...noteUnsent("fellOff", stream.key, overflowed)];
   });
 }

@@ -8,7 +8,7 @@ import { changesNoBundle, copiedAs, hasLeft, impactOf, isCertain, isOpen, mayHav
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Draft } from "../pass.ts";
 import { namedPullRequests, newsIn, withoutState } from "./pull-request-news.ts";
-import { reportBundles } from "./report-bundles.ts";
+import { bundlesReportOf } from "./report-bundles.ts";
 
 /** The most pushes whose title is fetched, as after a restart. Each costs a request, so older pushes go without a title. */
 const askedPushesMax = 10;
@@ -51,7 +51,7 @@ export function historyLandings(
     isShared: !isCertain(entry) || undefined,
   }));
   return {
-    bundles: reportBundles(draft, landings),
+    bundles: bundlesReportOf(draft, landings),
     pushes: news.filter((it) => it.number === 0).map(asPush),
     lastChange: last && withoutState(lastPullRequests[0] ?? asPush(last)),
     mergedMs: Object.fromEntries(merges),

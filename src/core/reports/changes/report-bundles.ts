@@ -21,7 +21,7 @@ import { numberPrefixOf } from "./pull-request-news.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
-export function reportBundles(draft: Draft, landings: BundlesReport["landings"]): BundlesReport | undefined {
+export function bundlesReportOf(draft: Draft, landings: BundlesReport["landings"]): BundlesReport | undefined {
   const { rollout, ledger } = draft;
   const { targetBundles, gitRepo } = rollout;
   if (targetBundles === undefined || helmOpNameOf(gitRepo.name) !== null) return undefined;

@@ -2,7 +2,7 @@ import { withShownStates } from "../../delivery/stream/shown-states.ts";
 import { type Decision } from "./decide.ts";
 import { type DeliveryEffect, noteUnsent } from "../../delivery/stream/effect.ts";
 import { enqueue, noteTextOutdated } from "../../delivery/stream/queue.ts";
-import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../../delivery/stream/state.ts";
+import { type DeliveryState, markUnsaved, markUnsavedWithoutUrgency } from "../../delivery/stream/state.ts";
 import { shownText } from "../../delivery/stream/shown-text.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { attemptOf } from "../../delivery/stream/receiver-position.ts";
@@ -27,7 +27,7 @@ function updateQueue(state: DeliveryState, { stream, rule, rollout, decision }: 
   switch (decision.kind) {
     case "say": {
       const { kind, superseded, overflowed } = enqueue(stream, rule, decision.message);
-      if (kind === "enqueued") markUnsavedInTime(state, stream, now);
+      if (kind === "enqueued") markUnsavedWithoutUrgency(state, stream, now);
       noteTextOutdated(
         stream,
         kind === "alreadyQueued" && lastQueuedTextDiffers(stream, shownText(rule.config.type, decision.message)),
