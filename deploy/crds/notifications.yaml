@@ -358,8 +358,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
-                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name
+                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -485,8 +485,8 @@ spec:
                             type: object
                             properties:
                               environment:
-                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the stage in brackets.
-                                  Deployments with the same name share one environment on GitHub."
+                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by target.name in
+                                  brackets. Deployments with the same name share one environment on GitHub."
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -625,8 +625,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
-                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name
+                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -803,8 +803,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
-                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name
+                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -903,7 +903,7 @@ spec:
                             properties:
                               environment:
                                 description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added as a
+                                  <namespace>.<gitrepo>, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added as a
                                   prefix."
                                 type: string
                                 pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
@@ -1788,8 +1788,8 @@ spec:
                                   properties:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by
+                                        target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -1917,8 +1917,8 @@ spec:
                                   type: object
                                   properties:
                                     environment:
-                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the stage in brackets.
-                                        Deployments with the same name share one environment on GitHub."
+                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by target.name in
+                                        brackets. Deployments with the same name share one environment on GitHub."
                                       type: string
                                       minLength: 1
                                       maxLength: 255
@@ -2057,8 +2057,8 @@ spec:
                                   properties:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by
+                                        target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2236,8 +2236,8 @@ spec:
                                   properties:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by
+                                        target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2337,7 +2337,7 @@ spec:
                                   properties:
                                     environment:
                                       description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added
+                                        <namespace>.<gitrepo>, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added
                                         as a prefix."
                                       type: string
                                       pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$

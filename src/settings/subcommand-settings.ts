@@ -138,7 +138,7 @@ export const subcommandSettings = {
     placeholder: "NAME",
     usedBy: ["wait"],
     description:
-      "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with the stage in brackets. Required.",
+      "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with target.name in brackets. Required.",
   },
   gitHost: {
     flag: "git-host",

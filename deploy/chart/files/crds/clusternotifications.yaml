@@ -494,8 +494,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
-                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name
+                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -621,8 +621,8 @@ spec:
                             type: object
                             properties:
                               environment:
-                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the stage in brackets.
-                                  Deployments with the same name share one environment on GitHub."
+                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by target.name in
+                                  brackets. Deployments with the same name share one environment on GitHub."
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -782,8 +782,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
-                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name
+                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -974,8 +974,8 @@ spec:
                             properties:
                               context:
                                 description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in
-                                  brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name
+                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
@@ -1074,7 +1074,7 @@ spec:
                             properties:
                               environment:
                                 description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added as a
+                                  <namespace>.<gitrepo>, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added as a
                                   prefix."
                                 type: string
                                 pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
@@ -2122,8 +2122,8 @@ spec:
                                   properties:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by
+                                        target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2251,8 +2251,8 @@ spec:
                                   type: object
                                   properties:
                                     environment:
-                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the stage in brackets.
-                                        Deployments with the same name share one environment on GitHub."
+                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by target.name in
+                                        brackets. Deployments with the same name share one environment on GitHub."
                                       type: string
                                       minLength: 1
                                       maxLength: 255
@@ -2412,8 +2412,8 @@ spec:
                                   properties:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by
+                                        target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2605,8 +2605,8 @@ spec:
                                   properties:
                                     context:
                                       description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
-                                        stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by
+                                        target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
@@ -2706,7 +2706,7 @@ spec:
                                   properties:
                                     environment:
                                       description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added
+                                        <namespace>.<gitrepo>, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added
                                         as a prefix."
                                       type: string
                                       pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$

@@ -46,7 +46,7 @@ const schema = z
     })
       .optional()
       .describe(
-        "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the stage in brackets. SIGNALMAN_NAME, if set, is added as a prefix.",
+        "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix.",
       ),
     description: text({
       max: statusDescriptionSourceMax,

@@ -29,7 +29,7 @@ const schema = z
     })
       .optional()
       .describe(
-        "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the stage in brackets. Deployments with the same name share one environment on GitHub.",
+        "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by target.name in brackets. Deployments with the same name share one environment on GitHub.",
       ),
     environmentUrl: environmentUrlSchema
       .optional()

@@ -24,7 +24,7 @@ const schema = z
     })
       .optional()
       .describe(
-        "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: <namespace>.<gitrepo>, followed by a dot and the stage. SIGNALMAN_NAME, if set, is added as a prefix.",
+        "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: <namespace>.<gitrepo>, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added as a prefix.",
       ),
   })
   .describe("A deployment for each rollout, in an environment for each GitRepo and stage. It touches no pipeline.");
