@@ -1,5 +1,5 @@
 import type { Entry } from "../../src/core/pull-requests/entry.ts";
-import { type Ledger, idOf, isGreen, isOpen } from "../../src/core/pull-requests/ledger.ts";
+import { type Ledger, idOf, isOpen } from "../../src/core/pull-requests/ledger.ts";
 
 /** The invariants that stand at the fields of `Entry`. */
 const invariants: Readonly<Record<string, (entry: Entry, ledger: Ledger) => boolean>> = {
@@ -8,7 +8,6 @@ const invariants: Readonly<Record<string, (entry: Entry, ledger: Ledger) => bool
   "ran no later than it got its state": ({ ran, version }) => (ran?.version ?? 0) <= version,
   "is not ahead of the ledger": ({ version }, ledger) => version <= ledger.version,
   "is no news if it is left out": ({ isLeftOut, version }) => isLeftOut !== true || version === 0,
-  "has no cause while it is green": ({ details, state }) => details.cause === undefined || !isGreen(state),
 };
 
 export function brokenInvariants(ledger: Ledger): readonly string[] {

@@ -2,7 +2,7 @@ import { findingChanges } from "../../app/changes.ts";
 import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
 import { isSoonAfterSuccess } from "../../pull-requests/failures.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import { type Ledger, hasLeft, isGreen, likeliestOf, withEntries } from "../../pull-requests/ledger.ts";
+import { type Ledger, hasLeft, isGreen, likeliestOf, withDetails, withEntries } from "../../pull-requests/ledger.ts";
 import { said } from "../../pull-requests/words.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { causeLine } from "./own-cause.ts";
@@ -28,7 +28,7 @@ export function withCrashLoops(ledger: Ledger, { targetBundles }: Rollout, now: 
     }
     // A later change has replaced this one while its Pods still crashed, so its comment keeps the cause.
     const isReplaced = lastChangeOf(crash.bundle).some((it) => it.cameWith !== entry.cameWith && isGreen(it.state));
-    if (isReplaced) return { ...withCrash(entry, undefined), cause: { text: crash.text } };
+    if (isReplaced) return withDetails(withCrash(entry, undefined), { cause: { text: crash.text } });
     return endMsOf(entry, { targetBundles }) <= now ? withCrash(entry, undefined) : entry;
   });
 }
