@@ -29,7 +29,7 @@ export function namedApps(naming: Naming): NamedApps {
   const { rollout, apps, changes, versionsOf } = naming;
   const { targetBundles, key } = rollout;
   const present = [...(targetBundles?.byName.keys() ?? [])];
-  const moved = [...(changes?.changed ?? []), ...(changes?.added ?? [])];
+  const moved = changedOrAdded(changes);
   // A landing is tied to no bundle if there is only one.
   const isOfSole = naming.bundles.length === 0 && present.length === 1;
   const bundles = isOfSole ? present : withoutParents(naming, moved);
@@ -49,8 +49,17 @@ export function namedApps(naming: Naming): NamedApps {
     listed: named.length === 0 ? [withVersion(whole, isOneApp ? versionsOf() : [], moved)] : distinct(named),
     ...(named.length > 0 && count > named.length && { more: count - named.length }),
     ...(apps.whole.stage && { stage: apps.whole.stage }),
-    ...(clusters.length === 1 ? { cluster: clusters.join() } : clusters.length > 0 && { clusters }),
+    ...clusterFields(clusters),
   };
+}
+
+function changedOrAdded(changes: Changes | undefined): readonly BundleChange[] {
+  return changes === undefined ? [] : [...changes.changed, ...changes.added];
+}
+
+function clusterFields(clusters: readonly string[]): Pick<NamedApps, "cluster" | "clusters"> {
+  if (clusters.length === 0) return {};
+  return clusters.length === 1 ? { cluster: clusters.join() } : { clusters };
 }
 
 function ofBundle(bundle: string, naming: Naming, moved: readonly BundleChange[]): NamedApp {

@@ -1,4 +1,4 @@
-import type { BundleNames, BundleReport, Content } from "../message/history/bundles-report.ts";
+import type { BundleNames, BundleReport, BundlesReport, Content } from "../message/history/bundles-report.ts";
 import type { ForHistory } from "../message/history/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { progress } from "../message/sentences/progress.ts";
@@ -29,13 +29,11 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
   const { bundle, bundleCount, bundles } = whole.before ?? {};
   const { message } = told;
   const report = message.forHistory?.bundles;
-  const reported = new Set([...(report?.each.map((it) => it.names.name) ?? []), ...(report?.leaving ?? [])]);
+  const reported = bundleNamesIn(report);
   const isGone = (it: BundleHistory) => !reported.has(it.bundle.name) && it.deletedMs === undefined;
   const after = (own: BundleHistory, news: Message) =>
     bundleAfter(own, { whole, told: { ...told, message: news }, names: own.bundle });
   if (report?.count === undefined) {
-    // A GitRepo that is deleted takes its bundles along. So does a Job that fails after it has deleted some.
-    const takesAlong = message.event === "GitRepoRemoved" || (report !== undefined && message.rollout.phase === "failed");
     const reports = new Map(report?.each.map((it) => [it.names.name, it]));
     const meanwhile = (own: BundleHistory, found = reports.get(own.bundle.name)) => ({
       ...(found === undefined ? own : withHealthMeanwhile(own, found, message)),
@@ -44,7 +42,7 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
     return {
       bundle,
       bundleCount,
-      bundles: bundles?.flatMap((it) => (takesAlong && isGone(it) ? after(it, message) : meanwhile(it))),
+      bundles: bundles?.flatMap((it) => (mayHaveDeletedBundles(message) && isGone(it) ? after(it, message) : meanwhile(it))),
     };
   }
   const { count, each, isSettled, isDivided } = report;
@@ -65,6 +63,16 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
     isSettled && isGone(it) ? after(it, messageAbout(removalOf(it, message), { message, own: it, change: "some" })) : it,
   );
   return { bundle: undefined, bundleCount: count, bundles: boundedBundles([...present, ...others], message.createdMs) };
+}
+
+/** The bundles that are on the target, or that Fleet is still removing from it. */
+function bundleNamesIn(report: BundlesReport | undefined): ReadonlySet<string> {
+  return new Set(report === undefined ? [] : [...report.each.map((it) => it.names.name), ...report.leaving]);
+}
+
+/** Deleting a GitRepo deletes its bundles. Fleet's Job can also delete some bundles before it fails. */
+function mayHaveDeletedBundles({ event, forHistory, rollout }: Message): boolean {
+  return event === "GitRepoRemoved" || (forHistory?.bundles !== undefined && rollout.phase === "failed");
 }
 
 function reportedAfter(

@@ -36,7 +36,7 @@ function withShownVersions(history: RolloutHistory, { rollout: { failure, bundle
 }
 
 function changed(before: RolloutHistory | null, { message, rule }: Told): RolloutHistory | null {
-  const { event, gitRepo, rollout, createdMs, isRestated } = message;
+  const { event, gitRepo, rollout, createdMs } = message;
   if (event === "GitRepoRemoved") return before && removed(before, message);
   const { gate, paths, clusters = before?.clusters } = detailsOf(message);
   const placement = {
@@ -45,11 +45,8 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
     isPinned: gitRepo.revision !== "" || undefined,
     clusters,
   } as const;
-  // A failure that goes on can get other clusters and another cause.
-  const { commit, state } = before?.current ?? {};
-  const goesOn = rollout.phase === "failed" && commit === rollout.key.commit && (state === "failed" || state === "degraded");
-  // The event is old then, and may not be the rollout's phase. Only the gate, the versions and the placement are news.
-  if (isRestated === true && event !== "GitRepoDeploying" && event !== "GitRepoWaiting" && !goesOn)
+  // An old event may not match the rollout's phase. Only the gate, the versions and the placement are news.
+  if (restatesOutcome(message) && !continuesFailure(message, before?.current))
     return before?.current.commit === rollout.key.commit ? { ...withVersions(before, message), ...placement, gate } : null;
   const rollouts = rolloutsAfter(before ?? { rollouts: [] }, message);
   const current = currentOf(message, { before: before?.current, rollouts });
@@ -63,8 +60,7 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
     paths,
     ...placement,
     isGranted: rule.isGranted,
-    settleMs: rule.targets.targets.find((it) => it.name === rule.target && it.timing.settleMs > timingDefaults.settleMs)?.timing
-      .settleMs,
+    settleMs: longSettleMsOf(rule),
     // A history whose rollouts cannot be read begins again.
     knownSinceMs: before !== null && before.rollouts.length > 0 ? before.knownSinceMs : (rollouts[0]?.startedMs ?? createdMs),
     current,
@@ -72,6 +68,22 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
     gate,
     rollouts,
   };
+}
+
+/** True if the message repeats an outcome that was already reported. */
+function restatesOutcome({ isRestated, event }: Message): boolean {
+  return isRestated === true && event !== "GitRepoDeploying" && event !== "GitRepoWaiting";
+}
+
+/** True if the history has this commit's failure already. The failure can still get other clusters and another cause. */
+function continuesFailure({ rollout }: Message, current: CurrentCommit | undefined): boolean {
+  const { commit, state } = current ?? {};
+  return rollout.phase === "failed" && commit === rollout.key.commit && (state === "failed" || state === "degraded");
+}
+
+/** The target's settle time; undefined unless it is longer than the default. */
+function longSettleMsOf({ target, targets }: Told["rule"]): number | undefined {
+  return targets.targets.find((it) => it.name === target && it.timing.settleMs > timingDefaults.settleMs)?.timing.settleMs;
 }
 
 /** The versions of a commit become known late, for example after an upgrade, and change with a cluster that joins. A rollout keeps those that it had. */
@@ -90,30 +102,46 @@ function withVersions(history: RolloutHistory, message: Message): RolloutHistory
   };
 }
 
-function currentOf(
-  message: Message,
-  { before, rollouts }: { before: CurrentCommit | undefined; rollouts: readonly PastRollout[] },
-): CurrentCommit {
+interface CurrentSources {
+  /** The current commit before the message. */
+  readonly before: CurrentCommit | undefined;
+  /** The rollouts after the message. */
+  readonly rollouts: readonly PastRollout[];
+}
+
+function currentOf(message: Message, { before, rollouts }: CurrentSources): CurrentCommit {
   const { event, rollout, createdMs } = message;
-  const { commit } = rollout.key;
-  const { total, ready, failed, offline } = rollout.clusters;
-  const isSame = before?.commit === commit;
-  const title = detailsOf(message).title || (isSame ? before.title : (rollouts.find((it) => it.commit === commit)?.title ?? ""));
-  const versions = versionsIn(message, isSame || detailsOf(message).change === "none" ? before : undefined);
-  const known = { commit, title, versions, lastChange: rollouts[0]?.lastChange, clusters: { total, ready, failed, offline } };
+  const known = commitFactsOf(message, { before, rollouts });
   const { outcome, startedMs = createdMs, deployedMs = createdMs, failure } = rollouts[0] ?? {};
   if (rollout.phase === "ready") return { ...known, state: "deployed", sinceMs: failure?.untilMs ?? deployedMs, cause: "" };
   if (rollout.phase === "failed") {
     const { sinceMs = createdMs, cause = "" } = failure ?? {};
     return { ...known, state: outcome === "degraded" ? outcome : "failed", sinceMs, cause };
   }
+  if (before !== undefined && isStaleProgress(message, before)) return before;
   const isWaiting = event === "GitRepoWaiting";
-  const hasNewCause = isWaiting && before?.state === "waiting" && rollout.causeId !== undefined;
-  // After a crash, a stream may begin a rollout again that has its outcome.
-  if (isSame && before.state !== "removed" && before.state !== "deploying" && !hasNewCause) return before;
   const sinceMs = outcome === "deploying" ? startedMs : Math.min(rollout.startedMs, createdMs);
   const cause = isWaiting ? causeText(progress(rollout), message.apps) : "";
   return { ...known, state: isWaiting ? "waiting" : "deploying", sinceMs, cause };
+}
+
+/** What describes the message's commit in any state. The history supplies a title or versions that the message lacks. */
+function commitFactsOf(
+  message: Message,
+  { before, rollouts }: CurrentSources,
+): Omit<CurrentCommit, "state" | "sinceMs" | "cause"> {
+  const { commit } = message.rollout.key;
+  const { total, ready, failed, offline } = message.rollout.clusters;
+  const isSame = before?.commit === commit;
+  const title = detailsOf(message).title || (isSame ? before.title : (rollouts.find((it) => it.commit === commit)?.title ?? ""));
+  const versions = versionsIn(message, isSame || detailsOf(message).change === "none" ? before : undefined);
+  return { commit, title, versions, lastChange: rollouts[0]?.lastChange, clusters: { total, ready, failed, offline } };
+}
+
+/** True if the history is past this progress message. After a crash, a stream may begin a rollout again that has its outcome. */
+function isStaleProgress({ event, rollout }: Message, { commit, state }: CurrentCommit): boolean {
+  const hasNewCause = event === "GitRepoWaiting" && state === "waiting" && rollout.causeId !== undefined;
+  return commit === rollout.key.commit && state !== "removed" && state !== "deploying" && !hasNewCause;
 }
 
 function runningOf(

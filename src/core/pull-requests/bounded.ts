@@ -24,24 +24,30 @@ export function bounded(ledger: Ledger, { now, told, keepsTold }: Bounds): Ledge
   const kept: Entry[] = [];
   const counts = { traced: 0, hashes: 0, idle: 0, pushes: 0, pullRequests: 0 };
   for (const entry of ledger.entries.toReversed()) {
-    const { state, version, number, place } = entry;
-    const isOwed = isOpen(state) || version > told || entry.leftWith === ledger.commit;
+    const { state, number, place } = entry;
+    const isOwed = isReportOwed(entry, ledger, told);
     const isIdle = state.word === "unchanged" && place !== "inside";
     const isTraced = !isIdle && (counts.traced += 1) <= tracedEntriesMax && now - state.ms <= tracedMs;
     const isRead = isIdle ? (counts.idle += 1) <= idleEntriesMax : keepsTold && number !== 0;
     if (!isOwed && !isTraced && !isRead && state.offline === undefined) continue;
     if ((counts[number === 0 ? "pushes" : "pullRequests"] += 1) > limits.pullRequestsMax) continue;
     const keepsHashes = (isTraced || isOpen(state)) && (counts.hashes += countHashes(entry)) <= ledgerHashesMax;
-    const keepsBundles = isTraced || isOwed || (entry.bundles?.length ?? 0) <= 1;
-    kept.push(
-      keepsHashes
-        ? entry
-        : {
-            ...entry,
-            ...withoutHashes(entry),
-            ...(!keepsBundles && { bundles: undefined, details: { ...entry.details, changes: undefined } }),
-          },
-    );
+    kept.push(keepsHashes ? entry : compacted(entry, { needsBundles: isTraced || isOwed }));
   }
   return { ...ledger, entries: kept.reverse() };
+}
+
+/** True if the receiver still has to get a report about the entry. */
+function isReportOwed({ state, version, leftWith }: Entry, ledger: Ledger, told: number): boolean {
+  return isOpen(state) || version > told || leftWith === ledger.commit;
+}
+
+/** The entry without its hashes. A list of several bundles is dropped too, unless it is still needed. */
+function compacted(entry: Entry, { needsBundles }: { readonly needsBundles: boolean }): Entry {
+  const keepsBundles = needsBundles || (entry.bundles?.length ?? 0) <= 1;
+  return {
+    ...entry,
+    ...withoutHashes(entry),
+    ...(!keepsBundles && { bundles: undefined, details: { ...entry.details, changes: undefined } }),
+  };
 }

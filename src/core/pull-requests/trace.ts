@@ -1,6 +1,6 @@
 import { hashLength, shortHash } from "../fleet/short-hash.ts";
 import { type Block, type ChangedFile, addCount } from "../git/landing.ts";
-import { type Blocks, meetingOf, spansOf } from "./spans.ts";
+import { type Blocks, type Meeting, meetingOf, spansOf } from "./spans.ts";
 
 // A trace says whether a change is still there. It is found from diffs and not from commit messages, because most changes are
 // undone by hand.
@@ -127,16 +127,13 @@ export interface LaterChange {
 export function traceAfter(trace: Trace, later: LaterChange): Trace {
   const { diff, direction, name, mayConcern } = later;
   if (diff === null) return inDoubt(trace);
-  // Most landings are for other files, and must cost little.
-  const mayBeHit = (mayConcern && trace.hashes.includes(everyFile)) || diff.reach.some((it) => trace.hashes.includes(it));
-  if (!mayBeHit) return trace;
+  if (!mayHit(trace, diff, mayConcern)) return trace;
   const before = hashesIn(trace);
-  const { spans, apart, isInPlace, ...meeting } = meetingOf(trace.spans, diff.blocks, later.isNext);
+  const meeting = meetingOf(trace.spans, diff.blocks, later.isNext);
+  const { spans, apart, isInPlace } = meeting;
   // Equal lines in another place do not bring a change back.
   if (trace.content === "undone" && trace.loss !== undefined && !isInPlace) return { ...trace, spans };
-  // A promotion can list a change that is here already. The revert that it carries too then takes back only that copy.
-  const hasCopy = !later.isNext && before.every((it) => it.left / it.made > 1);
-  const isInverse = isInPlace && !hasCopy && isInverseOf(before, later);
+  const isInverse = isInPlace && !hasSecondCopy(before, later) && isInverseOf(before, later);
   const countFor = (hash: CountedHash) => {
     const { key, left } = hash;
     if (apart.has(fileOf(hash))) return 0;
@@ -144,24 +141,59 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
     return isWiped ? -left : direction * (diff.lines.get(key) ?? 0);
   };
   const taken = trace.content === "undone" ? [] : before.filter((it) => countFor(it) * it.made < 0);
-  // A span also has the lines that others have put between the change's own.
-  const removesLine = meeting.removesLine && trace.content === "whole" && (taken.length > 0 || diff.movesLines);
-  // No count changes if a diff moves an equal line elsewhere, or sets a removed key to another value.
-  const isUncounted = (removesLine || (meeting.fillsGap && trace.content === "whole")) && taken.length === 0;
-  const isUnreadable = isUncounted || before.some((it) => diff.opaque.has(fileOf(it)) && !apart.has(fileOf(it)));
+  const hit = { trace, diff, meeting, taken };
+  const isUnreadable = isUncountedEdit(hit) || before.some((it) => diff.opaque.has(fileOf(it)) && !apart.has(fileOf(it)));
   if (!isUnreadable && !isInverse && before.every((it) => countFor(it) === 0))
     return spans === trace.spans ? trace : { ...trace, spans };
   const hashes = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
-  const isOverwrite = meeting.replacesLine && before.every((it) => it.made > 0) && contentOf(hashes) === "undone";
-  const isBump = trace.loss !== "edit" && taken.length > 0 && taken.every((it) => diff.bumped.has(fileOf(it)));
-  const loss = isOverwrite ? "overwrite" : isBump ? "bump" : "edit";
   return traceWith(isUnreadable ? withDoubt(hashes) : hashes, {
     ...trace,
     spans,
     ...(taken.length > 0 && { changedBy: name }),
-    ...((isUncounted || removesLine || taken.some(isLine)) && { changedBy: name, loss }),
+    ...(takesLine(hit) && { changedBy: name, loss: lossOf(hit, hashes) }),
     ...(isInverse && { loss: "inverse" }),
   });
+}
+
+/** A quick test that does not parse the hashes. Most landings are for other files, and must cost little. */
+function mayHit({ hashes }: Trace, diff: Diff, mayConcern: boolean): boolean {
+  return (mayConcern && hashes.includes(everyFile)) || diff.reach.some((it) => hashes.includes(it));
+}
+
+/** A promotion can list a change that is here already. A revert in the same promotion then takes back only that second copy. */
+function hasSecondCopy(hashes: readonly CountedHash[], { isNext }: LaterChange): boolean {
+  return !isNext && hashes.every((it) => it.left / it.made > 1);
+}
+
+/** A later diff that touches the files of a traced change. */
+interface Hit {
+  readonly trace: Trace;
+  readonly diff: Diff;
+  readonly meeting: Meeting;
+  /** The hashes of the trace that the diff takes back. */
+  readonly taken: readonly CountedHash[];
+}
+
+function takesLine(hit: Hit): boolean {
+  return isUncountedEdit(hit) || removesOwnLine(hit) || hit.taken.some(isLine);
+}
+
+/** True if only line numbers show the edit: the diff moves an equal line elsewhere, or sets a removed key to another value. */
+function isUncountedEdit(hit: Hit): boolean {
+  const { trace, meeting, taken } = hit;
+  return (removesOwnLine(hit) || (meeting.fillsGap && trace.content === "whole")) && taken.length === 0;
+}
+
+/** Line numbers alone do not prove the removal, because a span also covers lines that other changes have inserted into it. */
+function removesOwnLine({ trace, diff, meeting, taken }: Hit): boolean {
+  return meeting.removesLine && trace.content === "whole" && (taken.length > 0 || diff.movesLines);
+}
+
+/** How the diff took lines from the change (see `losses`). `after` are the change's hashes with the diff counted in. */
+function lossOf({ trace, diff, meeting, taken }: Hit, after: readonly CountedHash[]): Trace["loss"] {
+  if (meeting.replacesLine && after.every((it) => it.made > 0) && contentOf(after) === "undone") return "overwrite";
+  const isBump = trace.loss !== "edit" && taken.length > 0 && taken.every((it) => diff.bumped.has(fileOf(it)));
+  return isBump ? "bump" : "edit";
 }
 
 /** Two large changes that are each other's inverse have the same sample of lines, and the same files. */

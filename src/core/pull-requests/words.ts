@@ -75,19 +75,15 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
   };
   const wordFor = (entry: Entry): Said | undefined => {
     const { state, leftWith } = entry;
-    const { word, hasFailed } = state;
+    const { word } = state;
     if ((leftWith !== undefined || entry.content === "undone") && isForOtherTargets(entry, moment))
       return isOpen(state) ? { word: "unchanged" } : undefined;
-    if (leftWith !== undefined) {
-      const departure = word === "rolledBack" ? undefined : departureFrom(leftWith);
-      return departure && { word: "rolledBack", hasFailed, departure, wasDeployed: word === "deployed" || state.wasDeployed };
-    }
+    if (leftWith !== undefined) return word === "rolledBack" ? undefined : rolledBack(state, departureFrom(leftWith));
     if (word === "reverted") return state.isUnderWay && revertedBy(entry);
-    const isIdle = (entry.impact !== "own" || (isByBundle && changesNoBundle(entry))) && !isUndone(entry);
+    const isIdle = hasChangedNothing(entry, isByBundle);
     if (isOpen(state) || hasReturnedOverwritten(entry))
       return isIdle ? { word: "unchanged" } : { ...onceRunning(entry, { arriving, numberPrefix }), failingBeside };
-    const wasIncomplete = isGreen(state) && !isIdle && (state.offline !== undefined || state.total === 0);
-    return wasIncomplete && hasClusterReturned(state, momentFor(entry)) ? state : undefined;
+    return !isIdle && isIncompleteSuccess(state) && hasClusterReturned(state, momentFor(entry)) ? state : undefined;
   };
   const judged = withEntries(ledger, (entry) => {
     const next = isDue(entry) ? wordFor(entry) : undefined;
@@ -96,6 +92,15 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
     return said({ ...entry, ran }, { ...next, offline: undefined, ...momentFor(entry) }, version);
   });
   return judged.runs === moment.commit || hasSettled !== undefined ? judged : { ...judged, runs: moment.commit };
+}
+
+function hasChangedNothing(entry: Entry, isByBundle: boolean): boolean {
+  return (entry.impact !== "own" || (isByBundle && changesNoBundle(entry))) && !isUndone(entry);
+}
+
+/** True for a success that left out offline clusters, or that had no cluster at all. */
+function isIncompleteSuccess(state: EntryState): boolean {
+  return isGreen(state) && (state.offline !== undefined || state.total === 0);
 }
 
 /**
@@ -158,6 +163,10 @@ function withLostLines(entry: Entry): Said {
   const by = changedBy === undefined ? undefined : [changedBy];
   if (content === "unknown" || (content === "undone" && hasFailed !== true)) return { word: "unconfirmed", hasFailed, by };
   return { word: "changed", hasFailed, by, ...(isOverwritten(entry) && { isSuperseded: true }) };
+}
+
+function rolledBack({ word, hasFailed, wasDeployed }: EntryState, departure: Departure | undefined): Said | undefined {
+  return departure && { word: "rolledBack", hasFailed, departure, wasDeployed: word === "deployed" || wasDeployed };
 }
 
 function revertedBy({ changedBy, state }: Entry): Said {

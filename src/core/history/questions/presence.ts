@@ -57,7 +57,7 @@ const takenStates: Readonly<Record<TakenAway["by"], PresenceState>> = {
 
 /** What a stage's own rollouts say about a change; null if none of them names it. */
 export function presenceIn(history: RolloutHistory, change: Change): Presence | null {
-  const { rollouts, current } = history;
+  const { rollouts } = history;
   const filters = filtersOf(history, change);
   const named = rollouts.find((it) => filters.brings(it) || filters.takes(it) !== undefined);
   if (named === undefined) return null;
@@ -71,15 +71,18 @@ export function presenceIn(history: RolloutHistory, change: Change): Presence | 
     if (leaving !== undefined) return { state: "leaving", sinceMs: leaving.startedMs, rollout: leaving };
     const edit = editOf(idOf({ number: change.number ?? 0, commit: change.commit }), rollouts);
     if (edit !== undefined) return { ...settled, state: edit.isSuperseded ? "superseded" : "ran", by: edit.by };
-    const failure = settled.rollout?.failure;
-    if (settled.state !== "runs") return settled;
-    if (current.state === "degraded") return { ...settled, state: "degraded", sinceMs: current.sinceMs };
-    return failure !== undefined && failure.untilMs === undefined
-      ? { ...settled, state: "degraded", sinceMs: failure.sinceMs }
-      : settled;
+    return settled.state === "runs" ? withDegradation(settled, history) : settled;
   }
   if (settled !== null && !(underWay.includes(named) && filters.brings(named))) return settled;
   return filters.brings(named) ? unfinishedPresence(history, named) : unfinishedRemoval(named, underWay);
+}
+
+/** A change that runs is "degraded" while its stage is degraded, or while the failure of its rollout lasts. */
+function withDegradation(running: Presence, { current }: RolloutHistory): Presence {
+  if (current.state === "degraded") return { ...running, state: "degraded", sinceMs: current.sinceMs };
+  const failure = running.rollout?.failure;
+  const isFailing = failure !== undefined && failure.untilMs === undefined;
+  return isFailing ? { ...running, state: "degraded", sinceMs: failure.sinceMs } : running;
 }
 
 /** The state of every change on a stage that is deleted, or whose history is not kept any more; null for any other stage. */
