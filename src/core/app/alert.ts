@@ -5,12 +5,13 @@ import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.
 import { mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
 import { type AppHealth, type Harm, blockingFailure } from "./health.ts";
 
-// Which alerts should be open? The App events and the gauge of failing apps both ask here. An alert opens when its app fails. It ends
-// only when the app was seen well or has left: a fix that is on its way, or a cluster that is offline, ends nothing.
+// Decides which alerts should be open, for both the app events and the gauge of failing apps. An alert opens when its app fails.
+// It ends only when the app was seen healthy or has left the target. A fix that is on its way, or an offline cluster, ends
+// nothing.
 
 export interface Alert {
   readonly harm: Harm;
-  /** Hashes of the clusters on which the app has failed. Absent if the failure is that of all. */
+  /** Hashes of the clusters on which the app has failed. Absent if the failure counts for all clusters. */
   readonly clusters?: readonly string[] | undefined;
 }
 
@@ -21,23 +22,23 @@ interface Present {
   readonly alarm: Alarm;
 }
 
-/** The alert that should be open for an app on its target. `open` is the one that has been open until now. */
+/** The alert that should be open for an app on its target. `open` is the alert that has been open until now. */
 export function dueAlert(open: Alert | undefined, present: Present): Alert | undefined {
   const { bundle, health } = present;
-  if (health.kind !== "failed") return open === undefined || isSeenWell(open, present) ? undefined : open;
+  if (health.kind !== "failed") return open === undefined || isSeenHealthy(open, present) ? undefined : open;
   const staysDown = open?.harm === "down" && health.harm === "edited" && !isSeenRunning(open, present);
   const before = open === undefined ? [] : open.clusters;
   const now = bundle.clusters().flatMap((it) => (it.status === "failed" ? shortHash(it.key) : []));
   const clusters = [...new Set([...(before ?? []), ...now])];
-  // A failure of no cluster, or of very many, counts as that of all.
+  // A failure that names no cluster, or very many, counts for all clusters.
   const isOfAll = before === undefined || now.length === 0 || clusters.length > limits.listedClustersMax;
   return { harm: staysDown ? "down" : health.harm, ...(!isOfAll && { clusters }) };
 }
 
-/** An app is well once the clusters that failed run it well, even if others still wait for the fix. */
-function isSeenWell(open: Alert, { bundle, health, settleMs, alarm }: Present): boolean {
+/** True once the app is healthy on the clusters where it failed, even if other clusters still wait for the fix. */
+function isSeenHealthy(open: Alert, { bundle, health, settleMs, alarm }: Present): boolean {
   const clusters = bundle.clusters();
-  // Under `maxOffline`, an app can be ready without a word from the cluster that failed.
+  // Under `maxOffline`, an app can be ready while the cluster that failed is offline. That is no recovery.
   if (health.kind === "ready")
     return open.clusters === undefined || clusters.every((it) => it.status !== "offline" || !hasFailedOn(it, open));
   if (!bundle.isOnTarget || (open.clusters === undefined && !bundle.isKnown)) return false;

@@ -7,14 +7,14 @@ import { stageLabelsOf } from "./labels.ts";
 import { appOfGitRepo, namesOf } from "./name.ts";
 
 /*
- * What an app is, is computed once, in this folder. Every output only words it. Nothing is stored here: what a receiver was told, is
- * stored for each receiver.
+ * This folder computes all facts about an app, and the outputs only format them. Nothing is stored here: each receiver's stream
+ * stores what was reported to that receiver.
  *
  * | question                          | file                                                               |
  * |-----------------------------------|--------------------------------------------------------------------|
  * | what is it called, and its stage? | name.ts, with same-app.ts, same-bundle.ts, folder.ts and stage.ts  |
  * | which number is its version?      | version.ts chooses among those that versions-on.ts finds           |
- * | how is it now?                    | health.ts                                                          |
+ * | is it healthy now?                | health.ts                                                          |
  * | which alert should be open?       | alert.ts                                                           |
  * | which changes were its own?       | changes.ts                                                         |
  */
@@ -31,28 +31,28 @@ export interface AppIdentity extends AppName {
 export interface AppsOn {
   /** The GitRepo taken as one app. */
   readonly whole: AppName;
-  /** True if the GitRepo has only ever had one bundle, or has the label of an app. Its bundles then have the versions of all. */
+  /** True if the GitRepo has only ever had one bundle, or has the label `signalman.dev/app`. Its bundles then share versions. */
   readonly isOneApp: boolean;
   /** True if this is the name that a new folder's Bundle would have, and Fleet has not made it. */
   readonly isUnmade: (bundle: string) => boolean;
   /** A bundle's app, with a `stage` only if that is not the GitRepo's. `former` is what a removed bundle was last called. */
   readonly nameOf: (bundle: string, former?: AppName) => AppName;
-  /** The same, but the bundles of a GitRepo with the label of an app have names of their own. */
+  /** Like `nameOf`, but each bundle has a name of its own even if the GitRepo has the label `signalman.dev/app`. */
   readonly partOf: (bundle: string, former?: AppName) => AppName;
   readonly identityOf: (bundle: Pick<BundleRecord, "name" | "releaseNamespace" | "labels">) => AppIdentity;
 }
 
-/** Costs nothing for each bundle until that is asked for. */
+/** The apps of the rollout's GitRepo. A bundle's name is looked up only when a caller asks for it. */
 export function appsOn(rollout: Rollout, ledger: Pick<Ledger, "isDivided" | "cutFolders">): AppsOn {
   const { gitRepo } = rollout;
   const { app: whole, bundleApps } = isNamed(gitRepo) ? gitRepo : namedAlone(rollout, ledger);
   const isLabelled = stageLabelsOf(gitRepo)?.app !== undefined;
   const isDivided = bundleApps.isDivided || ledger.isDivided === true;
-  // The names were made before this ledger read the commit's files. They have its new folders from the next pass on.
+  // `bundleApps` was computed before this ledger read the commit's files, so it lacks the new folders until the next pass.
   const learnt = (ledger.cutFolders ?? []).filter((it) => !bundleApps.cutFolders.includes(it));
   const isUnmade = (bundle: string) => {
     const made = rollout.applied ? [] : [...(rollout.targetBundles?.byName.keys() ?? [])];
-    // A Bundle with a `name` of its own may be that of any folder.
+    // A Bundle that sets its own `name` may belong to any folder, so no folder is then known to lack a Bundle.
     return made.length > 0 && made.every((it) => it !== bundle && it.startsWith(`${gitRepo.name}-`));
   };
   const partOf = (bundle: string, former?: AppName) => {
@@ -72,7 +72,9 @@ function isNamed(gitRepo: GitRepoRecord): gitRepo is GitRepoRecord & { app: AppN
   return gitRepo.app !== undefined && gitRepo.bundleApps !== undefined;
 }
 
-/** A group of GitRepos has no names from the state, and neither has a rollout that a command has judged by itself. */
+/**
+ * Names the apps from the rollout alone. The state has no names for a group of GitRepos, or for a rollout judged by a command.
+ */
 function namedAlone({ gitRepo, targetBundles }: Rollout, past: Pick<Ledger, "isDivided" | "cutFolders">) {
   const toName = {
     gitRepo,

@@ -21,7 +21,7 @@ interface Present {
   readonly alarm: Alarm;
 }
 
-/** The alerts that should be open on a target, sorted by bundle. `open` are those that have been until now. */
+/** The alerts that should be open on a target, sorted by bundle. `open` are the alerts that have been open until now. */
 export function failingAppsOn(open: readonly FailingApp[], { rollout, apps, settleMs, alarm }: Present): readonly FailingApp[] {
   const { target, targetBundles } = rollout;
   const openOf = new Map(open.map((it) => [it.bundle, it]));

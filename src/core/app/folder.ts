@@ -3,15 +3,16 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { appFolderOf, holdsStages, isGeneralFolder } from "../fleet/stage-words.ts";
 import { parted } from "./stage.ts";
 
-// A Bundle does not name its folder. Fleet joins the GitRepo's name and the folder's path with hyphens, and that is read back here.
+// A Bundle has no field for its folder. Its name is the GitRepo's name and the folder's path, joined by hyphens. This file reads
+// the folder back from that name.
 
-/** Folders that hold apps, and folders that are a part of one. */
-const holders = /^(?:(?:apps|applications|bundles|charts|clusters|envs|environments)-)+/;
-const parts = /^(?:app|base|charts?|configs?|crds?|deploy|deployment|helm|manifests|namespaces?|resources|secrets)$/;
+/** Usual names of the folders above apps, and of the folders inside an app. Neither kind names an app. */
+const outerFolders = /^(?:(?:apps|applications|bundles|charts|clusters|envs|environments)-)+/;
+const innerFolders = /^(?:app|base|charts?|configs?|crds?|deploy|deployment|helm|manifests|namespaces?|resources|secrets)$/;
 
 /**
- * Returns a function that shortens a Bundle's name by its GitRepo's name, and by the folder that has all of `paths`. A name that Fleet
- * has cut is completed if its folder is among `paths` or `folders`.
+ * Returns a function that removes the GitRepo's name, and the common parent folder of `paths`, from a Bundle's name. A name that
+ * Fleet has cut is completed if its folder is among `paths` or `folders`.
  */
 export function shortNaming(
   { name: gitRepo, paths = [] }: { readonly name: string; readonly paths?: GitRepoRecord["paths"] | undefined },
@@ -24,8 +25,8 @@ export function shortNaming(
   const uncut = new Map([...paths, ...folders].map((it) => [bundleNameOf(gitRepo, it), plainName(`${gitRepo}-${it}`)]));
   return (bundle) => {
     const whole = uncut.get(bundle) ?? bundle.replace(isCutName(bundle) ? /-[0-9a-f]{5}$/ : /-[0-9a-f]{8}$/, "");
-    const rests = prefixes.filter((it) => whole.startsWith(it)).map((it) => whole.slice(it.length).replace(holders, ""));
-    return rests.findLast((it) => !parts.test(it)) ?? whole;
+    const rests = prefixes.filter((it) => whole.startsWith(it)).map((it) => whole.slice(it.length).replace(outerFolders, ""));
+    return rests.findLast((it) => !innerFolders.test(it)) ?? whole;
   };
 }
 
@@ -33,9 +34,9 @@ export function shortNaming(
 export interface AppFolder {
   /** The short name without its overlay and its stage's folder; "" if nothing else is left. */
   readonly name: string;
-  /** Set if it lies in a stage's folder, such as `envs/prod` or `overlays/prod`. */
+  /** Set if the bundle lies in a stage's folder, such as `envs/prod` or `overlays/prod`. */
   readonly stage?: string | undefined;
-  /** Set if it is an overlay of the app: `harbour` for `scanner/overlays/harbour`. */
+  /** Set if the bundle is an overlay of the app: `harbour` for `scanner/overlays/harbour`. */
   readonly overlay?: string | undefined;
 }
 
@@ -50,15 +51,17 @@ export function appFolderIn(bundle: Placed, paths: readonly string[] = []): AppF
   if (app !== undefined && overlay !== undefined) return { name: app, overlay, stage: parted(overlay)?.stage };
   const shortName = bundle.shortName.replace(/^(?:(?:deploy|k8s|kustomize|manifests)-)*overlays-/, "");
   const [word = "", ...rest] = shortName.split("-");
-  const holder = bundle.name.split(`-${shortName}`, 1)[0]?.split("-").at(-1) ?? "";
+  const parent = bundle.name.split(`-${shortName}`, 1)[0]?.split("-").at(-1) ?? "";
   // Below `clusters`, a folder such as `prod-harbour` is more often a cluster than a stage with an app in it.
-  const isInStage = holder !== "clusters" && holdsStages(holder) && parted(word) !== undefined;
+  const isInStage = parent !== "clusters" && holdsStages(parent) && parted(word) !== undefined;
   if (!isInStage) return { name: shortName };
   const { stem = rest.join("-"), stage = word } = [parted(shortName)].find((it) => it?.stage.startsWith(word)) ?? {};
   return { name: stem, stage };
 }
 
-/** undefined unless a folder above `overlays` names an app. In `k8s/overlays/shop`, the overlay is the app. */
+/**
+ * Splits `APP/overlays/OVERLAY`. undefined if no folder above `overlays` names an app: in `k8s/overlays/shop`, shop is the app.
+ */
 function overlayOf({ name, shortName }: Placed, paths: readonly string[]): { app: string; overlay: string } | undefined {
   const [above = "", overlay] = shortName.split("-overlays-", 2);
   const words = above.split("-");

@@ -4,23 +4,23 @@ import type { BundleOnCluster, Failure, PodTrouble, Rollout, TargetBundle } from
 import { isPartlyApplied } from "../verdict/bundles/target-bundles.ts";
 import type { harms } from "../event-schema/app-data.ts";
 
-/** How an app is on one target, now. */
+/** The present health of an app on one target. */
 export type AppHealth = Unfailed | Failed;
 
 interface Judged {
   /**
-   * The verdict on Fleet's commit as if the GitRepo had only this app. Among several apps it is absent while this one has nothing to
-   * explain, and while Fleet has not written the commit's Bundles.
+   * The verdict on Fleet's commit as if the GitRepo had only this app. In a GitRepo of several apps, it is absent while this app
+   * has no failure or wait to explain, and while Fleet has not written the commit's Bundles.
    */
   readonly ofCommit: Rollout | undefined;
 }
 
 interface Unfailed extends Judged {
-  /** heldUp: the app does not fail, but Fleet cannot bring it the commit. */
+  /** heldUp: the app does not fail, but Fleet cannot apply the commit to it. */
   readonly kind: "ready" | "deploying" | "heldUp";
 }
 
-/** A failed app is failed, whatever Fleet's Job or another app does. */
+/** An app's own failure is never hidden by the state of Fleet's Job or of another app. */
 export interface Failed extends Judged {
   readonly kind: "failed";
   /** The present failure, with the app's own clusters and cause. */
@@ -88,7 +88,7 @@ export function failedApps(rollout: Rollout): readonly FailedApp[] {
   return failed.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** The verdicts on Fleet's commit that say more of an app than the GitRepo's own does. The only app of a GitRepo has none. */
+/** The bundles that have a verdict of their own on Fleet's commit, with that verdict. A GitRepo's only bundle has none. */
 export function verdictsApart(rollout: Rollout): readonly { readonly bundle: TargetBundle; readonly verdict: Rollout }[] {
   return [...(rollout.targetBundles?.byName.values() ?? [])].flatMap((bundle) =>
     bundle.alone === undefined ? [] : { bundle, verdict: bundle.alone },

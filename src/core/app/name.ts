@@ -33,11 +33,11 @@ export interface GitRepoNames {
 type Source = AppSource & { readonly toName: ToName };
 type OfBundle = BundleSource & Pick<Source, "toName">;
 
-/** The names of these GitRepos and their bundles. A name can depend on the siblings, so they must be among them. */
+/** The app names of these GitRepos and their bundles. A name can depend on related GitRepos, so `all` must include those. */
 export function namesOf(all: readonly ToName[]): ReadonlyMap<ToName, GitRepoNames> {
   const groups = groupedByApp(all.toSorted(oldestFirst).map(sourceOf));
   const bundles = groups.flatMap((group) => group.flatMap((it) => bundlesOf(it, { hasSiblings: group.length > 1 })));
-  // The bundles of a GitRepo that a label calls an app are its parts. They are no stages of other apps.
+  // All bundles of a GitRepo with the label `signalman.dev/app` belong to that app. They are no stages of other apps.
   const named = [...Map.groupBy(bundles, (it) => it.labels?.app === undefined).values()]
     .flatMap((it) => groupedByBundle(it))
     .filter((same) => same.some((it) => it.source.isDivided));
@@ -51,14 +51,16 @@ export function namesOf(all: readonly ToName[]): ReadonlyMap<ToName, GitRepoName
   );
 }
 
-/** What a GitRepo is called as a whole. Without the names of `namesOf`, as after its deletion, only its own name and labels say it. */
+/** The app name of a whole GitRepo. If `namesOf` has not named it, as after its deletion, its own name and labels decide. */
 export function appOfGitRepo(gitRepo: Pick<GitRepoRecord, "name" | "app"> & Labelled): AppName {
   if (gitRepo.app !== undefined) return gitRepo.app;
   const source = { namespace: "", gitRepo: gitRepo.name, repo: "", branch: "", labels: stageLabelsOf(gitRepo) };
   return groupedByApp([source])[0]?.[0]?.app ?? { name: gitRepo.name };
 }
 
-/** If the names of an app's GitRepos share no word, the oldest names it. So a preview that comes and goes renames nothing. */
+/**
+ * If the names of an app's GitRepos share no word, the oldest GitRepo names the app. So a short-lived preview renames nothing.
+ */
 function oldestFirst({ gitRepo: one }: ToName, { gitRepo: other }: ToName): number {
   return one.creationMs - other.creationMs || (`${one.namespace}/${one.name}` < `${other.namespace}/${other.name}` ? -1 : 1);
 }

@@ -15,7 +15,7 @@ interface Naming {
   /** The bundles to name, and their number if the list is cut. An empty list stands for the whole GitRepo. */
   readonly bundles: readonly string[];
   readonly count: number;
-  /** How many to list; by default as many as a first line has. */
+  /** How many apps to list; by default as many as the first line of a report has. */
   readonly listedMax?: number | undefined;
   readonly changes: Changes | undefined;
   /** The versions of one bundle, or else of the whole GitRepo. */
@@ -24,13 +24,13 @@ interface Naming {
   readonly formerNameOf?: ((bundle: string) => AppName | undefined) | undefined;
 }
 
-/** The apps of these bundles as a first line names them. */
+/** The apps of these bundles, with their versions and clusters, as the first line of a report names them. */
 export function namedApps(naming: Naming): NamedApps {
   const { rollout, apps, changes, versionsOf } = naming;
   const { targetBundles, key } = rollout;
   const present = [...(targetBundles?.byName.keys() ?? [])];
   const moved = changedOrAdded(changes);
-  // A landing is tied to no bundle if there is only one.
+  // In a GitRepo of one bundle, landings are not matched to bundles, so the list is empty.
   const isOfSole = naming.bundles.length === 0 && present.length === 1;
   const bundles = isOfSole ? present : withoutParents(naming, moved);
   const count = naming.count - naming.bundles.length + bundles.length;
@@ -74,7 +74,7 @@ function ofBundle(bundle: string, naming: Naming, moved: readonly BundleChange[]
   return withVersion(app, found.isKnown ? versionsOf(found.facts) : [], own);
 }
 
-/** An app can have a bundle for each cluster. One whose folder was moved has lost one bundle and got another. */
+/** Lists each app once. An app can have a bundle for each cluster, or a removed and a new bundle after its folder was moved. */
 function distinct(named: readonly NamedApp[]): readonly NamedApp[] {
   const isAlike = (one: NamedApp, other: NamedApp) => isSameValue({ ...one, bundle: "" }, { ...other, bundle: "" });
   const all = named.filter((app, index) => named.findIndex((it) => isAlike(it, app)) === index);
@@ -82,7 +82,7 @@ function distinct(named: readonly NamedApp[]): readonly NamedApp[] {
   return [...kept, ...all.filter((app) => kept.every((it) => it.name !== app.name || it.stage !== app.stage))];
 }
 
-/** The clusters that have these bundles, sorted; none if they are too many to name. A removed bundle had those of the target. */
+/** The clusters that have these bundles, sorted; empty if they are too many. For removed bundles, the target's clusters count. */
 function clusterNames({ targetBundles, clusters }: Rollout, bundles: readonly string[]): readonly string[] {
   const own = bundles.flatMap((it) => targetBundles?.byName.get(it) ?? []).filter((it) => it.isOnTarget);
   const counted = own.length > 0 ? own : [...(targetBundles?.byName.values() ?? [])];
@@ -95,7 +95,9 @@ function clusterNames({ targetBundles, clusters }: Rollout, bundles: readonly st
   return names.size > limits.namesInDescriptionMax ? [] : [...names.values()].sort();
 }
 
-/** A parent folder's bundle changes with the apps below it. Beside them, it is named only for its own failure or version. */
+/**
+ * Leaves out a parent folder's bundle that changed along with a bundle below it, unless the parent fails or has a new version.
+ */
 function withoutParents({ bundles, rollout }: Naming, moved: readonly BundleChange[]): readonly string[] {
   const named = new Set(bundles);
   return bundles.filter((name) => {
@@ -106,23 +108,23 @@ function withoutParents({ bundles, rollout }: Naming, moved: readonly BundleChan
   });
 }
 
-/** Names the app's version. If the change has left that alone and replaced another, it names that one with its owner. */
+/** Adds the app's version. If the change replaced only another version, such as a sidecar's, adds that version and its owner. */
 function withVersion(app: NamedApp, versions: readonly Version[], changes: readonly BundleChange[]): NamedApp {
   const moveTo = ({ kind, name: image, version }: Version) =>
     changes
       .flatMap((it) => (kind === "chart" ? chartMove(it) : (it.images?.filter((one) => one.name === image) ?? [])))
       .find((it) => it.after === version && it.before !== version);
   const leading = leadingVersionOf(app.name, versions);
-  // All versions of a new app are new, so none of its parts stands out.
-  const part = versions.find((it) => moveTo(it)?.before && ownerOf(app.name, it) !== "");
+  // Only a version that replaced another counts. All versions of a new app are new, so none of them stands out.
+  const component = versions.find((it) => moveTo(it)?.before && ownerOf(app.name, it) !== "");
   const isOwnNews = leading !== undefined && (leading.kind === "pin" || moveTo(leading) !== undefined);
-  const chosen = isOwnNews ? leading : (part ?? leading);
+  const chosen = isOwnNews ? leading : (component ?? leading);
   const shown = chosen && withOwner(app.name, chosen, versions);
   const before = chosen && moveTo(chosen)?.before;
   return shown === undefined ? app : { ...app, ...shown, ...(before && { before }) };
 }
 
-/** A bundle of several charts lists all their versions on each side. */
+/** The chart versions that a change brought. For a bundle of several charts, `before` and `after` are comma-separated lists. */
 function chartMove({ chartVersion }: BundleChange): readonly BeforeAndAfter[] {
   const [before = [], after = []] = [chartVersion?.before, chartVersion?.after].map((it) => it?.split(", "));
   const left = before.filter((it) => !after.includes(it));

@@ -17,7 +17,7 @@ export interface AppSource {
   /** Set for a tenant that has a grant for the repository. */
   readonly isGranted?: true | undefined;
   readonly labels?: StageLabels | undefined;
-  /** True if each of its bundles is an app. Its own name is then no app's. */
+  /** True if each of the GitRepo's bundles is an app. The GitRepo's name is then not the name of an app. */
   readonly isDivided?: boolean | undefined;
 }
 
@@ -31,7 +31,10 @@ export function gitRepoOf({ namespace, gitRepo }: Pick<AppSource, "namespace" | 
   return `${namespace}/${gitRepo}`;
 }
 
-/** Anybody can name a repository in a GitRepo. So without a grant for it, a tenant's history is the tenant's alone. Else "". */
+/**
+ * The namespace of a tenant that has no grant for the repository; otherwise "". Anybody can name any repository in a GitRepo, so
+ * such a tenant's history is kept apart from those of other namespaces.
+ */
 export function tenantOf({ namespace, isGranted }: Pick<AppSource, "namespace" | "isGranted">): string {
   return isGranted === true || isPlatformNamespace(namespace) ? "" : namespace;
 }
@@ -40,7 +43,10 @@ export function wordsOfName(source: Pick<AppSource, "gitRepo">): readonly string
   return wordsOf(objectNameOf(source.gitRepo));
 }
 
-/** Divides GitRepos into apps, and names them. One with the label of an app belongs to that app, and so does a guessed app of that name. */
+/**
+ * Groups GitRepos into apps, and names the apps. A GitRepo with the label `signalman.dev/app` belongs to that app, and so do the
+ * GitRepos whose guessed app has the same name.
+ */
 export function groupedByApp<Member extends AppSource>(sources: readonly Member[]): Named<Member>[][] {
   const staged = new Set([...Map.groupBy(sources, foldersOf)].filter(([, same]) => hasRevisions(same)).map(([key]) => key));
   const guessed = joined(sources, (it) => guessedKeys(it, staged)).flatMap((members, index) => {
@@ -64,7 +70,10 @@ export function groupedByApp<Member extends AppSource>(sources: readonly Member[
   });
 }
 
-/** The words that the app's name has lost are the GitRepo's stage. A usual word in its folders is better than an unusual one there. */
+/**
+ * The stage is what the GitRepo's name has beyond the app's name: `prod` for `shop-prod`. If that is no usual name of a stage, a
+ * usual name in the GitRepo's `paths` is preferred.
+ */
 function guessedStage(source: AppSource, { name, hasSiblings }: { name: string; hasSiblings: boolean }): string | undefined {
   const words = wordsOfName(source);
   const lost = without(words, wordsOf(name));
@@ -75,26 +84,29 @@ function guessedStage(source: AppSource, { name, hasSiblings }: { name: string; 
   return stageInPaths(source.paths ?? [], { hasSiblings }) ?? (isShortened ? lost.join("-") : undefined);
 }
 
-/** GitRepos of different repositories can be stages of one app only if they have this in common. */
+/** The namespace and the name without its stage. GitRepos of different repositories are one app only if this key is equal. */
 export function stemKeyOf(source: Pick<AppSource, "namespace" | "gitRepo">): string {
   return `${source.namespace}/${parted(objectNameOf(source.gitRepo))?.stem ?? wordsOfName(source).join("-")}`;
 }
 
-/** A label reaches into another namespace only among the platform's, or within a repository for which both have a grant. */
+/**
+ * The keys by which the label of an app joins GitRepos. It joins different namespaces only if both are the platform's, or if both
+ * have a grant for the same repository.
+ */
 function labelKeys(source: AppSource, app: string): readonly string[] {
   const { namespace, repo } = source;
   const scopes = [[isPlatformNamespace(namespace) ? "" : namespace], [tenantOf(source), repositoryKeyOf(repo) || namespace]];
   return scopes.map((it) => JSON.stringify([app.toLowerCase(), ...it]));
 }
 
-/** Many apps share one chart, so HelmOps of the same chart are not stages of each other. */
+/** A key that is equal for GitRepos that read the same folders. Each HelmOp has its own key, because many apps share a chart. */
 function foldersOf(source: AppSource): string {
   const { repo, paths = [], namespace, gitRepo } = source;
   if (repo === "" || helmOpNameOf(gitRepo) !== null) return `${namespace}/${gitRepo}`;
   return JSON.stringify([tenantOf(source), repositoryKeyOf(repo), paths.toSorted()]);
 }
 
-/** A pin counts even while it is equal to the others, so that a promotion does not divide the app. */
+/** True if the GitRepos follow different branches, or one is pinned. Equal pins count too, or a promotion would split the app. */
 function hasRevisions(sources: readonly AppSource[]): boolean {
   return sources.some((it) => it.isPinned === true || it.branch !== sources[0]?.branch);
 }
@@ -119,15 +131,15 @@ function guessedKeys(source: AppSource, staged: ReadonlySet<string>): readonly s
   return Object.entries(keys).flatMap(([name, key]) => (key === false ? [] : JSON.stringify([name, kind, key])));
 }
 
-/** A folder that is called like the label of its GitRepo's stage is that stage. */
+/** Replaces the folder that is named like the GitRepo's stage label by `*`: `shop/blue` gives `shop/*` for the stage blue. */
 function ownStageBlanked(path: string, stage = ""): string {
   const names = path.toLowerCase().split("/");
   return names.map((it) => (it === stage.toLowerCase() ? "*" : it)).join("/");
 }
 
 /**
- * The words that all names have: `shop` for `shop-stg` and `prd-shop`. Else the folder that their stages are of, else the first name that
- * has more than a stage.
+ * The app's name is made of the words that all its GitRepos' names have: `shop` for `shop-stg` and `prd-shop`. Without such words
+ * it is the app's folder in `paths`, or else the first GitRepo's name that is more than a stage.
  */
 function guessedName(sources: readonly AppSource[]): string {
   const [first] = sources as [AppSource];
@@ -155,7 +167,7 @@ export function without(words: readonly string[], taken: readonly string[]): rea
   return taken.reduce((left, it) => (left.includes(it) ? left.toSpliced(left.indexOf(it), 1) : left), words);
 }
 
-/** Groups the items that share a key, also through others. Each group keeps the items' order. */
+/** Groups the items that share a key, directly or through other items (union-find). Each group keeps the items' order. */
 export function joined<Item>(items: readonly Item[], keysOf: (item: Item) => readonly string[]): Item[][] {
   const parents = items.map((_, index) => index);
   const rootOf = (start: number) => {
@@ -167,11 +179,11 @@ export function joined<Item>(items: readonly Item[], keysOf: (item: Item) => rea
     }
     return index;
   };
-  const holders = new Map<string, number>();
+  const lastWithKey = new Map<string, number>();
   for (const [index, item] of items.entries())
     for (const key of keysOf(item)) {
-      parents[rootOf(index)] = rootOf(holders.get(key) ?? index);
-      holders.set(key, index);
+      parents[rootOf(index)] = rootOf(lastWithKey.get(key) ?? index);
+      lastWithKey.set(key, index);
     }
   return [...Map.groupBy(items, (_, index) => rootOf(index)).values()];
 }

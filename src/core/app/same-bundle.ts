@@ -14,11 +14,11 @@ export interface BundleSource extends AppSource {
     readonly releaseName?: string | undefined;
     readonly releaseNamespace?: string | undefined;
   };
-  /** What its GitRepo is called, taken as a whole. */
+  /** The app name of the bundle's whole GitRepo. */
   readonly gitRepoApp: AppName;
-  /** True if that app has other GitRepos too. */
+  /** True if `gitRepoApp` has other GitRepos too. */
   readonly hasSiblings: boolean;
-  /** The keys of its clusters. They are asked for only if another bundle wants the same name. */
+  /** The keys of the bundle's clusters. They are read only if another bundle would get the same name. */
   readonly clusterKeys: () => readonly string[];
 }
 
@@ -30,8 +30,8 @@ interface Alone<Source> {
 }
 
 /**
- * Divides bundles into apps, and names them. Those of one repository and owner are one app if a name agrees, and their places differ.
- * An app has a `stage` only if that is not its GitRepo's.
+ * Groups bundles into apps, and names the apps. Bundles of one repository and tenant are one app if they share a name and are
+ * deployed to different places. An app has a `stage` only if that differs from its GitRepo's stage.
  */
 export function groupedByBundle<Source extends BundleSource>(sources: readonly Source[]): Named<Source>[][] {
   const shortNameOf = withUncutNames(sources);
@@ -47,7 +47,10 @@ export function groupedByBundle<Source extends BundleSource>(sources: readonly S
     });
 }
 
-/** A bundle is named by its release, or else by its folder. Two apps can each have a release "postgres". Only on other clusters is that one app. */
+/**
+ * Names each bundle by its Helm release, or else by its folder. Two apps can each have a release "postgres". So bundles with the
+ * same release name on the same cluster are named by their folders.
+ */
 function namedAlone<Source extends BundleSource>(
   ofGitRepo: readonly Source[],
   shortNameOf: (source: Source) => string,
@@ -64,7 +67,7 @@ function namedAlone<Source extends BundleSource>(
   });
 }
 
-/** In a GitRepo for production, `mirror-staging` is the name of an app. */
+/** Splits a stage off the name, unless the GitRepo has another stage: in production, `mirror-staging` is the name of an app. */
 function withoutOwnStage(name: string, { gitRepoApp }: BundleSource): AppName {
   const parts = certainlyParted(name);
   if (parts === undefined || stagePlaceOf(gitRepoApp.stage ?? parts.stage) !== stagePlaceOf(parts.stage)) return { name };
@@ -90,7 +93,9 @@ function commonName(same: readonly Alone<BundleSource>[]): string {
   return agreed.find(Boolean) ?? (isOnlyStage ? first.source.gitRepoApp.name : first.own.name);
 }
 
-/** The words that the app's name has lost are the bundle's stage. undefined if it is in the stage of its GitRepo. */
+/**
+ * The bundle's stage, from its folder or from what its name has beyond the app's name. undefined if it is the GitRepo's stage.
+ */
 function ownStage(
   { source, folder, own }: Alone<BundleSource>,
   { name, hasSiblings }: { readonly name: string; readonly hasSiblings: boolean },
@@ -103,7 +108,10 @@ function ownStage(
   return usual === undefined || stagePlaceOf(usual) === stagePlaceOf(gitRepoApp.stage) ? undefined : usual;
 }
 
-/** Fleet cuts a long name, and at another letter in each GitRepo. Two that it cut alike keep their Bundles' names. */
+/**
+ * Returns a function that gives a bundle's short name. Fleet cuts a long name at a different letter in each GitRepo, so the
+ * longest form is used. Two bundles of one GitRepo whose cut names are equal keep their full Bundle names.
+ */
 function withUncutNames(sources: readonly BundleSource[]): (source: BundleSource) => string {
   const names = new Map<BundleSource, string>();
   for (const same of Map.groupBy(sources, (it) => `${tenantOf(it)} ${repositoryKeyOf(it.repo)}`).values()) {
@@ -122,7 +130,10 @@ function withUncutNames(sources: readonly BundleSource[]): (source: BundleSource
   return (it) => names.get(it) ?? it.bundle.shortName;
 }
 
-/** Manifests can name their own namespace, which no Bundle shows. So stages that are named as such count as different places. */
+/**
+ * A key for the place of a bundle within a cluster. Manifests can name their own namespace, which no Bundle shows. So bundles
+ * that are named after different stages count as different places.
+ */
 function placeOnCluster({ source, folder }: Alone<BundleSource>): string {
   const { bundle, hasSiblings } = source;
   const isStaged = folder.overlay !== undefined || parted(bundle.shortName) !== undefined;

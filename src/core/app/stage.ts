@@ -10,7 +10,7 @@ export interface PartedName {
   readonly isOnlyStage: boolean;
 }
 
-/** undefined if the name has no usual word for a stage. */
+/** Splits a name into its stem and its stage; undefined if the name has no usual word for a stage. */
 export function parted(name: string): PartedName | undefined {
   const words = wordsOf(name);
   const word = stageWordIn(words);
@@ -24,7 +24,7 @@ export function parted(name: string): PartedName | undefined {
   };
 }
 
-/** Parts a name only if no sibling is needed to prove its stage: `shop-prod`, but neither `load-test` nor `prod-tools`. */
+/** Splits a name only if the name alone proves its stage: `shop-prod`, but neither `load-test` nor `prod-tools`. */
 export function certainlyParted(name: string): PartedName | undefined {
   const parts = parted(name);
   return parts !== undefined && parts.isLast && parts.isOnlyStage && parts.stem !== "" ? parts : undefined;
@@ -39,7 +39,7 @@ export function stageInPaths(paths: readonly string[], { hasSiblings }: { readon
       return parts?.isLast === true && (hasSiblings || parts.isOnlyStage || isHeld) ? parts.stage : [];
     });
   const named = paths.map((it) => stageIn(it).at(-1));
-  // Among stages, a folder without a stage is one that they share. Otherwise it may hold the apps of any stage.
+  // If the app has other stages, a folder that names no stage is shared by them. Otherwise it may hold the apps of any stage.
   const [stage, ...others] = new Set(hasSiblings ? named.filter((it) => it !== undefined) : named);
   return others.length === 0 ? stage : undefined;
 }
@@ -52,7 +52,7 @@ export function stageOn(target: string, named = ""): string {
   return named === "" || stagePlaceOf(target) !== unknownPlace ? target : named;
 }
 
-/** The same for people. If a label or a name says something else than the target, it has both: `prod (eu)`. */
+/** The stage as people read it. If `named` differs from the target, the text has both: `prod (eu)`. */
 export function stageText(target: string, named = ""): string {
   const stage = stageOn(target, named);
   const other = stage === target ? named : target;

@@ -1,9 +1,9 @@
 import { shortImageName } from "../fleet/image-name.ts";
 import type { Version } from "../fleet/version.ts";
 
-/** A number with its owner. Every output shows `of` beside it, so a number stands bare only if it is the app's. */
+/** A version, and what it is the version of. Every output shows `of`, so a version without it is always the app's own. */
 export interface AppVersion extends Pick<Version, "version" | "isSetInValues"> {
-  /** Set unless the number is certain to be the app's own: the short name of its image, or "chart". */
+  /** Set unless the version is certain to be the app's own: the short name of its image, or "chart". */
   readonly of?: string | undefined;
 }
 
@@ -21,7 +21,7 @@ export function leadingVersionOf(appName: string, versions: readonly Version[]):
   return pin[0] ?? unnamed ?? namedLikeApp(appName, image)[0] ?? leadingCharts(appName, chart)[0] ?? only[0];
 }
 
-/** undefined if some clusters have another number, because this one must not be said of all. */
+/** Adds `of` to the chosen version. undefined if some clusters have another version, since it must not be reported for all. */
 export function withOwner(appName: string, chosen: Version, versions: readonly Version[]): AppVersion | undefined {
   if (versions.some((it) => isAlike(it, chosen) && it.version !== chosen.version)) return undefined;
   const { version, isSetInValues } = chosen;
@@ -30,8 +30,8 @@ export function withOwner(appName: string, chosen: Version, versions: readonly V
 }
 
 /**
- * "" if the number is the app's own. A chart's number never is: nobody may raise it, or Helm values may set another image. A tag of an
- * unknown image has its own remark (`valuesRemark`).
+ * The value of `AppVersion.of`; "" if the version is the app's own. A chart's version never counts as the app's: the team may not
+ * raise it, or Helm values may set another image. A tag of an unknown image has its own remark (`valuesRemark`).
  */
 export function ownerOf(appName: string, { kind, name }: Pick<Version, "kind" | "name">): string {
   if (kind === "chart") return "chart";
@@ -43,7 +43,10 @@ function leadingCharts(appName: string, charts: readonly Version[]): readonly Ve
   return agree ? charts : namedLikeApp(appName, charts);
 }
 
-/** Those with the app's name, or else those whose name is a part of it: `radio` for `media-radio`, but not `shop-exporter` for `shop`. */
+/**
+ * The images or charts that have the app's name, or else those whose name occurs in the app's name: `radio` for the app
+ * `media-radio`, but not `shop-exporter` for the app `shop`.
+ */
 export function namedLikeApp<Named extends { readonly name: string }>(appName: string, all: readonly Named[]): readonly Named[] {
   const same = all.filter((it) => isCalled(appName, it.name));
   return same.length > 0 ? same : all.filter((it) => it.name !== "" && `-${appName}-`.includes(`-${shortImageName(it.name)}-`));

@@ -21,18 +21,25 @@ interface Sources {
 export function versionsByBundle(sources: Sources): (facts: BundleFacts) => readonly Version[] {
   const tags = new Map(unconfirmedTags(sources).map((it) => [it.name, asSetInValues(it.tags, it.name, sources.rollout)]));
   const pin = pinOf(sources.rollout);
-  // All bundles have the GitRepo's pin, so it stands only for one that has no version of its own.
+  // All bundles share the GitRepo's pin, so the pin is shown only for a bundle that has no version of its own.
   return (facts) =>
     [listedVersions([...(tags.get(facts.name) ?? []), ...bestVersions(facts)])].find((it) => it.length > 0) ?? pin;
 }
 
-/** A diff often shows a tag without its image. The chart can name that, but it does not say which of several tags it reads. */
+/**
+ * Marks tags as set in Helm values. A diff often shows a tag without its image's name. The chart supplies that name if there is
+ * only one tag, because the chart does not say which of several tags it reads.
+ */
 export function asSetInValues<Image extends Pick<Version, "name">>(images: readonly Image[], bundle: string, rollout: Rollout) {
   const record = images.length === 1 ? rollout.targetBundles?.byName.get(bundle)?.record : undefined;
   return images.map((it) => ({ ...it, name: it.name || (record ? taggedNameOf(record) : ""), isSetInValues: true as const }));
 }
 
-/** The default of a shared chart is a placeholder, such as nginx. One that is named like the app or the chart may only get another registry. */
+/**
+ * The name of the image whose tag the Helm values set; "" if it is not known. A shared chart's default image is a placeholder,
+ * such as nginx. So a default counts only if it is named like the app or the chart, and without its registry, which values may
+ * replace.
+ */
 function taggedNameOf({ name, releaseName, taggedImage, versions = {} }: BundleRecord): string {
   if (taggedImage?.isDefault !== true) return taggedImage?.name ?? "";
   const short = shortImageName(taggedImage.name);
@@ -49,12 +56,12 @@ export function valueTags({ rollout, ledger }: Sources): readonly BundleTags[] {
   return isKnown ? tagsOn(ledger.tags, rollout) : [];
 }
 
-/** A target can be ready while another one still lacks a BundleDeployment. */
+/** True if Fleet's objects show the whole commit on this target, which can be ready while another lacks a BundleDeployment. */
 export function isShown({ targetBundles, phase }: Rollout): boolean {
   return targetBundles?.isComplete === true || phase === "ready";
 }
 
-/** With a branch beside the revision, Fleet deploys the branch's head. */
+/** The GitRepo's `revision` as a version, unless it is a SHA. Empty if `branch` is set too: Fleet then deploys the branch. */
 export function pinOf({ gitRepo: { branch, revision }, key }: Rollout): readonly Version[] {
   const isCommit = revision === key.commit || (revision.length >= 4 && key.commit.startsWith(revision.toLowerCase()));
   if (revision === "" || branch !== "" || isCommit) return [];

@@ -1,10 +1,10 @@
 import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";
 
 export const rolloutsMax = 100;
-/** The rollouts as JSON. Even if that did not compress, the object would be far below etcd's limit of 1.5 MB. */
+/** The limit for the rollouts as JSON. Even without compression, the object stays far below etcd's limit of 1.5 MB. */
 export const rolloutsBytesMax = 524_288;
 
-/** Drops the oldest rollouts beyond the count. If the rest is too large, the oldest lose their details, but keep their place. */
+/** Drops the rollouts beyond `rolloutsMax`. If the rest is too large, the oldest rollouts lose their details. */
 export function bounded(history: RolloutHistory): RolloutHistory {
   const kept = history.rollouts.slice(0, rolloutsMax);
   let excess = bytesOf(kept) - rolloutsBytesMax;
@@ -23,7 +23,7 @@ export function bounded(history: RolloutHistory): RolloutHistory {
 /** A history outlives its GitRepo, its bundle or its destination by this time. */
 export const endedHistoryKeptMs = 30 * 86_400_000;
 
-/** Each bundle keeps the rollout that runs, and those since. The older ones of all bundles share one room, newest first. */
+/** Each bundle keeps its running rollout and all newer ones. Older rollouts of all bundles share one size limit, newest first. */
 export function boundedBundles(all: readonly BundleHistory[], now: number): readonly BundleHistory[] {
   const bundles = all.filter(({ deletedMs = now }) => now - deletedMs < endedHistoryKeptMs);
   const neededOf = ({ rollouts }: BundleHistory) => Math.max(1, rollouts.findIndex((it) => it.deployedMs !== undefined) + 1);

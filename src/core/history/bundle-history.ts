@@ -1,9 +1,21 @@
 import type { BundleHistory, RolloutHistory } from "./rollout-history.ts";
 
-/** The history of one bundle in the form of a GitRepo's, so that every question can be asked of it. Nothing is unpacked here. */
+/**
+ * One bundle's history in the form of a GitRepo's history, so that the same code reads both. Rollouts are unpacked only on use.
+ */
 export function historyOfBundle(own: BundleHistory, whole: RolloutHistory): RolloutHistory {
   const { namespace, gitRepo, target, targetIndex, repo, branch, isPinned, labels, app, lease, paths, isGranted, gate } = whole;
-  const { bundle, stamp, hasOwnValues, clusters = allWell(whole), knownSinceMs, current, running, deletedMs, unreadyCause } = own;
+  const {
+    bundle,
+    stamp,
+    hasOwnValues,
+    clusters = allHealthy(whole),
+    knownSinceMs,
+    current,
+    running,
+    deletedMs,
+    unreadyCause,
+  } = own;
   const place = { namespace, gitRepo, target, targetIndex, repo, branch, isPinned, labels, app, lease, paths, isGranted, gate };
   const state = { bundle, stamp, hasOwnValues, clusters, knownSinceMs, current, running, deletedMs, unreadyCause };
   return {
@@ -17,14 +29,14 @@ export function historyOfBundle(own: BundleHistory, whole: RolloutHistory): Roll
   };
 }
 
-/** Hundreds of bundles share one list. */
-const wellClusters = new WeakMap<RolloutHistory, RolloutHistory["clusters"]>();
+/** The list is cached because hundreds of bundles share it. */
+const healthyClusters = new WeakMap<RolloutHistory, RolloutHistory["clusters"]>();
 
-function allWell(whole: RolloutHistory): RolloutHistory["clusters"] {
-  if (!wellClusters.has(whole))
-    wellClusters.set(
+function allHealthy(whole: RolloutHistory): RolloutHistory["clusters"] {
+  if (!healthyClusters.has(whole))
+    healthyClusters.set(
       whole,
       whole.clusters?.map(({ isBehind: _isBehind, ...it }) => it),
     );
-  return wellClusters.get(whole);
+  return healthyClusters.get(whole);
 }

@@ -32,7 +32,7 @@ export function messageAbout(report: BundleReport, surroundings: Surroundings): 
   return {
     ...message,
     event: eventOf(report, surroundings),
-    // The stamps show what a stream that begins anew has missed.
+    // "first" would begin a rollout for every bundle. That is not needed, because the stamps show what a new stream has missed.
     relation: message.relation === "first" ? "ahead" : message.relation,
     lastDeployedCommit: own?.running?.commit,
     pullRequests: landings.filter((it) => it.number !== 0),
@@ -68,7 +68,10 @@ function eventOf(
   return own === undefined && change !== "some" && hasRun ? "GitRepoDegraded" : "GitRepoFailed";
 }
 
-/** While another bundle fails, each message has all words since the GitRepo's last success. The bundle has had the older ones. */
+/**
+ * The message's landings that concern this bundle. While another bundle fails, each message repeats all outcomes since the
+ * GitRepo's last success. Outcomes up to this bundle's last success are left out, because its history has them.
+ */
 function landingsOf(name: string, { message, own, change }: Surroundings): BundlesReport["landings"] {
   const { bundles } = detailsOf(message);
   const rollouts = own?.rollouts ?? [];
@@ -79,7 +82,7 @@ function landingsOf(name: string, { message, own, change }: Surroundings): Bundl
     if (!isOpen(it.state) && it.state.ms <= ranMs) return false;
     if (it.bundles !== undefined) return it.bundles.includes(name);
     if (takenBy(it, message) !== undefined) return rollouts.some((rollout) => names(movesIn(rollout).brought, it));
-    // At first sight every bundle is new, and the newest landing has not brought them all.
+    // When a history begins, every bundle is new to it, but the newest landing has not changed them all.
     return isChanging && (change === "some" || ranMs > 0);
   });
 }

@@ -15,7 +15,8 @@ import type { BundleHistory, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf } from "./rollouts-after.ts";
 import { type Told, stateAfter } from "./state-after.ts";
 
-// Each of several bundles has a history of its own. It is told what the GitRepo's would be told, if that had only this bundle.
+// In a GitRepo of several bundles, each bundle has a history of its own. That history gets the message that the GitRepo's history
+// would get if the GitRepo had only this bundle.
 
 /** A GitRepo with more bundles is shown as one app. */
 export const bundlesMax = 3_000;
@@ -50,14 +51,14 @@ export function bundlesAfter(whole: Whole, told: Told): Pick<RolloutHistory, "bu
     return { bundle: each[0]?.names, bundleCount: undefined, bundles: undefined };
   if (count > bundlesMax) return { bundle: undefined, bundleCount: count, bundles: undefined };
   const known = new Map((bundles ?? onlyBundleOf(whole.before)).map((it) => [it.bundle.name, it]));
-  const isFirstLook = known.size === 0;
-  // After an upgrade, bundles that have run for months wait for the settle time. That is no rollout of theirs.
-  if (isFirstLook && !isSettled && whole.before?.running !== undefined) return {};
+  const isFirstReport = known.size === 0;
+  // After an upgrade, bundles that have run for months wait for the settle time. That wait must not be recorded as a rollout.
+  if (isFirstReport && !isSettled && whole.before?.running !== undefined) return {};
   const present = each.flatMap((it) => {
     const own = known.get(it.names.name);
     known.delete(it.names.name);
     if (it.isSkipped === true && own !== undefined) return { ...withHealthMeanwhile(own, it, message), isSkipped: true as const };
-    return reportedAfter(own, it, { whole, told, isFirstLook });
+    return reportedAfter(own, it, { whole, told, isFirstReport });
   });
   const others = [...known.values()].flatMap((it) =>
     isSettled && isGone(it) ? after(it, messageAbout(removalOf(it, message), { message, own: it, change: "some" })) : it,
@@ -78,13 +79,14 @@ function mayHaveDeletedBundles({ event, forHistory, rollout }: Message): boolean
 function reportedAfter(
   own: BundleHistory | undefined,
   report: BundleReport,
-  { whole, told, isFirstLook }: { whole: Whole; told: Told; isFirstLook: boolean },
+  { whole, told, isFirstReport }: { whole: Whole; told: Told; isFirstReport: boolean },
 ): readonly BundleHistory[] {
   const { names, rollout, isUnready, clusters } = report;
-  const change = own === undefined && isFirstLook ? changeAtFirstLook(report, told.message) : changeOf(report, own, told.message);
+  const change =
+    own === undefined && isFirstReport ? changeInFirstReport(report, told.message) : changeOf(report, own, told.message);
   const message = messageAbout(report, { message: told.message, own, change });
   const isOpen = own === undefined ? rollout.clusters.total > 0 : ["deploying", "waiting"].includes(own.current.state);
-  // Every commit makes every bundle wait for Fleet. That is no rollout of one which it leaves alone.
+  // Every commit makes every bundle wait for Fleet. That wait is no rollout of a bundle which the commit does not change.
   const isLeftAlone = rollout.phase === "deploying" && change !== "some" && !isOpen;
   const unreadyCause = isUnready ? causeText(progress(message.rollout), message.apps) : undefined;
   if (isLeftAlone) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause, isSkipped: undefined }];
@@ -106,25 +108,28 @@ function bundleAfter(
     told,
     content,
   );
-  const kept = after === null ? own : { ...ownPartOf(after, names), clusters: own?.clusters };
+  const kept = after === null ? own : { ...asBundleHistory(after, names), clusters: own?.clusters };
   return kept === undefined ? [] : [kept];
 }
 
-/** A GitRepo's only bundle keeps its past when a second one comes. The rollout that is under way may be the newcomer's alone. */
+/**
+ * Turns a GitRepo's history into the history of its only bundle, when a second bundle comes. The rollout that is under way is
+ * left out, because it may concern only the new bundle.
+ */
 function onlyBundleOf(history: RolloutHistory | null): readonly BundleHistory[] {
   if (history?.bundle === undefined) return [];
-  const own = ownPartOf(history, history.bundle);
+  const own = asBundleHistory(history, history.bundle);
   const { current, running, rollouts } = own;
   if (running === undefined || rollouts[0]?.outcome !== "deploying" || rollouts[1]?.deployedMs === undefined) return [own];
   return [{ ...own, current: { ...current, ...running, state: "deployed" }, rollouts: rollouts.slice(1) }];
 }
 
-function ownPartOf(history: RolloutHistory, bundle: BundleNames): BundleHistory {
+function asBundleHistory(history: RolloutHistory, bundle: BundleNames): BundleHistory {
   const { stamp, hasOwnValues, knownSinceMs, current, running, deletedMs, rollouts } = history;
   return { bundle, stamp, hasOwnValues, knownSinceMs, current, running, deletedMs, rollouts };
 }
 
-/** undefined while Fleet has not shown it. Other content under the same commit is found by `withOtherContent`. */
+/** Whether the commit changed the bundle; undefined until Fleet shows that. `withOtherContent` finds changes without a commit. */
 function changeOf({ stamp, rollout }: BundleReport, own: BundleHistory | undefined, message: Message): ForHistory["change"] {
   if (stamp === undefined) return undefined;
   if (own?.stamp === undefined || own.deletedMs !== undefined) return "some";
@@ -133,13 +138,16 @@ function changeOf({ stamp, rollout }: BundleReport, own: BundleHistory | undefin
   return differenceOfStamps(own.stamp, stamp) !== "none" || (isRevised && hasOwnFailure(rollout)) ? "some" : "none";
 }
 
-/** There is no stamp to compare with yet. */
-function changeAtFirstLook({ names }: BundleReport, { forHistory, isRestated, relation }: Message): ForHistory["change"] {
+/** Whether the commit changed a bundle that has no history yet. There is no stamp to compare with, so the landings decide. */
+function changeInFirstReport({ names }: BundleReport, { forHistory, isRestated, relation }: Message): ForHistory["change"] {
   const isMatched = forHistory?.bundles?.landings.some((it) => it.bundles?.includes(names.name));
   return isMatched === true && isRestated !== true && relation !== "first" ? "some" : "none";
 }
 
-/** Takes a found bundle's last change from its GitRepo's rollouts, as far back as they list all bundles that they changed. */
+/**
+ * Finds the last change of a bundle that ran before its own history began, in the GitRepo's rollouts. The search ends at a
+ * rollout that does not list all bundles that it changed.
+ */
 function withFormerChange(message: Message, name: string, whole: RolloutHistory | null): Message {
   for (const rollout of whole?.rollouts ?? []) {
     const { added = [], changed = [], addedCount = Infinity, changedCount = 0 } = rollout.changes ?? {};

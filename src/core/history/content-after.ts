@@ -5,7 +5,7 @@ import type { RolloutHistory } from "./rollout-history.ts";
 import { detailsOf } from "./rollouts-after.ts";
 
 // A commit does not always say whether the content is new. A forced update fetches another chart under the same commit, and
-// another stage's overlay gives new ids to the same files. The stamps of the bundles tell.
+// another stage's overlay gives new deployment ids to the same files. So the bundles' stamps (revision and digest) are compared.
 
 /** True if the message is about a commit that has had its outcome. */
 export function isRepeat({ rollout }: Message, { current }: Pick<RolloutHistory, "current">): boolean {
@@ -16,7 +16,7 @@ export function hasOwnFailure({ failure }: Pick<MessageRollout, "failure">): boo
   return failure !== null && failure.standingSinceMs === undefined;
 }
 
-/** Takes the change out of a message whose clusters read the same files as before. While that is not known, it waits. */
+/** Marks a message as "no change" if the clusters read the same files as before, and as undecided while the stamp is unknown. */
 export function withoutIdleChange(message: Message, before: RolloutHistory | null, { stamp }: Content = {}): Message {
   const { rollout } = message;
   if (before?.stamp === undefined || before.rollouts[0]?.commit === rollout.key.commit || hasOwnFailure(rollout)) return message;
@@ -29,7 +29,7 @@ export function withoutIdleChange(message: Message, before: RolloutHistory | nul
   };
 }
 
-/** Makes other files under the same commit a rollout of their own. */
+/** If the files have changed under the same commit, marks the message so that it begins a new rollout. */
 export function withOtherContent(message: Message, before: RolloutHistory, { stamp }: Content): Message {
   const { rollout } = message;
   if (stamp === undefined || rollout.phase === "deploying" || !isRepeat(message, before)) return message;

@@ -4,7 +4,7 @@ import { idOf } from "../pull-requests/ledger.ts";
 import { movesIn } from "./moves.ts";
 import type { PastRollout } from "./rollout-history.ts";
 
-/** Notes on the newest rollout, which has just succeeded, whose lines it has changed or restored. */
+/** Notes on the newest rollout, which has just succeeded, the landings whose lines it has changed or restored. */
 export function withEdits(rollouts: readonly PastRollout[], { forHistory }: Message): readonly PastRollout[] {
   const [newest, ...older] = rollouts;
   const news = (forHistory?.bundles?.edits ?? []).filter(({ id, by }) => (by !== "") === (editOf(id, older) === undefined));

@@ -1,8 +1,8 @@
 import type { LastChange, PastRollout, RolloutHistory } from "./rollout-history.ts";
 
 /**
- * Gives the history of an earlier version its last changes. Without them a monorepo's app would have no title until its next
- * rollout. Such a history lists no pushes, so the newest pull request of a rollout stands for it.
+ * Adds `lastChange` to a history that an earlier version wrote. Otherwise a monorepo's app would have no title until its next
+ * rollout. Such a history lists no pushes, so the newest pull request of each rollout is taken.
  */
 export function withLastChanges(history: RolloutHistory): RolloutHistory {
   const { current, running, rollouts } = history;

@@ -27,15 +27,15 @@ export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory 
 }
 
 /**
- * Within a stream, neither sign is enough: the next process may use a number again for a newer message, and its clock may be
- * behind. Between two streams only the time can say which is older.
+ * True if the history has this message or a newer one. Within a stream, both the sequence number and the time must show that: the
+ * next process may use a number again, and its clock may be behind. Between two streams only the times can be compared.
  */
 function isOutdated(last: KeptHistory["last"], { message, writer }: Told): boolean {
   if (writer !== last.writer) return message.createdMs < last.createdMs;
   return message.createdMs <= last.createdMs && message.sequence <= last.sequence;
 }
 
-/** Only the newest rollouts can have changed without the rest. */
+/** Compares only the newest rollout of each list. An older rollout never changes unless something else changes too. */
 function isSameHistory({ bundles = [], ...one }: RolloutHistory, { bundles: others = [], ...other }: RolloutHistory): boolean {
   const compared = ({ rollouts, ...fields }: Pick<RolloutHistory, "rollouts">) => [fields, rollouts.length, rollouts[0]];
   return (

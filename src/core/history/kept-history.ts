@@ -1,12 +1,12 @@
 import { hash } from "node:crypto";
 import type { RolloutHistory } from "./rollout-history.ts";
 
-/** A history as it is stored: with what only its writer needs. */
+/** A history as it is stored, with the fields that only its writer needs. */
 export interface KeptHistory {
   readonly history: RolloutHistory;
-  /** The last message that changed it. */
+  /** The last message that changed the history. */
   readonly last: { readonly writer: string; readonly sequence: number; readonly createdMs: number };
-  /** When it was found that no stream writes it any more. Absent while one does. */
+  /** When it was found that no stream writes the history any more. Absent while a stream does. */
   readonly unkeptMs?: number | undefined;
 }
 
@@ -31,7 +31,7 @@ export function historyName({ gitRepo, target }: Omit<HistoryPlace, "namespace">
   return [readable(gitRepo), readable(target), hash("sha256", parts.join("/"), "hex").slice(0, 10)].join(".");
 }
 
-/** The history for its readers. One that nobody keeps must not go on saying what runs. */
+/** The history as readers see it. If no stream writes it any more, its state is "unknown", because it may be out of date. */
 export function shownHistory({ history, unkeptMs }: KeptHistory): RolloutHistory {
   if (unkeptMs === undefined) return history;
   const clusters = { total: 0, ready: 0, failed: 0, offline: 0 };

@@ -25,7 +25,10 @@ export function withLateMoves(history: RolloutHistory, message: Message): Rollou
   return { ...history, rollouts, current: revised(current, rollouts[0]), running: running && revised(running, ran) };
 }
 
-/** The rollout in which a landing got its word. A commit that changed nothing has none, and may have finished the one before it. */
+/**
+ * The rollout in which a landing got its state. A commit that changed nothing has no rollout of its own, but may have finished
+ * the rollout before it.
+ */
 function homeOf(
   { state, mergeCommit }: NamedPullRequest,
   { rollouts, running }: RolloutHistory,
@@ -55,7 +58,7 @@ function withLandings(rollout: PastRollout, { message, homes, older }: Late): Pa
     return by === undefined ? [] : [{ ...past(it), by }];
   });
   const last = brought.findLast((it) => it.mergeCommit === rollout.commit) ?? brought.at(-1);
-  // A stream remembers only its last commits. The landings of the older ones get their word together, with a later commit.
+  // A stream remembers only its last commits. The landings of older commits all get their state with a later commit.
   const isFollowed = rollout.deployedMs === undefined || [...homes.values()].includes(rollout);
   const isListed = listedAfter === undefined || older.some((it) => it.commit === listedAfter);
   return {
@@ -68,10 +71,10 @@ function withLandings(rollout: PastRollout, { message, homes, older }: Late): Pa
   };
 }
 
-/** Replaces each push that has turned out to be the end of a pull request. */
+/** Replaces each push that has turned out to be the last commit of a pull request by that pull request. */
 function withNamedPushes(rollout: PastRollout, landings: readonly NamedPullRequest[], message: Message): PastRollout {
   const { pushes = [], pullRequests, lastChange } = rollout;
-  // A push that the message still names is one that a promotion has carried.
+  // If the message still lists a commit as a push, then a promotion has carried that push, and it stays a push.
   const endingWith = (commit = "") => landings.findLast((it) => it.mergeCommit === commit);
   const named = pushes.flatMap((it) => endingWith(it.commit) ?? []).filter((it) => it.number !== 0 && !names(pullRequests, it));
   if (named.length === 0) return rollout;

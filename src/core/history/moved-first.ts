@@ -1,7 +1,7 @@
 import type { Version } from "../fleet/version.ts";
 import type { PastRollout } from "./rollout-history.ts";
 
-/** Puts the images that the last change of an image has moved before the others, and marks them for scripts. */
+/** Lists first the images that were updated by the last rollout that updated any, and sets their `isMoved` for scripts. */
 export function withMovedFirst<Known extends { readonly versions?: readonly Version[] | undefined }>(
   known: Known,
   rollouts: readonly Pick<PastRollout, "changes">[],

@@ -28,12 +28,12 @@ export function listsOf({ brought, takenAway }: Moves): Lists {
   };
 }
 
-/** No real address or login is longer, and a cut one would lead elsewhere. */
+/** No real URL or login is longer. A longer value is dropped and not cut, because a cut value would point to something else. */
 const addressMax = 400;
 
 /**
- * What a message moves, beside the `older` rollouts. A pull request that changed nothing here is left out, and so is one that
- * runs already: after a crash, a message may begin at an older commit.
+ * The landings that a message brings and takes away. A pull request is left out if it changed nothing here, or if the `older`
+ * rollouts show that it runs already: after a crash, a message may begin at an older commit.
  */
 export function movesOf(message: Message, older: readonly PastRollout[]): Moves {
   const isSuccess = message.rollout.phase === "ready";
@@ -43,7 +43,7 @@ export function movesOf(message: Message, older: readonly PastRollout[]): Moves 
     const by = takenBy(it, message);
     return by !== undefined && (it.impact !== "none" || runs(it, older)) ? [{ ...past(it), by }] : [];
   });
-  // A pull request that ran unreported before a rollout without a success is not that rollout's.
+  // A rollout without a success brings only open pull requests. The others ran before it, and were only not reported yet.
   const isBrought = (it: NamedPullRequest) =>
     takenBy(it, message) === undefined && (isSuccess || it.state === undefined || isOpen(it.state));
   const brought = concerned.filter((it) => isBrought(it) && it.impact !== "none" && !runs(it, older));
@@ -71,7 +71,7 @@ export function takenBy({ state }: Pick<NamedPullRequest, "state">, { event }: M
   return state.word === "reverted" ? "revert" : state.word === "changed" ? "overwrite" : "doubt";
 }
 
-/** Adds what a later message about the same rollout names. A failure names only those that have not heard of it. */
+/** Adds the landings of a later message about the same rollout. A failure's message lists only those not yet reported. */
 export function joinMoves(earlier: Moves, later: Moves): Moves {
   const kept = earlier.brought.filter((it) => !names(later.takenAway, it));
   return { brought: once([...kept, ...later.brought]), takenAway: once([...later.takenAway, ...earlier.takenAway]) };
@@ -89,7 +89,7 @@ export function names(list: readonly Named[], { number, mergeCommit }: Named): b
   return list.some((it) => it.number === number && it.mergeCommit === mergeCommit);
 }
 
-/** A rollout whose lists are incomplete may have taken it away, so the search ends there. */
+/** True if the rollouts show that the pull request runs. The search ends at incomplete lists, which may hide its removal. */
 export function runs(pullRequest: Named, rollouts: readonly PastRollout[]): boolean {
   for (const it of rollouts) {
     if (it.removedMs !== undefined) return false;

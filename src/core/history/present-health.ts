@@ -8,11 +8,11 @@ import type { NamedApps } from "../verdict/bundles/named-apps.ts";
 import { readStamp } from "../verdict/bundles/stamp.ts";
 import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";
 
-// An app's health can change without a rollout: its failure gets another cause, or it falls ill while Fleet cannot apply a commit.
+// An app's health can change without a rollout: its failure gets another cause, or it fails while Fleet cannot apply a commit.
 
 type Kept = Pick<RolloutHistory, "current" | "running" | "rollouts">;
 
-/** The app that a history's causes are about, and so need not name. */
+/** The app that a history is about. The texts of the history's causes leave out this app's name. */
 export function subjectOf({ name: bundle, shortName, app }: BundleNames, { commit }: Message): NamedApps {
   return { commit, listed: [{ name: app?.name ?? shortName, bundle }] };
 }
@@ -26,10 +26,10 @@ export function causeOf(rollout: Pick<PastRollout, "deployedMs">, verdict: Messa
   return causeText(rollout.deployedMs === undefined ? failureSentence(verdict) : degradedSentence(verdict), apps);
 }
 
-/** A bundle's history while Fleet has not written its commit's Bundles. It stays at its own commit, and only its health moves. */
+/** Updates only the health in a bundle's history, while Fleet has not written the Bundle for its new commit. */
 export function withHealthMeanwhile(own: BundleHistory, report: BundleReport, message: Message): BundleHistory {
   const { failed, runsWellMeanwhile, revision, clusters } = report;
-  // A Job can write some Bundles before it fails. The health of such content says nothing of what the history has.
+  // A Job can write some Bundles before it fails. The health of such a newer revision says nothing about the stored revision.
   if (own.deletedMs !== undefined || own.stamp === undefined || readStamp(own.stamp).revision !== revision) return own;
   if (failed !== undefined) return { ...own, ...failing(own, failed, message), clusters, unreadyCause: undefined };
   const hasFailed = own.current.state === "failed" || own.current.state === "degraded";
@@ -52,7 +52,7 @@ function failing(own: BundleHistory, { verdict, error }: NonNullable<BundleRepor
   };
 }
 
-/** The content that fails was applied, although Fleet's present commit is not. */
+/** One line on a bundle's failure. `applied` is true because the failing content was applied, although Fleet's commit is not. */
 function ownCause({ failure, clusters }: FailureVerdict, names: BundleNames, message: Message): string {
   return causeText(degradedSentence({ ...message.rollout, failure, clusters, applied: true }), subjectOf(names, message));
 }
@@ -76,7 +76,10 @@ function recovered({ current, rollouts }: Kept, nowMs: number): Kept {
   };
 }
 
-/** A GitRepo's only bundle has no row of its own. While Fleet cannot apply a commit, the GitRepo's cause must not hide the app's. */
+/**
+ * Puts the failure of a GitRepo's only bundle before the GitRepo's own cause, while Fleet cannot apply a commit. Such a bundle
+ * has no history of its own, so its failure would otherwise be hidden.
+ */
 export function withFailureOfOnlyBundle(history: RolloutHistory, message: Message): RolloutHistory {
   const { current, bundles, bundleCount } = history;
   const { count, each = [] } = message.forHistory?.bundles ?? {};

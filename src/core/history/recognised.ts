@@ -11,7 +11,9 @@ import type {
 
 type Titled = Recognised & Pick<CurrentCommit, "commit" | "title">;
 
-/** The title to show for a commit of a stage. In a GitRepo that reads only some folders, the commit's own may be another app's. */
+/**
+ * The title to show for a stage's commit. If the GitRepo reads only some folders, the commit's title may be about another app.
+ */
 export function titleOf({ lastChange, title }: Titled, { paths }: Pick<RolloutHistory, "paths">): string {
   return lastChange === undefined ? (paths === undefined ? plainTitle({ title }) : "") : plainTitle(lastChange);
 }
@@ -33,7 +35,7 @@ export function numberText({ number, url }: Pick<LastChange, "number" | "url">):
   return number === undefined ? "" : `${url.includes("/merge_requests/") ? "!" : "#"}${number}`;
 }
 
-/** Without its registry, which often differs between stages. */
+/** The name of an image or a chart without its registry, which often differs between stages. */
 export function shortName({ name }: Pick<Version, "name">): string {
   return name.split(/[/ ]/).at(-1) ?? "";
 }
@@ -45,7 +47,7 @@ export function versionText(it: Version): string {
   return [shortName(it), it.version].filter(Boolean).join(it.version.includes(":") ? "@" : ":") + valuesRemark(it);
 }
 
-/** The stored outcomes are a closed list, which has no word for a rollout that only met an older failure. */
+/** The outcome to show. The list of stored outcomes is fixed and lacks "heldUp", for a rollout that only met an older failure. */
 export function shownOutcome({ outcome, isHeldUp }: Pick<PastRollout, "outcome" | "isHeldUp">): RolloutOutcome | "heldUp" {
   return outcome === "failed" && isHeldUp === true ? "heldUp" : outcome;
 }

@@ -18,7 +18,7 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   readonly gitRepo: string;
   /** "" for the unnamed target. */
   readonly target: string;
-  /** The target's place among those of its Notification, from 0. The unnamed target is last. */
+  /** The target's index among the targets of its Notification, from 0. The unnamed target is last. */
   readonly targetIndex: number;
   /** `spec.repo`, without credentials. */
   readonly repo: string;
@@ -31,7 +31,7 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   readonly app?: AppName | undefined;
   /** The first 2,000 of the target's clusters. Absent if an earlier version wrote the history. */
   readonly clusters?: readonly PlacedCluster[] | undefined;
-  /** Only for readers: NAMESPACE/NAME of the Lease of the process that writes it. Absent if an earlier version wrote it. */
+  /** Only for readers: NAMESPACE/NAME of the Lease of the writing process. Absent if an earlier version wrote the history. */
   readonly lease?: string | undefined;
   /** The folders that the GitRepo reads; absent for the whole repository. GitRepos of the same folders can be stages of one app. */
   readonly paths?: readonly string[] | undefined;
@@ -49,15 +49,17 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   readonly gate?: GateTime | undefined;
   /** When the GitRepo was deleted, or the target lost its last cluster. `current.state` is then "removed". */
   readonly deletedMs?: number | undefined;
-  /** Newest first. A commit that changed nothing has no entry. One that comes back, or gets other content, has a second one. */
+  /**
+   * Newest first. A commit that changed nothing has no rollout. A commit that returns, or gets other content, has a second one.
+   */
   readonly rollouts: readonly PastRollout[];
-  /** The GitRepo's only bundle. With `whole`, the one that this history is about. */
+  /** The GitRepo's only bundle. If `whole` is set, the bundle that this history is about. */
   readonly bundle?: BundleNames | undefined;
   /** Set if the GitRepo has several bundles. */
   readonly bundleCount?: number | undefined;
   /** Each of several bundles has a history of its own. Absent if they are too many. */
   readonly bundles?: readonly BundleHistory[] | undefined;
-  /** Only for readers, in the history of one bundle among several: that of its GitRepo. */
+  /** Only for readers, in the history of one bundle among several: the history of the bundle's GitRepo. */
   readonly whole?: RolloutHistory | undefined;
   /** Only for one bundle among several: one line on a problem that is no failure yet. */
   readonly unreadyCause?: string | undefined;
@@ -65,7 +67,9 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   readonly isSkipped?: true | undefined;
 }
 
-/** What a bundle's history does not share with its GitRepo's. `clusters` is absent if it runs well on all of them. */
+/**
+ * The fields that a bundle's history does not share with its GitRepo's. `clusters` is absent if it is healthy on all clusters.
+ */
 export interface BundleHistory extends Pick<
   RolloutHistory,
   | "stamp"
@@ -83,8 +87,9 @@ export interface BundleHistory extends Pick<
 }
 
 /**
- * "waiting" is a rollout that has no outcome long after its deadline, or whose Pods show a fault. "degraded" is a failure of a commit that had run. "unknown"
- * means that no Notification keeps the history any more: nothing is known of the time after `current.sinceMs`.
+ * - waiting: the rollout has no outcome long after its deadline, or its Pods show a fault.
+ * - degraded: a commit that had run has failed.
+ * - unknown: no Notification keeps the history any more, so nothing is known of the time after `current.sinceMs`.
  */
 export const currentStates = ["deploying", "waiting", "deployed", "failed", "degraded", "removed", "unknown"] as const;
 export type CurrentState = (typeof currentStates)[number];
@@ -96,7 +101,7 @@ export interface Recognised {
    * and at most the first few, so a name that is missing proves nothing. Absent if no version is known.
    */
   readonly versions?: readonly Version[] | undefined;
-  /** Absent if that is not known. The commit's own `title` may then be that of another app's change. */
+  /** Absent if the last change is not known. The commit's own `title` may then be about another app. */
   readonly lastChange?: LastChange | undefined;
 }
 
@@ -125,7 +130,7 @@ export interface CurrentCommit extends Recognised, Pick<Content, "groups"> {
 export interface RunningCommit extends Recognised, Pick<Content, "groups"> {
   readonly commit: string;
   readonly title: string;
-  /** When its content began to run on every cluster. A commit that changes nothing does not move it. */
+  /** When the commit's content began to run on every cluster. A commit that changes nothing keeps this time. */
   readonly sinceMs: number;
 }
 
@@ -153,41 +158,44 @@ export interface PastRollout extends Recognised {
   readonly compareUrl: string;
   readonly outcome: RolloutOutcome;
   readonly startedMs: number;
-  /** When it first succeeded or failed, or was replaced. Absent while it is deploying. */
+  /** When the rollout first succeeded or failed, or was replaced. Absent while it is deploying. */
   readonly endedMs?: number | undefined;
-  /** When it first ran on every cluster. Absent if it never did. It ran until the `deployedMs` of a newer rollout. */
+  /** When the rollout first ran on every cluster; absent if it never did. It ran until the `deployedMs` of a newer rollout. */
   readonly deployedMs?: number | undefined;
   /**
    * Set if the GitRepo was deleted while this was the newest rollout. It equals `deployedMs` if this rollout took the app off the
    * target. Nothing ran from then until a newer one was deployed.
    */
   readonly removedMs?: number | undefined;
-  /** Set if it was running already when the history began. Its times are then those of that first look, and it is no deployment. */
+  /** Set if the commit ran already when the history began. The times then say when it was first seen, and it is no deployment. */
   readonly wasFound?: true | undefined;
   /** Set if this rollout is a rollback: the newer commit that it left. */
   readonly rolledBackFrom?: string | undefined;
-  /** Set if it failed only for trouble that was there before it. */
+  /** Set if the rollout failed only because of trouble that began before it. */
   readonly isHeldUp?: true | undefined;
-  /** The landings whose lines it changed or restored, without taking them away. */
+  /** The landings whose lines the rollout changed or restored, without taking the landings away. */
   readonly edits?: readonly Edit[] | undefined;
-  /** Its last failure. It stays after a recovery. */
+  /** The rollout's last failure. It stays after a recovery. */
   readonly failure?: PastFailure | undefined;
   /**
-   * The pull requests that it brings. They run only if it has `deployedMs`; otherwise a later rollout lists them again. So a pull
-   * request runs if the newest deployed rollout that names it has it here, and not in `takenAway`.
+   * The pull requests that the rollout brings. They run only if it has `deployedMs`; otherwise a later rollout lists them again.
+   * So a pull request runs if the newest deployed rollout that names it lists it here, and not in `takenAway`.
    */
   readonly pullRequests: readonly PastPullRequest[];
   /** The pull requests that no longer run once this rollout is deployed. */
   readonly takenAway: readonly TakenAway[];
-  /** The commits without a pull request that it brings, oldest first, by the rule of `pullRequests`. Absent if an earlier version wrote it. */
+  /** Like `pullRequests`, for commits without a pull request, oldest first. Absent if an earlier version wrote the rollout. */
   readonly pushes?: readonly PastPush[] | undefined;
   /** The pushes that no longer run once this rollout is deployed. Absent if there are none. */
   readonly pushesTakenAway?: readonly (PastPush & Pick<TakenAway, "by">)[] | undefined;
-  /** Set if any of these lists may lack some: the git host could not be asked, or there were too many. Older ones may then be gone. */
+  /**
+   * Set if the four lists above may be incomplete: the git host could not be asked, or there were too many landings. The rollout
+   * may then have taken away older pull requests without listing them.
+   */
   readonly mayLackPullRequests?: true | undefined;
   /** Set beside `mayLackPullRequests` while the git host is still being asked. Its answer completes the lists. */
   readonly pullRequestsPending?: true | undefined;
-  /** Absent if Fleet's objects did not show them. */
+  /** What happened to the bundles. Absent if Fleet's objects did not show that. */
   readonly changes?: Changes | undefined;
 }
 

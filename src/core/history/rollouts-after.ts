@@ -33,7 +33,7 @@ export function rolloutsAfter(before: Before, message: Message): readonly PastRo
   return phase === "ready" ? rollouts.map((it) => withFailureOver(it, healedMs)) : rollouts;
 }
 
-/** A sample and the message of `render --gitrepo` have no `forHistory`. */
+/** The message's `forHistory`, or a substitute for a sample and for the message of `render --gitrepo`, which have none. */
 export function detailsOf({ forHistory, commitText, rollout }: Message): ForHistory {
   const { firstLine: title = "", author = "" } = commitText ?? {};
   return forHistory ?? { title, author, error: wholeError(rollout.failure), ...(rollout.changed && { change: "some" }) };
@@ -53,7 +53,7 @@ function beginsRollout(message: Message, { newest, moves }: { newest: PastRollou
   // A stream that begins anew has not seen what happened since the newest rollout.
   if (change === "some" || relation === "first") return true;
   if (change === undefined && rollout.changed && rollout.phase !== "deploying") return true;
-  // Only a descendant can finish a rollout. Otherwise a change that was taken back before it ran would count as deployed.
+  // Only a descendant commit can finish a rollout. Otherwise a change that was taken back before it ran would count as deployed.
   if (newest.deployedMs === undefined) return rolledBackFromOf(message) !== "" || (relation !== "ahead" && relation !== "same");
   return rollout.phase === "ready" && moves.brought.length + moves.takenAway.length > 0;
 }
@@ -66,12 +66,12 @@ function begun(message: Message, older: readonly PastRollout[]): PastRollout {
   const { event, relation, rollout, createdMs } = message;
   const { commit } = rollout.key;
   const { title = "", author = "", lastChange } = older.find((it) => it.commit === commit) ?? {};
-  // A stream names the newer commit for as long as Fleet stays behind it, but only the rollback is the rollback.
+  // Messages have `rolledBackFrom` for as long as Fleet stays behind that commit. A move forwards in that time is no rollback.
   const isBack = event === "GitRepoRolledBack" || (relation !== "ahead" && message.rolledBackFrom !== "");
   const rolledBackFrom = isBack ? rolledBackFromOf(message) : "";
   const isUnseen = relation === "first" || (older.length === 0 && detailsOf(message).change !== "some");
   const wasFound = event === "GitRepoDegraded" || (rollout.phase === "ready" && isUnseen);
-  // Fleet's start of an attempt can lie before the last thing that the history knows.
+  // By Fleet's times, an attempt can start before the previous rollout started or was removed. The history keeps them in order.
   const earliestMs = older[0]?.removedMs ?? older[0]?.startedMs ?? 0;
   return {
     commit,
@@ -94,7 +94,9 @@ export function withNewestEnded(rollouts: readonly PastRollout[], { createdMs }:
   return rollouts.map((it) => (it.outcome === "deploying" ? { ...it, outcome: "replaced", endedMs: createdMs } : it));
 }
 
-/** A success names all that the rollout moves. Other messages may name only some. */
+/**
+ * Copies the message's details into the rollout. A success lists all the rollout's landings; other messages may list only some.
+ */
 function withDetails(
   rollout: PastRollout,
   { message, moves, known }: { message: Message; moves: Moves; known: Before },
@@ -147,8 +149,8 @@ function withFailureOver(rollout: PastRollout, untilMs: number): PastRollout {
 }
 
 /**
- * Marks the rollouts that a rollback leaves: those since the last rollout of its commit. If that commit had changed nothing, they
- * are known by what is taken away.
+ * Marks the rollouts that a rollback undoes: all since the last rollout of the commit that it returns to. If that commit has no
+ * rollout, because it changed nothing, they are found by the landings that the rollback takes away.
  */
 function withRolledBack(older: readonly PastRollout[], rollback: PastRollout): readonly PastRollout[] {
   const { commit, rolledBackFrom } = rollback;
@@ -164,7 +166,9 @@ function withRolledBack(older: readonly PastRollout[], rollback: PastRollout): r
   });
 }
 
-/** A commit can prove to run on every cluster after a newer one, which fails, has replaced it. */
+/**
+ * Records the success of an earlier commit. It can prove to run on every cluster after a newer, failing commit has replaced it.
+ */
 function withLateSuccess(before: Before, { lastDeployedCommit, createdMs, rollout }: Message): Before {
   if (lastDeployedCommit === rollout.key.commit) return before;
   const { rollouts, running } = before;

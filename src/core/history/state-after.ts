@@ -15,7 +15,7 @@ import { detailsOf, rolloutsAfter, runningAs, versionsIn, withNewestEnded } from
 export interface Told {
   readonly message: Message;
   readonly rule: Pick<Rule, "target" | "targets" | "isGranted">;
-  /** Differs between any two streams, also of two installations. */
+  /** Identifies the writing stream. It differs between any two streams, also of two installations. */
   readonly writer: string;
 }
 
@@ -26,7 +26,10 @@ export function stateAfter(before: RolloutHistory | null, told: Told, content: C
   return after && withContent(withShownVersions(after, message), { before, message, content });
 }
 
-/** Fleet's Job can uninstall the only bundle and then fail. No version runs then, although no removal has succeeded. */
+/**
+ * Sets the versions to show. There are none if Fleet's Job has uninstalled the only bundle and then failed: nothing runs then,
+ * although no removal has succeeded.
+ */
 function withShownVersions(history: RolloutHistory, { rollout: { failure, bundles } }: Message): RolloutHistory {
   const { current, running, rollouts } = history;
   const isUninstalled = bundles === 0 && failure?.uninstalled !== undefined;
@@ -86,7 +89,10 @@ function longSettleMsOf({ target, targets }: Told["rule"]): number | undefined {
   return targets.targets.find((it) => it.name === target && it.timing.settleMs > timingDefaults.settleMs)?.timing.settleMs;
 }
 
-/** The versions of a commit become known late, for example after an upgrade, and change with a cluster that joins. A rollout keeps those that it had. */
+/**
+ * Updates the versions of the current commit. They can become known late, for example after an upgrade, and can change when a
+ * cluster joins. A deployed rollout keeps the versions that it had.
+ */
 function withVersions(history: RolloutHistory, message: Message): RolloutHistory {
   const { current, running, rollouts } = history;
   const versions = versionsIn(message, current);

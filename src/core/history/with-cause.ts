@@ -4,8 +4,8 @@ import { numberText } from "./recognised.ts";
 import type { PastRollout } from "./rollout-history.ts";
 
 /**
- * Gives a failure that is older than the newest rollout to the rollout that caused it, as the comments do. The newest is then only
- * held up, unless it `hadFailed` itself.
+ * Records a failure that began before the newest rollout on the rollout that caused it, as pull request comments do. The newest
+ * rollout is then only held up, unless it `hadFailed` itself.
  */
 export function withCause(
   rollouts: readonly PastRollout[],

@@ -6,26 +6,26 @@ import type { Entry } from "./entry.ts";
 import { narrowed } from "./ledger.ts";
 import { type Stages, isForAllStages, stageOfFiles } from "./stage-files.ts";
 
-// Whose change of one bundle is it? Where files explain the change, no other landing gets it.
+// Decides which landings have changed one bundle. If the files of some landings explain the change, the others do not count.
 
 /** A landing that came with the change, and where its files lie for this bundle. */
 export interface Candidate {
   readonly entry: Entry;
   readonly place: FilePlace;
-  /** True if one of its files lies in a bundle with bundles below it. One of those can have any name. */
+  /** True if one of the landing's files lies in a bundle that has bundles below it. Such a nested bundle can have any name. */
   readonly isInParent: boolean;
 }
 
 export interface ChangedBundle {
   readonly gitRepo: string;
   readonly name: string;
-  /** undefined if it was removed. */
+  /** undefined if the bundle was removed. */
   readonly bundle: TargetBundle | undefined;
   readonly before: BundleFacts | undefined;
   readonly stages: Stages;
 }
 
-/** certain: the landing's own files explain the change · possible: it may be another landing's alone. */
+/** certain: the landing's own files explain the change · possible: another landing alone may have caused the change. */
 export type Authors = ReadonlyMap<Entry, "certain" | "possible">;
 
 export function authorsOf(changed: ChangedBundle, candidates: readonly Candidate[]): Authors {
@@ -37,25 +37,29 @@ export function authorsOf(changed: ChangedBundle, candidates: readonly Candidate
   return new Map([...others, ...amongOwnFiles(inside, changed)]);
 }
 
-/** `explained` has Fleet's commits that brought files in the bundle's own folder. */
+/**
+ * True if the landing only came at the same time as the bundle's change. `explained` has Fleet's commits that brought files in
+ * the bundle's own folder.
+ */
 function isBystander(
   { entry, place, isInParent }: Candidate,
   explained: ReadonlySet<string>,
   { bundle }: ChangedBundle,
 ): boolean {
   if (entry.place !== "inside") return explained.has(entry.cameWith) && entry.matching?.folders.includes(anyFolder) !== true;
-  // Fleet changes some bundles by itself. But a link can reach into another app, so a bundle that is newly unwell counts.
-  return place === "elsewhere" && !isInParent && !isNewlyUnwell(bundle);
+  // Fleet changes some bundles by itself, so a landing in another app's folder does not count. The exception is a bundle that has
+  // just become unhealthy, because a symbolic link can reach into another app.
+  return place === "elsewhere" && !isInParent && !isNewlyUnhealthy(bundle);
 }
 
-function isNewlyUnwell(bundle: TargetBundle | undefined): boolean {
+function isNewlyUnhealthy(bundle: TargetBundle | undefined): boolean {
   return (
     bundle?.trouble?.isStanding !== true &&
     bundle?.clusters().some((it) => it.symptom === "error" || it.symptom === "NotReady") === true
   );
 }
 
-/** Of several landings with files in the bundle's folder, some may be for other stages. */
+/** Finds the authors among the landings with files in the bundle's folder. Some of these landings may be for other stages. */
 function amongOwnFiles(entries: readonly Entry[], changed: ChangedBundle): Authors {
   const { gitRepo, name: bundle, stages } = changed;
   if (entries.length < 2 || !differsByTarget(changed)) return new Map(entries.map((it) => [it, "certain"]));
@@ -75,7 +79,7 @@ function differenceIn({ bundle, before }: ChangedBundle): Difference {
 /** True if a file of the bundle may be meant for other clusters only. */
 function differsByTarget(changed: ChangedBundle): boolean {
   const { digests, gitValues } = changed.bundle?.record ?? {};
-  // With values from a Secret beside those from git, the Bundle's record does not say whether all targets have the same.
+  // If Helm values come from both a Secret and git, the Bundle's record does not say whether all targets have the same values.
   const hasOtherOptions = gitValues === undefined && differenceIn(changed) === "options";
   return digests !== undefined || gitValues === "byTarget" || hasOtherOptions;
 }

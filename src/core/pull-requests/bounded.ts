@@ -3,19 +3,22 @@ import type { Entry } from "./entry.ts";
 import { type Ledger, isOpen } from "./ledger.ts";
 import { countHashes, withoutHashes } from "./trace.ts";
 
-/** An undoing is noticed for this many landings, and for this long after a change ran. */
+/** A revert is noticed only for this many of the newest landings, and only for `tracedMs` after a change ran. */
 export const tracedEntriesMax = 30;
 export const tracedMs = 7 * 86_400_000;
-/** For all entries of a ledger together, at some 11 bytes each. */
+/** The limit for all entries of a ledger together. A hash takes about 11 bytes. */
 const ledgerHashesMax = 600;
-/** For landings that changed neither the target nor its folders. They fill the folded part of a comment, and lose nothing in a rollback. */
+/**
+ * The limit for landings that changed neither the target nor its folders. Their entries only fill the folded section of a
+ * comment, and a rollback does not affect them.
+ */
 const idleEntriesMax = 10;
 
 interface Bounds {
   readonly now: number;
-  /** The version that the receiver was told. */
+  /** The ledger's version that the receiver has acknowledged. */
   readonly told: number;
-  /** True if entries are read after they were told, because other streams show their rows. */
+  /** True if entries are still needed after they were reported, because the comments of other streams show their rows. */
   readonly keepsTold: boolean;
 }
 

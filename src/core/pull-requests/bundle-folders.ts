@@ -5,7 +5,7 @@ import type { Entry } from "./entry.ts";
 
 // A Bundle is named after its folder. So a landing's files show which bundles it is about, without any help from Fleet.
 
-/** The bundles that have an entry's files. They name its apps while Fleet has not written the commit's Bundles, or cannot. */
+/** The bundles whose folders contain an entry's files. They name the entry's apps until Fleet has written the Bundles. */
 export function bundlesWithFiles(entry: Entry, { gitRepo, targetBundles }: Rollout): readonly string[] | undefined {
   // A failed Job has made no Bundle of a new folder.
   const unmade = entry.state.jobError === undefined ? [] : configuredFolders(entry).map((it) => bundleNameOf(gitRepo.name, it));
@@ -19,7 +19,7 @@ export function configuredFolders({ matching }: Entry): readonly string[] {
   return files.filter(isFleetYaml).map(folderOf);
 }
 
-/** The entry's files below a bundle's folder, without that folder. undefined unless all are known. */
+/** The entry's files below a bundle's folder, as paths relative to that folder. undefined unless all its files are known. */
 export function filesBelow(
   { matching }: Entry,
   { gitRepo, bundle }: { gitRepo: string; bundle: string },
@@ -35,35 +35,38 @@ export function filesBelow(
 interface Bundles {
   readonly gitRepo: string;
   readonly names: ReadonlySet<string>;
-  /** By a bundle's name, the folders that the landings have shown to give that name. */
+  /** By a bundle's name: the folders in the landings' paths from which Fleet would make that name. */
   readonly homes?: ReadonlyMap<string, readonly string[]>;
 }
 
-/** The folder itself and those above it, from the root. */
+/** The folder and all its parents, from the root: `a/b` gives "", `a` and `a/b`. */
 export function foldersAround(folder: string): readonly string[] {
   return folder === anyFolder ? [] : ["", ...withParents(folder)];
 }
 
-/** Where an entry's files lie for each bundle. `named`: the bundles that have its files, unless one `isOutside` them all. */
+/**
+ * Says where an entry's files lie for each bundle. `isOutside`: some file lies outside all bundles. `named`: the bundles that
+ * contain the entry's files; undefined if there are none, or if `isOutside`.
+ */
 export function placesAmong({ matching, place }: Entry, { gitRepo, names, homes }: Bundles) {
   const folders = matching?.folders ?? [];
   // A bundle also has the files of the bundles below it.
-  const holdersOf = (folder: string) =>
+  const bundlesAround = (folder: string) =>
     foldersAround(folder)
       .map((it) => ({ folder: it, name: bundleNameOf(gitRepo, it) }))
       .filter((it) => names.has(it.name));
-  const holders = folders.flatMap((folder) => [holdersOf(folder)].filter((it) => it.length > 0 || !isUndeployed(folder)));
-  const inside = new Set(holders.flat().map((it) => it.name));
-  const innermost = holders.map((it) => it.at(-1));
+  const enclosing = folders.flatMap((folder) => [bundlesAround(folder)].filter((it) => it.length > 0 || !isUndeployed(folder)));
+  const inside = new Set(enclosing.flat().map((it) => it.name));
+  const innermost = enclosing.map((it) => it.at(-1));
   const isOutside = innermost.includes(undefined);
-  // The folders `shop/admin` and `shop-admin` give the same name. Only a landing's files can show which of them it is.
-  const mayLieBelow = (name: string, holder: { folder: string; name: string }) =>
-    name.startsWith(`${holder.name}-`) && homes?.get(name)?.some((it) => foldersAround(it).includes(holder.folder)) !== false;
+  // The folders `shop/admin` and `shop-admin` give the same Bundle name. Only a landing's files show which folder exists.
+  const mayLieBelow = (name: string, parent: { folder: string; name: string }) =>
+    name.startsWith(`${parent.name}-`) && homes?.get(name)?.some((it) => foldersAround(it).includes(parent.folder)) !== false;
   const placeIn = (name: string): FilePlace => {
     if (names.size === 1) return place;
     if (inside.has(name)) return "inside";
     if (innermost.some((it) => it === undefined || mayLieBelow(name, it))) return "unclear";
-    return holders.length > 0 || place === "elsewhere" ? "elsewhere" : "nowhere";
+    return enclosing.length > 0 || place === "elsewhere" ? "elsewhere" : "nowhere";
   };
   return {
     placeIn,
@@ -73,7 +76,7 @@ export function placesAmong({ matching, place }: Entry, { gitRepo, names, homes 
   };
 }
 
-/** Set if the entry has moved this bundle's folder out of the GitRepo's `paths`. */
+/** The move by which the entry took this bundle's folder out of the GitRepo's `paths`; undefined if there was none. */
 export function moveOutOf(
   { details: { movedOut } }: Entry,
   { gitRepo, bundle }: { gitRepo: string; bundle: string },

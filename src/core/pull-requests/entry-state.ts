@@ -1,13 +1,16 @@
 import type { PodFault, Remedy } from "../verdict/rollout.ts";
 
 /**
- * - open: it has no outcome yet.
- * - unchanged: it changed nothing here.
- * - failed: its rollout fails · heldUp: the rollout fails for an older cause, or for the files of others.
- * - deployed: the target ran healthy with all its lines. That is a past fact, which later edits do not revise.
- * - changed: the target ran healthy with a part of it, or with newer values. It may have run whole before a rollback.
- * - unconfirmed: a later change may have removed it, or switched it off.
- * - reverted: a landing is its inverse, or it failed and none of its lines is left · rolledBack: Fleet has left its commit.
+ * The states of a ledger's entry. Each says what became of one change on one target.
+ * - open: the change has no outcome yet.
+ * - unchanged: the change did not affect this target.
+ * - failed: the change is blamed for a failing rollout.
+ * - heldUp: the rollout fails for an older cause, or because of the files of other changes.
+ * - deployed: the target ran healthy with all lines of the change. That is a past fact, which later edits do not revise.
+ * - changed: the target ran healthy with only some of the lines, or with newer values. All may have run before a rollback.
+ * - unconfirmed: a later change may have removed this change, or switched it off.
+ * - reverted: a later landing is the inverse of the change, or the change failed and none of its lines is left.
+ * - rolledBack: Fleet has moved to a commit that lacks the change.
  */
 export const words = [
   "open",
@@ -21,38 +24,38 @@ export const words = [
   "rolledBack",
 ] as const;
 
-/** An entry's word, with all that a text about it needs. */
+/** An entry's state, with all that a report about the state needs. */
 export interface EntryState extends Moment {
   readonly word: (typeof words)[number];
-  /** The landings that reverted it, changed it, hold it up, or fixed its failure: "#14", or a short SHA. */
+  /** The landings that reverted this change, edited it, hold it up, or fixed its failure: "#14", or a short SHA. */
   readonly by?: readonly string[] | undefined;
   /** The other landings that the change, or the failure, may belong to. */
   readonly sharedWith?: readonly string[] | undefined;
-  /** Set from a failure, or from a sign of one, until it runs whole. */
+  /** Set from a failure, or from a sign of a failure, until the change runs with all its lines. */
   readonly hasFailed?: true | undefined;
-  /** Only with "failed" and "heldUp": the error of Fleet's Job, for as long as that keeps the change back. One line, untrusted. */
+  /** Only with "failed" and "heldUp": the error of Fleet's Job, for as long as it blocks the change. One line, untrusted. */
   readonly jobError?: string | undefined;
-  /** Only with "open", in a comment or a status by app: set once its author is to hear what it waits for. */
+  /** Only with "open", in a comment or a status by app: what the change waits for. Set once that is due to be reported. */
   readonly wait?: OwnWait | undefined;
-  /** Set from a rollback until its next outcome, if it was deployed before. */
+  /** Set from a rollback until the entry's next outcome, if the change was deployed before the rollback. */
   readonly wasDeployed?: true | undefined;
-  /** Only with "changed": set if none of the lines that it added is left. */
+  /** Only with "changed": set if none of the lines that the change added is left. */
   readonly isSuperseded?: true | undefined;
-  /** The landing that took lines from it after it ran. A status has it only after a rollback. */
+  /** The landing that edited the change's lines after they ran. A status's ledger sets this only after a rollback. */
   readonly changedSince?: string | undefined;
-  /** Only in a comment: other bundles that were failing when it ran. */
+  /** Only in a comment: other bundles that were failing when the change ran. */
   readonly failingBeside?: { readonly count: number; readonly names: readonly string[] } | undefined;
-  /** Only in a comment: the failure of its own bundle, among several. */
+  /** Only in a comment, for a GitRepo of several bundles: the failure of the entry's own bundle. */
   readonly failure?: OwnFailure | undefined;
-  /** Only in a comment, with "deployed": set while one of its bundles is in a crash loop that has not become a failure. */
+  /** Only in a comment, with "deployed": set while a bundle of the entry is in a crash loop that is no failure yet. */
   readonly crash?: { readonly bundle: string; readonly fault: PodFault; readonly text: string } | undefined;
-  /** Only with "reverted": set until that has had a success. */
+  /** Only with "reverted": set until the revert is deployed. */
   readonly isUnderWay?: true | undefined;
   /** Only with "rolledBack". */
   readonly departure?: Departure | undefined;
 }
 
-/** A `Sentence`, and the time at which it was true. Untrusted. */
+/** What a change waits for, as the fields of a `Sentence`, and the time at which that was true. The texts are untrusted. */
 export interface OwnWait {
   readonly ms: number;
   readonly opening: string;
@@ -61,7 +64,7 @@ export interface OwnWait {
   readonly reason: string;
 }
 
-/** As in `CommentRow`. */
+/** The failure of one bundle. The fields mean the same as in `CommentRow`. */
 export interface OwnFailure {
   readonly failed: number;
   readonly failedNames: readonly string[];
@@ -71,7 +74,7 @@ export interface OwnFailure {
   readonly isDrift?: true | undefined;
 }
 
-/** The target as it was when a word was given. */
+/** The target as it was when an entry got its state. */
 export interface Moment {
   /** Fleet's commit. */
   readonly commit: string;

@@ -21,7 +21,10 @@ export interface Entry extends Trace {
 
   /** Fleet's commit that brought the change. Entries that have the same value came in one rollout. */
   readonly cameWith: string;
-  /** The last of Fleet's commits that had the landing. Invariant: it is set only while the ledger's commit lacks the landing. */
+  /**
+   * Set when Fleet moves to a commit that lacks the landing: the last of Fleet's commits that had it. It is removed when the
+   * landing is seen to return, or when other landings bring the same lines before the rollback has succeeded.
+   */
   readonly leftWith?: string | undefined;
 
   /** Whether the landing changed the target. Absent until Fleet has shown that; `mayHaveChanged` then goes by `place`. */
@@ -33,7 +36,7 @@ export interface Entry extends Trace {
   readonly isJudgedInGroup?: true | undefined;
   /** Set while `bundles` and `isShared` are provisional. It is removed when Fleet has shown all that its commit does. */
   readonly matching?: Matching | undefined;
-  /** The bundles that the landing changed on the target. Empty means none. Absent means all, as in a GitRepo of one bundle. */
+  /** The bundles that the landing changed on the target. Empty means none. Absent means any, as in a GitRepo of one bundle. */
   readonly bundles?: readonly string[] | undefined;
   /** Set if another landing alone may have caused the change of `bundles`. */
   readonly isShared?: true | undefined;
@@ -79,7 +82,7 @@ export interface EntryDetails {
   readonly changes?: Changes | undefined;
   /** The names and versions of the entry's apps, as they were at its outcome. */
   readonly apps?: NamedApps | undefined;
-  /** The last known fault of the change. Invariant: it is absent while `isGreen(state)`. */
+  /** The last known fault of the change. A success removes it. Only crash-loops.ts sets it on an entry that is green. */
   readonly cause?: OwnCause | undefined;
   /** The first few folders that the landing moved out of the GitRepo's `paths`, and where they went. */
   readonly movedOut?: readonly MovedFolder[] | undefined;

@@ -7,19 +7,20 @@ import { type Ledger, hasLeft, isOpen, isRevert, mayHaveChanged, nameOf, narrowe
 import { type FailedJob, foldersNamedIn, isAboutFleetYaml, unwrittenBundlesOf } from "./unwritten-bundles.ts";
 import { namesBeside, said } from "./words.ts";
 
-// If Fleet's Job fails, no id shows what the commit would change. The landings' files decide who is at fault, and who is held up.
+// If Fleet's Job fails, no deployment id shows what the commit would change. So the landings' files decide which entries are at
+// fault, and which are held up.
 
-/** Blames the entries that Fleet cannot read. Every other change that the Job keeps back is held up by them. */
+/** Blames the entries whose files Fleet cannot read. They hold up every other change that the Job has not applied. */
 export function withFailedJob(
   ledger: Ledger,
   { trouble, ...job }: FailedJob & { trouble: Trouble },
   numberPrefix: string,
 ): Ledger {
   const { commit, ms, ready, total, offline, causeCommit = commit } = trouble;
-  const keptBack = isPartlyApplied(job.rollout)
+  const blocked = isPartlyApplied(job.rollout)
     ? ledger.entries.filter((it) => !hasLeft(it) && unwrittenBundlesOf(it, job) !== undefined)
     : presentIn(ledger, trouble);
-  const blamed = blamedGroups(ledger, { keptBack, trouble, error: job.error }, numberPrefix);
+  const blamed = blamedGroups(ledger, { blocked, trouble, error: job.error }, numberPrefix);
   const culprits = [...new Set(blamed.flat())];
   const now = { commit, ms, ready, total, offline, jobError: job.error };
   return withEntries(ledger, (entry) => {
@@ -32,7 +33,7 @@ export function withFailedJob(
         { ...now, word: "failed", hasFailed: true, sharedWith: sharingFailure(entry, group, numberPrefix) },
         ledger.version + 1,
       );
-    if (!keptBack.includes(entry) || !isUnapplied(entry)) return entry;
+    if (!blocked.includes(entry) || !isUnapplied(entry)) return entry;
     const blockers = namesBeside(entry, culprits, numberPrefix);
     const isTold = jobError !== undefined && (blockers?.some((it) => by.includes(it)) ?? true);
     const heldUp = {
@@ -49,32 +50,28 @@ function isUnapplied(entry: Entry): boolean {
 }
 
 interface Blaming {
-  readonly keptBack: readonly Entry[];
+  readonly blocked: readonly Entry[];
   readonly trouble: Trouble;
   readonly error: string;
 }
 
-/** For each fault of the Job, the entries that answer for it. A change that came when the error was there already does not. */
-function blamedGroups(
-  ledger: Ledger,
-  { keptBack, trouble, error }: Blaming,
-  numberPrefix: string,
-): readonly (readonly Entry[])[] {
-  const unapplied = keptBack.filter(isUnapplied);
+/** For each fault of the Job, the entries that are blamed for it. A change that came after the error is not blamed. */
+function blamedGroups(ledger: Ledger, { blocked, trouble, error }: Blaming, numberPrefix: string): readonly (readonly Entry[])[] {
+  const unapplied = blocked.filter(isUnapplied);
   const repaired = ledger.entries.filter((it) => it.state.hasFailed === true && !unapplied.includes(it));
   const isRepaired = (name: string) => repaired.some((it) => nameOf(it, numberPrefix) === name);
   const blamedAmong = (entries: readonly Entry[]) => {
     const likeliestFirst = [
       culpritsOf({ ...ledger, entries }, { ...trouble, onlyOf: undefined }),
       entries.filter((it) => it.state.word === "failed"),
-      // Fleet 0.16 shows one error, which may have hidden this one.
+      // Fleet 0.16 shows only one error. So the error of an entry that is fixed by now may have hidden the present error.
       entries.filter((it) => it.state.by?.every(isRepaired)),
     ];
     return likeliestFirst.find((it) => it.length > 0) ?? [];
   };
   const suspects = unapplied.filter((it) => !isRevert(it, ledger, numberPrefix));
   const groups = pointedAt(suspects, error).map(blamedAmong);
-  return groups.flat().length > 0 ? groups : [culpritsOf({ ...ledger, entries: keptBack }, trouble)];
+  return groups.flat().length > 0 ? groups : [culpritsOf({ ...ledger, entries: blocked }, trouble)];
 }
 
 /** For each fault that the error shows, the entries whose files can have caused it. Empty if the error points at no entry. */
@@ -88,7 +85,10 @@ function pointedAt(entries: readonly Entry[], error: string): readonly (readonly
   });
 }
 
-/** A change that was held up is on its way once Fleet has written its Bundles. It answers for what they do with this commit. */
+/**
+ * Removes the Job's error from each entry whose Bundles Fleet has written by now. An entry that was held up is open again, and is
+ * blamed if its Bundles fail with this commit.
+ */
 export function withoutFailedJob(ledger: Ledger, moment: Moment, job: FailedJob | undefined): Ledger {
   return withEntries(ledger, (entry) => {
     const { word, jobError, hasFailed } = entry.state;

@@ -19,26 +19,26 @@ import { namesBeside, said } from "./words.ts";
 /** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
 export const unhealthyAfterSuccessMs = 3_600_000;
 
-/** True if the entry is deployed, and trouble that begins now may still be its doing. */
+/** True if the entry was deployed so recently that it may be blamed for trouble that begins now. */
 export function isSoonAfterSuccess({ state, ran }: Entry, now: number): boolean {
   return state.word === "deployed" && ran !== undefined && now - ran.ms <= unhealthyAfterSuccessMs;
 }
 
 export interface Trouble extends Moment {
-  /** Set if the trouble is not the doing of Fleet's commit: when it began. */
+  /** Set if Fleet's commit did not cause the trouble: the time at which the trouble began. */
   readonly standingSinceMs: number | undefined;
   /** The commit that had last changed what fails, if Fleet's objects show it. */
   readonly causeCommit: string | undefined;
-  /** True if the commit's own change is in what fails, and so may be broken too. */
+  /** True if the commit has also changed the bundles that fail, so that its own change may be broken too. */
   readonly hasOpenChange: boolean;
-  /** Set if the trouble says nothing of the changes that came with other commits than these. */
+  /** If set, the trouble concerns only the changes that came with these commits. */
   readonly onlyOf: ReadonlySet<string> | undefined;
   readonly failedNames: readonly string[];
   /** Set if this is the failure of one bundle among several. `isChanged`: its ids have changed with the commit. */
   readonly bundle?: { readonly name: string; readonly isChanged: boolean; readonly failure?: OwnFailure | undefined };
 }
 
-/** Finds the entries that have failed. `troubles` has the failure of each bundle that fails, or else that of the whole rollout. */
+/** Sets the blamed entries to "failed". `troubles` has the failure of each failing bundle, or else of the whole rollout. */
 export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], numberPrefix: string): Ledger {
   return troubles.reduce((before, trouble) => {
     const { commit, ms, ready, total, offline, bundle } = trouble;
@@ -47,7 +47,7 @@ export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], numbe
       const { state, ran } = entry;
       if (!culprits.includes(entry)) return entry;
       const failure = bundle?.failure && { ...bundle.failure, isDrift: ran && bundle.failure.isDrift };
-      // A failure that spreads or gets another cause is no news of its own. It goes out with the next update of the rollout's text.
+      // A failure that spreads or gets another cause gets no new version. It is sent with the next update of the rollout's text.
       const hasSpread = failure !== undefined && failure.failed > (state.failure?.failed ?? Infinity);
       if (state.word === "failed")
         return hasSpread || hasOtherCause(entry, before, trouble)
@@ -64,13 +64,16 @@ export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], numbe
   }, ledger);
 }
 
-/** The value of `EntryState.sharedWith`. A change that has failed in an earlier rollout was not in one rollout with this one. */
+/** The value of `EntryState.sharedWith` for a failure. Culprits that had already failed in an earlier rollout are left out. */
 export function sharingFailure(entry: Entry, culprits: readonly Entry[], numberPrefix: string): readonly string[] | undefined {
   const together = culprits.filter((it) => it.state.word !== "failed" || it.cameWith === entry.cameWith);
   return namesBeside(entry, together, numberPrefix);
 }
 
-/** True if the bundle that a failed entry quotes has another cause now. After a later change of that bundle, the cause is that change's. */
+/**
+ * True if the bundle whose error a failed entry quotes has another cause now. False if a later landing has changed that bundle,
+ * because the new cause then belongs to that landing.
+ */
 function hasOtherCause({ state, cameWith }: Entry, { entries }: Ledger, { bundle }: Trouble): boolean {
   if (bundle?.failure === undefined || state.failure?.failureMessage.startsWith(`${bundle.name}: `) !== true) return false;
   const lastChange = entries.findLast((it) => it.bundles?.includes(bundle.name) === true && !hasLeft(it));
@@ -81,8 +84,8 @@ function hasOtherCause({ state, cameWith }: Entry, { entries }: Ledger, { bundle
 }
 
 /**
- * The rollout of the ledger's commit fails. The entries that are still open after `withCulprits` are held up by that.
- * If `ofBundles` has the failure of each bundle, an entry is held up only by one of its own. `isPartial`: see `isPartlyApplied`.
+ * Sets the entries that are still open after `withCulprits` to "heldUp", because the rollout of the ledger's commit fails. If
+ * `ofBundles` has the failure of each bundle, an entry is held up only by its own bundles. `isPartial`: see `isPartlyApplied`.
  */
 export function withHeldUp(
   ledger: Ledger,
@@ -115,13 +118,16 @@ export function withHeldUp(
             numberPrefix,
           ),
         };
-    // If only one bundle fails, the rollout's own text is about that one.
+    // If only one bundle fails, the rollout's text describes that failure already, so the entry needs no copy.
     const failure = isPartial || ofBundles.length > 1 ? bundle?.failure && { ...bundle.failure, isDrift: undefined } : undefined;
     return said(entry, { commit, ms, ready, total, offline, word: "heldUp", ...cause, failure }, ledger.version + 1);
   });
 }
 
-/** `onlyOf` comes from the journal, which forgets commits while a Job fails for many. */
+/**
+ * The entries of the ledger's commit that the trouble can concern. An entry with a Job's error always counts: `onlyOf` comes from
+ * the journal, which forgets the oldest commits if the Job fails for many commits in a row.
+ */
 export function presentIn({ entries }: Ledger, { onlyOf }: Trouble): readonly Entry[] {
   return entries.filter((it) => !hasLeft(it) && (it.state.jobError !== undefined || onlyOf?.has(it.cameWith) !== false));
 }
@@ -129,14 +135,14 @@ export function presentIn({ entries }: Ledger, { onlyOf }: Trouble): readonly En
 export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
   const { bundle, commit, standingSinceMs } = trouble;
   const present = presentIn(ledger, trouble);
-  // Fleet deploys a bundle again for another variant's files, and that can fail too.
+  // Fleet also redeploys a bundle when only another variant's files have changed, and that deployment can fail too.
   const isRedeployed = standingSinceMs === undefined && bundle?.isChanged === true;
   const isMatched = ({ bundles, state }: Entry) =>
     bundle === undefined || (bundles?.includes(bundle.name) ?? state.jobError === undefined);
   const matched = present.filter((it) => isMatched(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
   const lastChange = matched.findLast((it) => it.impact === "own")?.cameWith ?? "";
   const suspects = matched.filter(suspicion(bundle === undefined ? ledger : { entries: matched, lastChange }, trouble));
-  // A file outside all apps may be shared. Beside a change in the bundle's own folder, it is the less likely cause.
+  // A file outside all apps may be shared by them. But a change in the bundle's own folder is the more likely cause.
   const changing = narrowed(
     suspects.filter((it) => !changesNoBundle(it)),
     (it) => !isOverwritten(it),
@@ -159,7 +165,7 @@ function suspicion({ entries, lastChange }: Pick<Ledger, "entries" | "lastChange
     const hasRun = isGreen(state) || (state.word === "failed" && ran !== undefined);
     if (hasRun) return (isSoon && ran?.ms === ranMs) || failedNames.some((it) => state.offline?.names.includes(it));
     if (!isOpen(state)) return false;
-    // A change that a failed Job has kept from some bundles reaches those with a later commit.
+    // If a failed Job has kept a change from some bundles, the change reaches them with a later commit, `state.commit`.
     if (isStanding) return cameWith === cause || (state.word === "open" && state.commit === cause);
     return state.word !== "heldUp" || cameWith === commit;
   };

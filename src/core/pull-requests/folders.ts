@@ -13,7 +13,7 @@ export interface Layout {
  * Where a file lies, from the nearest to the farthest.
  *
  * - inside: in the GitRepo's folders.
- * - unclear: outside every app, or in an app that contains this one. Links, `valuesFiles` and chart dependencies reach there.
+ * - unclear: outside every app, or in an app that contains this app. Symlinks, `valuesFiles` and chart dependencies reach there.
  * - elsewhere: in another app's folders.
  * - nowhere: in no app, and plainly not deployed: below `docs/` or a name that begins with a dot, or a page in the root.
  */
@@ -39,12 +39,12 @@ export function placing(layout: Layout | undefined): Placing {
   return ({ path, oldPath }) => nearest([placeOf(path), placeOf(oldPath)]);
 }
 
-/** The place of a whole change. It is unclear if its files are not known. */
+/** The place of a whole change: the nearest of its files' places, or "unclear" if no file is known. */
 export function nearest(found: readonly FilePlace[]): FilePlace {
   return places.find((it) => found.includes(it)) ?? "unclear";
 }
 
-/** True if files in the `closest` place explain a change so well that those in `place` do not count for it. */
+/** True if files in the `closest` place explain a change so well that files in `place` are ruled out as its cause. */
 export function isCleared(place: FilePlace, closest: FilePlace): boolean {
   return (place === "nowhere" && closest !== place) || (place === "elsewhere" && closest === "inside");
 }
@@ -65,10 +65,10 @@ export function foldersOf(files: readonly ChangedFile[] | null, placeOf: Placing
   return paths === undefined || folders.size > foldersMax ? [anyFolder] : [...folders];
 }
 
-/** Each stream stores the names. */
+/** The limit is low because each stream stores the files' names. */
 const filesMax = 20;
 
-/** The files in the GitRepo's folders. Of too many, only each fleet.yaml is kept, and `anyFolder` stands for the others. */
+/** The changed files in the GitRepo's folders. If they are too many, only fleet.yaml files are kept, after an `anyFolder`. */
 export function filesOf(files: readonly ChangedFile[] | null, placeOf: Placing): readonly string[] {
   const all = new Set(files?.flatMap((it) => [it.path, it.oldPath]));
   const paths = [...all].filter((path) => placeOf({ path, oldPath: path }) === "inside");
@@ -79,7 +79,7 @@ export function isFleetYaml(path: string): boolean {
   return /(?:^|\/)fleet\.ya?ml$/.test(path);
 }
 
-/** The root is "". */
+/** The folder of a file; "" for the repository's root. */
 export function folderOf(path: string): string {
   return path.split("/").slice(0, -1).join("/");
 }

@@ -4,15 +4,15 @@ import { type Ledger, hasLeft, isOpen, isUndone, withEntries } from "./ledger.ts
 
 export interface ShownChange {
   readonly commit: string;
-  /** Whether Fleet's ids show that the commit changed the target. */
+  /** Whether Fleet's deployment ids show that the commit changed the target. */
   readonly change: "some" | "none";
-  /** The commits before it whose Jobs may have cloned this one. The ids do not tell their changes apart. */
+  /** The earlier commits whose Jobs may have cloned `commit` instead. The ids do not tell the changes of these commits apart. */
   readonly mingledWith: readonly string[];
 }
 
 /**
- * Says which of the new landings changed the target. Fleet's ids speak for all that came together. Files clear one only if
- * something else explains the change, because a link can reach into any folder.
+ * Sets `impact` on the new entries. Fleet's deployment ids only show what all landings of a rollout did together. A landing's
+ * files rule it out only if another landing explains the change, because a symbolic link can reach into any folder.
  */
 export function withImpacts(before: Ledger, { commit, change, mingledWith }: ShownChange): Ledger {
   const isNew = (it: Entry) => it.impact === undefined || (it.state.word === "open" && mingledWith.includes(it.cameWith));
@@ -35,12 +35,12 @@ function withGroupNoted(ledger: Ledger, group: readonly Entry[]): Ledger {
   return withEntries(ledger, (it) => (group.includes(it) && it.isJudgedInGroup !== true ? { ...it, isJudgedInGroup: true } : it));
 }
 
-/** Fleet cannot show what its commit changes. So each new landing with files in one of these places counts as a change. */
+/** Counts each new landing with files in one of these places as a change. Used while Fleet cannot show what a commit changes. */
 export function withImpactsByFiles(ledger: Ledger, places: readonly FilePlace[]): Ledger {
   return withEntries(ledger, (it) => (it.impact === undefined && places.includes(it.place) ? { ...it, impact: "own" } : it));
 }
 
-/** True if the entry is on its way to the clusters, or on its way back. */
+/** True if the entry's change, or its rollback, is not deployed yet. */
 function isUnsettled({ state, leftWith }: Entry): boolean {
   return isOpen(state) || (leftWith !== undefined && state.word !== "rolledBack");
 }

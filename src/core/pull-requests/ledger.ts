@@ -6,30 +6,31 @@ import { isOverwritten } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
 
 /*
- * What became of each pull request? Every stream keeps a ledger with one word for each, and every destination reads that.
+ * What became of each pull request? Every stream keeps a ledger with one entry for each landing (a merged pull request or a
+ * push), and every destination reads that ledger.
  *
- * 1. move.ts brings the ledger to Fleet's commit. The lines of each landing that came or went say what is left of the others.
- * 2. impacts.ts says which of the new landings changed the target, by Fleet's ids and by their files.
- * 3. match-bundles.ts says which of the GitRepo's bundles each of them changed.
- * 4. words.ts gives each entry its word at a success, and failures.ts at a failure. If Fleet's Job fails, failed-job.ts goes by files.
+ * 1. move.ts brings the ledger to Fleet's commit. The lines of each landing that came or went show what is left of each entry.
+ * 2. impacts.ts says which of the new landings changed the target, by Fleet's deployment ids and by their files.
+ * 3. match-bundles.ts says which of the GitRepo's bundles each new landing changed.
+ * 4. words.ts sets each entry's state at a success, failures.ts at a failure, and failed-job.ts if Fleet's Job fails.
  *
- * This room knows no kind of destination and no way of merging. A doubt becomes "unconfirmed", and never a further rule.
+ * This folder knows no kind of destination and no merge method. An unclear case is "unconfirmed", and gets no special rule.
  */
 
 export interface Ledger {
   /** The commit in which the entries' traces are measured; "" before the first. */
   readonly commit: string;
-  /** The last commit whose success the entries have seen. */
+  /** The last commit whose success was applied to the entries. */
   readonly runs: string;
   /** The last commit that changed the target. */
   readonly lastChange: string;
-  /** Grows whenever an entry gets another state. News is what has a greater version than the receiver was told. */
+  /** Grows whenever an entry gets another state. An entry is news if its version is greater than the receiver acknowledged. */
   readonly version: number;
-  /** The version with which the ledger last passed commits that it could not list. */
+  /** The version at which the ledger last skipped commits whose landings it could not list. */
   readonly gapVersion?: number | undefined;
-  /** Set until the first outcome if an earlier release has told a part of what the ledger is about to find. */
+  /** Set from an upgrade until the first outcome, if a release without a ledger may have reported some entries already. */
   readonly isResumed?: true | undefined;
-  /** Set once the GitRepo has had several bundles. The last that is left of them then keeps its name. */
+  /** Set once the GitRepo has had several bundles. If only one bundle is left later, its app keeps its name. */
   readonly isDivided?: true | undefined;
   /** The folders of bundles whose names Fleet has cut, as far as the landings' files have shown them. */
   readonly cutFolders?: readonly string[] | undefined;
@@ -37,28 +38,28 @@ export interface Ledger {
   readonly entries: readonly Entry[];
   /** Absent if no bundle of the target has Helm values from git. */
   readonly tags?: ValueTags | undefined;
-  /** The target's bundles before the entries that still have `folders`, sorted by name. Absent if they are not known. */
+  /** The target's bundles as they were before the entries that still have `matching`, sorted by name. Absent if not known. */
   readonly bundles?: readonly SeenBundle[] | undefined;
 }
 
 export interface SeenBundle extends BundleFacts {
-  /** Its digest before its last change, until that change runs. */
+  /** The bundle's digest before its last change. It is kept until that change runs. */
   readonly formerDigest?: string | undefined;
 }
 
-/** The version 1 stands for the successes that an earlier release has queued, which name no version. */
+/** The version begins at 1, which is reserved for the successes that a release without a ledger has queued. */
 export const emptyLedger: Ledger = { commit: "", runs: "", lastChange: "", version: 1, entries: [] };
 
 export function isOpen({ word }: Pick<EntryState, "word">): boolean {
   return word === "open" || word === "failed" || word === "heldUp";
 }
 
-/** Green needs evidence: a change that has failed turns green only if its lines are still there. */
+/** True if the state counts as a success. A change that has failed turns green only if all its lines are still there. */
 export function isGreen({ word, hasFailed }: Pick<EntryState, "word" | "hasFailed">): boolean {
   return word === "deployed" || word === "unchanged" || (word === "changed" && hasFailed !== true);
 }
 
-/** True if there is something to tell its author: an outcome, or what it waits for. */
+/** True if there is something to report to the entry's author: an outcome, or what the change waits for. */
 export function hasWord({ state }: Pick<Entry, "state">): boolean {
   return state.word !== "open" || state.wait !== undefined;
 }
@@ -81,17 +82,17 @@ export function withDetails(entry: Entry, details: EntryDetails): Entry {
   return { ...entry, details: { ...entry.details, ...details } };
 }
 
-/** Until Fleet has shown whether the entry changed the target, its files say so. */
+/** Whether the entry changed the target. Until Fleet has shown that, the place of the entry's files decides. */
 export function mayHaveChanged({ impact, place }: Entry): boolean {
   return impact === undefined ? mayConcern(place) : impact === "own";
 }
 
-/** True if Fleet's ids changed with it, but nothing that the target's clusters read was its own. */
+/** True if Fleet's deployment ids changed with the entry, but the entry changed nothing that the target's clusters read. */
 export function changesNoBundle({ bundles }: Entry): boolean {
   return bundles?.length === 0;
 }
 
-/** Fleet's ids can call a landing a change that its bundles then show to be none. */
+/** The impact to report. Fleet's deployment ids can suggest a change although the entry's bundles then show none. */
 export function impactOf({ impact, state }: Pick<Entry, "impact" | "state">): Entry["impact"] {
   return state.word === "unchanged" ? "none" : impact;
 }
@@ -100,12 +101,12 @@ export function sharesBundle(one: Entry, other: Entry): boolean {
   return one.bundles?.some((it) => other.bundles?.includes(it) !== false) ?? !changesNoBundle(other);
 }
 
-/** True if its own files explain the change. */
+/** True if the entry's own files explain the change of the target. */
 export function isCertain({ place, isShared }: Entry): boolean {
   return place === "inside" && isShared !== true;
 }
 
-/** The newest change is to blame. Beside a landing in the app's own folder, a shared file is the less likely cause. */
+/** The entries most likely to blame: those of the newest rollout, and among them those with files in the app's own folder. */
 export function likeliestOf(entries: readonly Entry[]): readonly Entry[] {
   const newest = entries.filter((it) => it.cameWith === entries.at(-1)?.cameWith);
   return narrowed(newest, isCertain);
@@ -121,17 +122,17 @@ export function nameOf({ number, commit }: Pick<Entry, "number" | "commit">, num
   return number === 0 ? commit.slice(0, 7) : `${numberPrefix}${number}`;
 }
 
-/** Equal for two entries of the same landing. */
+/** The key of an entry. It is equal for two entries of the same landing. */
 export function idOf(entry: Pick<Entry, "number" | "commit">): string {
   return nameOf(entry, "#");
 }
 
-/** True if a later landing was seen to take lines from the entry, and did not leave this target alone. */
+/** True if a later landing was seen to take lines from the entry, unless that landing changed nothing on this target. */
 export function isEdited({ loss, changedBy }: Entry, { entries }: Ledger, numberPrefix: string): boolean {
   return loss !== undefined && !entries.some((it) => impactOf(it) === "none" && nameOf(it, numberPrefix) === changedBy);
 }
 
-/** True if a later change has overwritten the entry before it had any trouble, and has trouble itself. */
+/** True if the entry was overwritten before it had any trouble, and another change of the same bundles has trouble. */
 export function isReplacedByTroubled(entry: Entry, { entries }: Ledger): boolean {
   const isTroubled = (it: Entry) => isOpen(it.state) && it.details.cause !== undefined && sharesBundle(it, entry);
   return entry.details.cause === undefined && isOverwritten(entry) && entries.some(isTroubled);

@@ -11,9 +11,10 @@ import { type Ledger, type SeenBundle, hasLeft, withDetails, withEntries } from 
 import type { Stages } from "./stage-files.ts";
 import { foldersNamedIn, unwrittenBundlesOf } from "./unwritten-bundles.ts";
 
-// Fleet says which bundles have changed, and git says whose change that was (authors.ts).
+// Matches each new entry to the bundles that it changed. Fleet shows which bundles have changed, and the landings' files show
+// which landing caused each change (authors.ts).
 
-/** A landing that changes more bundles counts for all. Each stream stores the names. */
+/** A landing that changes more bundles than this counts as a change of all bundles, because each stream stores the names. */
 const matchedBundlesMax = 200;
 
 export interface MatchContext {
@@ -21,13 +22,13 @@ export interface MatchContext {
   readonly stages: Stages;
   /** Set if the Job has failed. */
   readonly jobError: string | undefined;
-  /** Set if the entries are to keep what happened to their bundles. `before` has those that were there. */
+  /** Set if the entries should keep what happened to their bundles. `before` has those of the bundles that existed before. */
   readonly describe?: ((names: readonly string[], before: readonly BundleFacts[]) => Changes) | undefined;
 }
 
 type Match = Pick<Entry, "bundles" | "isShared">;
 
-/** Matches the new entries to bundles. That is done again at each look, until Fleet has shown all that the commit does. */
+/** Matches the new entries to bundles. This is repeated in each pass, until Fleet has shown all that the commit does. */
 export function withMatchedBundles(ledger: Ledger, { rollout, stages, jobError, describe }: MatchContext): Ledger {
   const { targetBundles, phase } = rollout;
   if (targetBundles?.isWritten !== true) return ledger;
@@ -62,7 +63,7 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, jobError, 
   });
   const bundles = isFinal ? seenBundles(targetBundles, before) : ledger.bundles;
   if (isSameValue(bundles, ledger.bundles)) return matched;
-  // Noting this only with other bundles saves a write of every stream after an upgrade.
+  // `isDivided` is set only when the bundles change. Otherwise an upgrade would cause a write of every stream.
   return { ...matched, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { isDivided: true }) };
 }
 
@@ -72,7 +73,10 @@ interface PartialMatch {
   readonly isFinal: boolean;
 }
 
-/** An entry that a failed Job keeps from some bundles is matched again when Fleet has written those. Until then it cannot succeed. */
+/**
+ * Matches an entry that a failed Job keeps from some bundles. The entry keeps its `matching`, so it cannot succeed, and is
+ * matched again when Fleet has written those bundles.
+ */
 function withPartialMatch(entry: Entry, { written, unwritten, isFinal }: PartialMatch): Entry {
   const all = [...new Set([...written, ...unwritten])];
   const bundles = all.length > 0 ? all : undefined;
@@ -82,10 +86,10 @@ function withPartialMatch(entry: Entry, { written, unwritten, isFinal }: Partial
     : { ...entry, bundles, matching: entry.matching && { ...entry.matching, appliedTo } };
 }
 
-/** Each stream stores these. */
+/** The list is limited because each stream stores it. */
 const cutFoldersMax = 200;
 
-/** Notes the folders of the new entries that give a bundle a name which Fleet has cut. Nothing else shows what was cut off. */
+/** Fleet cuts long Bundle names. This notes the folders of such Bundles, because only the landings' paths show the full name. */
 export function withCutFolders(ledger: Ledger, { gitRepo, targetBundles }: Rollout): Ledger {
   const { entries, cutFolders: known = [], bundles = [] } = ledger;
   if (entries.every((it) => it.matching === undefined)) return ledger;
@@ -107,7 +111,7 @@ function seenBundles({ byName }: TargetBundles, before: ReadonlyMap<string, Seen
   return seen.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** undefined unless the bundle is known to have left that digest. */
+/** The bundle's digest before its last change; undefined unless the present digest is known to differ. */
 export function formerDigestOf({ revision, digest }: BundleFacts, seen: SeenBundle | undefined): string | undefined {
   const former = seen?.revision === revision ? seen.formerDigest : seen?.digest;
   return digest === undefined || digest === former ? undefined : former;
@@ -116,7 +120,7 @@ export function formerDigestOf({ revision, digest }: BundleFacts, seen: SeenBund
 interface Comparison extends Pick<MatchContext, "rollout" | "stages" | "jobError"> {
   readonly targetBundles: TargetBundles;
   readonly before: ReadonlyMap<string, SeenBundle>;
-  /** The Bundles that Fleet has written anew. A cluster that joins or leaves does not do that, and so changes no bundle. */
+  /** The Bundles that have a new revision. A cluster that joins or leaves causes none, and so changes no bundle. */
   readonly revised: readonly TargetBundle[];
 }
 
@@ -125,8 +129,8 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
   const { rollout, stages, jobError, targetBundles, before, revised } = comparison;
   const { byName } = targetBundles;
   const earlier = new Set(entries.flatMap((it) => (it.cameWith === rollout.key.commit ? [] : (it.bundles ?? []))));
-  // A sick bundle keeps the new ids of an older change, which never ran. Those count only beside a changed fleet.yaml, whose
-  // `dependsOn` no digest covers.
+  // An unhealthy bundle still shows the new deployment ids of an older change that never ran. Such ids count only if a fleet.yaml
+  // may have changed, because no digest covers its `dependsOn`.
   const isConfigured = entries.some((it) => it.matching?.files === undefined || configuredFolders(it).length > 0);
   const commits = new Set([rollout.key.commit, ...entries.map((it) => it.cameWith)]);
   const hasNewIds = (it: TargetBundle) =>
@@ -136,7 +140,7 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
     ...[...before.keys()].filter((it) => !byName.has(it)),
   ];
   const gitRepo = rollout.gitRepo.name;
-  // A new folder that Fleet cannot read has no Bundle. Its files are not shared ones for that.
+  // A new folder that Fleet cannot read has no Bundle. It is counted as a bundle here, or its files would look like shared files.
   const unreadable = jobError === undefined ? [] : entries.flatMap((it) => foldersNamedIn(jobError, it));
   const names = new Set([...byName.keys(), ...before.keys(), ...unreadable.map((it) => bundleNameOf(gitRepo, it))]);
   const seenFolders = new Set(entries.flatMap((it) => it.matching?.folders.flatMap(foldersAround) ?? []));
@@ -151,11 +155,11 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
     }));
     return { name, found: authorsOf({ gitRepo, name, bundle: byName.get(name), before: before.get(name), stages }, candidates) };
   });
-  // A Bundle that is new only for other targets explains a landing too.
-  // The fix of a Job that failed may change no bundle, and its author still waits for the outcome.
+  // An entry may be matched to no bundle only if some Bundle has changed, even if only for other targets. The exception is the
+  // fix of a failed Job: it may change no bundle, and its author still waits for the outcome.
   const mayClear =
     (changed.length > 0 || revised.length > 0) && entries.every((it) => it.state.hasFailed !== true || it.bundles !== undefined);
-  // Beside a new folder that Fleet cannot read, the only bundle does not stand for the GitRepo.
+  // If there is a new folder that Fleet cannot read, the only Bundle is not the whole GitRepo.
   const isOnlyBundle = names.size === 1 && !isPartlyApplied(rollout);
   const matchFor = ({ entry, named }: (typeof files)[number]): Match => {
     const authored = authors.filter((it) => it.found.has(entry));
@@ -169,7 +173,7 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
   return new Map(files.map((it) => [it.entry, matchFor(it)]));
 }
 
-/** A bundle counts until its digest shows otherwise. */
+/** A bundle with a new revision counts as changed until its digest shows otherwise. */
 function hasChanged(bundle: TargetBundle, before: SeenBundle | undefined, hasNewIds: boolean): boolean {
   if (before === undefined) return mayBeOnTarget(bundle);
   return differenceOf(before, bundle.facts) === "unknown" || isTouched(before, bundle, hasNewIds);

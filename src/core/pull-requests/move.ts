@@ -27,7 +27,7 @@ export interface MoveContext {
   readonly numberPrefix: string;
 }
 
-/** Brings the ledger to another commit. No word changes, except that a landing which comes is open. */
+/** Brings the ledger to another commit. New landings get an open entry, and the other entries keep their states. */
 export function moved(ledger: Ledger, move: Move, context: MoveContext): Ledger {
   const { to, gained, isExact } = move;
   const moving = new Moving(ledger, to, context);
@@ -38,10 +38,10 @@ export function moved(ledger: Ledger, move: Move, context: MoveContext): Ledger 
   return { ...ledger, commit: to.commit, version: ledger.version + 1, entries: [...moving.entries.values()] };
 }
 
-/** For a landing that ran before the ledger began. Nobody was told so, and nobody is told now. */
+/** The fields of a landing that ran before the ledger began. Its success was never reported, and is not reported now. */
 const ranBefore = { impact: "own", cameWith: "", ran: { version: 0, ms: 0 }, version: 0, isLeftOut: true } as const;
 
-/** A landing that carries others. `rest` is what its diff does beyond theirs. */
+/** A landing that carries other landings, such as a promotion. `rest` is its diff minus their diffs. */
 interface Carrying {
   readonly diff: Diff;
   readonly rest: Diff;
@@ -68,7 +68,7 @@ class Moving {
     const isExplained = all.some((it) => this.#placeOf(it) === "inside");
     for (const landing of all) {
       const known = this.entries.get(idOf(identityOf(landing)));
-      // A landing that is older than the ledger has only its files to say whether it ran here.
+      // For a landing that is older than the ledger, only its files can show whether it changed this target.
       const wasHere = this.#placeOf(landing) === (isExplained ? "inside" : "unclear");
       if (known !== undefined) this.#put({ ...known, leftWith: this.#from.commit });
       else if (wasHere)
@@ -80,7 +80,8 @@ class Moving {
         });
     }
     this.#applyLines({ lost, between, gained: [] }, name);
-    // A removal is "whole" again once the line that it removed has left too. Only a landing that comes can bring it back.
+    // A landing that removed a line looks "whole" again if the landing that added the line has left too. So every entry that has
+    // left is set to "undone". Only an arriving landing can restore it.
     for (const it of this.entries.values()) if (it.leftWith === this.#from.commit) this.#put({ ...it, content: "undone" });
   }
 
@@ -95,7 +96,7 @@ class Moving {
     for (const entry of this.entries.values()) this.#put({ ...entry, ...inDoubt(entry) });
   }
 
-  /** A landing is whole in its own commit, whatever the diffs on the way back to that have left in doubt. */
+  /** Makes the landing of `commit` whole. Its own commit has all its lines, even if the diffs on the way back left a doubt. */
   endDoubtOf(commit: string): void {
     for (const it of this.entries.values())
       if (it.commit === commit && it.content === "unknown" && isOpen(it.state) && it.carrier === undefined)
@@ -113,7 +114,7 @@ class Moving {
     const parts = carried.flatMap((it) => wholeDiff(it) ?? []);
     const rest = diff && diffWithout(diff, parts);
     const restored = this.#apply(landing, { diff: rest, direction: 1, name, isNext: carrier === undefined });
-    if (diff !== null && rest !== null) for (const it of withCarried(carried)) this.#bearOut(it, { diff, rest, before });
+    if (diff !== null && rest !== null) for (const it of withCarried(carried)) this.#checkCarried(it, { diff, rest, before });
     if (!isOfCarrier)
       this.#enter(landing, {
         carrier,
@@ -121,14 +122,14 @@ class Moving {
       });
   }
 
-  /** A carried change was made on another branch. It counts only as far as its carrier's diff has it. */
-  #bearOut(carried: Landing, { diff, rest, before }: Carrying): void {
+  /** A carried change was made on another branch. So it counts only as far as its lines are in the carrier's diff. */
+  #checkCarried(carried: Landing, { diff, rest, before }: Carrying): void {
     const id = idOf(identityOf(carried));
     const [entry, former] = [this.entries.get(id), before.get(id)];
     if (entry === undefined || entry.state.word === "deployed") return;
     const lines = linesOf(entry);
     const isMissing = entry.content === "whole" && lines.some(({ key, made }) => made > 0 && !diff.lines.has(key));
-    // After a squashed promotion, git leaves out the revert of what that had brought. Its author must not take it for deployed.
+    // After a squashed promotion, the next merge leaves out the revert of a promoted change. Such a revert is not deployed.
     const isLeftBehind = lines.every(({ key }) => !diff.lines.has(key)) && this.#opposesWhole(entry, before);
     if (!isMissing && !isLeftBehind && lines.every(({ key }) => !rest.lines.has(key))) return;
     if (isLeftBehind || lines.some(({ key }) => diff.lines.has(key)))
@@ -137,16 +138,19 @@ class Moving {
     else this.#put(former);
   }
 
-  /** True if `entry` takes back a line of one of the `older` entries, which is whole all the same. */
+  /** True if `entry` takes back a line of one of the `older` entries, although that older entry is still whole. */
   #opposesWhole(entry: Entry, older: Carrying["before"]): boolean {
     const made = new Map(linesOf(entry).map((it) => [it.key, it.made]));
     const whole = [...this.entries].filter(([id, it]) => older.has(id) && it.content === "whole");
-    // If a carried landing has undone it again, nothing is missing.
+    // If another carried landing has undone `entry`, its lines are rightly missing from the carrier's diff.
     const isStanding = entry.content === "whole" || entry.changedBy === (entry.carrier?.isCopy ? undefined : entry.carrier?.name);
     return isStanding && whole.some(([, it]) => linesOf(it).some((line) => line.made * (made.get(line.key) ?? 0) < 0));
   }
 
-  /** A landing that returns keeps its word until the next is given. One that restores lines which have failed shares that failure. */
+  /**
+   * Adds the landing's entry. A landing that returns keeps its former state until it is judged again. A new landing that restores
+   * the lines of a failed change gets `hasFailed` too.
+   */
   #enter(landing: Landing, { carrier, restoresFailure }: { carrier: string | undefined; restoresFailure: boolean }): void {
     const entry = this.#entryOf(landing, { isCarried: carrier !== undefined });
     const movedOut = movedOutOf(landing.files, this.#context.place);
@@ -172,7 +176,7 @@ class Moving {
     );
   }
 
-  /** Returns the entries that it makes whole again. */
+  /** Counts the landing's diff into the trace of every entry. Returns the entries that are whole again. */
   #apply(landing: Landing, change: Omit<LaterChange, "mayConcern" | "own">): readonly Entry[] {
     const own = placedTraceOf(landing, this.#context.place);
     const later = { ...change, own, mayConcern: mayConcern(own.place) };
@@ -182,18 +186,18 @@ class Moving {
       if (trace === entry) continue;
       const isRestored = trace.content === "whole" && entry.content !== "whole";
       if (isRestored) restored.push(entry);
-      // One that was undone before it changed any bundle is matched anew, by the files that this landing restores.
+      // An entry that was undone before it changed any bundle is matched to bundles again, by the files that are restored.
       const isUnmatched = isRestored && entry.ran === undefined && entry.matching === undefined && !entry.bundles?.length;
       const files = landing.files?.filter((it) => isUnmatched && hasFile(entry, it.path)) ?? null;
-      const matches = isUnmatched && { matching: this.#matchingOf(files), bundles: undefined };
-      // A change that the other history has too, line for line, has not left.
+      const rematch = isUnmatched && { matching: this.#matchingOf(files), bundles: undefined };
+      // A change has not left if the new commits bring the same lines, as after a force-push.
       const isBack = change.direction === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
       this.#put({
         ...entry,
         changedBy: undefined,
         loss: undefined,
         ...trace,
-        ...matches,
+        ...rematch,
         ...(isBack && { leftWith: undefined }),
       });
     }
@@ -201,7 +205,7 @@ class Moving {
     return restored;
   }
 
-  /** The inverse of a promotion, a stack or a backport also reverts what that had carried. */
+  /** Reverting a promotion, a stack or a backport also reverts the landings that it had carried. */
   #revertCarried(by: string): void {
     const reverted = new Set<string | undefined>();
     for (const entry of [...this.entries.values()].filter((it) => it.content === "undone" && it.changedBy === by).reverse()) {
@@ -236,7 +240,7 @@ class Moving {
   }
 }
 
-/** If a landing has files in the GitRepo's folders, only those count. */
+/** The trace and the place of a landing. If the landing has files in the GitRepo's folders, only those files are traced. */
 export function placedTraceOf(landing: Landing, placeOf: Placing, origin = { isCarried: true }): Trace & Pick<Entry, "place"> {
   const place = nearest(landing.files?.map(placeOf) ?? []);
   const files = landing.files?.filter((it) => place !== "inside" || placeOf(it) === "inside");
@@ -247,7 +251,7 @@ function identityOf({ pullRequest, commit }: Landing): Pick<Entry, "number" | "c
   return { number: pullRequest?.number ?? 0, commit };
 }
 
-/** Every stream of a repository reads the same landings. */
+/** Diffs are cached because every stream of a repository reads the same landings. */
 const diffs = new WeakMap<Landing, Diff>();
 
 function wholeDiff(landing: Landing): Diff | null {

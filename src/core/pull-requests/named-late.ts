@@ -5,23 +5,26 @@ import { type Ledger, mayHaveChanged } from "./ledger.ts";
 import { placedTraceOf } from "./move.ts";
 import { inDoubt } from "./trace.ts";
 
-/** Replaces the entries of pushes by one for the pull request that they have turned out to be. Its word is news. */
+/**
+ * The git host can name a commit's pull request late. This replaces the entries that were taken for pushes by one entry for the
+ * pull request, with a new version so that its state is reported.
+ */
 export function namedLate(ledger: Ledger, landing: Landing, placeOf: Placing): Ledger {
   const { commit, rebased = [commit], pullRequest } = landing;
-  const parts = ledger.entries.filter((it) => it.number === 0 && rebased.includes(it.commit));
-  const main = parts.findLast(mayHaveChanged) ?? parts.at(-1);
+  const pushes = ledger.entries.filter((it) => it.number === 0 && rebased.includes(it.commit));
+  const main = pushes.findLast(mayHaveChanged) ?? pushes.at(-1);
   if (main === undefined || pullRequest === null || ledger.entries.some((it) => it.number === pullRequest.number)) return ledger;
   const version = ledger.version + 1;
-  // The commits of a rebase were traced one by one. What later landings have left of their sum is not known.
+  // The commits of a rebase were traced one by one. So it is not known how much of their combined diff is left.
   const whole = placedTraceOf(landing, placeOf);
-  const isNewest = parts.at(-1) === ledger.entries.at(-1) && main.leftWith === undefined;
-  const isUntouched = parts.every((it) => it.content === "whole");
+  const isNewest = pushes.at(-1) === ledger.entries.at(-1) && main.leftWith === undefined;
+  const isUntouched = pushes.every((it) => it.content === "whole");
   const named: Entry = {
     ...main,
-    ...(parts.length > 1 && {
+    ...(pushes.length > 1 && {
       changedBy: undefined,
       loss: undefined,
-      ...matchOfAll(parts, main),
+      ...combinedMatch(pushes, main),
       ...whole,
       ...(!isNewest && !isUntouched && inDoubt(whole)),
     }),
@@ -34,7 +37,7 @@ export function namedLate(ledger: Ledger, landing: Landing, placeOf: Placing): L
   return {
     ...ledger,
     version,
-    entries: ledger.entries.flatMap((it) => (it === main ? [named] : parts.includes(it) ? [] : [it])),
+    entries: ledger.entries.flatMap((it) => (it === main ? [named] : pushes.includes(it) ? [] : [it])),
   };
 }
 
@@ -43,13 +46,13 @@ function othersOf(names: readonly string[] | undefined, ownCommits: readonly str
   return others?.length === 0 ? undefined : others;
 }
 
-function matchOfAll(parts: readonly Entry[], main: Entry): Pick<Entry, "bundles" | "matching" | "details"> {
+function combinedMatch(pushes: readonly Entry[], main: Entry): Pick<Entry, "bundles" | "matching" | "details"> {
   const union = (lists: readonly (readonly string[] | undefined)[]) =>
     lists.every((it) => it !== undefined) ? [...new Set(lists.flat())] : undefined;
-  const folders = union(parts.map((it) => it.matching?.folders));
+  const folders = union(pushes.map((it) => it.matching?.folders));
   return {
-    bundles: union(parts.map((it) => it.bundles)),
-    matching: folders && { ...main.matching, folders, files: union(parts.map((it) => it.matching?.files)) },
+    bundles: union(pushes.map((it) => it.bundles)),
+    matching: folders && { ...main.matching, folders, files: union(pushes.map((it) => it.matching?.files)) },
     details: { ...main.details, changes: undefined },
   };
 }

@@ -1,24 +1,25 @@
 import { hashLength } from "../fleet/short-hash.ts";
 import type { Block } from "../git/landing.ts";
 
-// A file can have the same line under several keys. The numbers of a change's lines say whether a later diff means them.
+// A file can have the same line under several YAML keys. Line numbers show whether a later diff touches the lines of a change, or
+// only equal lines elsewhere.
 
 /** By the hash of a file: its changed blocks. null if they are not known, or several commits have changed the file. */
 export type Blocks = ReadonlyMap<string, readonly Block[] | null>;
 
-/** Lines that a change added, or those that have taken their place. The length is 0 where lines were only removed. */
+/** Adjacent lines that a change added, or the lines that have replaced them. The length is 0 where lines were only removed. */
 interface Span {
   readonly file: string;
   readonly line: number;
   readonly length: number;
-  /** True while the lines are known to stand there. Otherwise this is where they stood last. */
+  /** True while the lines are known to be at `line`. Otherwise `line` is their last known position. */
   readonly isFollowed: boolean;
 }
 
 /** A change in more places has no spans, and its lines are only counted. */
 const spansMax = 12;
 
-/** The spans of a change in its own commit, as text. The numbers of a diff that was made on another branch cannot be followed. */
+/** The spans of a change in its own commit, as text. Line numbers from another branch cannot be followed. */
 export function spansOf(blocks: Blocks, { isFollowed }: Pick<Span, "isFollowed">): string | undefined {
   const spans = [...blocks].flatMap(([file, own]) =>
     (own ?? []).map((it, index, all) => ({ file, line: it.line + growthOf(all.slice(0, index)), length: it.added, isFollowed })),
@@ -26,12 +27,12 @@ export function spansOf(blocks: Blocks, { isFollowed }: Pick<Span, "isFollowed">
   return spans.length > spansMax ? undefined : textOf(spans);
 }
 
-/** How a later diff lies to the lines of a change. */
+/** Where the blocks of a later diff lie, compared with the lines of a change. */
 export interface Meeting {
   readonly spans: string | undefined;
   /** The files in which the diff is known to leave the change alone. */
   readonly apart: ReadonlySet<string>;
-  /** False if, in some file, the diff is elsewhere than the change was last known to be. */
+  /** False if, in some file, the diff does not touch the last known position of the change. */
   readonly isInPlace: boolean;
   /** True if the diff is known to remove a line of the spans. */
   readonly removesLine: boolean;
@@ -41,7 +42,7 @@ export interface Meeting {
   readonly replacesLine: boolean;
 }
 
-/** `isNext`: the diff was made against the commit in which the spans are measured. */
+/** Compares the spans in `text` with a later diff. `isNext`: the diff's base is the commit in which the spans are measured. */
 export function meetingOf(text: string | undefined, blocks: Blocks, isNext: boolean): Meeting {
   const met = spansIn(text).map((span) => {
     const own = blocks.get(span.file);
@@ -72,7 +73,7 @@ export function meetingOf(text: string | undefined, blocks: Blocks, isNext: bool
   };
 }
 
-/** `own` are all blocks of the span's file. The span grows around those `within` it. */
+/** The span after a diff. `own` are all blocks of the span's file. The span grows to cover the blocks `within` it. */
 function followed(span: Span, { own, within }: { own: readonly Block[]; within: readonly Block[] }): Span {
   const start = Math.min(span.line, ...within.map((it) => it.line));
   const end = Math.max(span.line + span.length, ...within.map((it) => it.line + it.removed));

@@ -10,7 +10,7 @@ export interface Stages {
   readonly others: readonly string[];
 }
 
-/** own: some are named after this stage · other: all are named after other stages · any: their names do not tell. */
+/** own: some files are named after this stage · other: all are named after other stages · any: the names do not show it. */
 export type FilesStage = "own" | "other" | "any";
 
 /** Which stage these files of one bundle are for. Their paths begin below the bundle's folder. */
@@ -23,7 +23,7 @@ export function stageOfFiles(paths: readonly string[], stages: Stages): FilesSta
 /** Every stage reads these folders, also a file such as `base/namespaces/prod.yaml`. */
 const sharedFolder = /(?:^|\/)(?:base|templates)\//;
 
-/** True for a manifest or a template that no overlay has for itself. */
+/** True for a manifest or a template that every stage reads, because it lies in no overlay. */
 export function isForAllStages(path: string): boolean {
   const words = wordsOf(path);
   const mayHoldValues = words.includes("values") || isFleetYaml(path) || stageWordIn(words) !== undefined;
@@ -45,7 +45,7 @@ function stageOfFile(path: string, { own, others }: Stages): FilesStage {
   const places = labels.flatMap((it) => usualPlaceOf(it) ?? []);
   const ownPlace = usualPlaceOf(ownLabel);
   if (places.length === 0 || ownPlace === undefined || places.includes(ownPlace)) return "any";
-  // A GitRepo that is a stage by itself does not know its siblings.
+  // If each stage is a GitRepo of its own, `others` is empty. Any usual name of another stage then counts.
   const isKnownStage = others.length === 0 || others.some((it) => places.includes(usualPlaceOf(labelOf(it)) ?? -1));
   return isKnownStage ? "other" : "any";
 }
@@ -57,7 +57,10 @@ function labelOf(name: string): string {
     .join("-");
 }
 
-/** Equal for the usual names of one stage, such as prod and production. undefined for any other name, and for one of several stages. */
+/**
+ * A number that is equal for the usual names of one stage, such as prod and production. undefined for any other name, and for a
+ * name that covers several stages, such as nonprod.
+ */
 function usualPlaceOf(label: string): number | undefined {
   const word = label.includes("nonprod") ? undefined : stageWordIn(wordsOf(label));
   return word !== undefined && patternOf(word) === "*" ? word.place : undefined;

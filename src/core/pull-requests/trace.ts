@@ -7,46 +7,46 @@ import { type Blocks, type Meeting, meetingOf, spansOf } from "./spans.ts";
 
 /** What is left of a change in a later commit. */
 export interface Trace {
-  /** Its `CountedHash`s as text, because every stream keeps and stores some hundred of them. */
+  /** A list of `CountedHash`, kept as text because every stream holds and stores some hundred hashes. */
   readonly hashes: string;
-  /** undone: every line that it added is gone, and every line that it removed is back. That holds until a line returns. */
+  /** undone: every added line is gone, and every removed line is back. The change stays undone until a line returns. */
   readonly content: "whole" | "partial" | "undone" | "unknown";
-  /** The last landing that took something from it, or the one that undid it: "#14", or a short SHA. */
+  /** The last landing that took something from the change, or the landing that undid it: "#14", or a short SHA. */
   readonly changedBy?: string | undefined;
-  /** How `changedBy` took lines from it. Absent if no line was seen to go. */
+  /** How `changedBy` took lines from the change. Absent if no line was seen to go. */
   readonly loss?: (typeof losses)[number] | undefined;
-  /** Where its lines stand (spans.ts). Absent if that is not known. */
+  /** The line numbers of the change (spans.ts). Absent if they are not known. */
   readonly spans?: string | undefined;
 }
 
 /**
- * - inverse: the later landing takes back all of this one, and does nothing else.
- * - overwrite: this one only added lines, and other lines stand in their place.
+ * - inverse: the later landing takes back the whole change, and does nothing else.
+ * - overwrite: the change only added lines, and other lines have replaced them.
  * - bump: later landings have only set newer versions.
  * - edit: anything else.
  */
 export const losses = ["inverse", "overwrite", "bump", "edit"] as const;
 
-/** A landing's files, in the terms of hashes. */
+/** A landing's diff, in which every path and every line is replaced by its hash. */
 export interface Diff {
   /** By the hashes of a file and a line: how often the line was added (above 0) or removed (below 0). */
   readonly lines: ReadonlyMap<string, number>;
-  /** The hashes of its files. */
+  /** The hashes of the changed files' paths. */
   readonly files: ReadonlySet<string>;
-  /** The hashes of all files in which it can change a hash. */
+  /** All files in which the diff can affect a trace. After `diffWithout`, these can be more than `files`. */
   readonly reach: readonly string[];
-  /** Those whose change lines do not show: binary, too large, moved, or only reordered. */
+  /** The files whose change `lines` cannot show: they are binary, too large, moved, or only reordered. */
   readonly opaque: ReadonlySet<string>;
   readonly blocks: Blocks;
-  /** Those in which it only sets versions. */
+  /** The files in which the diff only sets versions. */
   readonly bumped: ReadonlySet<string>;
-  /** True if it removes more lines than `lines` shows, because it adds equal ones. */
+  /** True if the diff removes more lines than `lines` shows, because it also adds equal lines. */
   readonly movesLines: boolean;
 }
 
 /**
- * The hash of a line that a change added or removed, with its count. Or the hash of a whole file, which any later change of the
- * file wipes out. `left` begins as `made`.
+ * The hash of a line that a change added (`made` above 0) or removed (below 0). `left` begins as `made`, and later diffs add
+ * their counts to it. A key that is only a path's hash means the whole file, and any later change of that file sets `left` to 0.
  */
 interface CountedHash {
   readonly key: string;
@@ -54,9 +54,9 @@ interface CountedHash {
   readonly left: number;
 }
 
-/** Of a larger change only a sample of lines is kept, and its files. */
+/** A change with more lines is traced by a sample of its lines, and by its files as wholes. */
 export const hashesMax = 32;
-/** The key of a hash for all files at once. Once it is wiped out, the change cannot be found whole any more. */
+/** The key that means all files at once. Once its `left` is 0, the change can never be found whole again. */
 const everyFile = "*";
 const doubt: CountedHash = { key: everyFile, made: 1, left: 0 };
 
@@ -81,7 +81,7 @@ function movesLines({ lines, blocks = [] }: ChangedFile): boolean {
   return blocks.reduce((sum, it) => sum + it.removed, 0) > counted;
 }
 
-/** What `diff` does beyond its `parts`. */
+/** `diff` minus the diffs in `parts`. */
 export function diffWithout(diff: Diff, parts: readonly Diff[]): Diff {
   const lines = new Map(diff.lines);
   for (const part of parts) for (const [key, count] of part.lines) addCount(lines, key, -count);
@@ -99,7 +99,7 @@ export function diffWithout(diff: Diff, parts: readonly Diff[]): Diff {
 /** The trace of a change in its own commit. `diff` is null if it is not known. */
 export function traceOf(diff: Diff | null, { isCarried } = { isCarried: false }): Trace {
   if (diff === null) return withoutHashes({ hashes: "", content: "whole" });
-  // The hash of the line chooses the sample, so that it comes from all files.
+  // Sorting by the line's hash, without the file's hash, spreads the sample over all files.
   const byLine = ([one]: [string, number], [other]: [string, number]) =>
     one.slice(hashLength) < other.slice(hashLength) ? -1 : 1;
   const sample = [...diff.lines].sort(byLine).slice(0, hashesMax);
@@ -110,12 +110,12 @@ export function traceOf(diff: Diff | null, { isCarried } = { isCarried: false })
 }
 
 export interface LaterChange {
-  /** null if it cannot be read. */
+  /** null if the landing's diff cannot be read. */
   readonly diff: Diff | null;
-  /** -1 if Fleet has left the landing. */
+  /** 1 if the landing arrives; -1 if Fleet moves to a commit without the landing. */
   readonly direction: 1 | -1;
   readonly name: string;
-  /** False if all its files plainly belong to something else. */
+  /** False if all the landing's files plainly belong to something other than this GitRepo. */
   readonly mayConcern: boolean;
   /** The landing's own trace, which has only its files in the GitRepo. */
   readonly own: Trace;
@@ -123,7 +123,7 @@ export interface LaterChange {
   readonly isNext: boolean;
 }
 
-/** Returns `trace` itself if the later change leaves it alone. */
+/** What is left of a change after a later landing. Returns `trace` itself if that landing leaves the change alone. */
 export function traceAfter(trace: Trace, later: LaterChange): Trace {
   const { diff, direction, name, mayConcern } = later;
   if (diff === null) return inDoubt(trace);
@@ -196,7 +196,7 @@ function lossOf({ trace, diff, meeting, taken }: Hit, after: readonly CountedHas
   return isBump ? "bump" : "edit";
 }
 
-/** Two large changes that are each other's inverse have the same sample of lines, and the same files. */
+/** True if the later change is the exact inverse. This also works for large changes: both have the same sample and files. */
 function isInverseOf(hashes: readonly CountedHash[], { own, direction }: LaterChange): boolean {
   const [mine = [], theirs = []] = [hashes, hashesIn(own)].map((all) => all.filter((it) => it.key !== everyFile));
   const isTakenBack = (hash: CountedHash) =>
@@ -210,7 +210,7 @@ export function isOverwritten(trace: Trace): boolean {
   return added.length > 0 && added.every((it) => it.left <= 0);
 }
 
-/** For a change that something may have touched unseen. */
+/** The trace of a change that unknown diffs may have touched. Its content is "unknown", unless it was undone already. */
 export function inDoubt(trace: Trace): Trace {
   return {
     ...trace,
@@ -220,7 +220,7 @@ export function inDoubt(trace: Trace): Trace {
   };
 }
 
-/** Saves room. What is known stays true until the next landing that may concern it. */
+/** Drops the hashes to save space. `content` stays as it is until the next landing that may concern the GitRepo. */
 export function withoutHashes(trace: Trace): Trace {
   return trace.content === "unknown"
     ? inDoubt(trace)
@@ -245,7 +245,7 @@ function traceWith(hashes: readonly CountedHash[], before: Trace): Trace {
   if (found === "whole") return { hashes: textOf(hashes), content: found, spans: before.spans };
   if (found === "undone" || before.content === "whole" || before.content === "partial")
     return { ...before, hashes: textOf(hashes), content: found };
-  // A change that was undone must come back as it was. A newer value in its place is not a part of it.
+  // A change that was undone counts again only if its own lines come back. A newer value in their place does not count.
   const isPartlyBack = hashes.some((it) => isLine(it) && it.made > 0 && it.left > 0);
   return { ...before, hashes: textOf(hashes), content: isPartlyBack ? "unknown" : before.content };
 }

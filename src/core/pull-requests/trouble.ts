@@ -6,10 +6,10 @@ import { isOverwritten } from "./trace.ts";
 
 // A change that was in trouble needs evidence to turn green: its lines must be there, and must not have been switched off.
 
-/** Of a change that breaks more bundles, only these are watched. */
+/** An entry keeps at most this many troubled bundles. */
 const troubledMax = 10;
 
-/** Notes the trouble of each bundle on the entries that wait for it. Nobody is told. */
+/** Notes each unhealthy bundle on the open entries that changed it. The entries keep their versions, so this is no news. */
 export function withTrouble(ledger: Ledger, { byName }: TargetBundles, numberPrefix: string): Ledger {
   const troubled = [...byName.values()].filter((it) => it.trouble !== undefined);
   if (troubled.length === 0) return ledger;
@@ -24,12 +24,12 @@ export function withTrouble(ledger: Ledger, { byName }: TargetBundles, numberPre
   return withEntries(ledger, (entry) => {
     const { state, bundles, impact, troubled: noted = [] } = entry;
     if (!isOpen(state) || impact !== "own" || hasLeft(entry)) return entry;
-    // The clusters do not have the lines of such a change, so their trouble is another's.
+    // The clusters do not have the lines of such a change, so it cannot be the cause of their trouble.
     if (isOverwritten(entry) || (state.jobError !== undefined && bundles === undefined)) return entry;
     const isOwn = (it: TargetBundle) =>
       bundles?.includes(it.facts.name) ?? (byName.size === 1 || it.trouble?.isStanding === false);
     const found = troubled.filter((it) => isOwn(it) && noted.every(({ name }) => name !== it.facts.name));
-    // A revert is meant to make a bundle what it was.
+    // A revert is meant to restore the bundle's former digest, so that digest is no sign that the revert was switched off.
     const isUndoing = () => isRevert(entry, ledger, numberPrefix);
     const added = found
       .slice(0, troubledMax - noted.length)
@@ -45,7 +45,7 @@ export function maySwitchOff(entry: Entry, ledger: Ledger, targetBundles: Target
   return wouldPass && (hasTroubleVanished(entry, targetBundles) || (isOpen(state) && isTakenOff(entry, ledger, targetBundles)));
 }
 
-/** True if one of its bundles has left the target with a later change, before the entry was seen running. */
+/** True if a later change has removed one of the entry's bundles from the target, before the entry was seen running. */
 function isTakenOff(entry: Entry, { entries }: Ledger, { byName }: TargetBundles): boolean {
   const gone = entry.bundles?.filter((it) => byName.get(it)?.isOnTarget !== true) ?? [];
   const takesOff = (it: Entry) => !hasLeft(it) && isCertain(it) && gone.some((name) => it.bundles?.includes(name));
@@ -69,8 +69,8 @@ function resourcesOn(cluster: string, bundle: TargetBundle): number | undefined 
 }
 
 /**
- * A rollout was in trouble while the git host could not be asked, and Fleet has gone on. Nobody is told, but green needs evidence now.
- * `onlyOf` is as in `Trouble`.
+ * Sets `hasFailed` on the suspects of a rollout that was in trouble while the git host could not be asked. Fleet has a newer
+ * commit by now, so nothing is reported, but the entries need evidence to turn green. `onlyOf` is as in `Trouble`.
  */
 export function afterUnseenFailure(ledger: Ledger, onlyOf: ReadonlySet<string> | undefined): Ledger {
   return withEntries(ledger, (it) => {

@@ -8,13 +8,13 @@ import type { Entry } from "./entry.ts";
 
 export interface FailedJob {
   readonly rollout: Rollout;
-  /** One line, untrusted. From Fleet 0.17 on, each of its errors begins with its folder. */
+  /** One line, untrusted. From Fleet 0.17 on, each error in the line begins with the folder that caused it. */
   readonly error: string;
 }
 
 /**
- * For a Job that has written some Bundles: those which it has not written, and which may have the entry's files. The list can be
- * empty, because a file outside all bundles may belong to a folder without a Bundle. undefined if Fleet has applied all of the entry.
+ * The bundles that may have the entry's files, and that a partly successful Job has not written. The list can be empty, because a
+ * file outside all bundles may belong to a folder without a Bundle. undefined if Fleet has applied all of the entry.
  */
 export function unwrittenBundlesOf(entry: Entry, { rollout, error }: FailedJob): readonly string[] | undefined {
   const { gitRepo, targetBundles } = rollout;
@@ -26,8 +26,8 @@ export function unwrittenBundlesOf(entry: Entry, { rollout, error }: FailedJob):
     .map((it) => it.facts.name);
   const ownNames = [...configuredFolders(entry), ...foldersNamedIn(error, entry)].map((it) => bundleNameOf(gitRepo.name, it));
   const own = [...skipped.filter((it) => placeIn(it) === "inside"), ...ownNames.filter((it) => !byName.has(it))];
-  const isKeptBack = own.length > 0 || isOutside || skipped.some((it) => mayConcern(placeIn(it)));
-  return isKeptBack ? [...new Set(own)] : undefined;
+  const isBlocked = own.length > 0 || isOutside || skipped.some((it) => mayConcern(placeIn(it)));
+  return isBlocked ? [...new Set(own)] : undefined;
 }
 
 export function foldersNamedIn(error: string, { matching }: Entry): readonly string[] {

@@ -13,11 +13,11 @@ import { type Placing, folderOf, isFleetYaml, mayConcern } from "./folders.ts";
  */
 
 export interface ValueTags {
-  /** The target at the last success before the ledger's commit. */
+  /** The target's tags at the last success before the ledger's commit. */
   readonly before: readonly BundleTags[];
   /** The sum of the diffs since then. */
   readonly edits: Edits;
-  /** The target at the success of the ledger's commit. Absent until then. */
+  /** The target's tags at the success of the ledger's commit. Absent until then. */
   readonly ran?: readonly BundleTags[] | undefined;
 }
 
@@ -35,14 +35,14 @@ export interface Edits {
 }
 
 export interface PlacedTag extends Version {
-  /** The folder of its file if that is a fleet.yaml. */
+  /** Set if the tag is in a fleet.yaml: the folder of that file. */
   readonly folder?: string | undefined;
 }
 
 const noEdits: Edits = { removed: [], added: [], others: "none" };
 const unclear: Edits = { ...noEdits, others: "unclear" };
 
-/** Adds the diffs on the way to another commit. */
+/** Adds the tag edits of the landings between the ledger's commit and another commit. */
 export function tagsAfterMove(tags: ValueTags | undefined, way: LandingsBetween, place: Placing): ValueTags | undefined {
   if (tags === undefined) return undefined;
   const { before, edits } = tags.ran === undefined ? tags : { before: tags.ran, edits: noEdits };
@@ -75,8 +75,8 @@ function sum(earlier: Edits, later: Edits): Edits {
   }
   added.push(...later.added);
   const others = new Set([earlier.others, later.others]);
-  // The line that one edit removes may be another stage's than the equal line that an earlier edit added. What is left then counts
-  // only where all clusters have the same values (`isOwn`).
+  // An added line and an equal removed line have cancelled out, but they may belong to different stages. With "harmless", the
+  // remaining tags count only where all clusters have the same values (`isOwn` in `tagsOf`).
   if (removed.length < earlier.removed.length + later.removed.length) others.add("harmless");
   if (others.has("unclear") || added.length + removed.length > 2 * versionsMax) return unclear;
   return { removed, added, others: others.has("harmless") ? "harmless" : "none" };
@@ -89,7 +89,7 @@ interface Target {
 
 type Valued = Pick<TargetBundle, "facts" | "values">;
 
-/** Every cluster runs the ledger's commit. Returns `tags` itself if nothing has changed. */
+/** Records the tags once every cluster runs the ledger's commit. Returns `tags` itself if nothing has changed. */
 export function tagsAfterSuccess(tags: ValueTags | undefined, target: Target): ValueTags | undefined {
   const ran = tagsOn(tags, target);
   if (ran.length === 0) return undefined;
@@ -118,7 +118,7 @@ function tagsOf(
   const kept = optionIds.filter((it) => values?.optionIds.includes(it)).length;
   if (kept > 0 && kept === optionIds.length) return tags;
   if (edits.others === "unclear") return [];
-  // A line that is only added overrides a tag whose own line the diff need not show.
+  // A tag that is added without a removal overrides some other tag, and the diff may not show which.
   const isOverride = edits.added.length > edits.removed.length;
   const isTouched = (tag: Version) =>
     edits.removed.some((it) => it.version === tag.version) || edits.added.some((it) => it.name === tag.name && it.name !== "");

@@ -20,20 +20,20 @@ import { inDoubt, isOverwritten } from "./trace.ts";
 import { maySwitchOff } from "./trouble.ts";
 
 export interface Success extends Moment {
-  /** How Fleet left a commit for this one; undefined if this is no news, because Fleet has gone on since. */
+  /** How Fleet came from `commit` to the successful commit; undefined if Fleet has moved on since, so that this is no news. */
   readonly departureFrom: (commit: string) => Departure | undefined;
-  /** Absent if Fleet has gone on since. */
+  /** Absent if Fleet has moved on to another commit since. */
   readonly targetBundles?: TargetBundles | undefined;
   /** Set if each entry is judged by its own bundles, and not by the whole GitRepo. */
   readonly isByBundle?: boolean;
-  /** Set if only a part of the GitRepo runs well: a test for the entries that have all their bundles in it. */
+  /** Set if only some bundles of the GitRepo are healthy. Returns true for an entry whose bundles are all among them. */
   readonly hasSettled?: ((entry: Entry) => boolean) | undefined;
   readonly failingBeside?: EntryState["failingBeside"];
 }
 
 type Said = Omit<EntryState, keyof Moment>;
 
-/** While a rollout is on its way, only its lines can change a word: they undo a change, or bring it back. */
+/** Updates the states that need no outcome: an undone change becomes "reverted", and a change that returns is open again. */
 export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
   return withEntries(ledger, (entry) => {
     const { word, hasFailed, wasDeployed } = entry.state;
@@ -50,7 +50,10 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
   });
 }
 
-/** A change that ran, was rolled back, and returns without its lines has no part in this rollout. It waits only for a success. */
+/**
+ * True if the change ran, was rolled back, and has returned with its lines overwritten. It cannot affect this rollout, so it is
+ * not opened again, and only waits for a success.
+ */
 function hasReturnedOverwritten(entry: Entry): boolean {
   return entry.state.word === "rolledBack" && isEditedAfterRunning(entry) && isOverwritten(entry);
 }
@@ -59,7 +62,7 @@ function isEditedAfterRunning({ state, content, loss }: Entry): boolean {
   return state.wasDeployed === true && state.hasFailed !== true && (content === "partial" || loss === "overwrite");
 }
 
-/** Every cluster runs the ledger's commit. */
+/** Sets the entries' states once every cluster runs the ledger's commit, or once some bundles do (`hasSettled`). */
 export function afterSuccess(before: Ledger, success: Success, numberPrefix: string): Ledger {
   const { departureFrom, targetBundles, isByBundle = false, hasSettled, failingBeside, ...moment } = success;
   const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
@@ -104,8 +107,8 @@ function isIncompleteSuccess(state: EntryState): boolean {
 }
 
 /**
- * Tells a pull request that ran, once, that a later landing has changed its lines. Its success stays as it was. A newer version is
- * not worth that: nearly every release is followed by one, and each would cost an edit.
+ * Notes once on a deployed pull request that a later landing has changed its lines. It stays "deployed". A version bump is not
+ * noted: one follows nearly every release, and each would cost an edit of a comment.
  */
 export function withLaterEdits(ledger: Ledger, hasSettled: Success["hasSettled"], numberPrefix: string): Ledger {
   return withEntries(ledger, (entry) => {
@@ -126,7 +129,7 @@ export function momentOf(clusters: ClusterCounts, { commit, ms }: Pick<Moment, "
   return { commit, ms, ready, total, ...(count > 0 && { offline: { count, names } }) };
 }
 
-/** The states that entries got with this commit are no news: the receiver has them, or else did not ask for them. */
+/** Keeps the states that entries got with this commit from being reported: the receiver has them, or did not ask for them. */
 export function withoutNews(ledger: Ledger, { commit, isLeftOut }: Pick<Entry, "commit" | "isLeftOut">): Ledger {
   return withEntries(ledger, (it) => {
     if (it.state.commit !== commit || it.state.word === "open" || it.version === 0) return it;
@@ -146,7 +149,7 @@ function onceRunning(entry: Entry, { arriving, numberPrefix }: Arrival): Said {
   const later = entry.state.hasFailed === true ? arriving.slice(arriving.indexOf(entry) + 1) : [];
   const fixes = later.filter((it) => it.state.word === "open" && sharesBundle(it, entry));
   const fix = fixes.findLast(isCertain) ?? fixes.at(-1);
-  // Only an outcome of the whole GitRepo gets here for an entry without bundles. That outcome is another entry's work.
+  // An entry that changes no bundle gets here only if the whole GitRepo is judged. Other entries then caused the outcome.
   const isSharing = (it: Entry) => (changesNoBundle(entry) ? !changesNoBundle(it) : !isCertain(entry) && sharesBundle(it, entry));
   const together = arriving.filter((it) => it.cameWith === entry.cameWith && isSharing(it));
   return {
@@ -156,7 +159,10 @@ function onceRunning(entry: Entry, { arriving, numberPrefix }: Arrival): Said {
   };
 }
 
-/** Lines that are all gone without any trouble may have been moved or tuned, or may be equal lines of another key. */
+/**
+ * The state of a change that is not whole at the success. If all its lines are gone but it never failed, it is "unconfirmed": the
+ * lines may have been moved or tuned, or the removed lines may be equal lines of another YAML key.
+ */
 function withLostLines(entry: Entry): Said {
   const { content, changedBy } = entry;
   const { hasFailed } = entry.state;
@@ -174,8 +180,8 @@ function revertedBy({ changedBy, state }: Entry): Said {
 }
 
 /**
- * True if the entry was seen to leave this target alone, so that taking it back takes nothing from here. One that came and went
- * with the same commit was never seen.
+ * True if the entry was seen to leave this target alone, so that its revert or rollback does not matter here. That was never seen
+ * of an entry that came and went with the same commit.
  */
 function isForOtherTargets(entry: Entry, { commit }: Moment): boolean {
   const { state, impact, cameWith, isJudgedInGroup } = entry;
@@ -185,28 +191,32 @@ function isForOtherTargets(entry: Entry, { commit }: Moment): boolean {
   return isWaiting && cameWith !== commit && (impact === "none" || changesNoBundle(entry));
 }
 
-/** Counted lines do not tell an undoing from an edit or a move. They are enough only for a change that has failed. */
+/** A revert must be the exact inverse, unless the change has failed: line counts cannot tell a revert from an edit or a move. */
 function isReverted(entry: Entry): boolean {
   const { loss, state } = entry;
   return isUndone(entry) && (loss === "inverse" || (state.hasFailed === true && loss !== "overwrite"));
 }
 
-/** A name that sorts behind the end of a cut list is not known to be back. */
+/**
+ * True if a cluster that the success `then` left out is back. The list of offline clusters may be cut, so a cluster whose name
+ * sorts after the list's end is not known to be back.
+ */
 function hasClusterReturned(then: Moment, { commit, total, offline: now = { count: 0, names: [] } }: Moment): boolean {
-  // If a target fills again without a commit, then no commit had emptied it.
+  // If an empty target gets clusters under the same commit, then that commit had not removed the app from the target.
   if (then.total === 0) return total > 0 && commit === then.commit;
   const mayBeAway = (name: string) =>
     now.names.includes(name) || (now.count > now.names.length && name > (now.names.at(-1) ?? ""));
   return then.offline?.names.some((it) => !mayBeAway(it)) === true;
 }
 
-/** A cherry-picked original is no further change: it is the change of its copy. undefined if no name is left. */
+/** The names of `others` without the entry; undefined if none is left. A cherry-pick and its original count as one change. */
 export function namesBeside(entry: Entry, others: readonly Entry[], numberPrefix: string): readonly string[] | undefined {
   const names = others.filter((it) => it !== entry && copiedAs(it) === undefined).map((it) => nameOf(it, numberPrefix));
   const beside = names.filter((it) => it !== copiedAs(entry));
   return beside.length === 0 ? undefined : beside;
 }
 
+/** Gives the entry a state that is to be reported, and drops the notes on trouble that this state ends. */
 export function said(entry: Entry, state: EntryState, version: number): Entry {
   const next = { ...entry, state, version, isLeftOut: undefined, troubled: isOpen(state) ? entry.troubled : undefined };
   return isGreen(state) ? withDetails(next, { cause: undefined }) : next;

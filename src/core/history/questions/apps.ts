@@ -7,9 +7,12 @@ import { type StageInFleet, stageInFleet } from "./stage-in-fleet.ts";
 import { type StageName, stageNamesOf } from "./stage-names.ts";
 import { inStageOrder } from "./stage-order.ts";
 
-/** What a team calls an app: a bundle with its targets, or the bundles of its stages (bundle-apps.ts). `appsOf` takes each GitRepo for one bundle. */
+/**
+ * What a team calls an app: a bundle with its targets, or the bundles of its stages (bundle-apps.ts). `appsOf` treats each
+ * GitRepo as one bundle.
+ */
 export interface App {
-  /** That of its first stage. */
+  /** The namespace of the app's first stage. */
   readonly namespace: string;
   readonly name: string;
   /** In the order in which a change passes them. Never empty. */
@@ -22,13 +25,13 @@ export type StageState = CurrentState | NonNullable<StageInFleet["state"]>;
 
 /** `present` and `trouble` are absent if the reader may not see GitRepos. */
 export interface Stage extends Omit<StageInFleet, "state">, StageName {
-  /** Its app's name, and the stage that a label, a name or a folder gives it. */
+  /** The app's name, and the stage's name as a label, a GitRepo's name or a folder gives it. */
   readonly named?: AppName | undefined;
   readonly history: RolloutHistory;
   readonly state: StageState;
   /** See `Placed.step`. */
   readonly step: string;
-  /** Set if the process that writes its history is not running. Nothing is known of the time after this. */
+  /** Set if the process that writes the stage's history is not running. Nothing is known of the time after this. */
   readonly unseenSinceMs?: number | undefined;
   /** Set in the answer about one cluster. `state` and `present` are then that cluster's. */
   readonly onCluster?: OnCluster | undefined;
@@ -37,7 +40,7 @@ export interface Stage extends Omit<StageInFleet, "state">, StageName {
 /** What is known of a stage on one of its clusters. */
 export interface OnCluster {
   readonly name: string;
-  /** Absent if that is not known. During a rollout it is the last commit that reached every cluster. */
+  /** The commit that the cluster runs, if known. During a rollout it is the last commit that reached every cluster. */
   readonly runs: RunningCommit | CurrentCommit | undefined;
   /** How the cluster differs from its stage; "" if it does not. */
   readonly remark: string;
@@ -59,7 +62,7 @@ export function worstOf(states: readonly StageState[]): StageState {
   return worstFirst.find((it) => states.includes(it)) ?? "removed";
 }
 
-/** The app with only these stages; none if there are none. */
+/** The app with only these stages, as a list for `flatMap`; empty if there are no stages. */
 export function withStages(app: App, stages: readonly Stage[]): readonly App[] {
   return stages.length === 0 ? [] : [{ ...app, stages, state: worstOf(stages.map((it) => it.state)) }];
 }
@@ -84,7 +87,7 @@ export function appsOf(histories: readonly RolloutHistory[], present: Present = 
   return inTroubleOrder(groups.map((it) => appOf(it, (history, live) => presentOf(history, live, present))));
 }
 
-/** The apps with their stages of today. A history that nobody keeps, beside one that is kept, is that of a former target. */
+/** The apps without their former targets. A former target's history is no longer written, while another of its GitRepo is. */
 export function presentAppsOf(histories: readonly RolloutHistory[], present?: Present): readonly App[] {
   const isKept = (history: RolloutHistory) => history.current.state !== "unknown";
   const kept = new Set(histories.filter(isKept).map(gitRepoOf));
@@ -101,7 +104,9 @@ export function hasEnded({ current }: RolloutHistory): boolean {
 
 export type Member = ReturnType<typeof memberOf>;
 
-/** A GitRepo with the histories of its targets. One that has ended may show former labels or folders. */
+/**
+ * A GitRepo with the histories of its targets. A live history describes it, since an ended one may have old labels or folders.
+ */
 export function memberOf(targets: readonly RolloutHistory[]) {
   const shown = targets.reduce((one, other) => (hasEnded(one) && !hasEnded(other) ? other : one));
   const { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels, app, bundle } = shown;
@@ -123,8 +128,8 @@ function presentOf(history: RolloutHistory, live: readonly RolloutHistory[], { c
 }
 
 /**
- * Gives each member the name that was stored for it. The guess counts only for one that has none, and it joins no members whose
- * messages call them differently.
+ * Replaces each guessed app name by the stored name, if there is one. A guessed group is split if its members' names then differ,
+ * so that readers show the same apps as the messages.
  */
 export function asStored<Source>(
   guessed: readonly (readonly Named<Source>[])[],

@@ -27,9 +27,9 @@ export function bundlesIn(whole: RolloutHistory): readonly RolloutHistory[] {
 }
 
 /**
- * The apps that people are shown: one for each bundle, with the stages that it has in all GitRepos. `gitRepoApps` are those of
- * `appsOf`. A GitRepo of one bundle stays as it is there, unless another GitRepo has that bundle among several. So does one that a
- * label calls an app, unless `dividesLabelled`.
+ * The apps that people are shown: one for each bundle, with its stages in all GitRepos. `gitRepoApps` is the result of `appsOf`.
+ * A GitRepo of one bundle keeps its app from there, unless another GitRepo has that bundle among several. A GitRepo with the
+ * label `signalman.dev/app` keeps its app too, unless `dividesLabelled`.
  */
 export function bundleAppsOf(gitRepoApps: readonly App[], { dividesLabelled } = { dividesLabelled: false }): readonly App[] {
   const stages = gitRepoApps
@@ -53,7 +53,7 @@ export function bundleAppsOf(gitRepoApps: readonly App[], { dividesLabelled } = 
   return inTroubleOrder([...apps, ...others]);
 }
 
-/** True if the GitRepo has several bundles, or its only one is called otherwise. */
+/** True if the GitRepo has several bundles, or its only bundle has an app name or a stage of its own. */
 function isOfBundles({ history, named }: Stage): boolean {
   const own = hasEnded(history) ? undefined : history.bundle?.app;
   return bundlesIn(history).length > 0 || (own !== undefined && (own.name !== named?.name || own.stage !== undefined));
@@ -79,7 +79,7 @@ function bundleMembersOf(stages: readonly { readonly gitRepoApp: App; readonly s
     });
 }
 
-/** After a move of its folder, an app runs as another bundle. The removed one would only take its name away. */
+/** Leaves out a removed bundle whose app runs as another bundle after a move of its folder. Both would compete for one name. */
 function withoutMoved(members: readonly BundleMember[]): readonly BundleMember[] {
   const keyOf = (it: BundleMember) => `${gitRepoOf(it)} ${it.bundle.shortName} ${it.bundle.releaseNamespace}`;
   const isGone = (it: BundleMember) => it.targets.every((one) => hasEnded(one) || one.current.clusters.total === 0);
@@ -87,7 +87,10 @@ function withoutMoved(members: readonly BundleMember[]): readonly BundleMember[]
   return members.filter((it) => !isGone(it) || !running.has(keyOf(it)));
 }
 
-/** Fleet's status counts whole GitRepos. Trouble that it shows, and that no bundle's history has, may be any bundle's. */
+/**
+ * What Fleet's present status means for one bundle. That status is about the whole GitRepo, so trouble that no bundle's history
+ * explains may belong to any bundle.
+ */
 function presentOfBundle(history: RolloutHistory, stage: Stage): StagePresent {
   const { whole, current, unreadyCause } = history;
   const { state, present, trouble, unseenSinceMs } = stage;
@@ -101,7 +104,7 @@ function presentOfBundle(history: RolloutHistory, stage: Stage): StagePresent {
   if (isBehindFleet && !hasUnwellBundle(whole)) return { ...known, state: "behind", trouble };
   const failure = `${whole.gitRepo} fails at ${shortSha(whole.current.commit)}: ${whole.current.cause}`;
   if (state === "failed" && history.isSkipped === true) return { ...known, state: "behind", trouble: failure };
-  // No row has the error of a Job that has written no Bundle, or that fails for a new folder.
+  // No bundle's history has the error of a Job that has written no Bundle, or that fails for a new folder.
   if (state === "failed" && !hasUnwellBundle(whole))
     return { ...known, ...(current.commit !== whole.current.commit && { state: "behind" }), trouble: failure };
   const isUnexplained = state === "unready" && !hasUnwellBundle(whole);
@@ -110,7 +113,7 @@ function presentOfBundle(history: RolloutHistory, stage: Stage): StagePresent {
 
 const unwell = new WeakMap<RolloutHistory, boolean>();
 
-/** True if a bundle's own row shows why the GitRepo's commit is not deployed. */
+/** True if the history of some bundle shows why the GitRepo's commit is not deployed. */
 export function hasUnwellBundle(whole: RolloutHistory): boolean {
   const isUnwell = ({ current: { state, commit }, unreadyCause, isSkipped }: BundleHistory) =>
     isSkipped === true ||
@@ -119,7 +122,7 @@ export function hasUnwellBundle(whole: RolloutHistory): boolean {
   return unwell.get(whole) === true;
 }
 
-/** The histories of the bundles that are called so, in any letter case. `isLoose`: the last words of a name are enough. */
+/** The histories of the bundles with the `asked` name, in any letter case. `isLoose`: the last words of a name are enough. */
 export function bundlesNamed(asked: string, apps: readonly App[], { isLoose } = { isLoose: false }): readonly RolloutHistory[] {
   const wanted = asked.toLowerCase().replaceAll("_", "-");
   const fits = (name = "") => name === wanted || (isLoose && name.endsWith(`-${wanted}`));

@@ -1,7 +1,7 @@
 import { parseRepository, repositoryKey, repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { PastPullRequest, PastRollout, RolloutHistory } from "../rollout-history.ts";
 
-/** A pull request, or a commit that is the merge of none. */
+/** A pull request, or a commit that is not the merge commit of a pull request. */
 export interface Change {
   /** `github.com/acme/shop`, in lower case. */
   readonly repository: string;

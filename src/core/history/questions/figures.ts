@@ -15,7 +15,10 @@ export interface Figures {
   readonly durationMs: number | null;
   /** The median time from the merge of a pull request until it first ran on every cluster. */
   readonly leadTimeMs: number | null;
-  /** Of the rollouts that have a result, those that failed, degraded, were rolled back, or whose change was reverted. The rate is from 0 to 1. */
+  /**
+   * `finished` counts the rollouts that have a result. `failures` counts those among them that failed, degraded, were rolled
+   * back, or whose change was reverted. The rate is from 0 to 1.
+   */
   readonly finished: number;
   readonly failures: number;
   readonly failureRate: number | null;
@@ -66,7 +69,7 @@ function revertedAmong(rollouts: readonly PastRollout[]): Reverted {
     const returned = new Set(brought.map((it) => it.mergeCommit));
     for (const { mergeCommit, by } of takenAway) {
       const bringer = bringers.get(mergeCommit);
-      // Whoever reverts a revert brings a change back. The revert itself did no harm.
+      // Reverting a revert brings a change back. That does not make the first revert a failure.
       const isRevert = bringer !== undefined && movesIn(bringer).takenAway.some((it) => returned.has(it.mergeCommit));
       if (by === "revert" && bringer !== undefined && !isRevert && !reverted.has(bringer)) reverted.set(bringer, deployedMs);
     }
@@ -88,7 +91,10 @@ function leadTimes(rollouts: readonly PastRollout[], fromMs: number): readonly n
   return [...firstRuns.values()].filter((it) => it !== null);
 }
 
-/** A rollout without a failure was wrong from its success until its revert ran, or after a rollback until the next success. */
+/**
+ * The duration of each recovery. A rollout that was undone without a failure counts as broken from its success until its revert
+ * ran, or after a rollback until the next success.
+ */
 function recoveries(
   rollouts: readonly PastRollout[],
   { fromMs, reverted }: { fromMs: number; reverted: Reverted },
@@ -98,7 +104,7 @@ function recoveries(
   for (const rollout of rollouts) {
     const { failure, deployedMs, startedMs } = rollout;
     const endMs = failure === undefined ? (reverted.get(rollout) ?? nextDeployedMs) : failure.untilMs;
-    // The rollouts are newest first, so the oldest failure of a row is set last.
+    // The rollouts are newest first, so the oldest of several consecutive failures is set last.
     if ((hasFailed(rollout) || reverted.has(rollout)) && endMs !== undefined && endMs >= fromMs)
       startByEnd.set(endMs, failure?.sinceMs ?? deployedMs ?? startedMs);
     nextDeployedMs = deployedMs ?? nextDeployedMs;

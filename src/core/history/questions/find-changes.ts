@@ -10,11 +10,11 @@ export type AskedChange =
   /** The beginning of a SHA in lower case, or the whole version of a chart. */
   | { readonly commit: string };
 
-/** The changes that may be meant: one for each repository that has the number, or for each commit that begins so. */
+/** The changes that may be meant: one for each repository that has the number, or for each commit that has the prefix. */
 export function findChanges(histories: readonly RolloutHistory[], asked: AskedChange): readonly Change[] {
   const named = (history: RolloutHistory) =>
     "number" in asked ? pullRequestsIn(history, asked) : commitsIn(history, asked.commit);
-  // A tenant's own server may say anything, so it describes no change of a repository in which others know one.
+  // A tenant's own git server is not trusted. Its changes are ignored if a trusted history has a match in the same repository.
   const shared = histories.filter((it) => tenantOf(it) === "").flatMap(named);
   const repositories = new Set(shared.map((it) => it.repository));
   const ofTenants = histories.filter((it) => tenantOf(it) !== "").flatMap(named);
@@ -26,7 +26,7 @@ function distinct(all: readonly Change[]): ReadonlyMap<string, Change> {
   const found = new Map<string, Change>();
   const merges = new Set(all.filter((it) => it.number !== undefined).map((it) => it.commit));
   for (const change of all) {
-    // A merge commit is followed as its pull request, because the history knows more about that.
+    // A merge commit is replaced by its pull request, because the history knows more about pull requests.
     if (change.number === undefined && merges.has(change.commit)) continue;
     const key = `${change.repository} ${change.number ?? change.commit}`;
     if (!found.get(key)?.url) found.set(key, change);
@@ -35,9 +35,9 @@ function distinct(all: readonly Change[]): ReadonlyMap<string, Change> {
 }
 
 /**
- * Returns a function that finds the apps of a change's repository. A fork or a mirror has the same commits, so the repository must
- * match too. `spec.repo` may spell it otherwise than its pages do. Many repositories have a pull request of one number, so the
- * histories are read once for each number.
+ * Returns a function that finds the apps of a change's repository. A fork or a mirror has the same commits, so the repository
+ * must match too. Its address in `spec.repo` may differ from that in a pull request's URL, so both count. Many repositories have
+ * a pull request with the same number, so the result is cached for each number.
  */
 export function appsOfChange(apps: readonly App[]): (change: Change) => readonly App[] {
   const known = new Map<number | undefined, ReadonlyMap<string, readonly { app: App }[]>>();

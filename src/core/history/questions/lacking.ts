@@ -17,13 +17,13 @@ export interface Lacking {
   readonly changes: readonly Change[];
   /** Set, and `changes` is empty, if only versions tell the stages apart: they read different sources, or have the same changes. */
   readonly versions?: readonly LackingVersion[] | undefined;
-  /** False if there may be more, of which the history cannot tell. */
+  /** False if the later stage may lack more than the histories show. */
   readonly isComplete: boolean;
 }
 
 export interface LackingVersion {
   readonly version: Version;
-  /** What the stage runs in its place. */
+  /** The versions that the later stage runs instead. */
   readonly instead: readonly string[];
 }
 
@@ -60,7 +60,7 @@ function isSameMember(one: RolloutHistory, other: RolloutHistory): boolean {
   return gitRepoOf(one) === gitRepoOf(other) && one.bundle?.name === other.bundle?.name;
 }
 
-/** One commit can give each stage another version, by an overlay or by values of its own. */
+/** Compares the versions if no change is lacking. One commit can give each stage another version, by an overlay or by values. */
 function withVersions(byCommits: Lacking): Lacking {
   const { from, to, changes, isComplete } = byCommits;
   const isLevel = from.history.running?.commit === to.history.running?.commit || shareBranch(from.history, to.history);
@@ -88,19 +88,19 @@ function sharesCommits(one: RolloutHistory, other: RolloutHistory): boolean {
 
 function lackingVersions(from: Stage, to: Stage): Lacking {
   const { versions, differs, areAllKnown, areAllOrdered } = compareVersions(from, to);
-  // An empty list says that the later stage runs the same versions, which one that is ahead does not.
+  // An empty list would claim that both stages run the same versions. So the list is absent if the later stage is ahead.
   const listed = versions.length === 0 && differs && areAllKnown ? {} : { versions };
   return { from, to, changes: [], ...listed, isComplete: areAllKnown && areAllOrdered };
 }
 
-/** A name that only one stage shows is not compared, because a list of versions has only what is certain. */
+/** Compares the running versions. An image or chart that only one stage lists is skipped, because the lists may be incomplete. */
 function compareVersions(from: Stage, to: Stage, counts: (version: Version) => boolean = () => true) {
   const [ahead = [], behind = []] = [from, to].map((it) => it.history.running?.versions);
   const compared = ahead.filter(counts).map((version) => ({
     version,
     instead: [...new Set(behind.filter((it) => areAlike(it, version)).map((it) => it.version))],
   }));
-  // A revert may reach the later stage first. That then runs what the earlier one is about to run.
+  // A revert may reach the later stage first. The later stage then runs what the earlier stage is about to run.
   const { current } = from.history;
   const coming = current.commit === to.history.running?.commit ? (current.versions ?? []) : [];
   const isLeft = (version: Version, instead: readonly string[]) =>
@@ -153,14 +153,14 @@ function unseenOf({ history: earlier }: Stage, { history: later }: Stage): reado
   if (earlier.current.commit === later.current.commit) return [];
   const place = rollouts.findIndex((it) => it.commit === later.current.commit);
   if (place !== -1) return rollouts.slice(0, place);
-  // A commit that changed nothing has no place among the rollouts. But the targets of a GitRepo get each commit together, and a
-  // rollout on one branch has all that came before it.
+  // The later stage's commit is not among the rollouts if it changed nothing on the earlier stage. But the targets of a GitRepo
+  // get each commit together, and on one branch a rollout includes all earlier commits.
   if (gitRepoOf(earlier) === gitRepoOf(later)) return [];
   const seenMs = later.rollouts.find(isDeployed)?.startedMs ?? -Infinity;
   return rollouts.filter((it) => it.startedMs > seenMs);
 }
 
-/** A rollout that names nothing stands for itself, unless it is a rollback, which brings nothing new. */
+/** The changes that a rollout brought. If it lists none, its commit counts as the change, unless the rollout is a rollback. */
 function changesOf(rollout: PastRollout, history: RolloutHistory): readonly Change[] {
   const { commit, pullRequests, pushes = [], rolledBackFrom } = rollout;
   const named = [

@@ -12,7 +12,7 @@ export interface ClusterContents {
   readonly unlistedCount: number;
 }
 
-/** What runs on a cluster. `asked` is its name for people, or Fleet's NAME or NAMESPACE/NAME, in any letter case. */
+/** What runs on a cluster. `asked` is its display name, or Fleet's NAME or NAMESPACE/NAME, in any letter case. */
 export function contentsOf(all: readonly App[], asked: string, { counts }: Pick<Present, "counts">): ClusterContents {
   const wanted = asked.toLowerCase();
   let unlistedCount = 0;
@@ -57,7 +57,7 @@ export function withOwnVersions<Commit extends RunningCommit>(commit: Commit, { 
   return { ...commit, versions: listedVersions([...(commit.versions ?? []).filter(isOwn), ...own.versions]), groups: undefined };
 }
 
-/** The clusters of a stage by their versions; empty if all have the same. */
+/** Groups the clusters of a stage by their versions; empty if all clusters have the same versions. */
 export function versionGroupsOf({ groups = [] }: Pick<RunningCommit, "groups">, { clusters = [] }: RolloutHistory) {
   const named = new Set(groups.flatMap((it) => it.clusters ?? []));
   return groups.map((it) => ({

@@ -2,8 +2,8 @@ import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { App } from "./apps.ts";
 
 /**
- * What tells each app from the others of its name: its repository, or within one repository its Bundle or GitRepo. Apps whose name
- * is unique are left out. `keyOf` says which apps would read the same.
+ * A text that distinguishes each app from other apps with the same name: its repository, or within one repository its Bundle or
+ * GitRepo. Apps whose name is unique are left out. `keyOf` gives the name to compare.
  */
 export function originsOf(apps: readonly App[], keyOf = (app: App) => app.name): ReadonlyMap<App, string> {
   const twins = [...Map.groupBy(apps, keyOf).values()].filter((it) => it.length > 1);
@@ -20,7 +20,7 @@ export function originsOf(apps: readonly App[], keyOf = (app: App) => app.name):
   );
 }
 
-/** `acme/deploy`. An address that names no repository, such as a chart's, stands as it is. */
+/** The app's repository, such as `acme/deploy`. An address that names no repository, such as a chart's, is returned unchanged. */
 function repositoryOf({ stages }: App): string {
   const { repo = "" } = stages[0]?.history ?? {};
   return repositoryKeyOf(repo).replace(/^[^/]*\//, "") || repo;

@@ -39,11 +39,11 @@ export interface Presence {
   readonly state: PresenceState;
   /** When the state began. Absent if that is not known. */
   readonly sinceMs?: number | undefined;
-  /** The rollout that brought about the state. With "unknown", the one that leaves the doubt. */
+  /** The rollout that caused the state. With "unknown", the rollout that leaves the doubt. */
   readonly rollout?: PastRollout | undefined;
-  /** With "ran" and "superseded": the landing that changed its lines, if that is known. */
+  /** With "ran" and "superseded": the landing that edited the change's lines, if it is known. */
   readonly by?: string | undefined;
-  /** Why it is "unknown". */
+  /** Why the state is "unknown". */
   readonly doubt?: "beforeHistory" | "incompleteRollout" | "mayBeCopied" | "createdAgain" | "notKept" | undefined;
 }
 
@@ -96,7 +96,7 @@ function takesAppOff({ deployedMs, removedMs }: PastRollout): boolean {
   return removedMs !== undefined && removedMs === deployedMs;
 }
 
-/** A change that is older than the history is named only by the rollout that takes it away, and that may not have succeeded. */
+/** The state of a change that is older than the history, and is named only by an unfinished rollout that takes it away. */
 function unfinishedRemoval(rollout: PastRollout, underWay: readonly PastRollout[]): Presence {
   if (underWay.includes(rollout)) return { state: "leaving", sinceMs: rollout.startedMs, rollout };
   return { state: "unknown", doubt: "beforeHistory" };
@@ -118,7 +118,10 @@ export interface ChangeFilters {
   readonly takes: (rollout: PastRollout) => Pick<TakenAway, "by"> | undefined;
 }
 
-/** Tests for the rollouts that name a change. A rollout of its very commit brings it, even if the git host named nothing, unless that commit is known to have changed nothing here, or this is one bundle among several. */
+/**
+ * Returns tests for whether a rollout brings a change or takes it away. A rollout of the change's own commit brings it even if
+ * the git host listed nothing, unless that commit changed nothing here, or the history is about one bundle among several.
+ */
 export function filtersOf(history: RolloutHistory, change: Change): ChangeFilters {
   const isIt = (it: PastPullRequest) =>
     it.number === change.number &&
@@ -131,7 +134,7 @@ export function filtersOf(history: RolloutHistory, change: Change): ChangeFilter
   return { takes, brings: (it) => (isOfIt(it) || lists(it)) && takes(it) === undefined };
 }
 
-/** What the rollouts that reached every cluster say. The newest one that names the change decides, unless a later one leaves doubt. */
+/** A change's state by the deployed rollouts. The newest that names the change decides, unless a later rollout leaves doubt. */
 function settledPresence(history: RolloutHistory, change: Change, { brings, takes }: ChangeFilters): Presence | null {
   const deployed = history.rollouts.filter(isDeployed);
   const index = deployed.findIndex((it) => brings(it) || takes(it) !== undefined);
@@ -141,7 +144,7 @@ function settledPresence(history: RolloutHistory, change: Change, { brings, take
   const fromIt = history.rollouts.slice(0, history.rollouts.indexOf(rollout) + 1);
   if (fromIt.some((it) => it.removedMs !== undefined && !takesAppOff(it))) return { state: "unknown", doubt: "createdAgain" };
   const later = deployed.slice(0, index);
-  // A push that the rollouts list is followed like a pull request. Of any other commit, they do not say what undoes it.
+  // A push that the rollouts list is followed like a pull request. For any other commit, the rollouts do not show a revert.
   const isListed =
     rollout.pushes?.some((it) => it.commit === change.commit) === true && later.every((it) => it.pushes !== undefined);
   const isCommit = change.number === undefined && !isListed;
@@ -171,7 +174,9 @@ interface Arrival {
   readonly history: RolloutHistory;
 }
 
-/** True if `rollout` is a rollback that ends before the change. This finds those that do not list it as taken away. */
+/**
+ * True if `rollout` is a rollback to a commit before the change. This finds rollbacks that do not list the change as taken away.
+ */
 function rollsBack(rollout: PastRollout, { brought, change, history: { rollouts } }: Arrival): boolean {
   const { rolledBackFrom, takenAway, mayLackPullRequests } = rollout;
   const isListComplete = change.number !== undefined && takenAway.length > 0 && mayLackPullRequests !== true;

@@ -16,16 +16,16 @@ export interface FleetCounts extends PresentCounts {
   readonly announcedMs?: number | undefined;
   /** The targets whose histories need not have that commit yet (`withSettling`). */
   readonly settlingTargets?: readonly string[] | undefined;
-  /** Why Fleet cannot read the repository, and why it cannot apply its commit. Each is absent if it can. */
+  /** Why Fleet cannot read the repository, and why it cannot apply its commit. Each is absent if there is no such error. */
   readonly pollError?: string | undefined;
   readonly applyError?: string | undefined;
-  /** True if the GitRepo has a branch beside its revision. A history that has a failure to tell does not say so. */
+  /** True if the GitRepo sets both `branch` and `revision`. A history does not mention that while it shows a failure. */
   readonly isRevisionIgnored?: boolean;
 }
 
 /** What a reader learns beside the histories. */
 export interface Present {
-  /** By NAMESPACE/GITREPO. It lacks those that the reader may not see. */
+  /** By NAMESPACE/GITREPO. GitRepos that the reader may not see are missing. */
   readonly counts: ReadonlyMap<string, FleetCounts>;
   /** The processes that are not running. `lastSeenMs` is null if the Lease is gone. */
   readonly silent: readonly { readonly lease: string; readonly lastSeenMs: number | null }[];
@@ -33,7 +33,7 @@ export interface Present {
 
 export const nothingPresent: Present = { counts: new Map(), silent: [] };
 
-/** Fleet's count of a stage's clusters; undefined if its status does not tell. `isWhole`: they are all of the GitRepo's. */
+/** Fleet's count of a stage's clusters; undefined if the status lacks it. `isWhole`: the stage has all the GitRepo's clusters. */
 export function presentCounts(
   { namespace, clusters }: Pick<RolloutHistory, "namespace" | "clusters">,
   { fleet, isWhole }: { readonly fleet: FleetCounts | undefined; readonly isWhole: boolean },
@@ -41,7 +41,7 @@ export function presentCounts(
   if (fleet === undefined || fleet.total === 0) return undefined;
   if (isWhole) return { ready: fleet.ready, total: fleet.total };
   const states = (clusters ?? []).map((it) => fleet.isReadyOn.get(it.key ?? `${namespace}/${it.name}`));
-  // A cluster can be in trouble without a resource that is, for example if Helm refuses the release.
+  // A cluster can be unready although none of its resources is, for example if Helm refuses the release.
   const isExplained = [...fleet.isReadyOn.values()].filter((it) => !it).length >= fleet.total - fleet.ready;
   if (states.length > 0 && fleet.ready === 0) return { ready: 0, total: states.length };
   if (states.length === 0 || states.includes(undefined) || !isExplained) return undefined;

@@ -11,7 +11,7 @@ export interface PastStage {
   readonly cause: string;
 }
 
-/** What ran on a stage at a time. It is "unknown" before the history, and after that was last kept. */
+/** What ran on a stage at a time. The state is "unknown" before the history began, and after it stopped being written. */
 export function ranAt({ rollouts, knownSinceMs, current, deletedMs = Infinity }: RolloutHistory, atMs: number): PastStage {
   const knownUntilMs = current.state === "unknown" ? current.sinceMs : Infinity;
   if (atMs < knownSinceMs || atMs >= knownUntilMs) return { state: "unknown", cause: "" };

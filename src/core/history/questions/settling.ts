@@ -3,22 +3,22 @@ import type { RolloutHistory } from "../rollout-history.ts";
 import { gitRepoOf } from "./apps.ts";
 import type { FleetCounts, Present } from "./present.ts";
 
-// A history hears of a commit that changes nothing on its target only with the outcome. Until then it is behind Fleet, and all
-// is well. Fleet does not say when its commit came, so a history is excused only if something shows that the commit is new.
+// A commit that changes nothing on a target reaches the history only with its outcome. Until then the history is behind Fleet,
+// which is normal. Fleet does not say when its commit came, so the lag is excused only if something shows that the commit is new.
 
-/** What may pass beside the settle time: 30 s until any commit is shown as pending, 45 s for the git host, and the writes. */
+/** The lag allowed beyond the settle time: 30 s until any commit is shown as pending, 45 s for the git host, and the writes. */
 const delayMs = 105_000;
 
 interface Sighting {
   /** The history's commit. */
   readonly commit: string;
-  /** When Fleet and the history were last seen at one commit. */
+  /** When Fleet and the history were last seen at the same commit. */
   readonly levelMs?: number | undefined;
-  /** When the excuse began. A further commit does not renew it, or a busy repository would hide a history that is stuck. */
+  /** Since when the lag is excused. A further commit does not renew this, or a busy repository would hide a stuck history. */
   readonly excusedMs?: number | undefined;
 }
 
-/** What a reader that asks again and again remembers of each history. */
+/** What a reader that polls, such as the board, remembers of each history. */
 export type Sightings = ReadonlyMap<string, Sighting>;
 
 interface Looking {
@@ -57,7 +57,9 @@ function withSettlingTarget(fleet: FleetCounts, target: string): FleetCounts {
   return { ...fleet, settlingTargets: [...(fleet.settlingTargets ?? []), target] };
 }
 
-/** When another stage or GitRepo began to roll out the commit that it is at. Only the rollouts of recent states are unpacked. */
+/**
+ * When one of these histories recently began to roll out its current commit. Rollouts are unpacked only if the state is recent.
+ */
 function recentStartIn(atCommit: readonly RolloutHistory[] | undefined, isRecent: (ms: number) => boolean): number | undefined {
   const hasBegun = ({ current, rollouts: [newest] }: RolloutHistory) =>
     newest?.commit === current.commit && isRecent(newest.startedMs);

@@ -2,7 +2,7 @@ import { shortSha } from "../../message/sentences/names.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { type FleetCounts, type PresentCounts, presentCounts } from "./present.ts";
 
-/** How a stage's history stands against what Fleet shows now. */
+/** How a stage's history compares with what Fleet shows now. */
 export interface StageInFleet {
   /**
    * Set in place of a "deployed" that Fleet contradicts. Neither is a verdict: it may be over in a moment.
@@ -47,7 +47,7 @@ function unexplainedTrouble(
   return isExplained ? "" : `Fleet has ${ready}/${total} clusters of this GitRepo ready`;
 }
 
-/** The clusters of which a history does not say that they are ready. */
+/** The number of clusters that the history does not claim to be ready. */
 function excusedCount({ current: { state, clusters: counts }, clusters }: RolloutHistory): number {
   if (state !== "deployed") return counts.total;
   return Math.min(counts.offline, clusters?.filter((it) => it.isBehind).length ?? Infinity);

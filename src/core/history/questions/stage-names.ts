@@ -20,7 +20,7 @@ export interface StageName {
   readonly isCluster?: true | undefined;
 }
 
-/** Words each stage of one app as its messages do. Only those that would read the same, or have no name, get their place beside it. */
+/** Names each stage of one app as its messages do. Stages with equal names, or without a name, also get their place. */
 export function stageNamesOf(all: readonly Staged[]): ReadonlyMap<RolloutHistory, StageName> {
   const isOnePlace =
     new Set(all.map(({ history }) => `${gitRepoOf(history)} ${history.whole && history.bundle?.name}`)).size === 1;
@@ -36,7 +36,7 @@ export function stageNamesOf(all: readonly Staged[]): ReadonlyMap<RolloutHistory
   return new Map<RolloutHistory, StageName>(named);
 }
 
-/** `berlin, oslo`; "" if they are too many to name, or not known. */
+/** The clusters' names, such as `berlin, oslo`; "" if they are too many to name, or not known. */
 export function fewClustersOf({ clusters = [] }: RolloutHistory): string {
   return clusters.length > limits.namesInDescriptionMax ? "" : clusters.map((it) => it.name).join(", ");
 }

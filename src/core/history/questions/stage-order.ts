@@ -12,8 +12,8 @@ export interface Placed<Member> {
 }
 
 /**
- * Orders the GitRepos of one app, which come sorted by name. Fleet does not know in which order they get a change. So their labels
- * decide, and else their usual names. Among equals, one with a gate is first.
+ * Orders the GitRepos of one app, which come sorted by name. Fleet does not know in which order they get a change. So their
+ * labels decide, or else the usual names of stages. If two GitRepos rank the same, the one with a gate is first.
  */
 export function inStageOrder<Member extends AppSource & { readonly hasGate: boolean }>(
   members: readonly Member[],
@@ -27,7 +27,8 @@ export function inStageOrder<Member extends AppSource & { readonly hasGate: bool
   const labelled = guessed.filter((it) => it.order !== undefined).sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
   let next = 0;
   for (const it of labelled) {
-    // Beside stages without the label, a small number is a position. One such as 20 orders only the stages that have a number.
+    // If some stages lack the label `stage-order`, a small value is a position among all stages. A large value, such as 20, only
+    // orders the stages that have the label.
     const later = sorted.findIndex((other) => other.order === undefined && other.place > it.place);
     const { order = 0 } = it;
     const wanted = order <= members.length ? order - 1 : later === -1 ? sorted.length : later;

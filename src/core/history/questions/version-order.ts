@@ -1,7 +1,7 @@
 import type { RolloutHistory, Version } from "../rollout-history.ts";
 import { shortName } from "../recognised.ts";
 
-/** True if both are versions of one thing. An image is matched without its registry. */
+/** True if both are versions of the same image or chart, or both are pins. Registries are ignored. */
 export function areAlike(one: Version, other: Version): boolean {
   return one.kind === other.kind && shortName(one) === shortName(other);
 }
@@ -14,7 +14,7 @@ export function isNewer(version: Version, other: string, histories: readonly Rol
   const byNumbers = compareNumbers(version.version, other);
   if (byNumbers !== 0) return byNumbers > 0;
   const [ownMs, otherMs] = [firstSeenMs(version, histories), firstSeenMs({ ...version, version: other }, histories)];
-  // What came later to the other stage may still be older than all that the histories have.
+  // The answer is never false: a version that reached the other stage later may still be older than all in the histories.
   return ownMs !== Infinity && ownMs > otherMs ? true : undefined;
 }
 
@@ -31,7 +31,7 @@ function compareNumbers(one: string, other: string): number {
   return own.map((it, index) => it - (others[index] ?? it)).find((it) => it !== 0) ?? 0;
 }
 
-/** -Infinity if it ran before a history began, and Infinity if no rollout has it. */
+/** When the version's first rollout began. -Infinity if it ran before a history began, and Infinity if no rollout has it. */
 function firstSeenMs(version: Version, histories: readonly RolloutHistory[]): number {
   const having = histories
     .flatMap((it) => it.rollouts)

@@ -26,7 +26,7 @@ export function whereaboutsIn({ stages }: Pick<App, "stages">, change: Change): 
 
 type Shown = ReturnType<typeof shownBy>;
 
-/** What all stages together show of a change. An app may have hundreds, so this is read once. */
+/** What all stages together show of a change. An app may have hundreds of stages, so this is computed once. */
 function shownBy(stages: readonly Stage[], change: Change) {
   const arrivals = stages.flatMap(({ history }) => history.rollouts.findLast(filtersOf(history, change).brings) ?? []);
   return {
@@ -38,10 +38,10 @@ function shownBy(stages: readonly Stage[], change: Change) {
   };
 }
 
-/** A commit that changed nothing has no rollout. The history knows it only while it is the newest. */
+/** The state of a commit that changed nothing. It has no rollout, so the history knows it only while it is the newest commit. */
 function presenceAsHead(history: RolloutHistory, { commit }: Change): Presence | null {
   const presence = presenceAmong(history, new Set([commit]), "unchanged");
-  // A commit's own failure is a rollout. Without one, what fails is an earlier change.
+  // A commit that fails by itself has a rollout. This commit has none, so the failure belongs to an earlier change.
   return presence?.state === "failed" ? { state: "unchanged" } : presence;
 }
 
@@ -102,7 +102,7 @@ function commitsWith(change: Change, history: RolloutHistory): readonly string[]
   return [...bringing, ...later.map((it) => it.commit), ...(running === undefined ? [] : [running.commit])];
 }
 
-/** A cherry-pick has another commit and another number, but its title usually keeps the original's number. */
+/** True if the rollout may have a cherry-pick of the change. A cherry-pick's title usually keeps the original's number. */
 function mentions({ title, pullRequests }: PastRollout, { number }: Change): boolean {
   const has = (text: string) => text.includes(`(#${number})`) || text.includes(`(!${number})`);
   return number !== undefined && (has(title) || pullRequests.some((it) => has(it.title)));
