@@ -9,6 +9,8 @@ type Sample = readonly [room: string, source: string, words: string];
 
 const importing = (path: string) => `import { x } from "${path}";\nexport const y = x;`;
 
+const withComplexity = (paths: number) => `export const f = (g: () => boolean) => g()${" && g()".repeat(paths - 1)};`;
+
 const refused: readonly Sample[] = [
   // The core is pure.
   ["src/core/delivery", "export const f = async (p: PromiseLike<void>) => { await p; };", "return an effect"],
@@ -49,11 +51,14 @@ const refused: readonly Sample[] = [
   ["src/engine", `export function f() {\n${"  g();\n".repeat(71)}}\nfunction g() {}\n`, "max-lines-per-function"],
   ["src/engine", "export const f = (a: 1, b: 2, c: 3, d: 4) => [a, b, c, d];", "max-params"],
   ["src/engine", "// x\n".repeat(301), "max-lines"],
+  // A function has a complexity of at most 20.
+  ["src/engine", withComplexity(21), "complexity"],
 ];
 
 const allowed: readonly Sample[] = [
   ["src/engine", "export const now = () => Date.now();", "core is values"],
   ["src/destinations", importing("../http/client.ts"), "may not import"],
+  ["src/engine", withComplexity(20), "complexity"],
   ["src/core/delivery/stream", "interface Queue { queue: [] }\nconst change: Change<Queue> = changeStream;", "call a transition"],
 ];
 
