@@ -165,8 +165,8 @@ class Moving {
     this.entries.delete(idOf(fresh));
     // An earlier release has stored only the number of a pull request.
     if (known === undefined || known.commit === "") return this.#put(fresh);
-    const { impact, isJudgedInGroup, ran, state, version, isLeftOut } = known;
-    this.#put({ ...fresh, impact, isJudgedInGroup, ran, state, version, isLeftOut });
+    const { impact, ran, state, version, isLeftOut } = known;
+    this.#put({ ...fresh, impact, ran, state, version, isLeftOut });
   }
 
   #isHere(landing: Landing): boolean {
