@@ -42,17 +42,19 @@ interface Visit {
   readonly ms: number;
   /** What Fleet's ids show. */
   readonly change?: "some" | "none";
+  /** False for a status or a webhook. */
+  readonly keepsTold?: boolean;
 }
 
 /** Takes the ledger to a commit and its outcome, and through the store. */
-function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms, change = "some" }: Visit) {
+function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms, change = "some", keepsTold = true }: Visit) {
   const range = (base: number, head: number) =>
     history.flatMap((_, it) => (it > base && it <= head ? [landingOf(history, it)] : []));
   const [from, to] = [Number(ledger.commit), { commit: `${at}`, ms, ready: 1, total: 1 }];
   const reading = { place: () => "inside" as const, numberPrefix: "#" };
   const arrived =
     from === at ? ledger : moved(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
-  const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold: true });
+  const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold });
   const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change, mingledWith: [] });
   const trouble = {
     standingSinceMs: undefined,
@@ -156,6 +158,14 @@ test.each([
   const together = played(start, history, { at: 2, isReady: true, ms: 0, change: "none" });
   const later = played(together, history, { at, isReady: true, ms: 1 });
   expect([together, later].map((it) => it.entries[1]?.state.word)).toEqual(["unchanged", word]);
+});
+
+test("a change that ran for over seven days is still reported as rolled back, and is forgotten later", () => {
+  const history = [[0], [1]];
+  const ran = played(start, history, { at: 1, isReady: true, ms: 0 });
+  const back = played(ran, history, { at: 0, isReady: true, ms: 2 * tracedMs, keepsTold: false });
+  expect(back.entries.map((it) => it.state.word)).toEqual(["rolledBack"]);
+  expect(bounded(back, { now: 4 * tracedMs, told: back.version, keepsTold: false }).entries).toEqual([]);
 });
 
 test("entries that were cut or edited by hand are refused, and do not throw", () => {

@@ -28,7 +28,7 @@ export function bounded(ledger: Ledger, { now, told, keepsTold }: Bounds): Ledge
   const counts = { traced: 0, hashes: 0, idle: 0, pushes: 0, pullRequests: 0 };
   for (const entry of ledger.entries.toReversed()) {
     const { state, number, place } = entry;
-    const isOwed = isReportOwed(entry, ledger, told);
+    const isOwed = isReportOwed(entry, told);
     const isIdle = state.word === "unchanged" && place !== "inside";
     const isTraced = !isIdle && (counts.traced += 1) <= tracedEntriesMax && now - state.ms <= tracedMs;
     const isRead = isIdle ? (counts.idle += 1) <= idleEntriesMax : keepsTold && number !== 0;
@@ -41,8 +41,10 @@ export function bounded(ledger: Ledger, { now, told, keepsTold }: Bounds): Ledge
 }
 
 /** True if the receiver still has to get a report about the entry. */
-function isReportOwed({ state, version, leftWith }: Entry, ledger: Ledger, told: number): boolean {
-  return isOpen(state) || version > told || leftWith === ledger.commit;
+function isReportOwed({ state, version, leftWith }: Entry, told: number): boolean {
+  // A landing that Fleet has left becomes "rolledBack" only with the next success.
+  const awaitsRollback = leftWith !== undefined && state.word !== "rolledBack" && state.word !== "unchanged";
+  return isOpen(state) || version > told || awaitsRollback;
 }
 
 /** The entry without its hashes. A list of several bundles is dropped too, unless it is still needed. */
