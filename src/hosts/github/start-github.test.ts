@@ -183,7 +183,7 @@ describe("the App", () => {
     await expect(broken).rejects.toThrow(/^PRIVATE_KEY holds no private key\. Use the \.pem file/);
     const nowhere = start({ privateKey: "", privateKeyPath: "/nowhere.pem" });
     await expect(nowhere).rejects.toThrow(
-      "PRIVATE_KEY_PATH names /nowhere.pem, which cannot be read (ENOENT). Set it to the App's .pem file",
+      "PRIVATE_KEY_PATH names /nowhere.pem, which cannot be read (ENOENT). Set it to the GitHub App's .pem file",
     );
   });
 
