@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { shipped } from "../apps/on-call.ts";
+import { copiedPager, shipped } from "../apps/on-call.ts";
 import { readmeInstall } from "../samples/readme-install.ts";
 import { type LeftBehind, playFailures, startWorld } from "./open-alerts-world.ts";
 
@@ -22,7 +22,7 @@ for (const [name, more] of Object.entries({ [version]: {}, [`${version}-with-tar
     team: { ...readmeInstall().spec, ...more },
     slack: shipped("slack"),
     pagerduty: shipped("pagerduty"),
-    checker: pagerFor("checker"),
+    checker: filteredPager(),
   };
   await using world = await startWorld();
   await playFailures(world, notifications);
@@ -37,11 +37,13 @@ for (const [name, more] of Object.entries({ [version]: {}, [`${version}-with-tar
   writeFileSync(join(folder, `${name}.jsonl`), `${JSON.stringify(left)}\n`);
 }
 
-/** The PagerDuty recipe for one app. Up to 9134bb0e, "checker" was the `app.name` of apps/canary-checker. */
-function pagerFor(app: string): object {
-  const [{ webhook }] = shipped("pagerduty").destinations as unknown as [{ webhook: object }];
-  return shipped("pagerduty", {
-    when: `app.name == "${app}" && (rollout.failure != null || endsFailure)`,
-    webhook: { ...webhook, url: `https://receiver.example.com/${app}` },
-  });
+/** A pager that chooses its apps by name. Unlike the preset, it also pages for the edit of cart. */
+function filteredPager(): object {
+  const { destinations, ...spec } = copiedPager();
+  const { webhook, ...destination } = destinations[0]!;
+  const when = 'app.name in ["canary-checker", "cart"] && (rollout.failure != null || endsFailure)';
+  return {
+    ...spec,
+    destinations: [{ ...destination, when, webhook: { ...webhook, url: "https://receiver.example.com/checker" } }],
+  };
 }
