@@ -1,4 +1,4 @@
-/** Days, hours, minutes, seconds, milliseconds, each at most once and in this order; at least one of them. */
+/** Days, hours, minutes, seconds, milliseconds, each at most once and in this order. `parseDuration` also refuses "". */
 export const durationPattern = "^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$";
 
 const form = new RegExp(durationPattern);
@@ -11,7 +11,7 @@ export function parseDuration(text: string): number | null {
   return unitsMs.reduce((sum, unitMs, index) => sum + Number.parseInt(parts[index + 1] ?? "0", 10) * unitMs, 0);
 }
 
-/** The shortest string without days that `parseDuration` reads as `ms`: 90,000 → `1m30s`; 0 → `0s`. */
+/** Formats `ms` in hours and smaller units, without the units that are zero: 90,000 → `1m30s`; 0 → `0s`. */
 export function formatDuration(ms: number): string {
   const parts: readonly (readonly [number, string])[] = [
     [Math.floor(ms / 3_600_000), "h"],

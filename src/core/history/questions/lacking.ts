@@ -46,7 +46,7 @@ export function lackingIn({ stages }: App): readonly Lacking[] {
   const divided = new Set(stages.filter((it) => it.history.target !== "").map((it) => gitRepoOf(it.history)));
   const live = stages.filter(({ history: it }) => it.current.state !== "removed");
   const steps = live.filter(({ history }) => history.target !== "" || !divided.has(gitRepoOf(history)));
-  // The regions of production are each compared with staging.
+  // A stage is compared with the last stage of the step before it: prod-eu and prod-us both with staging.
   const lastOfSteps = steps.filter((it, index) => it.step !== steps[index + 1]?.step);
   const earlier = new Map(lastOfSteps.slice(1).map((it, index) => [it.step, lastOfSteps[index]]));
   return steps.slice(1).map((to, index) => {
@@ -110,7 +110,7 @@ function compareVersions(from: Stage, to: Stage, counts: (version: Version) => b
     ({ version, instead }) => instead.length > 0 && !instead.includes(version.version) && !isLeft(version, instead),
   );
   const orders = differing.map(({ version, instead }) => instead.map((it) => isNewer(version, it, [from.history, to.history])));
-  // Stages that share a chart mostly differ in the tags of their values, which may not be known.
+  // Equal chart versions can hide different image tags in Helm values, so a chart's version alone may not prove equality.
   const wanted = helmOpNameOf(from.history.gitRepo) === null ? "image" : "chart";
   const [one, other] = [from, to].map(({ history }) =>
     history.current.state === "deployed" && history.stamp !== undefined ? writeDigest(readStamp(history.stamp)) : undefined,

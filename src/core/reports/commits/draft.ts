@@ -76,7 +76,7 @@ export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowled
   const isNamed = isNaming(draft);
   const message = isNamed ? withNews(draft, bare, knowledge) : bare;
   const text = knowledge.commitText?.(bare.commit);
-  // The commit's text comes with the ledger's landings, unless the ledger had no need to ask, or asked before a restart.
+  // The commit's text comes when the ledger asks for landings. If this process has not asked, ask only to get the text.
   const lacksText = isNamed && bare.event !== "GitRepoDegraded" && text === null && !traitsOf(draft.rule.config.type).keepsRow;
   if (lacksText && knowledge.landings("", bare.commit) === "unknownYet") return null;
   return message && withBlame(draft, { ...message, ...(text && { commitText: reportedText(text) }) }, knowledge);

@@ -15,7 +15,7 @@ import { followGitRepo, followRule } from "../../delivery/stream/attachment.ts";
 import { withPagesOf } from "../../message/links/commit-urls.ts";
 
 /**
- * A report about a subject other than a rollout: a GitRepo that came or went, one bundle on one cluster, or one cluster. There
+ * A report that is not about a rollout: about a cluster, one bundle on one cluster, or a GitRepo itself and its polls. There
  * may be 50,000 subjects, so a stream exists only while needed. It is **opened** by the first message, and **kept** while the
  * last reported state is not quiet (`isQuiet`: deployed, online). It is **closed** once the quiet state is reported, or is
  * reached and the rule does not ask for it.
