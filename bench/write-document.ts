@@ -15,7 +15,8 @@ const reports = process.argv.slice(2).map((path) => JSON.parse(readFileSync(path
 const document = readFileSync(file, "utf8");
 if (reports.length === 0 || !marks.test(document))
   throw new Error(`name the reports; ${file} must have <!-- bench --> … <!-- /bench -->`);
-const text = reports.flatMap(sectionsOf).join("\n\n");
+const machines = new Set(reports.map(({ machine }) => `Node ${machine.node}, ${machine.cores} cores (${machine.processor}).`));
+const text = [...machines, ...reports.flatMap(sectionsOf)].join("\n\n");
 writeFileSync(
   file,
   document.replace(marks, () => `<!-- bench -->\n\n${text}\n\n<!-- /bench -->`),
@@ -26,7 +27,7 @@ function sectionsOf({ machine, results }: Report): readonly string[] {
     const { setting, measures, curve } = result;
     const rows = measures.map(cellsOf).map((cells) => `| ${cells.slice(0, 3).join(" | ")} |`);
     const table = ["| | measured | floor |", "|---|--:|--:|", ...rows].join("\n");
-    const where = `${setting}. Node ${machine.node}, ${machine.cores} cores (${machine.processor}), load ${machine.load}.`;
+    const where = `${setting}. Load ${machine.load}.`;
     return [`### ${title}`, where, table, ...(curve === undefined ? [] : [plot(curve)])].join("\n\n");
   });
 }
