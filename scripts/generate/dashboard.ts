@@ -213,7 +213,7 @@ const surroundings: readonly Panel[] = [
   ),
   course({
     title: "GitHub rate limit remaining",
-    description: "By App installation. Below 1,500, history lookups wait so that writes can continue.",
+    description: "By installation of the GitHub App. Below 1,500, history lookups wait so that writes can continue.",
     expression: `min by (installation) (${of("signalman_github_rate_remaining")})`,
     legend: "{{installation}}",
   }),

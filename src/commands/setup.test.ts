@@ -173,7 +173,7 @@ describe("which requests are accepted", () => {
     expect(await exitCode).toBe(1);
     expect(stable(terminal.text)).toMatchInlineSnapshot(`
       "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
-      signalman setup: GitHub did not return the App's keys: GitHub does not know the code: it was used, or is older than an hour. Run setup again; if GitHub lists an App without a key, delete it there.
+      signalman setup: GitHub did not return the GitHub App's keys: GitHub does not know the code: it was used, or is older than an hour. Run setup again; if a GitHub App without a key is left, delete it on GitHub.
       "
     `);
     expect(github.world.requests.filter((it) => it.method === "POST")).toHaveLength(1);
@@ -192,7 +192,7 @@ describe("which requests are accepted", () => {
     stop.abort();
     expect(await exitCode).toBe(1);
     expect(terminal.text).toContain(
-      "cancelled before the browser returned from GitHub. Run setup again; if GitHub lists an App without a key",
+      "cancelled before the browser returned from GitHub. Run setup again; if a GitHub App without a key is left",
     );
   });
 });
@@ -240,7 +240,7 @@ test("Ctrl-C while GitHub hands over the App comes too late: it exists, and its 
   expect(Object.keys(secretData())).toContain("PRIVATE_KEY");
   expect(stable(terminal.text)).toMatchInlineSnapshot(`
     "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
-    signalman setup: the App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the App on GitHub and run setup again.
+    signalman setup: the GitHub App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the GitHub App and run setup again.
     Signalman acme is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. Next steps:
       1. Install it on the repositories that your GitRepos name: https://github.com/apps/signalman/installations/new
       2. If Signalman is not installed yet: helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --set image.repository=YOUR-REGISTRY/signalman
@@ -254,7 +254,7 @@ test("if GitHub is down during the code exchange, nothing is stored and the code
   const { terminal, exitCode } = started();
   const html = await followManifest(await terminal.page);
   expect(await exitCode).toBe(1);
-  expect(terminal.text).toContain("GitHub did not return the App's keys: GitHub 502");
+  expect(terminal.text).toContain("GitHub did not return the GitHub App's keys: GitHub 502");
   const [code] = github.world.requests.flatMap(({ path }) => /app-manifests\/([^/]+)\//.exec(path)?.[1] ?? []);
   expect(code).toMatch(/^[0-9a-f]{40}$/);
   expect(terminal.text + html).not.toContain(code);
@@ -269,7 +269,7 @@ test("keys that cannot be stored are kept nowhere, and it says what to do", asyn
   expect(await exitCode).toBe(1);
   expect(stable(terminal.text)).toMatchInlineSnapshot(`
     "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
-    signalman setup: Signalman acme is registered (https://github.com/apps/signalman), but its keys could not be stored in Secret signalman/signalman-github-app: secrets "signalman-github-app" already exists. The keys are lost. Generate a new private key and webhook secret in the App's settings on GitHub and create the Secret by hand (docs/reference/github.md#the-github-app), or delete the App there and run setup again.
+    signalman setup: Signalman acme is registered (https://github.com/apps/signalman), but its keys could not be stored in Secret signalman/signalman-github-app: secrets "signalman-github-app" already exists. The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/github.md#the-github-app), or delete the GitHub App and run setup again.
     "
   `);
 });

@@ -54,7 +54,7 @@ async function register({ settings, connections, signal, stdout, say }: Call): P
 }
 
 const tooLate =
-  "the App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the App on GitHub and run setup again.";
+  "the GitHub App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the GitHub App and run setup again.";
 
 interface Registering {
   readonly settings: Settings;
@@ -75,15 +75,15 @@ async function complete(code: string, { settings, secret, gitHub }: Registering)
   try {
     app = await convertManifest(code, gitHub);
   } catch (error) {
-    return failed(`GitHub did not return the App's keys: ${problemOf(error)}. ${again}`);
+    return failed(`GitHub did not return the GitHub App's keys: ${problemOf(error)}. ${again}`);
   }
   try {
     await secret.store(app, variablesOf(settings));
   } catch (error) {
     return failed(
       `${app.name} is registered (${app.url}), but its keys could not be stored in Secret ${secret.name}: ${problemOf(error)}. ` +
-        "The keys are lost. Generate a new private key and webhook secret in the App's settings on GitHub and create the Secret by hand (docs/reference/github.md#the-github-app), " +
-        "or delete the App there and run setup again.",
+        "The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/github.md#the-github-app), " +
+        "or delete the GitHub App and run setup again.",
     );
   }
   const installUrl = `${app.url}/installations/new`;
@@ -103,7 +103,7 @@ function nextSteps(
   const { namespace } = secret;
   const hooks =
     webhookSecret === ""
-      ? "GitHub did not create a webhook secret. Set one in the App's settings, and in the Secret as WEBHOOK_SECRET."
+      ? "GitHub did not create a webhook secret. Set one in the GitHub App's settings, and in the Secret as WEBHOOK_SECRET."
       : `Its webhooks go to ${publicUrl}. Route that URL to the Service signalman in namespace ${namespace}, port 80.`;
   const install =
     `helm upgrade --install signalman deploy/chart --namespace ${namespace} --create-namespace ` +
@@ -124,9 +124,9 @@ function nextSteps(
 }
 
 const failingHooks =
-  'GitHub will list the App\'s webhooks as failed. Leave them on: Signalman finds each click on "Re-run" in that list.';
+  'GitHub will list the GitHub App\'s webhooks as failed. Leave them on: Signalman finds each click on "Re-run" in that list.';
 
-const again = "Run setup again; if GitHub lists an App without a key, delete it there.";
+const again = "Run setup again; if a GitHub App without a key is left, delete it on GitHub.";
 
 function problemOf(error: unknown): string {
   const { name } = error as { name?: unknown };

@@ -87,7 +87,10 @@ describe("the relation between two commits", () => {
     github.world.fault({ kind: "compareTooLong", times: 1 });
     expect(await relation(github.first, "a".repeat(40))).toMatchObject({ kind: "unavailable", retryAtMs: 0 });
     const answer = await hostWith(github.octokit("wrong")).relation({ repository, base: github.first, head: "a" }, signal);
-    expect(answer).toMatchObject({ kind: "unavailable", reason: expect.stringContaining("Check the App's key") as string });
+    expect(answer).toMatchObject({
+      kind: "unavailable",
+      reason: expect.stringContaining("Check the GitHub App's key") as string,
+    });
   });
 
   test("a truncated response gives unavailable", async () => {
@@ -111,7 +114,7 @@ describe("the relation between two commits", () => {
     }
     expect(kinds).toEqual(["noRepository", "noRepository"]);
     expect(warnings).toHaveLength(1);
-    expect(warnings[0]).toContain("Grant the App the permissions of app.yml");
+    expect(warnings[0]).toContain("Grant the GitHub App the permissions of app.yml");
   });
 
   test("a query that is aborted before or during the request gives unavailable and does not throw", async () => {

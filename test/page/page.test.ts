@@ -161,14 +161,14 @@ describe("the page of demo, in a browser", () => {
     await headIsDeployed();
   });
 
-  test("of two quick pull requests, the older commit is held back and reported with the newer one", async () => {
+  test("of two quick pull requests, the older commit is overtaken and reported with the newer one", async () => {
     // The older commit must not be done before the newer one comes.
     await flip("tokyo");
     await press("Merge a pull request");
     const older = head();
     await expect.poll(() => status(older)).toMatch(/^pending/);
     await press("Merge a pull request");
-    await shows("#order", /1 older commit held back/);
+    await shows("#order", /1 older commit overtaken/);
     await flip("tokyo");
     await expect.poll(() => status(older)).toMatch(/^success: Replaced by #\d+; web .*deployed to 3\/3 clusters$/);
   });

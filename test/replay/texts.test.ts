@@ -83,7 +83,7 @@ interface Named {
   readonly name: string;
 }
 
-/** What a filter reads of an App event. */
+/** What a filter reads of an app event. */
 function eventText(body: unknown): string {
   const { type, data } = body as { type: string; data: { app: Named; apps: Named[]; stage?: string } };
   const names = data.apps.length > 1 ? ` apps=${data.apps.map((it) => it.name).join()}` : "";

@@ -13,7 +13,7 @@ Checks that values.schema.json cannot express, such as values that contradict ea
     {{- fail (printf "publicUrl is set, but so is %s.apiUrl: only GitHub's webhooks are received. Leave publicUrl out." $other.name) -}}
   {{- end -}}
   {{- if not $values.github.enabled -}}
-    {{- fail "publicUrl is set, but github.enabled is false: GitHub's webhooks need an App. Leave one of them out." -}}
+    {{- fail "publicUrl is set, but github.enabled is false: GitHub's webhooks need a GitHub App. Leave one of them out." -}}
   {{- end -}}
   {{- if and $values.ingress.enabled (not (has $url.path (list "" "/"))) -}}
     {{- fail (printf "publicUrl has the path %s, which the Ingress would not strip. Remove the path, or set ingress.enabled=false and route %s/api/github/webhooks to /api/github/webhooks of the Service signalman yourself." $url.path (trimSuffix "/" $values.publicUrl)) -}}

@@ -38,7 +38,7 @@ export function order({ promises }: DemoView): readonly HTMLElement[] {
         "p",
         { class: outOfOrder === 0 ? "figure good" : "figure bad" },
         element("strong", {}, String(overtakenCount)),
-        element("span", {}, overtakenCount === 1 ? " older commit held back" : " older commits held back"),
+        element("span", {}, overtakenCount === 1 ? " older commit overtaken" : " older commits overtaken"),
         element("em", {}, `${outOfOrder} of ${count} webhooks out of order`),
       ),
     ),

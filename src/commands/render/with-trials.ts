@@ -62,7 +62,7 @@ function conflictOf(event: EventType, { gitRepo, triedApp, triedAppNamespace, tr
   if (gitRepo === null) return "";
   if (describesApp) return "an app of --gitrepo has its own namespace and labels. Omit --app-namespace and --app-label.";
   if (isLiveEvent(event) || isAppEvent(event)) return "";
-  return `${event} cannot be built from a GitRepo's current state. Omit --gitrepo to use a sample, or choose an App event or one of ${liveEvents.join(", ")}.`;
+  return `${event} cannot be built from a GitRepo's current state. Omit --gitrepo to use a sample, or choose an app event or one of ${liveEvents.join(", ")}.`;
 }
 
 /** Gives the trial the installation's name, as `run` does with its rules and messages. */

@@ -17,7 +17,7 @@ export function startPage(registerUrl: string, manifest: Readonly<Record<string,
     status: 200,
     title: "Create Signalman's GitHub App",
     body:
-      `<p>The App asks for these permissions on the repositories that you install it on:</p><ul>${rows.join("")}</ul>` +
+      `<p>The GitHub App asks for these permissions on the repositories that you install it on:</p><ul>${rows.join("")}</ul>` +
       `<form method="post" action="${escapeHtml(registerUrl)}">` +
       `<input type="hidden" name="manifest" value="${escapeHtml(JSON.stringify(manifest))}">` +
       `<button>Continue to ${escapeHtml(host)}</button></form>`,

@@ -56,7 +56,7 @@ export function complainOfAccount({ name, written: { apiUrl, auth, tls, sshHost 
   if (auth === undefined && !hasOwnAccount)
     add("MissingField", "auth", `${name} needs a token. Add ${name}.auth.tokenSecretRef.`);
   else if (auth === undefined && apiUrl !== undefined) {
-    const why = "Signalman's own App or token is not sent to that URL";
+    const why = "Signalman's own GitHub App or token is not sent to that URL";
     add("MissingField", "auth", `${name}.apiUrl needs ${name}.auth: ${why}. Add ${name}.auth, or remove apiUrl.`);
   }
   if (tls !== undefined && apiUrl?.startsWith("https://") !== true) {

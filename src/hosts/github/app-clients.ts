@@ -75,7 +75,7 @@ export class AppClients implements GitHubClients {
   async #askLogin(signal: AbortSignal): Promise<string> {
     const app = await this.#probot.auth();
     const { data } = await app.rest.apps.getAuthenticated({ request: { signal } });
-    if (data?.slug === undefined) throw new Error("GitHub did not return the App's name");
+    if (data?.slug === undefined) throw new Error("GitHub did not return the GitHub App's name");
     return `${data.slug}[bot]`;
   }
 
@@ -100,8 +100,8 @@ export class AppClients implements GitHubClients {
     } catch (error) {
       if (statusOf(error) !== 404) throw error;
       const remedy =
-        `Install it there, or name another repository. If the App is private and ${owner} does not own it, ` +
-        "first make it public or internal, or use a second App with auth.appSecretRef (docs/guide/organizations.md)";
+        `Install it there, or name another repository. If the GitHub App is private and ${owner} does not own it, ` +
+        "first make it public or internal, or use a second GitHub App with auth.appSecretRef (docs/guide/organizations.md)";
       throw new NotInstalledError(`the GitHub App is not installed on ${owner}/${name}. ${remedy}`, { cause: error });
     }
   }
@@ -132,7 +132,7 @@ export class AppClients implements GitHubClients {
       if (statusOf(error) !== 404) throw error;
       // The App may have been installed again under another number. The next try looks that up.
       this.#forgetInstallation(id);
-      throw new Error(`GitHub 404: the App has no installation ${id} any more`, { cause: error });
+      throw new Error(`GitHub 404: the GitHub App has no installation ${id} any more`, { cause: error });
     }
   }
 

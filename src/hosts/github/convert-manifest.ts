@@ -33,6 +33,6 @@ export async function convertManifest(code: string, access: AnonymousAccess): Pr
   }
   const { id, name, html_url: url, pem: privateKey, webhook_secret: webhookSecret } = data;
   const isApp = Number.isSafeInteger(id) && id > 0 && typeof privateKey === "string" && privateKey.includes("PRIVATE KEY-----");
-  if (!isApp || !URL.canParse(url)) throw new Error("GitHub's response does not contain an App and its private key");
+  if (!isApp || !URL.canParse(url)) throw new Error("GitHub's response does not contain a GitHub App and its private key");
   return { id, name, url, privateKey, webhookSecret: webhookSecret ?? "" };
 }

@@ -63,12 +63,12 @@ function refusedQuery(status: number, { reason, headers }: { reason: string; hea
 
 function withRemedy(reason: string, { status, answered }: { status: number; answered: AnswerHeaders }): string {
   const needed = answered["x-accepted-github-permissions"];
-  if (status === 401) return `${reason}. Check the App's key and id, or the token`;
+  if (status === 401) return `${reason}. Check the GitHub App's key and id, or the token`;
   if (status === 403 && /not accessible by/i.test(reason)) {
     return typeof needed === "string" && needed !== ""
       ? `${reason}. Grant these permissions: ${needed}`
-      : `${reason}. Grant the App the permissions of app.yml`;
+      : `${reason}. Grant the GitHub App the permissions of app.yml`;
   }
-  if (status === 404) return `${reason}. Check that the repository exists, and that the App or the token has access to it`;
+  if (status === 404) return `${reason}. Check that the repository exists, and that the GitHub App or the token has access to it`;
   return reason;
 }

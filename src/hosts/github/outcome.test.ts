@@ -127,10 +127,10 @@ describe("no answer", () => {
 
 describe("a failure that a retry cannot fix is parked, with the remedy", () => {
   test.each([
-    [401, "Bad credentials", "Unauthorized", "Check the App's key and id, or the token"],
+    [401, "Bad credentials", "Unauthorized", "Check the GitHub App's key and id, or the token"],
     [403, "Resource not accessible by integration", "Refused", "Grant these permissions: statuses=write"],
     [403, "Unable to create comment because issue is locked.", "Refused", "locked"],
-    [404, "Not Found", "NotFound", "the repository exists, and that the App or the token has access to it"],
+    [404, "Not Found", "NotFound", "the repository exists, and that the GitHub App or the token has access to it"],
     [410, "This issue was deleted", "Gone", "deleted"],
     [422, "No commit found for SHA: aaa", "Refused", "No commit found"],
     [400, "Problems parsing JSON", "Refused", "Problems parsing JSON"],

@@ -46,10 +46,10 @@ test("the error for every bad account says where, what was found, what is allowe
     DestinationType spec.destinations[0].github: github has none of commitStatus, checkRun, pullRequestComment, deployment and repositoryDispatch. Add one of them.
 
     # an apiUrl without auth
-    MissingField spec.destinations[0].github.auth: github.apiUrl needs github.auth: Signalman's own App or token is not sent to that URL. Add github.auth, or remove apiUrl.
+    MissingField spec.destinations[0].github.auth: github.apiUrl needs github.auth: Signalman's own GitHub App or token is not sent to that URL. Add github.auth, or remove apiUrl.
 
     # an apiUrl of a ClusterNotification without auth
-    MissingField spec.destinations[0].github.auth: github.apiUrl needs github.auth: Signalman's own App or token is not sent to that URL. Add github.auth, or remove apiUrl.
+    MissingField spec.destinations[0].github.auth: github.apiUrl needs github.auth: Signalman's own GitHub App or token is not sent to that URL. Add github.auth, or remove apiUrl.
 
     # an authority without an apiUrl
     UnusedField spec.destinations[0].github.tls: github.tls is for the certificate of an apiUrl that begins with https://. Add github.apiUrl, or remove tls. For the default GitHub, set NODE_EXTRA_CA_CERTS for signalman run.
