@@ -74,18 +74,21 @@ async function ofReaders({ api }: Stand, { bundles }: Size): Promise<readonly Me
   const scope = ["-A", `--kubeconfig=${api.kubeconfigPath}`];
   const listed = (await status([...scope, "-o", "wide"])).stdout.match(/:[\d.]+ .* deployed/g)?.length;
   if (listed !== bundles) throw new Error(`status shows the versions of ${listed} of ${bundles} apps`);
-  const boardMb = await firstView(scope);
-  const timed = async (what: string, work: () => Promise<unknown>) => {
-    const begunMs = performance.now();
-    await work();
-    return measureOf(what, [performance.now() - begunMs, "ms"], 2_000);
-  };
+  const ofAll = await timed(() => status(scope));
+  const ofPullRequest = await timed(() => status([...scope, "--pull-request=1"]));
+  const board = await timed(() => firstView(scope));
   return [
-    await timed("`status`", () => status(scope)),
-    await timed("`status --pull-request`", () => status([...scope, "--pull-request=1"])),
-    await timed("`board`, from its start to the data of the first view", () => firstView(scope)),
-    measureOf("RSS of `board`", [boardMb, "MB"], 157),
+    measureOf("`status`", [ofAll.ms, "ms"], 2_000),
+    measureOf("`status --pull-request`", [ofPullRequest.ms, "ms"], 2_000),
+    measureOf("`board`, from its start to the data of the first view", [board.ms, "ms"], 2_000),
+    measureOf("RSS of `board`", [board.result, "MB"], 157),
   ];
+}
+
+async function timed<Result>(work: () => Promise<Result>): Promise<{ result: Result; ms: number }> {
+  const begunMs = performance.now();
+  const result = await work();
+  return { result, ms: performance.now() - begunMs };
 }
 
 function measureOf(what: string, [value, unit]: readonly [number, string], max?: number): Measure {

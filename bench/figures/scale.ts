@@ -1,7 +1,7 @@
 import { atLeast, atMost, type Figure } from "../figure.ts";
 import { measureScale, measureScaleFloor, type Scale } from "../scale.ts";
 
-export const smallFleet: Scale = { gitRepos: 2, clusters: 50, changesEach: 2 };
+const smallFleet: Scale = { gitRepos: 2, clusters: 50, changesEach: 2 };
 export const largeFleet: Scale = { gitRepos: 25, clusters: 1_000, changesEach: 6 };
 
 /** Figure 4: a large fleet, and a rollout over all of it. */
