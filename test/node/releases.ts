@@ -6,7 +6,7 @@ export const first = "de42d83";
 export const beforeRecommended = "6f65138b";
 /** The last release whose README installs with `recommended=true`. */
 export const beforeByApp = "fc2e82b8";
-export const latest = "9134bb0e";
+export const latest = "53612ba6";
 
 const checks = [first, beforeRecommended, beforeByApp, latest].map((it) => `git cat-file -e ${it}^{commit}`);
 export const isKnown = (await shell(`${checks.join(" && ")} && echo known || true`)) !== "";
