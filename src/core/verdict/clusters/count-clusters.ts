@@ -29,7 +29,8 @@ export function listClusters(judged: readonly Judged[], failing: ReadonlySet<Jud
 }
 
 function worstByCluster(judged: readonly Judged[], failing: ReadonlySet<Judged>) {
-  const statusOf = (it: Judged): Status => (failing.has(it) ? "failed" : isLabelled(it) ? it.verdict.status : "updating");
+  const statusOf = (it: Judged): Status =>
+    failing.size > 0 && failing.has(it) ? "failed" : isLabelled(it) ? it.verdict.status : "updating";
   const clusters = new Map<string, Judged>();
   for (const it of judged) {
     const known = clusters.get(it.clusterId);

@@ -83,7 +83,21 @@ export function judgeDeployment(
   else if (verdict.status !== "ready" && health.code !== null)
     reason = { bundle, cluster, message: health.errorMessage || health.message, code: health.code, sinceMs: health.codeMs };
   reason &&= explainWait(reason, { deployment, assignment, verdict, lastSeenMs }, alarm);
-  return { cluster, clusterId, labelledMs, verdict, reason, waitsFor: null, deployment, assignment, changedBy, ...blame };
+  // This runs for each BundleDeployment in each verdict, and a spread would take V8 several times as long.
+  const { standingSinceMs, causeCommit } = blame;
+  return {
+    cluster,
+    clusterId,
+    labelledMs,
+    verdict,
+    reason,
+    waitsFor: null,
+    deployment,
+    assignment,
+    changedBy,
+    standingSinceMs,
+    causeCommit,
+  };
 }
 
 /**

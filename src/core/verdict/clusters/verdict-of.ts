@@ -64,7 +64,7 @@ export function verdictOf({ health, cluster, scope, bundleName }: Deployed, alar
   // This wait needs no wake time, because the agent's next check-in causes a new verdict.
   if (isUnproven) return waiting;
   const atMs = isError ? errorDueMs(health, scope) : workDueMs(health, cluster, scope);
-  if (!alarm.passed(atMs)) return { ...updating, showsError: isError };
+  if (!alarm.passed(atMs)) return isError ? { ...updating, showsError: true } : updating;
   return { ...updating, status: "failed", isOverdue: !isError && code !== "NotReady", showsError: isError, failedMs: atMs };
 }
 
@@ -94,7 +94,7 @@ function withoutDependency({ health, cluster, scope, bundleName }: Deployed, ala
 }
 
 function readySince(okMs: number): Verdict {
-  return { ...updating, status: "ready", okMs };
+  return { status: "ready", okMs, isOverdue: false, isExcused: false, showsError: false, failedMs: Infinity };
 }
 
 /** The time at which an error that began at `sinceMs` becomes a failure. */

@@ -17,7 +17,7 @@ export function remedyPlace({ bundle }: Remedy, gitRepo: string): string {
 
 /** One remedy for each bundle that is Modified. A remedy covers all clusters of its bundle. */
 export function remediesOf(judged: readonly JudgedDeployment[]): readonly Remedy[] {
-  const modified = judged.filter((it) => it.deployment.modified !== undefined && it.assignment.health.code === "Modified");
+  const modified = judged.filter((it) => it.assignment.health.code === "Modified" && it.deployment.modified !== undefined);
   return sortedGroups(modified, (it) => it.deployment.bundleName).map(([bundle, same]) => ({
     bundle,
     yaml: yamlOf(same.flatMap((it) => it.deployment.modified ?? [])),

@@ -47,17 +47,33 @@ interface Row {
   readonly past: string;
 }
 
+/** A row without trouble, with an assignment that belongs in it for as long as no commit is added. */
+interface PlainRow {
+  readonly assignment: Assignment;
+  readonly row: Row;
+  readonly commitCount: number;
+}
+
+function isAlike({ assignment }: PlainRow, { changedBy, staged, givenBy }: Assignment): boolean {
+  return assignment.changedBy === changedBy && assignment.staged === staged && assignment.givenBy === givenBy;
+}
+
 /** Serializes the assignments, with the oldest troubles first. An object that does not fit counts as changed after a restart. */
 export function storeAssignments(memory: RolloutMemory, alarm: Alarm): Stored {
   const commits = newestCauses(memory);
   const indexOf = (commit: string) => (commits.includes(commit) ? commits.indexOf(commit) : commits.push(commit) - 1);
   const rows = new Map<string, Row>();
   const errorKeys: string[] = [];
+  let plain: readonly PlainRow[] = [];
   const add = (assignment: Assignment, uid: string) => {
     const { key, changedBy, errorKey, troubleRow } = assignment;
     const commit = indexOf(changedBy);
     const staged = stagings.indexOf(assignment.staged);
     const trouble = hasTrouble(assignment, alarm) ? (troubleRow ?? troubleRowOf(assignment, uid, memory)) : undefined;
+    // Most objects have no trouble, and are in one of very few states.
+    const alike =
+      trouble === undefined ? plain.find((it) => isAlike(it, assignment) && it.commitCount === commits.length) : undefined;
+    if (alike !== undefined) return void alike.row.keys.push(key);
     const past = pastOf(assignment, { commits, indexOf, isTroubled: trouble !== undefined, startedMs: memory.startedMs });
     const group = `${trouble?.group ?? commit * stagings.length + staged}${past.group}`;
     let row = rows.get(group);
@@ -73,7 +89,7 @@ export function storeAssignments(memory: RolloutMemory, alarm: Alarm): Stored {
       rows.set(group, row);
     }
     row.keys.push(key);
-    if (trouble === undefined) return;
+    if (trouble === undefined) return void (plain = [{ assignment, row, commitCount: commits.length }, ...plain.slice(0, 3)]);
     errorKeys.push(errorKey);
     // Troubles of the same second share the times of the oldest, which is the one that fails the rollout.
     const { numbers } = row;
@@ -97,8 +113,14 @@ export function storeAssignments(memory: RolloutMemory, alarm: Alarm): Stored {
 /** The last commits that changed anything, oldest first. */
 function newestCauses({ bundles, deployments }: RolloutMemory): string[] {
   const orders = new Map<string, number>();
-  for (const assignments of [bundles, deployments])
-    for (const { givenBy, givenOrder } of assignments.values()) if (givenBy !== "") orders.set(givenBy, givenOrder);
+  let last: Assignment | undefined;
+  const note = (it: Assignment) => {
+    if (it.givenBy !== "" && (it.givenBy !== last?.givenBy || it.givenOrder !== last.givenOrder))
+      orders.set(it.givenBy, it.givenOrder);
+    last = it;
+  };
+  bundles.forEach(note);
+  deployments.forEach(note);
   const sorted = [...orders].sort(([, one], [, other]) => one - other);
   return sorted.slice(-causesMax).map(([commit]) => commit);
 }
