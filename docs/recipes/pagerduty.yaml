@@ -3,11 +3,9 @@ apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: pagerduty, namespace: fleet-default }
 spec:
-  # If your stages are targets, name the Notification that has them. Without that, their apps have no stage.
-  # targetsFrom: deployments
   destinations:
     - name: pagerduty
-      # when: stage == "prod"
+      # when: production
       webhook:
         preset: pagerduty
         auth: { body: { secretRef: { name: pagerduty, key: routingKey } } }

@@ -90,6 +90,20 @@ test("a target's name that no target has is pointed at, and is no error", async 
   expect((await run(["-"], filtered.replace("spec:", "spec:\n  targetsFrom: in-no-file"))).stdout).toBe("");
 });
 
+test("a stage that the targets spell in another way is pointed at", async () => {
+  const targets = "  targets: [{ name: staging, match: { clusterGroup: a } }, { name: prod, match: { clusterGroup: b } }]\n";
+  const filtered = (when: string) => good.replace("      webhook:", `      when: ${when}\n      webhook:`) + targets;
+  expect(await run(["-"], filtered('stage == "Prod"'))).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(
+      /^-:10:22: .* Did you mean "prod"\? .* exist: "staging", "prod"\. \[UnknownStage\]\n$/,
+    ) as string,
+  });
+  // Clusters and folders may give further stages, which a file does not show.
+  for (const when of ['stage == "prod"', 'stage == "qa"', "production"])
+    expect((await run(["-"], filtered(when))).stdout).toBe("");
+});
+
 describe("exact positions", () => {
   const at = async (text: string) => (await run(["-"], text)).stdout.split(": ", 1)[0];
   test.each([

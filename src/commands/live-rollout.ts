@@ -7,12 +7,17 @@ import type { Rollout } from "../core/verdict/rollout.ts";
 import type { Division } from "../core/verdict/scope.ts";
 import { ClusterClaims } from "../core/state/cluster-claims.ts";
 import type { LiveCluster, LiveGitRepo } from "./live-cluster.ts";
+import type { StageSources } from "../core/notification/resolving/stages.ts";
+import type { Staging } from "../core/state/staging.ts";
+import { Stagings } from "../core/state/stagings.ts";
 
 /** One GitRepo in a snapshot of the cluster. */
 export interface Snapshot {
   readonly cluster: LiveCluster;
   readonly live: LiveGitRepo;
   readonly now: number;
+  /** What gives the clusters their stages. Without it, the verdict has none. */
+  readonly stageSources?: StageSources | undefined;
 }
 
 /**
@@ -45,9 +50,19 @@ function judged(rule: Rule, snapshot: Snapshot, { holds }: { holds: boolean }): 
     target: it.name,
     timing: holds ? it.timing : { ...it.timing, settleMs: 0 },
   }));
-  const judgement = judgeTargets({ ...snapshot.live, targets, claimOn: claimsOf(rule, snapshot) }, snapshot.now).get(rule.target);
+  const staging = liveStaging(rule, snapshot);
+  const division = { ...snapshot.live, staging, targets, claimOn: claimsOf(rule, snapshot) };
+  const judgement = judgeTargets(division, snapshot.now).get(rule.target);
   if (judgement === undefined) throw new Error(`target "${rule.target}" is not in the rule's target set`);
-  return judgement;
+  if (staging === undefined) return judgement;
+  // No command reads the verdict on each stage.
+  const stages = { ...staging.onTarget(rule.target), verdicts: () => new Map() };
+  return { ...judgement, rollout: { ...judgement.rollout, stages } };
+}
+
+/** The stages of the GitRepo under the rule's targets. Its GitRepo must have the names of its apps. */
+export function liveStaging({ targets }: Rule, { cluster, live, stageSources }: Snapshot): Staging | undefined {
+  return stageSources && new Stagings(cluster.inventory).of({ view: live.view, targets, sources: () => stageSources });
 }
 
 /** The settle time cannot have begun before the rollout, or before the target's agents last reported. */
@@ -58,7 +73,10 @@ function lastChangeMs(rule: Rule, snapshot: Snapshot): number {
   return own.reduce((newestMs, it) => Math.max(newestMs, it.reportedMs), memory.startedMs);
 }
 
-function claimsOf({ targets }: Rule, { cluster: { inventory }, now }: Snapshot): Division["claimOn"] {
-  const claims = new ClusterClaims();
-  return (deployment) => claims.claimOn(targets, { deployment, inventory }, now);
+function claimsOf(rule: Rule, snapshot: Snapshot): Division["claimOn"] {
+  const { written = rule.targets } = rule.targets;
+  const [claims, { inventory }] = [new ClusterClaims(), snapshot.cluster];
+  const claimOn: Division["claimOn"] = (deployment) => claims.claimOn(written, { deployment, inventory }, snapshot.now);
+  const staging = written === rule.targets ? undefined : liveStaging(rule, snapshot);
+  return staging?.claimingByStage(rule.targets, claimOn) ?? claimOn;
 }

@@ -1,4 +1,4 @@
-import { type App, presentAppsOf } from "../core/history/questions/apps.ts";
+import { type App, appsOf, formerAmong, gitRepoOf, presentAppsOf } from "../core/history/questions/apps.ts";
 import { bundleAppsOf } from "../core/history/questions/bundle-apps.ts";
 import { clusterNamesOf, contentsOf } from "../core/history/questions/on-cluster.ts";
 import type { RolloutHistory } from "../core/history/rollout-history.ts";
@@ -6,6 +6,8 @@ import { nearest } from "../core/text/suggest.ts";
 import { appsAnswer, clusterAnswer } from "./status/apps-answer.ts";
 import { changeAnswer } from "./status/change-answer.ts";
 import { type Found, type Question, answerFromHistory } from "./terminal/answer-from-history.ts";
+import { type AskedChange, findChanges } from "../core/history/questions/find-changes.ts";
+import type { Apps } from "./status/apps-json.ts";
 
 /**
  * `status [APP]`: what runs on each stage of each app. With `--cluster`: what runs there. With `--pull-request` or
@@ -24,7 +26,7 @@ export const statusQuestion: Question = ({ askedPullRequest, askedCommit, askedC
       (named ?? all).map((it) => it.whole ?? it),
       gitRepoApps,
     );
-    if (asked !== null) return changeAnswer({ shown, wholes }, asked, view);
+    if (asked !== null) return changeAnswer(appsKnowing(asked, { shown, wholes }, all), asked, view);
     if (cluster === "") return appsAnswer({ shown, wholes }, { showsLacking: named !== null }, view);
     const { apps, unlistedCount } = contentsOf(shown, cluster, present);
     if (apps.length > 0)
@@ -37,6 +39,16 @@ export const statusQuestion: Question = ({ askedPullRequest, askedCommit, askedC
 };
 
 export const status = answerFromHistory("status", statusQuestion);
+
+/** Only a GitRepo's former history knows the changes from before its stages had histories of their own. */
+function appsKnowing(asked: AskedChange, apps: Apps, all: readonly RolloutHistory[]): Apps {
+  const histories = apps.wholes.flatMap(({ stages }) => stages.map((it) => it.history));
+  const gitRepos = new Set(histories.map(gitRepoOf));
+  const former = formerAmong(all).filter((it) => it.target === "" && gitRepos.has(gitRepoOf(it)));
+  if (former.length === 0 || findChanges(histories, asked).length > 0 || findChanges(former, asked).length === 0) return apps;
+  const wholes = appsOf([...histories, ...former.map((it) => ({ ...it, isFormer: true }) as const)]);
+  return { shown: wholes, wholes };
+}
 
 /** The apps that have one of these histories, or a bundle of one. */
 function appsWith(histories: readonly RolloutHistory[], apps: readonly App[]): readonly App[] {

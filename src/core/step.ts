@@ -212,6 +212,7 @@ function takeRecordChange(state: CoreState, change: RecordChange, now: number): 
   const checkedIn = routineCheckinOf(change, state.inventory);
   const before = state.inventory.recordOf(change);
   for (const uid of state.inventory.apply(change)) {
+    state.stagings.follow(uid, { before, change });
     if (kind === "GitRepo") takeGitRepo(state, uid, now);
     else if (kind === "Bundle" || kind === "BundleDeployment") judgeWithMore(state, { uid, before, change }, now);
     else if (checkedIn === null || awaitsCheckin(state.memories.get(uid), checkedIn)) state.toJudge.add(uid);

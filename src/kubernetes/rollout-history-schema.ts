@@ -42,7 +42,7 @@ export const bundleNamesSchema = z.object({
 } satisfies Shape<BundleNames>);
 
 /** The fields of a history that stand in the object's metadata, or that only readers add. */
-type NotInSpec = "namespace" | "isGranted" | "lease" | "whole" | "unreadyCause" | "isSkipped";
+type NotInSpec = "namespace" | "isGranted" | "lease" | "whole" | "isFormer" | "unreadyCause" | "isSkipped";
 
 /** The spec of a RolloutHistory. The fields are those of core/history/rollout-history.ts. */
 export const rolloutHistorySpecSchema = z

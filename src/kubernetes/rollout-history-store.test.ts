@@ -123,3 +123,10 @@ test("a history is deleted 30 days after its GitRepo or its destination, and no 
   expect(await namesAt(startMs + 30 * 86_400_000 - 1)).toEqual(["deleted", "kept", "unkept"]);
   expect(await namesAt(startMs + 30 * 86_400_000)).toEqual(["kept"]);
 });
+
+test("the history of all clusters together stays while those of its stages go on", async () => {
+  await put({ gitRepo: "divided" });
+  for (const now of [startMs, startMs + 2 * endedHistoryKeptMs])
+    await newStore().sweep({ isKept: () => false, isContinued: () => true, now }, signal);
+  expect((await listed()).map((it) => [it.gitRepo, it.current.state])).toEqual([["divided", "unknown"]]);
+});

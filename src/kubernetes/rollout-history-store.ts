@@ -32,6 +32,8 @@ interface Address {
 interface Sweep {
   /** True if a stream writes the history at this address, or has still to write its end. */
   readonly isKept: (address: Address) => boolean;
+  /** True if the history stays although it has ended, because it has the past of histories that go on. */
+  readonly isContinued?: (address: Address) => boolean;
   /** `Rule.isGranted` of that stream; undefined if no rule is known. */
   readonly isGranted?: (address: Address) => boolean | undefined;
   readonly now: number;
@@ -60,7 +62,7 @@ export class KubernetesHistoryStore implements HistoryStore {
    * It writes those of an earlier version again, without what their errors may quote of a Secret, and those that name another Lease.
    * It looks at all of them, and then throws the first error.
    */
-  async sweep({ isKept, isGranted, now }: Sweep, signal: AbortSignal): Promise<void> {
+  async sweep({ isKept, isContinued, isGranted, now }: Sweep, signal: AbortSignal): Promise<void> {
     const errors: unknown[] = [];
     for (const { metadata } of await this.#listMetadata(signal)) {
       const { namespace = "", name, resourceVersion, annotations } = metadata;
@@ -76,7 +78,7 @@ export class KubernetesHistoryStore implements HistoryStore {
       try {
         if (hasGrant !== undefined && hasGrant !== showsGrant) await this.#update(address, markGrant, signal);
         if (isKept(address) !== Number.isNaN(endedMs)) await this.#update(address, mark, signal);
-        else if (now - endedMs >= endedHistoryKeptMs)
+        else if (now - endedMs >= endedHistoryKeptMs && isContinued?.(address) !== true)
           await this.#client.delete(resourcePath(resources.rolloutHistories, address), {
             signal,
             preconditions: { resourceVersion },

@@ -83,7 +83,7 @@ export const metricDefinitions = {
   signalman_app_failing: {
     type: "gauge",
     help: "1 while an app fails in a stage, by harm: edited, down or blocked. Only with --app-metrics.",
-    labels: ["app", "stage", "app_namespace", "harm", "gitrepo_namespace", "gitrepo", "target", "bundle", "shard"],
+    labels: ["app", "stage", "production", "app_namespace", "harm", "gitrepo_namespace", "gitrepo", "target", "bundle", "shard"],
   },
   signalman_apps_known: {
     type: "gauge",

@@ -12,7 +12,7 @@ function replica(pod: string, { known, failing, harm = "down", shard = "" }: Rec
   return [
     { series: `signalman_apps_known{${scraped}}`, values: known! },
     {
-      series: `signalman_app_failing{${scraped},app="pay",stage="prod",gitrepo="shop",gitrepo_namespace="team",harm="${harm}"}`,
+      series: `signalman_app_failing{${scraped},app="pay",stage="prod",production="true",gitrepo="shop",gitrepo_namespace="team",harm="${harm}"}`,
       values: failing!,
     },
   ];
@@ -57,7 +57,7 @@ test.each([
 ])("%s: one alert fires, for as many minutes as the app is not known to be well", async (_, series, minutes) => {
   const expr = 'count_over_time(ALERTS{alertstate="firing"}[59m])';
   const labels =
-    '{alertname="FleetAppFailing",alertstate="firing",app="pay",gitrepo="shop",gitrepo_namespace="team",harm="down",namespace="signalman",severity="critical",stage="prod"}';
+    '{alertname="FleetAppFailing",alertstate="firing",app="pay",gitrepo="shop",gitrepo_namespace="team",harm="down",namespace="signalman",production="true",severity="critical",stage="prod"}';
   const expected = { expr, eval_time: "59m", exp_samples: [{ labels, value: minutes }] };
   expect(await testRules(rules, { input_series: series, promql_expr_test: [expected] })).toBe("");
 });
@@ -71,6 +71,7 @@ test.each([
     namespace: "signalman",
     app: "pay",
     stage: "prod",
+    production: "true",
     gitrepo: "shop",
     gitrepo_namespace: "team",
     harm,

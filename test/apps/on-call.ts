@@ -69,6 +69,12 @@ export function apps(...names: readonly string[]) {
   return bundles(Object.fromEntries(names.map((it) => [`apps/${it}`, `acme/${it}:1`])));
 }
 
+/** A recipe that takes no targets from anywhere, as the README has it. */
+export function plain(spec: { readonly targetsFrom: string }): object {
+  const { targetsFrom: _targetsFrom, ...rest } = spec;
+  return rest;
+}
+
 export type OnCall = Awaited<ReturnType<typeof startOnCall>>;
 
 /** An estate with the stages staging (c1) and prod (c2), a chat and a pager. */

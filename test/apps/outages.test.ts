@@ -168,9 +168,10 @@ test("if the typo is in the stages themselves, the last valid ones count. After 
   it.setHealthy("pay", "c2", false);
   await it.pass();
   await it.stage.restart(failsMs);
-  expect([pages(it), it.gauge()]).toEqual([["trigger prod/pay"], [" pay down", "prod pay down"]]);
+  // Without its targets the pager reports all clusters together, and their labels still let a failure pass its filter.
+  expect([pages(it), it.gauge()]).toEqual([["trigger prod/pay", "trigger /pay"], ["prod pay down"]]);
   await it.stage.notify("team", it.spec);
-  expect([pages(it), it.gauge()]).toEqual([[], ["prod pay down"]]);
+  expect([pages(it), it.gauge()]).toEqual([["resolve /pay"], ["prod pay down"]]);
   it.setHealthy("pay", "c2", true);
   await it.pass();
   expect(pages(it)).toEqual(["resolve prod/pay"]);

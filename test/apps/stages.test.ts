@@ -38,16 +38,14 @@ test("every event of a labelled stage passes its filter, also those after the Gi
   expect(new Set(got.map(({ type }) => type))).toEqual(new Set(events));
 });
 
-test("a change of two stages in one GitRepo is a message for each, and a pager for prod gets its own", async () => {
+test("a change of two stages in one GitRepo is one message, and a pager for prod gets its own", async () => {
   const both = (image: string) => bundles({ "envs/dev/shop": image, "envs/prod/shop": image });
   await using it = await startStory(
     { files: both("acme/shop:1"), gitRepos: [{ name: "museum", paths: ["envs"] }] },
     'stage == "prod"',
   );
   await it.merge("Two", both("acme/shop:2"), deploysMs);
-  expect(it.chat().map((text) => text.split(" · ")[0])).toEqual(
-    ["dev", "prod"].map((stage) => `✅ shop 1 → 2 is deployed to ${stage}`),
-  );
+  expect(it.chat().map((text) => text.split(" · ")[0])).toEqual(["✅ shop 1 → 2 is deployed to dev and prod"]);
   await it.merge("Typo", both("acme/shop:3.l"));
   await it.pass();
   expect(it.alerts.map(({ key }) => key)).toEqual(["fleet/fleet-default/museum//museum-envs-prod-shop"]);

@@ -3,6 +3,9 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { failsMs, heal, type LeftBehind, playFailures, type Post, startWorld, type World } from "../upgrade/open-alerts-world.ts";
 import { shipped } from "./on-call.ts";
+import { askHistory, columnsOf } from "../samples/ask-history.ts";
+import { shownHistory } from "../../src/core/history/kept-history.ts";
+import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 
 // An upgrade while alerts are open. test/upgrade/write-open-alerts.ts wrote each file with the version that it is named after.
 
@@ -39,6 +42,17 @@ function openAlerts(posts: readonly Post[]): readonly string[] {
   return [...last].flatMap(([alert, page]) => (page.startsWith("trigger") ? alert : [])).toSorted();
 }
 
+/** The histories as readers see them once Signalman has marked those that its stages have replaced. */
+function afterSweep(all: readonly RolloutHistory[]): readonly RolloutHistory[] {
+  const divided = new Set(all.flatMap((it) => (it.target === "" ? [] : it.gitRepo)));
+  const last = { writer: "", sequence: 0, createdMs: 0 };
+  return all.map((history) =>
+    history.target === "" && divided.has(history.gitRepo)
+      ? shownHistory({ history, last, unkeptMs: history.current.sinceMs })
+      : history,
+  );
+}
+
 describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
   const left = JSON.parse(readFileSync(join(folder, file), "utf8")) as LeftBehind;
   const open = openAlerts(left.pages);
@@ -61,7 +75,11 @@ describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
     expect({ posts: world.posts, writes: world.writes }).toEqual({ posts: [], writes: [] });
     await heal(world);
     expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
-    expect(beginnings(), "each history goes on").toEqual(stored);
+    expect(beginnings(), "each history stays").toEqual(expect.arrayContaining(stored));
+    const histories = afterSweep(world.stage.histories.all);
+    expect(askHistory("history", histories, { name: "house" }).text()).toContain("Cart and shop 1.1");
+    const states = columnsOf(askHistory("status", histories, { pullRequest: 1, name: "house" }), "STATE");
+    expect(states).toContainEqual(expect.stringMatching(/^(?:runs|ran)$/));
   });
 
   test("a switch from the copied recipes to presets repeats nothing, and each alert ends under its key", async () => {

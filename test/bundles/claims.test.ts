@@ -77,12 +77,26 @@ test("a stage lacks a version at an equal commit, and a tag from a diff is marke
   expect(it.comment(2)).toContain("image shop `2.0.0` → `3.0.0` (set in values)");
 });
 
-test("the tags of two stages in one poll are shown for neither", async () => {
+test("the tags of two stages in one poll each count for the stage that their file is named after", async () => {
   await using it = await startEstate(staged);
   await it.merge("Promote", tag("prod", "2.0.0"), 0);
   await it.merge("Try", tag("staging", "3.0.0"));
-  expect(it.status().text() + it.comment(1) + it.comment(2)).not.toContain("3.0.0");
+  const versions = ["staging | shop:3.0.0 (set in values)", "prod | shop:2.0.0 (set in values)"];
+  expect(columnsOf(it.status(), "STAGE", "VERSION")).toEqual(versions);
+  expect(it.comment(1)).not.toContain("3.0.0");
   expect([it.rows(1), it.rows(2)]).toEqual([["prod ✅ Deployed"], ["staging ✅ Deployed"]]);
+});
+
+test("two tags in one poll are shown for neither stage if their files are named after none", async () => {
+  const values = (name: string, version: string) => ({ [`apps/web/helm/values-${name}.yaml`]: `image:\n  tag: ${version}\n` });
+  const before = { "apps/web/fleet.yaml": "{}\n", ...values("blue", "2.0.0"), ...values("green", "1.0.0") };
+  await using it = await startEstate({ files: before, stages: { c1: "blue", c2: "green" } });
+  it.stage.fleet.setClusterLabels("c1", { ring: "blue", env: "staging" });
+  it.stage.fleet.setClusterLabels("c2", { ring: "green", env: "prod" });
+  await it.merge("Promote", values("green", "2.0.0"), 0);
+  await it.merge("Try", values("blue", "3.0.0"));
+  expect(it.rows(2)).toEqual([expect.stringContaining("✅ Deployed")]);
+  expect(it.status().text() + it.comment(1) + it.comment(2)).not.toContain("3.0.0");
 });
 
 test("a key that a change removed is noticed when it returns with another value", async () => {

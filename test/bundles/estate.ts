@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import { startGitHubApi } from "../../simulator/faces/github-api.ts";
 import { tableRows } from "../../simulator/world/comment-table.ts";
 import type { FleetTree } from "../../simulator/world/fleet-content.ts";
@@ -30,8 +31,10 @@ export interface EstateOptions {
   readonly gitRepos?: readonly EstateGitRepo[];
   /** Reports c1 as the target staging, and c2 as prod. A bundle's staging.yaml and prod.yaml are then their Helm values. */
   readonly hasStages?: boolean;
-  /** Other names for those two targets. */
-  readonly stages?: { readonly c1: string; readonly c2: string };
+  /** Without `hasStages`: the clusters have the label `stage` all the same. Otherwise no label says what they are. */
+  readonly hasLabels?: boolean;
+  /** Other names for those two targets, and further clusters with theirs. */
+  readonly stages?: Readonly<Record<string, string>>;
   /** Adds a webhook that gets the App events as JSON. */
   readonly logsApps?: boolean;
   readonly seed?: number;
@@ -139,8 +142,12 @@ export async function startEstate(options: EstateOptions) {
 
 async function install(stage: VirtualStage, repo: string, options: EstateOptions & Required<Pick<EstateOptions, "gitRepos">>) {
   const { gitRepos, stages = usualStages, isSilent = false } = options;
+  const key = options.hasStages === true || options.hasLabels === true ? "stage" : "ring";
   const hasLocal = gitRepos.some((it) => it.namespace !== undefined);
-  for (const [cluster, name] of Object.entries(stages)) stage.fleet.setClusterLabels(cluster, { stage: name });
+  for (const [name, value] of Object.entries(stages)) {
+    if (name in usualStages) stage.fleet.setClusterLabels(name, { [key]: value });
+    else stage.fleet.addCluster({ name, labels: { [key]: value } });
+  }
   if (hasLocal) stage.fleet.addCluster({ name: "local", namespace: "fleet-local" });
   for (const { cluster, ...it } of gitRepos) {
     const targets = cluster === undefined ? {} : { targets: [{ name: cluster, clusterName: cluster, matchLabels: {} }] };
@@ -152,14 +159,24 @@ async function install(stage: VirtualStage, repo: string, options: EstateOptions
   if (hasLocal) await stage.notify("local", specOf(stage.receiverUrl, { ...options, hasStages: false }), "fleet-local");
 }
 
-/** Fleet leaves files of values out of the content. */
+const valuesFile = /\/(?:staging|prod|helm\/values-[\w-]+)\.yaml$/;
+
+/** Fleet leaves files of values out of the content. A tag that ends in `.l` cannot be pulled. */
 function treeOf(files: ReadonlyMap<string, string>): FleetTree {
-  const content = new Map([...files].filter(([path]) => !/\/(?:staging|prod)\.yaml$/.test(path)));
+  const content = new Map([...files].filter(([path]) => !valuesFile.test(path)));
+  const ofFolders = Map.groupBy(
+    [...files].filter(([path]) => valuesFile.test(path)),
+    ([path]) => path.replace(valuesFile, ""),
+  );
   return new Map(
     [...treeOfFiles(content, { showsManifests: true })].map(([folder, bundle]) => {
-      const options = Object.values(usualStages).flatMap((stage) => {
-        const values = files.get(`${folder}/${stage}.yaml`);
-        return values === undefined ? [] : { matchLabels: { stage }, values, outcome: { kind: "ok" } as const };
+      const own = ofFolders.get(folder) ?? [];
+      const options = own.flatMap(([path, values]) => {
+        const stage = basename(path, ".yaml").replace("values-", "");
+        const outcome = /tag: .*\.l$/m.test(values)
+          ? ({ kind: "neverReady", message: "Replicas: 0/1" } as const)
+          : ({ kind: "ok" } as const);
+        return [{ stage }, { ring: stage }].map((matchLabels) => ({ matchLabels, values, outcome }));
       });
       return [folder, { ...bundle, options }];
     }),
@@ -173,7 +190,10 @@ function specOf(url: string, { hasStages = false, stages = usualStages, logsApps
     '{"text": "{{type}}{{#each pullRequests}} #{{number}}{{/each}}{{#each mentions}} @{{login}}{{/each}}", "brief": {{json brief}} }';
   const mentions = { author1: "U1", author2: "U2", author3: "U3" };
   const events = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded"];
-  const targets = Object.values(stages).map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } }));
+  const targets = [...new Set(Object.values(stages))].map((name) => ({
+    name,
+    match: { clusterSelector: { matchLabels: { stage: name } } },
+  }));
   return {
     destinations: [
       { name: "status", unchanged, github: { commitStatus } },

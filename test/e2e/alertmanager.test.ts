@@ -40,6 +40,7 @@ test("a real Alertmanager gets an app's alert, keeps it through its own restart 
       severity: "critical",
       app: "pay",
       stage: "prod",
+      production: "true",
       harm: "down",
       gitrepo_namespace: "fleet-default",
     },

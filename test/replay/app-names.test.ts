@@ -8,7 +8,9 @@ test("outside: an app keeps its name when it is the last and when its folder mov
   const shownAt = (ms: number) =>
     bundleAppsOf(appsOf(historiesAt(ms / 1_000)))
       .flatMap(({ name, stages }) =>
-        stages.map(({ history: { running, current } }) => `${name} ${(running ?? current).versions?.[0]?.version ?? "-"}`),
+        stages
+          .slice(-1)
+          .map(({ history: { running, current } }) => `${name} ${(running ?? current).versions?.[0]?.version ?? "-"}`),
       )
       .sort()
       .join(", ");
@@ -20,7 +22,9 @@ test("outside: an app keeps its name when it is the last and when its folder mov
       "cart 1.0.0, pay 1.1.0",
       "cart 1.0.0, pay -",
       "cart -, pay -",
+      "cart -, cart 1.0.0, pay 1.1.0",
       "cart 1.0.0, pay 1.1.0",
+      "cart 1.0.0, pay -",
     ]
   `);
 });

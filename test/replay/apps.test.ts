@@ -36,8 +36,8 @@ test("shop: the folders of staging and production are one app, each with its own
 test("twoapps: two folders without a stage in their names are two apps", async () => {
   expect(await shownAt("twoapps", Infinity)).toMatchInlineSnapshot(`
     [
-      "mono-cart deployed 1/1 #6 cart: v4",
-      "mono-pay deployed 1/1 #13 Revert "pay: bad label 1"",
+      "mono-cart staging deployed 1/1 #6 cart: v4",
+      "mono-pay staging deployed 1/1 #13 Revert "pay: bad label 1"",
     ]
   `);
 });
@@ -45,7 +45,7 @@ test("twoapps: two folders without a stage in their names are two apps", async (
 test("crash: a crash loop shows long before the commit is degraded", async () => {
   expect(await shownAt("crash", 280)).toMatchInlineSnapshot(`
     [
-      "crash not ready now 0/1 #1 New cache",
+      "crash staging not ready now 0/1 #1 New cache",
     ]
   `);
 });

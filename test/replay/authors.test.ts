@@ -38,10 +38,10 @@ test("twostages: the changes for dev and for prod in one rollout are each told i
   const chat = texts("slack").filter((it) => /1\.3\.0|Promote/.test(it));
   expect([...texts("comment #5"), ...texts("comment #6"), ...chat]).toMatchInlineSnapshot(`
     [
-      "✅ cart (chart 0.1.0) is deployed to dev",
-      "✅ cart (chart 0.1.0) is deployed to prod",
-      "✅ cart (chart 0.1.0) is deployed to dev · Cart 1.3.0 on dev",
-      "✅ cart (chart 0.1.0) is deployed to prod · Promote cart 1.2.0 to prod",
+      "✅ cart 1.3.0 (set in values) is deployed to dev ⏎ Rollout: image cart \`1.2.0\` → \`1.3.0\` (set in values)",
+      "✅ cart 1.2.0 (set in values) is deployed to prod ⏎ Rollout: image cart \`1.1.0\` → \`1.2.0\` (set in values)",
+      "✅ cart 1.2.0 → 1.3.0 (set in values) is deployed to dev · Cart 1.3.0 on dev",
+      "✅ cart 1.1.0 → 1.2.0 (set in values) is deployed to prod · Promote cart 1.2.0 to prod",
     ]
   `);
   expect([texts("status #5 (prod)"), texts("status #6 (dev)").at(-1)]).toEqual([[], "success: No changes"]);

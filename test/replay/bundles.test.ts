@@ -91,7 +91,8 @@ test("vers: each cluster has its own version", async () => {
     "app:1.1.0",
     "app:1.0.0",
   ]);
-  expect(askHistory("status", histories).text()).toContain("app:1.1.0 on dev; app:1.0.0 on prod1, stg");
+  const stages = ["dev | app:1.1.0", "test | app:1.0.0", "prod | app:1.0.0"];
+  expect(columnsOf(askHistory("status", histories), "STAGE", "VERSION")).toEqual(stages);
   expect(it.requests.filter(({ request }) => JSON.stringify(request.body).includes("image app `1.0.0` → `1.1.0`"))).toHaveLength(
     3,
   );

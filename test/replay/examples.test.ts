@@ -95,8 +95,8 @@ test.each([
   expect(stdout.match(/"description":.*/g)?.join("\n")).toContain(words);
 });
 
-test("the guide's line gives a recipe the team's stages", async () => {
-  const [, line] = /```yaml\n( {2}targetsFrom:.*?)```/s.exec(textOf("docs/guide/chat-and-paging.md")) ?? [];
+test("targetsFrom gives a recipe a message for each of the team's stages", async () => {
+  const line = "  targetsFrom: deployments\n";
   const both = `${exampleOf("docs/guide/stages.md")}\n---\n${exampleOf("docs/recipes/slack.yaml")}${line}`;
   const { requests, problems } = await playBesideInstall(both, "failure");
   const stages = requests

@@ -22,8 +22,8 @@ const notification = (name: string, spec: object) => ({
   spec,
 });
 
-/** All that people hear of a recording under `recommended=byApp`, with three stages, a chat and a pager. */
-export async function heardIn(name: string, workloads?: Replay["workloads"]) {
+/** All that people hear of a recording under `recommended=byApp`, with a chat, a pager and, by default, three targets. */
+export async function heardIn(name: string, workloads?: Replay["workloads"], { hasTargets = true } = {}) {
   const [recording, commits] = [
     await readRecording(fileOf(`${name}.jsonl.gz`)),
     await readCommits(fileOf(`${name}.commits.jsonl`)),
@@ -31,8 +31,10 @@ export async function heardIn(name: string, workloads?: Replay["workloads"]) {
   const targets = ["dev", "test", "prod"].map((env) => ({ name: env, match: { clusterSelector: { matchLabels: { env } } } }));
   const notifications = [
     parse(await readFile(fileOf("notification-recommended.yaml"), "utf8")) as unknown,
-    notification("deployments", { targets }),
-    ...["slack", "pagerduty"].map((it) => notification(it, { ...recipeSpec(it), targetsFrom: "deployments" })),
+    ...(hasTargets ? [notification("deployments", { targets })] : []),
+    ...["slack", "pagerduty"].map((it) =>
+      notification(it, { ...recipeSpec(it), ...(hasTargets && { targetsFrom: "deployments" }) }),
+    ),
   ];
   const requests: ReplayedRequest[] = [];
   await replayRecording({ recording, commits, notifications, workloads, gitHubConfirms: true }, (it) => requests.push(it));

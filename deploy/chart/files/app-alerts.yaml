@@ -7,11 +7,11 @@ groups:
     rules:
       - alert: FleetAppFailing
         expr: |
-          max by (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, app_namespace, harm) (
+          max by (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, production, app_namespace, harm) (
             signalman_app_failing{harm!="edited"}
             or (
               last_over_time(signalman_app_failing{harm!="edited"}[1d])
-              and on (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, app_namespace, harm) ALERTS{alertname="FleetAppFailing"}
+              and on (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, production, app_namespace, harm) ALERTS{alertname="FleetAppFailing"}
               unless on (cluster, namespace, shard) signalman_apps_known
             )
           )
@@ -22,11 +22,11 @@ groups:
           description: '`signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` and the board show the clusters and the cause.'
       - alert: FleetAppEdited
         expr: |
-          max by (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, app_namespace, harm) (
+          max by (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, production, app_namespace, harm) (
             signalman_app_failing{harm="edited"}
             or (
               last_over_time(signalman_app_failing{harm="edited"}[1d])
-              and on (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, app_namespace, harm) ALERTS{alertname="FleetAppEdited"}
+              and on (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, production, app_namespace, harm) ALERTS{alertname="FleetAppEdited"}
               unless on (cluster, namespace, shard) signalman_apps_known
             )
           )

@@ -7,6 +7,11 @@ import { rulesInForce } from "../explain/rules-in-force.ts";
 import { verdictsOf, worstOf } from "../explain/verdicts.ts";
 import { LiveCluster } from "../live-cluster.ts";
 import type { ClustersAnswer } from "./views.ts";
+import { withLiveNames } from "../render/live-apps.ts";
+import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
+import type { Rule } from "../../core/notification/rule.ts";
+import { type Snapshot, liveStaging } from "../live-rollout.ts";
+import { withStageTargets } from "../../core/state/staging.ts";
 
 export interface JudgeOptions {
   readonly client: KubernetesClient;
@@ -22,15 +27,30 @@ export async function judgeStage(
 ): Promise<ClustersAnswer> {
   const cluster = await LiveCluster.look(client, { checkinIntervalMs, signal, only: { namespace, name } });
   const now = clock.now();
-  const live = cluster.gitRepo({ namespace, name }, now);
-  const { rules, remarks } = await rulesInForce(client, { namespace, name, grants: [] }, signal);
+  const live = withLiveNames(cluster.gitRepo({ namespace, name }, now), cluster, knownPolicy([]));
+  const { rules, remarks, stageSources } = await rulesInForce(client, { namespace, name, grants: [] }, signal);
   // Another Notification may divide the clusters in another way.
-  const own = rules.filter((it) => it.target === target && traitsOf(it.config.type).keepsRollouts === true);
+  const snapshot = { cluster, live, now, stageSources };
+  const own = rules
+    .filter((it) => traitsOf(it.config.type).keepsRollouts === true)
+    .flatMap((it) => withStagesOfClusters(it, snapshot))
+    .filter((it) => it.target === target);
   if (own.length === 0 && target !== "")
     return {
       problem: ["Not shown: no Notification that can be read says which clusters this target has.", ...remarks].join(" "),
     };
-  const verdict = worstOf(verdictsOf(own, { cluster, live, now }));
+  const verdict = worstOf(verdictsOf(own, snapshot));
   const explained = explanationByCluster(verdict, { now, isRemembered: live.isRemembered });
   return { ...explained, notes: [...explained.notes, ...remarks] };
+}
+
+/** A history of the unnamed target is kept for each stage that its clusters give. */
+function withStagesOfClusters(rule: Rule, snapshot: Snapshot): readonly Rule[] {
+  const staging = rule.target === "" ? liveStaging(rule, snapshot) : undefined;
+  if (staging === undefined || staging.clusterStages.length === 0) return [rule];
+  const targets = withStageTargets(rule.targets, staging.clusterStages);
+  return [
+    ...staging.clusterStages.map((target) => ({ ...rule, target, targets })),
+    staging.hasOthers ? { ...rule, targets } : rule,
+  ];
 }

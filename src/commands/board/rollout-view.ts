@@ -37,7 +37,7 @@ export function rolloutView({ app, stage }: { app: App; stage: Stage }, address:
 }
 
 /** The commit's own rollout, or else the one that brought it as a pull request. */
-function rolloutOf(
+export function rolloutOf(
   { rollouts, current }: RolloutHistory,
   { commit: asked = "", started }: Address,
 ): { commit: string; rollout: PastRollout | null } | null {

@@ -1,5 +1,5 @@
 import { systemClock } from "../../clock/system-clock.ts";
-import { gitRepoOf, presentAppsOf } from "../../core/history/questions/apps.ts";
+import { formerAmong, gitRepoOf, presentAppsOf } from "../../core/history/questions/apps.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { Connections } from "../connections.ts";
 import { noHistory, shownNamespace } from "../history-scope.ts";
@@ -39,7 +39,7 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
       const [{ histories: all, problem, lastHeardMs }, counts] = await Promise.all([histories.read(), live.counts()]);
       const writers = all === null || problem !== "" ? undefined : await live.writers(all);
       const present = live.withSettling({ counts, silent: writers?.silent ?? [] }, all ?? []);
-      const known = { apps: presentAppsOf(all ?? [], present), present, now: systemClock.now() };
+      const known = { apps: presentAppsOf(all ?? [], present), former: formerAmong(all ?? []), present, now: systemClock.now() };
       const view = all && (all.length === 0 ? empty : viewAt(readAddress(query), known));
       return { scope, view, problem: asSentence(problem), ...(writers && { writers }), ...(problem !== "" && { lastHeardMs }) };
     },

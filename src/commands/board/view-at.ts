@@ -1,5 +1,5 @@
 import { repositoryKeyOf } from "../../core/git/parse-repository.ts";
-import type { App } from "../../core/history/questions/apps.ts";
+import { type App, type Stage, appsOf, gitRepoOf } from "../../core/history/questions/apps.ts";
 import { bundleAppsOf } from "../../core/history/questions/bundle-apps.ts";
 import { figuresOf } from "../../core/history/questions/figures.ts";
 import type { Present } from "../../core/history/questions/present.ts";
@@ -8,7 +8,7 @@ import type { PastRollout, RolloutHistory } from "../../core/history/rollout-his
 import { type Address, periods } from "./address.ts";
 import { boardView } from "./board-view.ts";
 import { appsAt, choiceAmong, noApp } from "./named-app.ts";
-import { rolloutView } from "./rollout-view.ts";
+import { rolloutOf, rolloutView } from "./rollout-view.ts";
 import { addressOf, stagesNow } from "./stages-now.ts";
 import type { AppView, ListedRollout, View } from "./views.ts";
 
@@ -18,6 +18,8 @@ const lackingListed = 20;
 interface Known {
   /** With each GitRepo as a whole, sorted, trouble first. */
   readonly apps: readonly App[];
+  /** See `formerAmong`. Old links lead to their rollouts. */
+  readonly former?: readonly RolloutHistory[];
   readonly present: Present;
   readonly now: number;
 }
@@ -40,10 +42,31 @@ export function viewAt(address: Address, known: Known): View {
       onTarget.map((it) => ({ app, stages: [it] })),
       address,
     );
-  if (onTarget[0] !== undefined) return rolloutView({ app, stage: onTarget[0] }, address);
+  const stage = address.target === undefined ? stageOfCommit(address, { stages, former: known.former ?? [] }) : onTarget[0];
+  if (stage !== undefined) return rolloutView({ app, stage }, address);
   const target = address.target === undefined ? "the clusters outside of its targets" : `a target named ${address.target}`;
   const link = { text: `All rollouts of ${app.name}`, address: { app: address.app, bundle: address.bundle } };
   return { kind: "nothing", title: "This target is not known", text: `${address.app} has no history of ${target}.`, link };
+}
+
+/**
+ * A status for all clusters links to no target, although each stage may have a history. The link leads to a stage that the commit
+ * has changed: to one where it failed, or else to the last. `stages` are those of one GitRepo.
+ */
+function stageOfCommit(
+  address: Address,
+  { stages, former }: { stages: readonly Stage[]; former: readonly RolloutHistory[] },
+): Stage | undefined {
+  const whole = former.filter((it) => it.target === "" && stages.some(({ history }) => gitRepoOf(history) === gitRepoOf(it)));
+  const all = [...stages.toReversed(), ...appsOf(whole).flatMap((it) => it.stages)];
+  const knowing = all.flatMap((stage) =>
+    [rolloutOf(stage.history, address)].flatMap((it) => (it === null ? [] : { ...it, stage })),
+  );
+  const changed = knowing.filter((it) => it.rollout !== null && it.rollout.wasFound !== true);
+  const best =
+    changed.find((it) => it.rollout?.failure !== undefined) ?? changed.find((it) => it.rollout?.deployedMs === undefined);
+  const unnamed = stages.find((it) => it.history.target === "");
+  return (best ?? changed[0])?.stage ?? unnamed ?? knowing[0]?.stage ?? all[0];
 }
 
 function appView(app: App, { period, now }: { period: string; now: number }): AppView {

@@ -5,6 +5,7 @@ import { unknownTargetsOf } from "../../core/notification/resolving/unknown-targ
 import { type CheckedNotification, type Finding, validOf } from "./check-source.ts";
 import { tryTemplates } from "./try-templates.ts";
 import { anyGitRepo, unknownNamespace, withNamespace, withoutSelection } from "./placed-anywhere.ts";
+import { stagesInFiles, unknownStagesOf } from "../../core/notification/resolving/unknown-stages.ts";
 
 /**
  * Finds the problems that depend on all files:
@@ -37,13 +38,15 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
   });
 }
 
-/** Finds the names of targets that a `when` waits for in vain. They are no errors. */
+/** Finds the names of targets and stages that a `when` waits for in vain. They are no errors. */
 export function checkTargetNames(checked: readonly CheckedNotification[]): readonly Finding[] {
   const valid = checked.flatMap((it) => validOf(it) ?? []);
   const invalid = checked.flatMap(({ parsed }) => (parsed.kind === "invalid" ? parsed.identity : []));
   return checked.flatMap((one) => {
     const notification = validOf(one);
-    return notification === null ? [] : unknownTargetsOf(notification, { valid, invalid, isComplete: false }).map(one.place);
+    if (notification === null) return [];
+    const ofTargets = unknownTargetsOf(notification, { valid, invalid, isComplete: false });
+    return [...ofTargets, ...unknownStagesOf(notification, stagesInFiles(valid))].map(one.place);
   });
 }
 

@@ -20,6 +20,7 @@ import { listEach } from "../../kubernetes/list-each.ts";
 import { fleetKinds } from "../../kubernetes/watch-fleet.ts";
 import { type GitRepoName, MissingGitRepoError } from "../missing-git-repo-error.ts";
 import { writtenNotifications } from "../written-notifications.ts";
+import type { StageSources } from "../../core/notification/resolving/stages.ts";
 
 /** The messages that Notifications send for a GitRepo, and why. */
 export interface ExplainedRules {
@@ -30,6 +31,7 @@ export interface ExplainedRules {
   /** Valid Notifications that are in scope but do not select the GitRepo. */
   readonly notSelecting: readonly NotificationIdentity[];
   readonly remarks: readonly string[];
+  readonly stageSources: StageSources;
 }
 
 interface Asked extends GitRepoName {
@@ -92,6 +94,7 @@ function resolved(
       ...resolution.problems,
       ...problems,
     ],
+    stageSources: resolution.stageSourcesOf(gitRepo),
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
     remarks: [...(lacksGrant ? [grantRemark] : []), ...doubts, ...ungranted.map((it) => it.problem.message)],
   };

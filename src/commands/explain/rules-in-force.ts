@@ -3,16 +3,17 @@ import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
 import { clusterProblem } from "../cluster-problem.ts";
 import { explainRules } from "./explain-rules.ts";
+import type { StageSources } from "../../core/notification/resolving/stages.ts";
 
 /** The rules by which `run` judges the GitRepo. There are none before Signalman is installed. */
 export async function rulesInForce(
   client: KubernetesClient,
   asked: Parameters<typeof explainRules>[1],
   signal: AbortSignal,
-): Promise<{ rules: readonly Rule[]; remarks: readonly string[] }> {
+): Promise<{ rules: readonly Rule[]; remarks: readonly string[]; stageSources?: StageSources }> {
   try {
-    const { rules } = await explainRules(client, asked, signal);
-    return { rules: rules.map((it) => it.rule).filter((it) => !it.suspended), remarks: [] };
+    const { rules, stageSources } = await explainRules(client, asked, signal);
+    return { rules: rules.map((it) => it.rule).filter((it) => !it.suspended), remarks: [], stageSources };
   } catch (error) {
     if (!(error instanceof KubernetesError)) throw error;
     const remark = `This is judged without targets and with the default settings, because the Notifications cannot be read: ${clusterProblem(error)}`;

@@ -1,5 +1,5 @@
 import { shortSha } from "../../core/message/sentences/names.ts";
-import { appsOf } from "../../core/history/questions/apps.ts";
+import { appsOf, formerAmong } from "../../core/history/questions/apps.ts";
 import { type PastStage, ranAt } from "../../core/history/questions/ran-at.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { line, table } from "../terminal/table.ts";
@@ -10,8 +10,11 @@ import { type Listed, placeCellsAmong } from "./with-bundles.ts";
 /** What ran on each stage at a time. The first line shows how the time was understood. */
 export function momentAnswer(asked: Listed, atMs: number, view: View): Answer {
   const { histories, bundles, appOf } = asked;
+  // The histories of the stages go on where that of all clusters has ended.
+  const isOver = (it: RolloutHistory) => it.target === "" && it.current.sinceMs <= atMs;
+  const over = new Set(formerAmong(histories).filter(isOver));
   // Today's trouble says nothing about that time, so the apps are sorted by name.
-  const apps = appsOf(histories).toSorted((one, other) =>
+  const apps = appsOf(histories.filter((it) => !over.has(it))).toSorted((one, other) =>
     `${one.namespace} ${one.name}` < `${other.namespace} ${other.name}` ? -1 : 1,
   );
   const moments = apps.flatMap(({ stages }) => stages.map(({ history }) => ({ history, ...ranAt(history, atMs) })));

@@ -10,6 +10,8 @@ import { pastIn, toNameOf } from "../../core/state/app-names.ts";
 import type { AppEvent } from "../../core/event-schema/event-types.ts";
 import type { LiveCluster, LiveGitRepo } from "../live-cluster.ts";
 import { streamKeyOf, type Trial } from "./trial.ts";
+import { stagesIn } from "../../core/message/stage-data.ts";
+import { namedPlaces } from "../../core/app/placed-apps.ts";
 
 /** Gives the GitRepo's apps the names and stages that `run` gives them. They depend on the other GitRepos too. */
 export function withLiveNames(live: LiveGitRepo, { inventory, streams }: LiveCluster, policy: RepositoryPolicy): LiveGitRepo {
@@ -22,7 +24,7 @@ export function withLiveNames(live: LiveGitRepo, { inventory, streams }: LiveClu
   return { ...live, view: { ...live.view, gitRepo: { ...own.gitRepo, ...names } } };
 }
 
-/** A sample of the event for each app in the rule's target. A filter for failures must be tried while the app is healthy. */
+/** A sample of the event for each app and stage in the rule's target. A filter for failures must be tried while the app is healthy. */
 export function appTrials(
   rule: Rule,
   { rollout, event, unfit }: { rollout: Rollout; event: AppEvent; unfit: string },
@@ -30,8 +32,12 @@ export function appTrials(
   const { identityOf } = appsOn(rollout, {});
   const place = { target: rule.target, gitRepo: reportedGitRepo(rollout.gitRepo) };
   const bundles = [...(rollout.targetBundles?.byName.values() ?? [])].filter((it) => it.isOnTarget);
-  return bundles.map(({ record }) => {
-    const message = sampleMessage(event, place, identityOf(record));
-    return { rule, message, stream: streamKeyOf(rule, message), unfit };
+  return bundles.flatMap(({ record }) => {
+    const sample = sampleMessage(event, place, identityOf(record));
+    return (rollout.stages?.ofBundle(record.name) ?? stagesIn(sample)).map((stage) => {
+      const on = stage.isOfCluster && namedPlaces([{ stage: stage.name, clusters: [] }]);
+      const message = { ...sample, stages: [stage], ...(on && sample.apps && { apps: { ...sample.apps, on } }) };
+      return { rule, message, stream: streamKeyOf(rule, message), unfit };
+    });
   });
 }

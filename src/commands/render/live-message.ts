@@ -1,4 +1,4 @@
-import { appsOfMessage } from "../../core/reports/changes/name-apps.ts";
+import { appsOfMessage, stagesOfMessage } from "../../core/reports/changes/name-apps.ts";
 import { pullRequestsIn } from "../../core/git/landing.ts";
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
 import { emptyLedger } from "../../core/pull-requests/ledger.ts";
@@ -15,6 +15,7 @@ import { streamKeyOf } from "./trial.ts";
 import { withChanges, withLastRun } from "../../core/reports/changes/since-last-run.ts";
 import { emptyJournal, observe, seenCommitsMax } from "../../core/delivery/stream/journal.ts";
 import { withPagesOf } from "../../core/message/links/commit-urls.ts";
+import { withStages } from "../../core/message/asks-for.ts";
 
 interface MessageInput {
   readonly rule: Rule;
@@ -48,7 +49,8 @@ export async function liveMessage(input: MessageInput, signal: AbortSignal): Pro
       ? composeNews({ event, target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" }, now)
       : withChanges(compose(rollout, content, now), { journal, rollout, ledger: emptyLedger });
   const apps = appsOfMessage(composed, { journal, rollout, ledger: emptyLedger });
-  const message = { ...withPagesOf(rule, composed), apps, sequence: (stream?.sequence ?? 0) + 1 };
+  const staged = withStages(rule, composed, stagesOfMessage(composed, { journal, rollout, ledger: emptyLedger }));
+  const message = { ...withPagesOf(rule, staged), apps, sequence: (stream?.sequence ?? 0) + 1 };
   return { message: withWebhookId(message, streamKeyOf(rule, message), rule), unknown };
 }
 

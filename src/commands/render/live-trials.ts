@@ -10,18 +10,21 @@ import { clusterUid } from "../../kubernetes/cluster-uid.ts";
 import { Installation } from "../../kubernetes/installation.ts";
 import { assumedSite } from "../assumed-site.ts";
 import { LiveCluster } from "../live-cluster.ts";
-import { liveJudgement } from "../live-rollout.ts";
+import { liveJudgement, liveStaging } from "../live-rollout.ts";
 import { isGrouping } from "../../core/group/repository-group.ts";
 import { asGroup } from "./as-group.ts";
 import { appTrials, withLiveNames } from "./live-apps.ts";
 import { type LiveEvent, phaseOfEvent } from "./live-events.ts";
 import { liveMessage } from "./live-message.ts";
-import { withLiveTargets } from "./live-targets.ts";
+import { appliedNotifications, withLiveTargets } from "./live-targets.ts";
 import { streamKeyOf, type Trial, type Trials } from "./trial.ts";
 import { withNamespace } from "../check/placed-anywhere.ts";
 import { ownSite } from "../../core/destination/hosts/github-site.ts";
 import type { Call } from "../command.ts";
 import type { GitRepoName } from "../missing-git-repo-error.ts";
+import { stageRemarks } from "./sample-trials.ts";
+import { distinctStages } from "../../core/app/stage.ts";
+import { isSameValue } from "../../core/fleet/same-record.ts";
 
 /**
  * The messages that Notifications would send for a GitRepo's current state, using the judge and the stored streams of `run`. A
@@ -41,7 +44,8 @@ export async function liveTrials(
   const { gitRepo } = live.view;
   const host = policy(gitRepo) ? new GitReader({ hostOf: await connections.hosts(signal), clock: systemClock }) : null;
   const placed = notifications.map((it) => withNamespace(it, namespace));
-  const resolution = resolveRules(await withLiveTargets(placed, { client, namespace, signal }), {
+  const applied = await appliedNotifications(client, namespace, signal);
+  const resolution = resolveRules(withLiveTargets(placed, applied), {
     policy,
     isOwnHost: (host) => assumedSite(settings, host).hosts.has(host),
     ownSite: ownSite(settings),
@@ -52,9 +56,15 @@ export async function liveTrials(
     remarks.add(
       `none of these Notifications selects ${namespace}/${name}. A Notification selects GitRepos in its own namespace that match spec.gitRepos`,
     );
+  // The files replace the Notifications of their names. All others give stages too.
+  const others = applied.filter((one) => placed.every((it) => !isSameValue(it.identity, one.identity)));
+  const snapshot = { live, cluster, now, stageSources: resolveRules([...placed, ...others]).stageSourcesOf(gitRepo) };
+  const stages = distinctStages(rules.flatMap((it) => liveStaging(it, snapshot)?.all() ?? []));
+  // The Notification's other GitRepos may have further stages.
+  for (const it of stageRemarks(placed, { stages, isComplete: false })) remarks.add(it);
   const trials: Trial[] = [];
   for (const rule of rules) {
-    const { rollout } = liveJudgement(rule, { live, cluster, now });
+    const { rollout } = liveJudgement(rule, snapshot);
     if (isAppEvent(event)) {
       trials.push(...appTrials(rule, { rollout, event, unfit: mutedText(gitRepo, rule) }));
       continue;

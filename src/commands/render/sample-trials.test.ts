@@ -13,3 +13,9 @@ test.each([
   const { trials } = sampleTrials([notification(`destinations: [{ name: chat, ${fields} }]`)], "GitRepoReady");
   expect(trials.map((it) => it.message.endsFailure)).toEqual([endsFailure]);
 });
+
+test("a filter that misses a target's spelling gets a remark", () => {
+  const destinations = `destinations: [{ name: chat, when: 'stage == "prod"', ${template("{}")} }]`;
+  const written = notification(`targets: [{ name: production, match: { clusterGroup: a } }]\n${destinations}`);
+  expect(sampleTrials([written], "GitRepoReady").remarks).toEqual([expect.stringContaining('Did you mean "production"?')]);
+});

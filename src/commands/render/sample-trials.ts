@@ -14,6 +14,8 @@ import { withNamespace, withoutSelection } from "../check/placed-anywhere.ts";
 import { isWebhook } from "../../core/destination/kinds.ts";
 import { traitsOf } from "../../core/destination/traits.ts";
 import type { SiteSettings } from "../../core/destination/hosts/github-site.ts";
+import { type KnownStages, stagesInFiles, unknownStagesOf } from "../../core/notification/resolving/unknown-stages.ts";
+import { stagesIn } from "../../core/message/stage-data.ts";
 
 type SampleSettings = Partial<Pick<Settings, "triedApp" | "triedAppNamespace" | "triedAppLabels" | "triedStage">>;
 
@@ -41,7 +43,12 @@ export function sampleTrials(
     return { trials, problems };
   });
   const [trials, problems] = [resolved.flatMap((it) => it.trials), resolved.flatMap((it) => it.problems)];
-  return { trials, problems, remarks: [], clusterUid: "render" };
+  return { trials, problems, remarks: stageRemarks(notifications, stagesInFiles(notifications)), clusterUid: "render" };
+}
+
+/** Warns of each filter that names a stage in vain. */
+export function stageRemarks(notifications: readonly Notification[], known: KnownStages): readonly string[] {
+  return notifications.flatMap((it) => unknownStagesOf(it, known)).map((it) => `${it.message} [${it.code}]`);
 }
 
 const defaultNamespace = "fleet-default";
@@ -65,6 +72,7 @@ function messageOf(
   const { cluster, bundle } = sample;
   return {
     ...sample,
+    stages: stagesIn(sample),
     ...(cluster !== undefined && { cluster: { ...cluster, namespace } }),
     ...(bundle !== undefined && { bundle: { ...bundle, namespace } }),
   };

@@ -9,6 +9,7 @@ import type { Thread } from "../../core/message/webhook/webhook-thread.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import type { NotificationProblem } from "../../core/notification/schema/notification.ts";
 import type { Rule } from "../../core/notification/rule.ts";
+import { asksFor } from "../../core/message/asks-for.ts";
 
 /** A rule, and the message that it would send. */
 export interface Trial {
@@ -67,7 +68,7 @@ export function isFilteredOut(trial: Trial): boolean {
 
 /** A preset sends the end of each failure that it has sent. So for an end, the failure before it counts too. */
 function filterAnswer({ rule, message }: Pick<Trial, "rule" | "message">): Answer {
-  const ask = (it: Message): Answer => rule.when?.ask(eventDocument(it)) ?? { kind: "yes" };
+  const ask = (it: Message): Answer => asksFor({ ...rule, events: new Set([it.event]) }, it);
   const { endsFailure, ...before } = message;
   const answer = ask(message);
   const endsAlert = rule.alwaysEndsAlerts === true && endsFailure === true && message.appNews !== undefined;

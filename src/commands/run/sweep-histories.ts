@@ -31,7 +31,12 @@ export async function sweepHistories({ store, state, clock, log }: SweepOptions,
     if (text === swept.text && now < swept.dueMs) continue;
     swept = { text, dueMs: now + sweepEveryMs };
     try {
-      await store.sweep({ isKept: (it) => kept.has(keyOf(it)), isGranted: (it) => kept.get(keyOf(it)), now }, signal);
+      const continued = continuedAddresses(state);
+      const isContinued = (it: Parameters<typeof keyOf>[0]) => continued.has(keyOf(it));
+      await store.sweep(
+        { isKept: (it) => kept.has(keyOf(it)), isContinued, isGranted: (it) => kept.get(keyOf(it)), now },
+        signal,
+      );
     } catch (error) {
       // Without the CRD or the right, there is nothing to sweep. A Notification that wants a history says what is missing.
       if (signal.aborted || (error instanceof KubernetesError && (error.status === 403 || error.status === 404))) continue;
@@ -52,6 +57,19 @@ function keptAddresses({ delivery }: SweepOptions["state"]): ReadonlyMap<string,
     return [keyOf({ namespace: identity.gitRepoNamespace, name }), rule === null ? undefined : rule.isGranted === true] as const;
   });
   return new Map(addresses);
+}
+
+/** The histories of all clusters together, of the GitRepos that have one for each stage of their clusters now. */
+function continuedAddresses({ delivery }: SweepOptions["state"]): ReadonlySet<string> {
+  // A stream has no rule until its GitRepo is judged, and its past must not be deleted meanwhile.
+  const mayBeOfStage = ({ identity, rule }: StreamState) =>
+    identity.target !== "" && (rule === null || rule.targets.written !== undefined);
+  const streams = [...delivery.streams.values()].filter((it) => keepsHistory(it) && mayBeOfStage(it));
+  return new Set(
+    streams.map(({ identity: it }) =>
+      keyOf({ namespace: it.gitRepoNamespace, name: historyName({ gitRepo: it.gitRepoName, target: "" }) }),
+    ),
+  );
 }
 
 /** Another shard goes on with a stream that has moved. */

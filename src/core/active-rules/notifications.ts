@@ -22,6 +22,7 @@ import { isMutedFor, type NotificationIdentity, type Rule } from "../notificatio
 import { type KnownNotification, keyOf } from "../state/notification-set.ts";
 import { followAccounts } from "./git-accounts.ts";
 import { overriddenStreams, placeProblems, shownBy, warnGitRepos } from "./problem-owners.ts";
+import { stageWarningsOf } from "./stage-warnings.ts";
 
 /** A Notification's status is written at most this often. */
 const reportMs = 10_000;
@@ -64,6 +65,7 @@ function resolveAgain(state: CoreState): readonly Notification[] {
   notifications.resolution = resolveRules(valid, { policy, isOwnHost, ownSite, boardUrl, installation, isWorkspace }, invalid);
   notifications.contextOwners.clear();
   state.clusterClaims.forget();
+  state.stagings.forget();
   state.checksAllForOrphans = true;
   touchClusters(state);
   for (const { uid } of state.inventory.gitRepos()) state.toJudge.add(uid);
@@ -197,7 +199,10 @@ function reportOf(
   const others = [...state.notifications.resolution.problems, ...[...state.notifications.conflicts.values()].flat()];
   // Several GitRepos or targets may have the very same problem.
   const found = new Map(others.filter(isOurs).map(({ problem }) => [JSON.stringify(problem), problem])).values();
-  const warnings = state.notifications.resolution.warnings.filter(isOurs).map((it) => it.problem);
+  const warnings = [
+    ...state.notifications.resolution.warnings.filter(isOurs).map((it) => it.problem),
+    ...(known.notification === null ? [] : stageWarningsOf(state, known.notification)),
+  ];
   const isFailing = (it: StreamState) => reportedFailureOf(state.delivery, it) !== "";
   const failing = streams.filter(isFailing);
   const counted = [...streams, ...overridden];

@@ -33,6 +33,8 @@ import { rulesOf } from "./notifications.ts";
 import { isRuleOf, ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
 import type { Orphaned } from "../delivery/stream/orphanhood.ts";
 import { finishByRule } from "../delivery/stream/attachment.ts";
+import { withStageHistories } from "./stage-histories.ts";
+import { withAppNames } from "../state/app-names.ts";
 
 /**
  * Orphans the streams whose GitRepo or rule is gone or muted, and closes their pending marks. A changed GitRepo costs O(streams
@@ -180,7 +182,9 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
   const isStreamRule = (it: Rule) =>
     isRuleOf(it, identity) && isGrouping(it) === isOfGroup(identity) && asksAbout(it, identity.subject);
   const attached = gitRepos.flatMap((gitRepo) => {
-    const rule = rulesOf(state, gitRepo).find(isStreamRule);
+    const written = rulesOf(state, gitRepo);
+    const view = traitsOf(stream.destinationType).keepsRollouts === true ? state.inventory.view(gitRepo.uid) : null;
+    const rule = (view === null ? written : withStageHistories(state, withAppNames(state, view), written)).find(isStreamRule);
     return rule === undefined ? [] : [{ rule, gitRepo }];
   });
   if (attached.length === 0) return isInvalid(state, identity) ? "muted" : "unreported";

@@ -13,6 +13,7 @@ import { appOfGitRepo, namesOf } from "./name.ts";
  * | question                          | file                                                               |
  * |-----------------------------------|--------------------------------------------------------------------|
  * | what is it called, and its stage? | name.ts, with same-app.ts, same-bundle.ts, folder.ts and stage.ts  |
+ * | which stage does a cluster give?  | cluster-stage.ts                                                   |
  * | which number is its version?      | version.ts chooses among those that versions-on.ts finds           |
  * | is it healthy now?                | health.ts                                                          |
  * | which alert should be open?       | alert.ts                                                           |

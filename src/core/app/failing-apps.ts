@@ -1,47 +1,139 @@
+import { shortHash } from "../fleet/short-hash.ts";
 import type { Alarm } from "../verdict/alarm.ts";
-import type { Rollout } from "../verdict/rollout.ts";
+import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import type { Stage } from "../verdict/stage.ts";
 import { type Alert, dueAlert, hasLeftTarget, isBlocked } from "./alert.ts";
 import type { AppIdentity, AppsOn } from "./apps-on.ts";
 import { healthOf } from "./health.ts";
-import { stageOn } from "./stage.ts";
+import { stageOf } from "./stage.ts";
 
 /**
- * An alert of one app on one target, as the gauge shows it. Its names stay as they were when it opened: to Prometheus, a series with
- * another label would be another alert.
+ * An alert of one app in one stage, as the gauge shows it. Its names stay as they were when it opened: to Prometheus, a series with
+ * another label would be another alert. If its target or stage is called otherwise meanwhile, it follows its clusters.
  */
 export interface FailingApp extends Alert, Pick<AppIdentity, "bundle" | "name" | "namespace"> {
   readonly target: string;
   readonly stage: string;
+  /** Absent in a series that an earlier version opened, which must not gain a label. */
+  readonly isProduction?: boolean | undefined;
+}
+
+/** The verdict on one target, or on one of the stages that its clusters give. */
+export interface Place {
+  readonly target: string;
+  readonly rollout: Rollout;
+  readonly settleMs: number;
+  /** True if a failure without clusters counts here. */
+  readonly isOccupied: boolean;
 }
 
 interface Present {
-  readonly rollout: Rollout;
+  /** They have all clusters of one GitRepo. Never empty. */
+  readonly places: readonly Place[];
   readonly apps: AppsOn;
-  readonly settleMs: number;
   readonly alarm: Alarm;
 }
 
-/** The alerts that should be open on a target, sorted by bundle. `open` are the alerts that have been open until now. */
-export function failingAppsOn(open: readonly FailingApp[], { rollout, apps, settleMs, alarm }: Present): readonly FailingApp[] {
-  const { target, targetBundles } = rollout;
-  const openOf = new Map(open.map((it) => [it.bundle, it]));
-  const named = ({ bundle, name, namespace, stage }: AppIdentity) => ({
-    bundle,
-    name,
-    namespace,
-    target,
-    stage: stageOn(target, stage),
+/** One bundle in one place. */
+interface Unit extends Place {
+  readonly bundle: TargetBundle;
+}
+
+/** The alerts of a GitRepo that should be open. `open` are the alerts that have been open until now. */
+export function failingAppsAmong(open: readonly FailingApp[], present: Present): readonly FailingApp[] {
+  const openOf = Map.groupBy(open, (it) => it.bundle);
+  const failed = present.places.flatMap(({ rollout, isOccupied }) =>
+    [...(isOccupied ? (rollout.targetBundles?.byName ?? []) : [])].flatMap(([name, it]) => (it.failed === undefined ? [] : name)),
+  );
+  const bundles = [...new Set([...openOf.keys(), ...failed])].filter((it) => it !== "").sort();
+  return [
+    ...blockedStages(openOf.get("") ?? [], present),
+    ...bundles.flatMap((it) => ofBundle(it, openOf.get(it) ?? [], present)),
+  ];
+}
+
+/** A failure of the whole GitRepo blocks each of its stages. */
+function blockedStages(open: readonly FailingApp[], { places, apps }: Present): readonly FailingApp[] {
+  const hasPlace = (it: FailingApp) => places.some(({ target }) => target === it.target);
+  const isStillBlocked = (it: FailingApp) =>
+    places.some(({ target, rollout }) => (target === it.target || !hasPlace(it)) && isBlocked(rollout, true));
+  const kept = open.filter(isStillBlocked);
+  // Series whose targets are gone may stand for any stage.
+  if (!kept.every(hasPlace)) return kept;
+  const opened = places.flatMap(({ target, rollout, isOccupied }) => {
+    if (!isOccupied || !isBlocked(rollout, false) || kept.some((it) => it.target === target)) return [];
+    const found = rollout.stages?.all ?? [];
+    const stages = found.length > 0 ? found : [stageOf({ target, named: apps.whole.stage })];
+    const app = { name: apps.whole.name, bundle: "", namespace: "", harm: "blocked" } as const;
+    return stages.map((it) => ({ ...app, target, stage: it.name, isProduction: it.isProduction }));
   });
-  const present = [...(targetBundles?.byName ?? [])].flatMap(([name, bundle]): readonly FailingApp[] => {
-    const before = openOf.get(name);
-    const due = dueAlert(before, { bundle, health: healthOf(bundle, rollout), settleMs, alarm });
-    return due === undefined
+  return [...kept, ...opened];
+}
+
+function ofBundle(name: string, open: readonly FailingApp[], { places, apps, alarm }: Present): readonly FailingApp[] {
+  const units = places.flatMap((place) => {
+    const bundle = place.rollout.targetBundles?.byName.get(name);
+    return bundle === undefined || hasLeftTarget(name, place.rollout) ? [] : { ...place, bundle };
+  });
+  // Fleet may still be taking the bundle away.
+  if (units.length === 0) return places.every((it) => hasLeftTarget(name, it.rollout)) ? [] : open;
+  const labelled = units.map((unit) => ({ unit, labels: labelsOf(unit, apps) }));
+  const homeOf = (it: FailingApp) =>
+    labelled.find(({ labels }) => labels.target === it.target && labels.stage === it.stage)?.unit;
+  const kept = open.flatMap((it) => followed(it, { home: homeOf(it), units, alarm }) ?? []);
+  const opened = labelled.flatMap(({ unit, labels }) => {
+    const due = unit.isOccupied && kept.every((it) => homeOf(it) !== unit) ? dueOn(unit, undefined, alarm) : undefined;
+    return due === undefined ||
+      isCovered(
+        unit,
+        kept.filter((it) => it.harm === due.harm),
+      )
       ? []
-      : [{ ...(before ?? named(apps.identityOf(bundle.record))), harm: due.harm, clusters: due.clusters }];
+      : { ...labels, ...due };
   });
-  const leaving = open.filter((it) => it.bundle !== "" && targetBundles?.byName.has(it.bundle) !== true);
-  const ofBundles = [...present, ...leaving].filter((it) => !hasLeftTarget(it.bundle, rollout));
-  const blocked = openOf.get("") ?? { ...named({ ...apps.whole, bundle: "", namespace: "" }), harm: "blocked" };
-  const all = isBlocked(rollout, openOf.has("")) ? [blocked, ...ofBundles] : ofBundles;
-  return all.sort((one, other) => (one.bundle < other.bundle ? -1 : 1));
+  return [...kept, ...opened];
+}
+
+function labelsOf({ target, rollout, bundle }: Unit, apps: AppsOn): Omit<FailingApp, keyof Alert> {
+  const { bundle: name, namespace, ...app } = apps.identityOf(bundle.record);
+  const own = rollout.stages?.ofBundle(name) ?? [];
+  // A bundle that has no cluster yet is in the stage of its place, unless it has a stage of its own.
+  const ofPlace = rollout.stages?.all.filter((it) => it.isOfCluster && app.stage === undefined) ?? [];
+  const stage: Stage = own.at(-1) ?? ofPlace.at(-1) ?? stageOf({ target, named: app.stage });
+  return { bundle: name, name: app.name, namespace, target, stage: stage.name, isProduction: stage.isProduction };
+}
+
+function dueOn({ bundle, rollout, settleMs }: Unit, open: Alert | undefined, alarm: Alarm): Alert | undefined {
+  return dueAlert(open, { bundle, health: healthOf(bundle, rollout), settleMs, alarm });
+}
+
+interface Whereabouts {
+  /** The unit that has the series' target and stage now. */
+  readonly home: Unit | undefined;
+  readonly units: readonly Unit[];
+  readonly alarm: Alarm;
+}
+
+/** An open series as it should be now; undefined if it ends. It stays while it is due at home, or one of its clusters is ill. */
+function followed(series: FailingApp, { home, units, alarm }: Whereabouts): FailingApp | undefined {
+  const due = home && dueOn(home, series, alarm);
+  if (due !== undefined) return { ...series, harm: due.harm, clusters: due.clusters };
+  if (home !== undefined && series.clusters === undefined) return undefined;
+  const own = series.clusters && new Set(series.clusters);
+  const others = units.filter((it) => it !== home);
+  const ill = others.flatMap(({ bundle, settleMs }) => {
+    const isIll = (it: BundleOnCluster) => !alarm.passed((series.harm === "edited" ? it.okMs : it.runsMs) + settleMs);
+    return bundle.clusters().flatMap((it) => (isIll(it) ? [shortHash(it.key)].filter((key) => own?.has(key) !== false) : []));
+  });
+  if (ill.length > 0) return { ...series, clusters: ill };
+  // An error of the Bundle itself is on no cluster.
+  return own === undefined && others.some((it) => dueOn(it, series, alarm) !== undefined) ? series : undefined;
+}
+
+/** True if other series stand for all clusters on which the unit fails. */
+function isCovered({ bundle }: Unit, others: readonly FailingApp[]): boolean {
+  const failed = bundle.clusters().filter((it) => it.status === "failed");
+  const covered = new Set(others.flatMap((it) => it.clusters ?? []));
+  if (failed.length === 0) return others.some((it) => it.clusters === undefined && it.stage === "");
+  return failed.every((it) => covered.has(shortHash(it.key)));
 }

@@ -3,7 +3,7 @@ import { sampleGitRepo } from "../../../test/samples/rollout.ts";
 import { bundleNameOf } from "../fleet/bundle-name.ts";
 import type { BundleRecord } from "../fleet/record.ts";
 import { type ToName, namesOf } from "./name.ts";
-import { stageOn, stageText } from "./stage.ts";
+import { stageOf, stageText } from "./stage.ts";
 
 /** `[NAMESPACE:]NAME[@BRANCH] PATHS FOLDER[=RELEASE]…`, with commas between the paths. Each GitRepo has a cluster of its own. */
 function toName(text: string, index: number): ToName {
@@ -83,5 +83,5 @@ test.each([
   ["eu", "prod", "prod", "prod (eu)"],
   ["prod", "blue", "prod", "prod (blue)"],
 ])("the target %j and the named stage %j are the stage %j, in words %j", (...[target, stage, value, text]) => {
-  expect([stageOn(target, stage), stageText(target, stage)]).toEqual([value, text]);
+  expect([stageOf({ target, named: stage }).name, stageText(target, stage)]).toEqual([value, text]);
 });

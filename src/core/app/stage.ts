@@ -1,4 +1,5 @@
-import { holdsStages, stagePlaceOf, stageWordIn, unknownPlace, wordsOf } from "../fleet/stage-words.ts";
+import { byStageOrder, holdsStages, namesProduction, stagePlaceOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
+import type { Stage } from "../verdict/stage.ts";
 
 /** A name in its two parts: `shop-prod-eu` has the stem `shop` and the stage `prod-eu`. */
 export interface PartedName {
@@ -44,17 +45,46 @@ export function stageInPaths(paths: readonly string[], { hasSiblings }: { readon
   return others.length === 0 ? stage : undefined;
 }
 
+/** What a cluster's labels, and the targets that match it, say of its stage (cluster-stage.ts). */
+export interface ClusterStage {
+  /** "" if nothing names it. */
+  readonly name: string;
+  /** undefined if no source that is believed has a usual name. */
+  readonly isProduction: boolean | undefined;
+}
+
+export const unnamedCluster: ClusterStage = { name: "", isProduction: undefined };
+
+interface StageSources {
+  /** The name of the reader's own target. */
+  readonly target: string;
+  /** The stage in the GitRepo's label, or in a name or a folder. */
+  readonly named?: string | undefined;
+  readonly cluster?: ClusterStage;
+}
+
 /**
- * The value of `stage` in an event; "" if there is none. `named` is the stage in a label or a name. A target such as `eu` only divides
- * that stage, and one such as `prod` is a stage itself.
+ * The stage of a bundle on a cluster. A target such as `eu` only divides a named stage, and one such as `prod` is a stage itself.
+ * The cluster gives the name only if neither does. If the sources disagree about production, production wins, so that a mistake
+ * makes noise. But a folder for dev stays dev on a cluster that it shares with production.
  */
-export function stageOn(target: string, named = ""): string {
-  return named === "" || stagePlaceOf(target) !== unknownPlace ? target : named;
+export function stageOf({ target, named = "", cluster = unnamedCluster }: StageSources): Stage {
+  const votes = [namesProduction(target), namesProduction(named) ?? cluster.isProduction];
+  const isProduction = votes.includes(true) || !votes.includes(false);
+  const name = named === "" || votes[0] !== undefined ? target : named;
+  return name === "" && cluster.name !== "" ? { name: cluster.name, isProduction, isOfCluster: true } : { name, isProduction };
 }
 
 /** The stage as people read it. If `named` differs from the target, the text has both: `prod (eu)`. */
 export function stageText(target: string, named = ""): string {
-  const stage = stageOn(target, named);
+  const stage = stageOf({ target, named }).name;
   const other = stage === target ? named : target;
   return other === "" || other === stage ? stage : `${stage} (${other})`;
+}
+
+/** Lists each stage once, from development to production. A stage is production if it is so on any of its clusters. */
+export function distinctStages(stages: Iterable<Stage>): readonly Stage[] {
+  const byName = new Map<string, Stage>();
+  for (const it of stages) if (byName.get(it.name)?.isProduction !== true) byName.set(it.name, it);
+  return [...byName.values()].sort((one, other) => byStageOrder(one.name, other.name));
 }

@@ -6,6 +6,8 @@ const listedApp = z.strictObject({
   bundle: z.string().describe('The name of its Bundle; "" if the message is about the whole GitRepo'),
 });
 
+const ownStages = z.array(z.string()).describe("Its stages, if the apps differ in them").optional();
+
 /** How bad an app's failure is. See `Harm` in core/app/health.ts. */
 export const harms = ["edited", "down", "blocked"] as const;
 
@@ -26,7 +28,7 @@ export const appDataSchema = z.strictObject({
     .describe(
       "The app of an app event; among several, the first. For other events its fields are empty, and format: event leaves it out",
     ),
-  apps: z.array(listedApp).describe("The first 200 apps of an app event, sorted by bundle"),
+  apps: z.array(listedApp.extend({ stages: ownStages })).describe("The first 200 apps of an app event, sorted by bundle"),
   appCount: z.number().int().describe("How many apps an app event is about"),
   alertKey: z
     .string()

@@ -37,7 +37,9 @@ export const briefSchema = z
       .describe(
         "The first 3 apps that fail, or else that the rollout changes. Outside a webhook with format: template, only the GitRepo",
       ),
-    stage: z.string().describe('The stage for people: `prod`, or `prod (eu)` on a target that divides it; "" if there is none'),
+    stage: z
+      .string()
+      .describe('The stage for people: `prod`, `dev and prod`, or `prod (eu)` on a target that divides it; "" if there is none'),
   })
   .describe(
     "The message as people read it, in plain and untrusted text. Its headline, cause, names and links together have at most 1,750 characters, also when they are escaped",

@@ -12,8 +12,10 @@ const names = (which: string) =>
 const stage = z
   .string()
   .describe(
-    'The stage: from the target, the label signalman.dev/stage, or a name such as shop-prod. It is "" if none is known, and format: event then leaves it out',
+    'The stage, as it is spelt; among several, the last. It is "" if none is known, and format: event then leaves it out',
   );
+const stages = z.array(z.string()).describe("The stages that the event concerns, in their order. `when` sees one at a time");
+const production = z.boolean().describe("False only if each of its stages is known to come before production");
 
 const clusters = z
   .strictObject({
@@ -171,6 +173,8 @@ export const eventDataSchema = z.strictObject({
     .strictObject({ name: z.string().describe('The target\'s name; "" for the clusters that match no target') })
     .describe("The stage, as the Notification's targets name it"),
   stage: stage.optional(),
+  stages: stages.optional(),
+  production: production.optional(),
   cluster: z
     .strictObject({ namespace: z.string().describe("metadata.namespace"), name: z.string().describe("Display name") })
     .nullable()
@@ -193,6 +197,8 @@ export const seenDataSchema = eventDataSchema.extend({
   ...appDataSchema.shape,
   harm: harmSchema,
   stage,
+  stages,
+  production,
   installation,
   pullRequestsPending,
   gitRepo: eventDataSchema.shape.gitRepo

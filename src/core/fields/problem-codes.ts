@@ -48,6 +48,7 @@ export const problemCodes = {
   TooLong: "A string is longer than allowed",
   TooMany: "A list or an object has more entries than allowed",
   UnknownField: "A field that does not exist",
+  UnknownStage: "The when expression compares stage with a name that no app has, or misses another spelling of it",
   UnknownTarget: "The when expression compares target.name with a name that no target has",
   UnknownValue: "A value is not one of the allowed values",
   UnreadableFile: "A file cannot be read",

@@ -72,7 +72,7 @@ export interface GitRepoRecord {
 /** What people call an app, as core/app/name.ts decides it. Both texts are untrusted. */
 export interface AppName {
   readonly name: string;
-  /** Set if a label, a name or a folder shows the app's stage. The target can also give a stage (`stageOn`). */
+  /** Set if a label, a name or a folder shows the app's stage. A target or a cluster can also give one (`stageOf`). */
   readonly stage?: string | undefined;
 }
 

@@ -68,6 +68,40 @@ export function stagePlaceOf(name: string): number {
   return stageWordIn(wordsOf(name))?.place ?? unknownPlace;
 }
 
+/** Whether a name says that its stage is production; undefined if the name is not a usual one. A canary serves real users. */
+export function namesProduction(name: string): boolean | undefined {
+  const place = name === "" ? unknownPlace : stagePlaceOf(name);
+  return place === unknownPlace ? undefined : place >= unknownPlace - 1;
+}
+
+/** Sorts names of stages from development to production. */
+export function byStageOrder(one: string, other: string): number {
+  return stagePlaceOf(one) - stagePlaceOf(other) || (one < other ? -1 : Number(one > other));
+}
+
+/** A row of `usualNames` can hold several stages, such as test and qa. Each of these lists holds the spellings of one stage. */
+const spellings = [
+  ["dev", "devel", "develop", "development"],
+  ["test", "testing", "tst"],
+  ["int", "integration"],
+  ["staging", "stage", "stg"],
+  ["acc", "acceptance"],
+  ["preprod", "preprd", "preproduction"],
+  ["prod", "production", "prd", "live"],
+];
+
+/** The words of a name in one spelling: `Production-EU` and `prd-eu` both give `prod` and `eu`. */
+export function respeltWords(name: string): readonly string[] {
+  const words = wordsOf(name).flatMap((it) => it.split(/(?<=[a-z])(?=\d)/));
+  return words.map((word) => spellings.find((it) => it.includes(word))?.[0] ?? word);
+}
+
+/** The usual word in a name, without a region or a number: `prod` for `prod-eu-17`. It is "" if the name has none. */
+export function bareStageOf(name: string): string {
+  const bare = wordsOf(name).map((it) => it.slice(0, 20).replace(/\d+$/, ""));
+  return bare.find((it) => places.get(it) === stagePlaceOf(name)) ?? "";
+}
+
 function withoutRegions(words: readonly string[]): readonly string[] {
   const first = words.findIndex((it) => !region.test(it));
   return first === -1 ? [] : words.slice(first);

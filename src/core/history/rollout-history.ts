@@ -61,6 +61,8 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   readonly bundles?: readonly BundleHistory[] | undefined;
   /** Only for readers, in the history of one bundle among several: the history of the bundle's GitRepo. */
   readonly whole?: RolloutHistory | undefined;
+  /** Set by a reader who shows the history that all clusters shared before each stage had its own. Never stored. */
+  readonly isFormer?: true | undefined;
   /** Only for one bundle among several: one line on a problem that is no failure yet. */
   readonly unreadyCause?: string | undefined;
   /** Only for one bundle among several. See `TargetBundle.isSkipped`. */

@@ -1,11 +1,9 @@
 import type { AppIdentity } from "../app/apps-on.ts";
 import type { Harm } from "../app/health.ts";
-import { stageOn } from "../app/stage.ts";
 import { shortHash } from "../fleet/short-hash.ts";
 import type { CommitText } from "../git/relation.ts";
 import type { PodFault } from "../verdict/rollout.ts";
 import type { AppData } from "../event-schema/app-data.ts";
-import type { SeenData } from "../event-schema/event-data.ts";
 import { openRecord } from "../template/open-record.ts";
 
 /** The most apps that one message lists. So many apps take a third of the bytes that a queue may have. */
@@ -23,8 +21,10 @@ export const removals = ["uninstalled", "unmanaged", "unreported"] as const;
 /** The fields that only a message about apps has. */
 export interface AppNews {
   readonly alertKey: string;
-  /** The message's apps. The list is never empty, and all apps are in one stage. Only the first app has its labels. */
+  /** The message's apps. The list is never empty. Only the first app has its labels. */
   readonly listed: readonly AppIdentity[];
+  /** For each of `listed`, the names of its stages. Absent if all apps have all the message's stages. */
+  readonly listedStages?: readonly (readonly string[])[] | undefined;
   readonly count: number;
   /** The commits without a pull request that changed the apps. */
   readonly pushes: readonly (CommitText & { readonly commit: string })[];
@@ -43,19 +43,19 @@ export interface AppNews {
 }
 
 /** The fields that templates and CEL read. They are empty for a message that is not about apps. */
-export function appData({ alertKey = "", listed = [], count = 0 }: Partial<AppNews> = {}): AppData {
+export function appData({ alertKey = "", listed = [], listedStages, count = 0 }: Partial<AppNews> = {}): AppData {
   const { name = "", namespace = "", bundle = "", labels = {} } = listed[0] ?? {};
   return {
     app: { name, namespace, bundle, labels: openRecord(labels) },
-    apps: listed.map((it) => ({ name: it.name, namespace: it.namespace, bundle: it.bundle })),
+    apps: listed.map((it, index) => ({
+      name: it.name,
+      namespace: it.namespace,
+      bundle: it.bundle,
+      ...(listedStages && { stages: [...(listedStages[index] ?? [])] }),
+    })),
     appCount: count,
     alertKey,
   };
-}
-
-/** The fields of an app that a `when` condition can read before the app's message is composed. */
-export function filterDataOf(app: AppIdentity, { target }: { readonly target: string }): Pick<SeenData, "app" | "stage"> {
-  return { app: appData({ listed: [app] }).app, stage: stageOn(target, app.stage) };
 }
 
 /** PagerDuty takes 255 characters, and its preset puts the installation's name before the key. */

@@ -3,11 +3,19 @@ import type { Rule } from "../notification/rule.ts";
 import type { SeenData } from "../event-schema/event-data.ts";
 import { eventDocument } from "./event-document.ts";
 import type { Message } from "./message.ts";
+import { stageData, stagesIn } from "./stage-data.ts";
+import type { Stage } from "../verdict/stage.ts";
 
-/** Whether the rule lets the message through. `events` and `when` are one filter: no caller can tell which of them said no. */
+/**
+ * Whether the rule lets the message through. `events` and `when` are one filter: no caller can tell which of them said no. `when`
+ * is asked once for each stage, and one yes is enough.
+ */
 export function asksFor({ events, when, installation }: Rule, message: Message): Answer {
   if (!events.has(message.event)) return { kind: "no" };
-  return when?.ask(eventDocument(message, installation)) ?? { kind: "yes" };
+  if (when === null) return { kind: "yes" };
+  const document = eventDocument(message, installation);
+  const answers = stagesIn(message).map((it) => when.ask({ ...document, ...stageData([it]) }));
+  return answers.find((it) => it.kind === "yes") ?? answers.find((it) => it.kind === "error") ?? { kind: "no" };
 }
 
 /** False if the rule refuses every event with these fields. In CEL, a missing field is an error only if the result needs it. */
@@ -17,7 +25,23 @@ export function mayAskFor({ events, when, installation = "" }: Rule, known: Pick
 
 /** False if the rule refuses the message, whatever its pull requests and commit text are. The git host need not be asked then. */
 export function mayAskWithGit(rule: Rule, message: Message): boolean {
-  if (rule.when === null) return rule.events.has(message.event);
+  return rule.when === null ? rule.events.has(message.event) : acceptedStages(rule, message).length > 0;
+}
+
+/** The message with these stages. Those that `when` refuses are left out, unless it refuses all. */
+export function withStages(rule: Rule, bare: Message, stages: readonly Stage[]): Message {
+  if (stages.length === 0) return bare;
+  const message = { ...bare, stages };
+  const accepted = stages.length > 1 && readsStage(rule) ? acceptedStages(rule, message) : [];
+  return accepted.length === 0 ? message : { ...bare, stages: accepted };
+}
+
+/** True if the rule's `when` may tell stages apart. */
+export function readsStage({ when }: Rule): boolean {
+  return when !== null && /\b(?:stages?|production)\b/.test(when.source);
+}
+
+function acceptedStages(rule: Rule, message: Message): readonly Stage[] {
   const {
     pullRequests: _pullRequests,
     pullRequestsPending: _pending,
@@ -25,5 +49,5 @@ export function mayAskWithGit(rule: Rule, message: Message): boolean {
     commitMessage: _message,
     ...known
   } = eventDocument(message);
-  return mayAskFor(rule, known);
+  return stagesIn(message).filter((it) => mayAskFor(rule, { ...known, ...stageData([it]) }));
 }

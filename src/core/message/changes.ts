@@ -8,6 +8,7 @@ import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
 import { versionsReadOn } from "../verdict/bundles/running-images.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine } from "../text/one-line.ts";
+import { placesOfChange } from "../verdict/bundles/places.ts";
 
 const listedBundlesMax = 10;
 export const imagesMax = 3;
@@ -25,7 +26,7 @@ export interface Baseline {
  */
 export function changesSince(
   { bundles, touched }: Baseline,
-  byName: ReadonlyMap<string, Pick<TargetBundle, "facts" | "isOnTarget"> & Partial<Pick<TargetBundle, "record">>>,
+  byName: ReadonlyMap<string, Pick<TargetBundle, "facts" | "isOnTarget"> & Partial<Pick<TargetBundle, "record" | "clusters">>>,
 ): Changes {
   const formerNames = new Set(bundles.map((it) => it.name));
   const touchedNames = new Set(touched);
@@ -37,10 +38,15 @@ export function changesSince(
     ({ before, now }) => now?.isOnTarget === true && touchedNames.has(before.name) && isTouched(before, now, true),
   );
   const removed = revised.filter(({ now }) => now?.isOnTarget !== true);
+  const withPlaces = (change: BundleChange): BundleChange => {
+    const { before, now: { facts, clusters } = {} } = revised.find((it) => it.before.name === change.name) ?? {};
+    const places = placesOfChange(before, facts && { facts, clusters: clusters ?? (() => []) });
+    return places === undefined ? change : { ...change, places };
+  };
   return {
     added: listed(added.map(({ facts }) => changeOf({ name: facts.name, after: facts }))),
-    changed: listed(changed.map(({ before, now }) => changeOf({ name: before.name, before, after: now?.facts }))),
-    removed: listed(removed.map(({ before }) => changeOf({ name: before.name, before }))),
+    changed: listed(changed.map(({ before, now }) => changeOf({ name: before.name, before, after: now?.facts }))).map(withPlaces),
+    removed: listed(removed.map(({ before }) => changeOf({ name: before.name, before }))).map(withPlaces),
     addedCount: added.length,
     changedCount: changed.length,
     removedCount: removed.length,

@@ -3,6 +3,7 @@ import type { Failure, RolloutKey } from "../verdict/rollout.ts";
 import { messageTextMax, reportedGitRepo } from "./compose.ts";
 import { shortenError } from "./errors/error-text.ts";
 import type { Message, MessageCluster, MessageGitRepo } from "./message.ts";
+import type { Stage } from "../verdict/stage.ts";
 
 /** The content of a message that is not about a rollout, but about a GitRepo itself, a bundle on a cluster, or a cluster. */
 export interface NewsContent {
@@ -13,6 +14,7 @@ export interface NewsContent {
   /** null if there is no rollout (yet). */
   readonly key: RolloutKey | null;
   readonly startedMs: number;
+  readonly stages?: readonly Stage[] | undefined;
   readonly cluster?: MessageCluster;
   readonly bundle?: { readonly namespace: string; readonly name: string };
   /** Fleet's message about the failure or drift; "" if there is none. */
@@ -40,6 +42,7 @@ export function composeNews(content: NewsContent, now: number): Message {
     createdMs: now,
     gitRepo,
     target: content.target,
+    ...(content.stages?.length && { stages: content.stages }),
     ...(content.cluster !== undefined && { cluster: content.cluster }),
     ...(content.bundle !== undefined && { bundle: content.bundle }),
     rollout: {

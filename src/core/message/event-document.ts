@@ -1,5 +1,3 @@
-import { appOfGitRepo } from "../app/name.ts";
-import { stageOn } from "../app/stage.ts";
 import { parseRepository, projectOf } from "../git/parse-repository.ts";
 import type { BundleChange, Changes } from "../verdict/bundles/bundle-changes.ts";
 import { openRecord } from "../template/open-record.ts";
@@ -13,6 +11,7 @@ import { mentionsIn } from "./chat/mentions.ts";
 import { streamName } from "./stream-name.ts";
 import { summary } from "./sentences/summary.ts";
 import { commitUrls } from "./links/commit-urls.ts";
+import { stageData, stageDataOf } from "./stage-data.ts";
 
 /** The data that templates and CEL read (core/event-schema/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
 export function eventDocument(message: Message, installation = message.installation ?? ""): SeenData {
@@ -24,7 +23,7 @@ export function eventDocument(message: Message, installation = message.installat
     ...sent,
     ...appData(message.appNews),
     harm: message.appNews?.harm ?? "",
-    stage: stageOf(message),
+    ...stageDataOf(message),
     installation,
     pullRequestsPending,
     gitRepo: { ...sent.gitRepo, project, annotations: openRecord(annotations) },
@@ -39,7 +38,7 @@ export function eventDocument(message: Message, installation = message.installat
 export function sentDocument(message: Message): EventData {
   const { gitRepo, rollout, installation = "" } = message;
   // A message without `app` was stored by an earlier version, which sent no `stage`. A retry must have the same body.
-  const stage = gitRepo.app === undefined ? "" : stageOf(message);
+  const { stage, ...ofStages } = gitRepo.app === undefined ? stageData([]) : stageDataOf(message);
   return {
     type: message.event,
     ...(installation !== "" && { installation }),
@@ -58,6 +57,7 @@ export function sentDocument(message: Message): EventData {
     rollout: sentRollout(rollout),
     target: { name: message.target },
     ...(stage !== "" && { stage }),
+    ...(message.stages && ofStages),
     cluster: message.cluster === undefined ? null : { namespace: message.cluster.namespace, name: message.cluster.name },
     bundle: message.bundle === undefined ? null : { namespace: message.bundle.namespace, name: message.bundle.name },
     pullRequests: message.pullRequests.map((it) => ({
@@ -113,10 +113,6 @@ function sentRollout(rollout: MessageRollout): EventData["rollout"] {
       clusters: failure.clusters.map((it) => ({ cluster: it.cluster, bundle: it.bundle, message: it.message })),
     },
   };
-}
-
-function stageOf({ target, gitRepo, appNews }: Message): string {
-  return stageOn(target, (appNews?.listed[0] ?? appOfGitRepo(gitRepo)).stage);
 }
 
 export function sentChanges({

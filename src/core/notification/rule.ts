@@ -52,6 +52,11 @@ export interface TargetSet {
   /** Equal for sets that divide and judge clusters in the same way, so that they can share one judgement. */
   readonly key: string;
   readonly targets: readonly Target[];
+  /**
+   * Set if no Notification wrote this set. It was made from the set `written`: the clusters of the unnamed target go to the target
+   * of their stage, if there is one (core/state/staging.ts).
+   */
+  readonly written?: TargetSet;
 }
 
 /**

@@ -5,6 +5,9 @@ import { type FilePlace, anyFolder, isCleared, nearest } from "./folders.ts";
 import type { Entry } from "./entry.ts";
 import { narrowed } from "./ledger.ts";
 import { type Stages, isForAllStages, stageOfFiles } from "./stage-files.ts";
+import { placesOf, placesOfChange, touchedSince } from "../verdict/bundles/places.ts";
+import { factsOn } from "../verdict/bundles/parts.ts";
+import { type Places, clusterStageIn } from "../verdict/stage.ts";
 
 // Decides which landings have changed one bundle. If the files of some landings explain the change, the others do not count.
 
@@ -28,7 +31,40 @@ export interface ChangedBundle {
 /** certain: the landing's own files explain the change · possible: another landing alone may have caused the change. */
 export type Authors = ReadonlyMap<Entry, "certain" | "possible">;
 
-export function authorsOf(changed: ChangedBundle, candidates: readonly Candidate[]): Authors {
+export interface PlacedAuthors {
+  readonly found: Authors;
+  /** Where one of the authors has changed the bundle; undefined if that may be on all its clusters. */
+  readonly placesOf: (entry: Entry) => Places | undefined;
+}
+
+/** Finds the authors for each stage that the change has touched, because landings for two stages can come in one rollout. */
+export function placedAuthorsOf(changed: ChangedBundle, candidates: readonly Candidate[]): PlacedAuthors {
+  const { bundle, before } = changed;
+  const touched = bundle === undefined || candidates.length < 2 ? [] : touchedSince(before, bundle);
+  if (bundle === undefined || touched.length === 0)
+    return { found: authorsOf(changed, candidates), placesOf: () => placesOfChange(before, bundle) };
+  const each = touched.map((clusters) => {
+    const [cluster] = clusters;
+    const own = clusterStageIn(cluster.stage);
+    const stages = { own, others: bundle.facts.stages?.filter((it) => it !== own) ?? [] };
+    const sides = { before: before && factsOn(before, cluster), bundle: { ...bundle, facts: factsOn(bundle.facts, cluster) } };
+    return { clusters, found: authorsOf({ ...changed, ...sides, stages }, candidates) };
+  });
+  // An author is certain only if it is so in each of its places.
+  const all = each
+    .flatMap((it) => [...it.found])
+    .sort(([, one], [, other]) => Number(one === "possible") - Number(other === "possible"));
+  return {
+    found: new Map(all),
+    placesOf: (entry) =>
+      placesOf(
+        each.flatMap((it) => (it.found.has(entry) ? it.clusters : [])),
+        bundle,
+      ),
+  };
+}
+
+function authorsOf(changed: ChangedBundle, candidates: readonly Candidate[]): Authors {
   const closest = nearest(candidates.map((it) => it.place));
   const explained = new Set(candidates.filter((it) => it.place === "inside").map((it) => it.entry.cameWith));
   const left = candidates.filter((it) => !isCleared(it.place, closest) && !isBystander(it, explained, changed));

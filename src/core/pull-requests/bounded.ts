@@ -53,6 +53,6 @@ function compacted(entry: Entry, { needsBundles }: { readonly needsBundles: bool
   return {
     ...entry,
     ...withoutHashes(entry),
-    ...(!keepsBundles && { bundles: undefined, details: { ...entry.details, changes: undefined } }),
+    ...(!keepsBundles && { bundles: undefined, places: undefined, details: { ...entry.details, changes: undefined } }),
   };
 }

@@ -5,6 +5,7 @@ import type { PodFault } from "../verdict/rollout.ts";
 import type { EntryState } from "./entry-state.ts";
 import type { FilePlace, MovedFolder } from "./folders.ts";
 import type { Trace } from "./trace.ts";
+import type { PlacesByBundle } from "../verdict/stage.ts";
 
 /** What became of one landing (a merged pull request or a push) on one target. `Trace` says which of its lines are left. */
 export interface Entry extends Trace {
@@ -34,10 +35,12 @@ export interface Entry extends Trace {
    * although each is a change. So "unchanged" is then known only of the group, and not of this entry.
    */
   readonly isJudgedInGroup?: true | undefined;
-  /** Set while `bundles` and `isShared` are provisional. It is removed when Fleet has shown all that its commit does. */
+  /** Set while `bundles`, `places` and `isShared` are provisional. It is removed when Fleet has shown all that its commit does. */
   readonly matching?: Matching | undefined;
   /** The bundles that the landing changed on the target. Empty means none. Absent means any, as in a GitRepo of one bundle. */
   readonly bundles?: readonly string[] | undefined;
+  /** For each bundle that the landing changed on only some of its clusters: those clusters. Absent if there is no such bundle. */
+  readonly places?: PlacesByBundle | undefined;
   /** Set if another landing alone may have caused the change of `bundles`. */
   readonly isShared?: true | undefined;
 

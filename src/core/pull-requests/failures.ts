@@ -34,6 +34,8 @@ export interface Trouble extends Moment {
   /** If set, the trouble concerns only the changes that came with these commits. */
   readonly onlyOf: ReadonlySet<string> | undefined;
   readonly failedNames: readonly string[];
+  /** Returns true for an entry that has changed only clusters which do not have the trouble. */
+  readonly spares?: ((entry: Entry) => boolean) | undefined;
   /** Set if this is the failure of one bundle among several. `isChanged`: its ids have changed with the commit. */
   readonly bundle?: { readonly name: string; readonly isChanged: boolean; readonly failure?: OwnFailure | undefined };
 }
@@ -103,8 +105,11 @@ export function withHeldUp(
   return withEntries(ledger, (entry) => {
     const { state, bundles } = entry;
     const isApart = (isPartial || ofBundles.length > 0) && bundles !== undefined;
-    const trouble = isApart ? ofBundles.find((it) => bundles.includes(it.bundle?.name ?? "")) : ofWhole;
-    if (trouble === undefined || state.word !== "open" || !present.includes(entry)) return entry;
+    const trouble = isApart
+      ? ofBundles.find((it) => bundles.includes(it.bundle?.name ?? "") && it.spares?.(entry) !== true)
+      : ofWhole;
+    if (trouble === undefined || trouble.spares?.(entry) === true || state.word !== "open" || !present.includes(entry))
+      return entry;
     const { commit, ms, ready, total, offline, standingSinceMs, hasOpenChange, bundle } = trouble;
     const isStanding = standingSinceMs !== undefined;
     if (!isStanding && !mayHaveChanged(entry)) return entry;
@@ -139,9 +144,12 @@ export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
   const isRedeployed = standingSinceMs === undefined && bundle?.isChanged === true;
   const isMatched = ({ bundles, state }: Entry) =>
     bundle === undefined || (bundles?.includes(bundle.name) ?? state.jobError === undefined);
-  const matched = present.filter((it) => isMatched(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
+  const matched = present
+    .filter((it) => trouble.spares?.(it) !== true)
+    .filter((it) => isMatched(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
   const lastChange = matched.findLast((it) => it.impact === "own")?.cameWith ?? "";
-  const suspects = matched.filter(suspicion(bundle === undefined ? ledger : { entries: matched, lastChange }, trouble));
+  const isOfWhole = bundle === undefined && matched.length === present.length;
+  const suspects = matched.filter(suspicion(isOfWhole ? ledger : { entries: matched, lastChange }, trouble));
   // A file outside all apps may be shared by them. But a change in the bundle's own folder is the more likely cause.
   const changing = narrowed(
     suspects.filter((it) => !changesNoBundle(it)),

@@ -4,6 +4,7 @@ import type { Entry, EntryDetails } from "./entry.ts";
 import { mayConcern } from "./folders.ts";
 import { isOverwritten } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
+import { overlap } from "../verdict/bundles/places.ts";
 
 /*
  * What became of each pull request? Every stream keeps a ledger with one entry for each landing (a merged pull request or a
@@ -98,7 +99,13 @@ export function impactOf({ impact, state }: Pick<Entry, "impact" | "state">): En
 }
 
 export function sharesBundle(one: Entry, other: Entry): boolean {
-  return one.bundles?.some((it) => other.bundles?.includes(it) !== false) ?? !changesNoBundle(other);
+  const isShared = (name: string) => other.bundles?.includes(name) !== false && overlap(one.places?.[name], other.places?.[name]);
+  return bundlesOf(one)?.some(isShared) ?? !changesNoBundle(other);
+}
+
+/** `Entry.bundles`, or a GitRepo's only bundle if the entry has changed it on some of its clusters. */
+export function bundlesOf({ bundles, places }: Pick<Entry, "bundles" | "places">): readonly string[] | undefined {
+  return bundles ?? (places && Object.keys(places));
 }
 
 /** True if the entry's own files explain the change of the target. */

@@ -4,10 +4,10 @@ import type { Changes } from "../verdict/bundles/bundle-changes.ts";
 import { differenceOf, isTouched } from "../verdict/bundles/bundle-difference.ts";
 import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 import { isPartlyApplied, mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
-import { authorsOf } from "./authors.ts";
+import { placedAuthorsOf } from "./authors.ts";
 import { configuredFolders, foldersAround, placesAmong } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
-import { type Ledger, type SeenBundle, hasLeft, withDetails, withEntries } from "./ledger.ts";
+import { type Ledger, type SeenBundle, bundlesOf, hasLeft, withDetails, withEntries } from "./ledger.ts";
 import type { Stages } from "./stage-files.ts";
 import { foldersNamedIn, unwrittenBundlesOf } from "./unwritten-bundles.ts";
 
@@ -23,10 +23,12 @@ export interface MatchContext {
   /** Set if the Job has failed. */
   readonly jobError: string | undefined;
   /** Set if the entries should keep what happened to their bundles. `before` has those of the bundles that existed before. */
-  readonly describe?: ((names: readonly string[], before: readonly BundleFacts[]) => Changes) | undefined;
+  readonly describe?:
+    | ((change: { names: readonly string[]; before: readonly BundleFacts[] } & Pick<Entry, "places">) => Changes)
+    | undefined;
 }
 
-type Match = Pick<Entry, "bundles" | "isShared">;
+type Match = Pick<Entry, "bundles" | "places" | "isShared">;
 
 /** Matches the new entries to bundles. This is repeated in each pass, until Fleet has shown all that the commit does. */
 export function withMatchedBundles(ledger: Ledger, { rollout, stages, jobError, describe }: MatchContext): Ledger {
@@ -49,17 +51,16 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, jobError, 
     const unwritten = jobError === undefined ? undefined : unwrittenBundlesOf(entry, { rollout, error: jobError });
     if (unwritten !== undefined)
       return withPartialMatch(entry, { unwritten, written: matches.get(entry)?.bundles ?? [], isFinal });
-    const { bundles, isShared } = matches.get(entry) ?? {};
-    const isListed = bundles !== undefined && bundles.length > 0 && ledger.bundles !== undefined && entry.number !== 0;
-    const changes = isListed
-      ? describe?.(
-          bundles,
-          bundles.flatMap((it) => before.get(it) ?? []),
-        )
-      : undefined;
-    if (!isFinal && isSameValue([bundles, isShared, changes], [entry.bundles, entry.isShared, entry.details.changes]))
-      return entry;
-    return withDetails({ ...entry, bundles, isShared, matching: isFinal ? undefined : entry.matching }, { changes });
+    const { bundles, places, isShared } = matches.get(entry) ?? {};
+    const names = bundlesOf({ bundles, places }) ?? [];
+    const isListed = names.length > 0 && ledger.bundles !== undefined && entry.number !== 0;
+    const changes = isListed ? describe?.({ names, before: names.flatMap((it) => before.get(it) ?? []), places }) : undefined;
+    const isSame = isSameValue(
+      [bundles, places, isShared, changes],
+      [entry.bundles, entry.places, entry.isShared, entry.details.changes],
+    );
+    if (!isFinal && isSame) return entry;
+    return withDetails({ ...entry, bundles, places, isShared, matching: isFinal ? undefined : entry.matching }, { changes });
   });
   const bundles = isFinal ? seenBundles(targetBundles, before) : ledger.bundles;
   if (isSameValue(bundles, ledger.bundles)) return matched;
@@ -83,7 +84,7 @@ function withPartialMatch(entry: Entry, { written, unwritten, isFinal }: Partial
   const appliedTo = isFinal && written.length > 0 ? written : entry.matching?.appliedTo;
   return isSameValue([bundles, appliedTo], [entry.bundles, entry.matching?.appliedTo])
     ? entry
-    : { ...entry, bundles, matching: entry.matching && { ...entry.matching, appliedTo } };
+    : { ...entry, bundles, places: undefined, matching: entry.matching && { ...entry.matching, appliedTo } };
 }
 
 /** The list is limited because each stream stores it. */
@@ -153,7 +154,10 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
       place: placeIn(name),
       isInParent: innermost.some(isParent),
     }));
-    return { name, found: authorsOf({ gitRepo, name, bundle: byName.get(name), before: before.get(name), stages }, candidates) };
+    return {
+      name,
+      ...placedAuthorsOf({ gitRepo, name, bundle: byName.get(name), before: before.get(name), stages }, candidates),
+    };
   });
   // An entry may be matched to no bundle only if some Bundle has changed, even if only for other targets. The exception is the
   // fix of a failed Job: it may change no bundle, and its author still waits for the outcome.
@@ -168,7 +172,10 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
     if (own.length === 0 && (mayClear || isForOtherTargets)) return { bundles: [] };
     const isInDoubt = authored.length > 0 && authored.every((it) => it.found.get(entry) === "possible");
     const isShared = (entries.length > 1 && isInDoubt) || undefined;
-    return { bundles: isOnlyBundle || own.length > matchedBundlesMax ? undefined : own.length > 0 ? own : named, isShared };
+    if (own.length > matchedBundlesMax) return { isShared };
+    const placed = authored.map((it) => [it.name, it.placesOf(entry)] as const).filter(([, it]) => it !== undefined);
+    const places = placed.length > 0 ? Object.fromEntries(placed) : undefined;
+    return { bundles: isOnlyBundle ? undefined : own.length > 0 ? own : named, places, isShared };
   };
   return new Map(files.map((it) => [it.entry, matchFor(it)]));
 }

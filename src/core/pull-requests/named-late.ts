@@ -4,6 +4,7 @@ import type { Entry } from "./entry.ts";
 import { type Ledger, mayHaveChanged } from "./ledger.ts";
 import { placedTraceOf } from "./move.ts";
 import { inDoubt } from "./trace.ts";
+import { isSameValue } from "../fleet/same-record.ts";
 
 /**
  * The git host can name a commit's pull request late. This replaces the entries that were taken for pushes by one entry for the
@@ -46,12 +47,13 @@ function othersOf(names: readonly string[] | undefined, ownCommits: readonly str
   return others?.length === 0 ? undefined : others;
 }
 
-function combinedMatch(pushes: readonly Entry[], main: Entry): Pick<Entry, "bundles" | "matching" | "details"> {
+function combinedMatch(pushes: readonly Entry[], main: Entry): Pick<Entry, "bundles" | "places" | "matching" | "details"> {
   const union = (lists: readonly (readonly string[] | undefined)[]) =>
     lists.every((it) => it !== undefined) ? [...new Set(lists.flat())] : undefined;
   const folders = union(pushes.map((it) => it.matching?.folders));
   return {
     bundles: union(pushes.map((it) => it.bundles)),
+    places: pushes.every((it) => isSameValue(it.places, main.places)) ? main.places : undefined,
     matching: folders && { ...main.matching, folders, files: union(pushes.map((it) => it.matching?.files)) },
     details: { ...main.details, changes: undefined },
   };

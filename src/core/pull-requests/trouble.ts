@@ -3,6 +3,7 @@ import type { Entry, TroubledBundle } from "./entry.ts";
 import { type Ledger, hasLeft, idOf, isCertain, isOpen, isRevert, withEntries } from "./ledger.ts";
 import { formerDigestOf } from "./match-bundles.ts";
 import { isOverwritten } from "./trace.ts";
+import { isWellOnOwnClusters } from "./own-clusters.ts";
 
 // A change that was in trouble needs evidence to turn green: its lines must be there, and must not have been switched off.
 
@@ -28,7 +29,9 @@ export function withTrouble(ledger: Ledger, { byName }: TargetBundles, numberPre
     if (isOverwritten(entry) || (state.jobError !== undefined && bundles === undefined)) return entry;
     const isOwn = (it: TargetBundle) =>
       bundles?.includes(it.facts.name) ?? (byName.size === 1 || it.trouble?.isStanding === false);
-    const found = troubled.filter((it) => isOwn(it) && noted.every(({ name }) => name !== it.facts.name));
+    const found = troubled.filter(
+      (it) => isOwn(it) && !isWellOnOwnClusters(entry, it) && noted.every(({ name }) => name !== it.facts.name),
+    );
     // A revert is meant to restore the bundle's former digest, so that digest is no sign that the revert was switched off.
     const isUndoing = () => isRevert(entry, ledger, numberPrefix);
     const added = found

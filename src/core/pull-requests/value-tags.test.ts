@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import type { GitValues } from "../fleet/helm-values.ts";
 import { type Landing, changedFileOf } from "../git/landing.ts";
-import { type ValueTags, tagsAfterMove, tagsAfterSuccess } from "./value-tags.ts";
+import { tagsAfterSuccess } from "./bundle-tags.ts";
+import { type ValueTags, tagsAfterMove } from "./value-tags.ts";
 
 const bump = (from: number, to: number, name = "web") =>
   `   image:\n     repository: ${name}\n-    tag: v${from}\n+    tag: v${to}\n`;

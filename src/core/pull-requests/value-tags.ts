@@ -1,15 +1,12 @@
-import { bundleNameOf } from "../fleet/bundle-name.ts";
-import { isSameValue } from "../fleet/same-record.ts";
-import { type Version, isSameVersion, listedVersions, versionsMax } from "../fleet/version.ts";
+import { type Version, isSameVersion, versionsMax } from "../fleet/version.ts";
 import { type ChangedFile, type Landing, type LandingsBetween, mayHoldValues } from "../git/landing.ts";
 import type { TagEdits } from "../git/tag-edits.ts";
-import type { TargetBundle } from "../verdict/rollout.ts";
 import { type Placing, folderOf, isFleetYaml, mayConcern } from "./folders.ts";
+import type { Part } from "../verdict/stage.ts";
 
 /*
- * Fleet keeps the Helm values of fleet.yaml in a Secret, so an image's tag in them is seen only in the diff that sets it. A diff does
- * not show which clusters its line is for. Fleet's ids do: a tag counts for a bundle if its options changed on every cluster of the
- * target, and nothing but that tag can be the reason.
+ * Fleet keeps the Helm values of fleet.yaml in a Secret, so an image's tag in them is seen only in the diff that sets it. This file
+ * sums up those diffs, and bundle-tags.ts finds the clusters that they are for.
  */
 
 export interface ValueTags {
@@ -21,8 +18,13 @@ export interface ValueTags {
   readonly ran?: readonly BundleTags[] | undefined;
 }
 
-export interface BundleTags {
+export interface BundleTags extends Tagged {
   readonly name: string;
+  /** One for each of `BundleFacts.parts`. `tags` then has the tags that all of them have. */
+  readonly parts?: readonly (Part & Tagged)[] | undefined;
+}
+
+export interface Tagged {
   /** See `TargetBundle.values`. */
   readonly optionIds: readonly string[];
   readonly tags: readonly Version[];
@@ -37,9 +39,11 @@ export interface Edits {
 export interface PlacedTag extends Version {
   /** Set if the tag is in a fleet.yaml: the folder of that file. */
   readonly folder?: string | undefined;
+  /** Set if the tag is in any other file: its path. */
+  readonly file?: string | undefined;
 }
 
-const noEdits: Edits = { removed: [], added: [], others: "none" };
+export const noEdits: Edits = { removed: [], added: [], others: "none" };
 const unclear: Edits = { ...noEdits, others: "unclear" };
 
 /** Adds the tag edits of the landings between the ledger's commit and another commit. */
@@ -60,8 +64,7 @@ export function tagsAfterMove(tags: ValueTags | undefined, way: LandingsBetween,
 }
 
 function editsOf({ path, tags = { ...noEdits, others: "harmless" } }: ChangedFile): Edits {
-  const folder = isFleetYaml(path) ? folderOf(path) : undefined;
-  const placed = (it: Version) => (folder === undefined ? it : { ...it, folder });
+  const placed = (it: Version) => (isFleetYaml(path) ? { ...it, folder: folderOf(path) } : { ...it, file: path });
   return { removed: tags.removed.map(placed), added: tags.added.map(placed), others: tags.others };
 }
 
@@ -69,7 +72,7 @@ function sum(earlier: Edits, later: Edits): Edits {
   const added = [...earlier.added];
   const removed = [...earlier.removed];
   for (const tag of later.removed) {
-    const index = added.findIndex((it) => isSameVersion(it, tag) && it.folder === tag.folder);
+    const index = added.findIndex((it) => isSameVersion(it, tag) && it.folder === tag.folder && it.file === tag.file);
     if (index === -1) removed.push(tag);
     else added.splice(index, 1);
   }
@@ -80,53 +83,4 @@ function sum(earlier: Edits, later: Edits): Edits {
   if (removed.length < earlier.removed.length + later.removed.length) others.add("harmless");
   if (others.has("unclear") || added.length + removed.length > 2 * versionsMax) return unclear;
   return { removed, added, others: others.has("harmless") ? "harmless" : "none" };
-}
-
-interface Target {
-  readonly gitRepo: { readonly name: string };
-  readonly targetBundles?: { readonly byName: ReadonlyMap<string, Valued> } | undefined;
-}
-
-type Valued = Pick<TargetBundle, "facts" | "values">;
-
-/** Records the tags once every cluster runs the ledger's commit. Returns `tags` itself if nothing has changed. */
-export function tagsAfterSuccess(tags: ValueTags | undefined, target: Target): ValueTags | undefined {
-  const ran = tagsOn(tags, target);
-  if (ran.length === 0) return undefined;
-  return isSameValue(ran, tags?.ran) ? tags : { before: ran, edits: noEdits, ...tags, ran };
-}
-
-/** The tags of the ledger's commit, for each bundle that has values from git. Fleet's objects must show all of that commit. */
-export function tagsOn(known: ValueTags | undefined, { gitRepo, targetBundles }: Target): readonly BundleTags[] {
-  const bundles = [...(targetBundles?.byName.values() ?? [])].filter((it) => it.values !== undefined);
-  bundles.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
-  const formers = new Map((known?.ran ?? known?.before)?.map((it) => [it.name, it]));
-  return bundles.map((bundle) => {
-    const { name } = bundle.facts;
-    const former = formers.get(name);
-    const isSettled = known === undefined || known.ran !== undefined;
-    const tags = isSettled ? (former?.tags ?? []) : tagsOf(bundle, { former, edits: known.edits, gitRepo: gitRepo.name });
-    return { name, optionIds: bundle.values?.optionIds ?? [], tags };
-  });
-}
-
-function tagsOf(
-  { facts, values }: Valued,
-  { former, edits, gitRepo }: { former: BundleTags | undefined; edits: Edits; gitRepo: string },
-): readonly Version[] {
-  const { tags = [], optionIds = [] } = former ?? {};
-  const kept = optionIds.filter((it) => values?.optionIds.includes(it)).length;
-  if (kept > 0 && kept === optionIds.length) return tags;
-  if (edits.others === "unclear") return [];
-  // A tag that is added without a removal overrides some other tag, and the diff may not show which.
-  const isOverride = edits.added.length > edits.removed.length;
-  const isTouched = (tag: Version) =>
-    edits.removed.some((it) => it.version === tag.version) || edits.added.some((it) => it.name === tag.name && it.name !== "");
-  const untouched = isOverride ? [] : tags.filter((it) => !isTouched(it));
-  if (kept > 0) return untouched;
-  const isSole = former !== undefined && edits.others === "none" && listedVersions(edits.added).length === 1;
-  const isOwn = ({ folder }: PlacedTag) =>
-    values?.from === "shared" && folder !== undefined && bundleNameOf(gitRepo, folder) === facts.name;
-  const added = edits.added.filter((it) => isSole || isOwn(it));
-  return listedVersions([...added.map(({ folder: _folder, ...it }) => it), ...untouched]);
 }

@@ -3,6 +3,7 @@ import type { Entry } from "./entry.ts";
 import type { Departure, EntryState, Moment } from "./entry-state.ts";
 import {
   type Ledger,
+  bundlesOf,
   changesNoBundle,
   copiedAs,
   hasLeft,
@@ -72,8 +73,9 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
   });
   const version = ledger.version + 1;
   const arriving = ledger.entries.filter((it) => isOpen(it.state) && it.impact === "own" && !hasLeft(it));
-  const momentFor = ({ bundles }: Entry) => {
-    const counts = isByBundle && bundles !== undefined ? targetBundles?.countsOf(bundles) : undefined;
+  const momentFor = (entry: Entry) => {
+    const bundles = bundlesOf(entry);
+    const counts = isByBundle && bundles !== undefined ? targetBundles?.countsOf(bundles, entry.places) : undefined;
     return counts === undefined || counts.total === 0 ? moment : momentOf(counts, moment);
   };
   const wordFor = (entry: Entry): Said | undefined => {

@@ -9,8 +9,9 @@ import { gateTimeOf } from "../gate/gate-time.ts";
 import { healthyForMsOf } from "../gate/gate-times.ts";
 import type { GateTime } from "../message/history/for-history.ts";
 import { isHistory } from "../notification/resolving/context-conflicts.ts";
-import type { Rule } from "../notification/rule.ts";
+import type { Rule, TargetSet } from "../notification/rule.ts";
 import type { Rollout } from "../verdict/rollout.ts";
+import { stageTargetsIn } from "../state/staging.ts";
 
 type Judged = Parameters<typeof consider>[1] & { readonly judgement: Judgement; readonly view: GitRepoView };
 
@@ -44,8 +45,13 @@ export function gateTimeFor(
 ): GateTime | undefined {
   if (!isHistory(rule)) return undefined;
   // The unnamed target has other clusters in a Notification with other targets.
-  const clustersOf = ({ target, targets }: Rule) => target || targets.targets.map((it) => `/${it.name}`).join("");
-  const gates = rules.filter((it) => healthyForMsOf(it) > 0 && clustersOf(it) === clustersOf(rule));
+  const unnamedIn = ({ targets }: TargetSet) => targets.map((it) => `/${it.name}`).join("");
+  const clustersOf = ({ target, targets }: Rule) => target || unnamedIn(targets.written ?? targets);
+  // A gate on the clusters of all stages shows in the history of each.
+  const { written } = rule.targets;
+  const isOfStage = written !== undefined && stageTargetsIn(rule.targets).includes(rule.target);
+  const own = new Set([clustersOf(rule), ...(isOfStage ? [unnamedIn(written)] : [])]);
+  const gates = rules.filter((it) => healthyForMsOf(it) > 0 && own.has(clustersOf(it)));
   const [longest] = gates.sort((one, other) => healthyForMsOf(other) - healthyForMsOf(one));
   if (longest === undefined) return undefined;
   const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;

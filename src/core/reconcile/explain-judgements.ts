@@ -1,7 +1,6 @@
 import { identityOf, streamKey } from "../delivery/stream/stream.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import { shortHash } from "../fleet/short-hash.ts";
-import { healthyForMsOf } from "../gate/gate-times.ts";
 import type { Rule } from "../notification/rule.ts";
 import { Alarm } from "../verdict/alarm.ts";
 import type { Judgement } from "../verdict/judge.ts";
@@ -12,24 +11,25 @@ import type { WorkloadAnswer, WorkloadRead } from "../workloads/workload-reads.t
 /** The pause after an answer about workloads, so that one verdict covers all answers that arrive together. */
 const answersGatheredMs = 250;
 
-/** Returns a function that adds what the workloads show to a rule's verdict, once for each target in this pass. */
+/** `key` tells apart the ways in which the clusters are divided. */
+export type Explain = (judgement: Judgement, place: Pick<Rule, "targets" | "target"> & { readonly key: string }) => Judgement;
+
+/** Returns a function that adds what the workloads show to a verdict, once for each target in this pass. */
 export function explaining(
   { workloads: reads, inventory, delivery }: CoreState,
   { view, rules }: { view: GitRepoView; rules: readonly Rule[] },
   now: number,
-): (judgement: Judgement, rule: Rule) => Judgement {
+): Explain {
   if (reads === undefined) return (judgement) => judgement;
   const explained = new Map<Judgement, Judgement>();
-  return (judgement, rule) => {
-    // A gate decides whether a change may go on, so nothing of it, not even its text, may depend on reading workloads.
-    if (healthyForMsOf(rule) > 0) return judgement;
+  return (judgement, { targets, target, key }) => {
     const known = explained.get(judgement);
     if (known !== undefined) return known;
-    const alike = rules.filter((it) => it.targets.key === rule.targets.key && it.target === rule.target);
+    const alike = rules.filter((it) => it.targets.key === targets.key && it.target === target);
     const streams = alike.flatMap((it) => delivery.streams.get(streamKey(identityOf(it, view.gitRepo, ""))) ?? []);
     const stored = streams.flatMap(({ journal, ledger }) => [...(journal.lastRun?.bundles ?? []), ...(ledger.bundles ?? [])]);
     const alarm = new Alarm(now);
-    const targetKey = `${shortHash(rule.targets.key)} ${rule.target}`;
+    const targetKey = `${shortHash(key)} ${target}`;
     const rollout = withWorkloads(judgement, { reads, view, inventory, targetKey, alarm }, stored);
     const result = { ...judgement, rollout, wakeAtMs: Math.min(judgement.wakeAtMs, alarm.nextMs) };
     explained.set(judgement, result);

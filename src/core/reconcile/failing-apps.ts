@@ -1,16 +1,15 @@
 import { z } from "zod";
 import { appsOn } from "../app/apps-on.ts";
-import { type FailingApp, failingAppsOn } from "../app/failing-apps.ts";
+import { type FailingApp, failingAppsAmong } from "../app/failing-apps.ts";
 import { deflated, inflated } from "../delivery/storage/deflated.ts";
 import type { Shape } from "../delivery/storage/shape.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
-import type { TargetSet } from "../notification/rule.ts";
 import { Alarm } from "../verdict/alarm.ts";
-import type { Judgement } from "../verdict/judge.ts";
 import { type RolloutMemory, noteFailingApps } from "../verdict/tracking/memory.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { harms } from "../event-schema/app-data.ts";
+import type { Judging } from "./judging.ts";
 
 // The gauge of failing apps belongs to no destination, so no filter, typo or suspension can hide an app from it. Its alerts are
 // stored with the GitRepo's memory, so that the next Lease holder goes on with them.
@@ -22,6 +21,7 @@ const text = z.string();
 const storedApp = z.object({
   target: text,
   stage: text,
+  isProduction: z.boolean().optional(),
   bundle: text,
   name: text,
   namespace: text,
@@ -33,31 +33,33 @@ const storedApps = text.transform(inflated).pipe(z.array(storedApp));
 interface Followed {
   readonly gitRepo: GitRepoRecord;
   readonly memory: RolloutMemory;
-  readonly judge: (targets: TargetSet) => ReadonlyMap<string, Judgement>;
+  readonly judging: Judging;
 }
 
 /** Updates the GitRepo's series in the gauge. Returns the time at which they may change without a new input. */
-export function followFailingApps(state: CoreState, { gitRepo, memory, judge }: Followed, now: number): number {
+export function followFailingApps(state: CoreState, { gitRepo, memory, judging }: Followed, now: number): number {
   const { failingApps, notifications } = state;
   if (failingApps === undefined) {
     noteFailingApps(memory, "");
     return Infinity;
   }
   const before = failingApps.get(gitRepo.uid) ?? restored(memory.failingApps);
-  const { targets, isComplete } = notifications.resolution.stagesOf(gitRepo);
-  const [judgements, alarm] = [judge(targets), new Alarm(now)];
-  const hasClusters = [...judgements.values()].some((it) => it.rollout.clusters.total > 0);
-  const found = targets.targets.flatMap(({ name, timing: { settleMs } }) => {
-    const { rollout, wakeAtMs = Infinity } = judgements.get(name) ?? {};
-    if (rollout === undefined) return [];
-    alarm.passed(wakeAtMs);
-    const open = before.filter((it) => it.target === name);
-    const due = failingAppsOn(open, { rollout, apps: appsOn(rollout, {}), settleMs, alarm });
-    // A failure of the whole GitRepo shows in every target. It counts in those that have clusters, or else in the unnamed one.
-    const isOccupied = rollout.clusters.total > 0 || (name === "" && !hasClusters);
-    return due.filter((it) => isOccupied || open.some(({ bundle }) => bundle === it.bundle));
+  const targets = notifications.resolution.finestTargetsOf(gitRepo);
+  const wholes = targets.targets.map(({ name: target, timing: { settleMs } }) => {
+    const { rollout } = judging.of({ targets, target, readsWorkloads: false });
+    return { target, settleMs, rollout };
   });
-  const after = [...found, ...(isComplete ? [] : before.filter((it) => !judgements.has(it.target)))];
+  const hasClusters = wholes.some((it) => it.rollout.clusters.total > 0);
+  const places = wholes.flatMap(({ rollout: whole, ...place }) => {
+    const byStage = [...(whole.stages?.verdicts().values() ?? [])];
+    // A failure of the whole GitRepo shows in every target. It counts in those that have clusters, or else in the unnamed one.
+    const isOccupied = whole.clusters.total > 0 || (place.target === "" && !hasClusters);
+    return (byStage.length > 0 ? byStage : [whole]).map((rollout) => ({ ...place, rollout, isOccupied }));
+  });
+  const alarm = new Alarm(now);
+  const after = wholes
+    .slice(0, 1)
+    .flatMap(({ rollout }) => failingAppsAmong(before, { places, apps: appsOn(rollout, {}), alarm }));
   failingApps.set(gitRepo.uid, after);
   if (!isSameValue(before, after)) noteFailingApps(memory, stored(after));
   return alarm.nextMs;

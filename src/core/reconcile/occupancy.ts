@@ -5,7 +5,7 @@ import { traitsOf } from "../destination/traits.ts";
 import { keyOf } from "../fleet/record-key.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
-import type { Rule } from "../notification/rule.ts";
+import type { Rule, TargetSet } from "../notification/rule.ts";
 import type { Judgement } from "../verdict/judge.ts";
 import { reasonCodes } from "../verdict/reasons/reason-codes.ts";
 import type { Rollout } from "../verdict/rollout.ts";
@@ -37,7 +37,7 @@ interface Occupant extends Pick<Judgement, "rollout" | "eachCluster"> {
 export function occupancyOf(state: CoreState, occupant: Occupant): Occupancy {
   const { rule, division, rollout, eachCluster } = occupant;
   const { clusters, phase, target, waitingFor } = rollout;
-  if (clusters.total > 0 || rule.targets.targets.length === 1) return { kind: "occupied", rollout, eachCluster };
+  if (clusters.total > 0 || !isDivided(rule.targets)) return { kind: "occupied", rollout, eachCluster };
   const streamIn = (name: string) =>
     state.delivery.streams.get(streamKey(identityOf({ ...rule, target: name }, rollout.gitRepo, "")));
   const isKept = (name: string) => phase === "failed" && hasLostBundles(name, streamIn(name), division);
@@ -50,6 +50,10 @@ export function occupancyOf(state: CoreState, occupant: Occupant): Occupancy {
   // Until the commit is confirmed, its Job may have cloned the next one.
   if (reasons.length > 0) return { kind: "unsettled" };
   return { kind: "occupied", rollout: { ...rollout, phase: "ready", confirming: false, waitingFor: [] } };
+}
+
+function isDivided({ targets, written }: TargetSet): boolean {
+  return targets.length > 1 || written !== undefined;
 }
 
 /** The target's clusters from which the rollout has taken a bundle. A cluster that was deleted is not among them. */

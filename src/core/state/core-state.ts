@@ -4,7 +4,7 @@ import { ClusterClaims } from "./cluster-claims.ts";
 import type { ClusterWatch } from "./cluster-watch.ts";
 import { type DeliveryState, newDeliveryState } from "../delivery/stream/state.ts";
 import { RepositoryGroups } from "../group/repository-groups.ts";
-import { Inventory } from "../fleet/inventory.ts";
+import { type GitRepoView, Inventory } from "../fleet/inventory.ts";
 import type { GitRepoReference } from "../fleet/record.ts";
 import { GitRepoIndex } from "./git-repo-index.ts";
 import { type Handover, newHandover } from "../shards/handover.ts";
@@ -22,6 +22,9 @@ import type { GitRepoNames, ToName } from "../app/name.ts";
 import type { IsOwnHost } from "../destination/account.ts";
 import type { Site } from "../destination/host.ts";
 import { gitHubCom } from "../destination/hosts/github-site.ts";
+import { Stagings } from "./stagings.ts";
+import type { Staging } from "./staging.ts";
+import type { TargetSet } from "../notification/rule.ts";
 
 /** The names of a GitRepo's apps, with what they were made from (app-names.ts). */
 export interface KeptNames {
@@ -56,6 +59,10 @@ export interface CoreState {
   /** True if git history can be read from the host without a Notification's account. In a replay, that holds for every host. */
   readonly canAskGitOf: (host: string) => boolean;
   readonly clusterClaims: ClusterClaims;
+  /** Read it with `stagingOf`. */
+  readonly stagings: Stagings;
+  /** The stages that have a history, as text, by GitRepo uid. If they change, a stream may have lost its rule. */
+  readonly historyStages: Map<string, string>;
   /** By GitRepo uid, then by rule. */
   readonly reportedBundles: Map<string, Map<string, ReportedBundles>>;
   readonly clusterWatch: ClusterWatch;
@@ -118,8 +125,9 @@ export function newCoreState({
     readonly exportsApps?: boolean;
   }): CoreState {
   const delivery = newDeliveryState(shard);
+  const inventory = new Inventory();
   return {
-    inventory: new Inventory(),
+    inventory,
     memories: new Map(),
     gitRepos: new GitRepoIndex(),
     gitReposElsewhere: new GitRepoIndex(),
@@ -132,6 +140,8 @@ export function newCoreState({
     installation,
     canAskGitOf,
     clusterClaims: new ClusterClaims(),
+    stagings: new Stagings(inventory),
+    historyStages: new Map(),
     reportedBundles: new Map(),
     clusterWatch: { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 },
     knownGit: new KnownGitByTenant(),
@@ -153,6 +163,11 @@ export function newCoreState({
     isReportDue: false,
     waits: { sinceMs: new Map(), dueMs: Infinity, gitErrors: new Map() },
   };
+}
+
+/** The stages of a GitRepo under these targets. The view's GitRepo must have the names of its apps (`withAppNames`). */
+export function stagingOf({ stagings, notifications }: CoreState, view: GitRepoView, targets: TargetSet): Staging {
+  return stagings.of({ view, targets, sources: () => notifications.resolution.stageSourcesOf(view.gitRepo) });
 }
 
 /** Notes that the GitRepo's rules or group may have changed. Other GitRepos of its repository may then gain or lose a context. */

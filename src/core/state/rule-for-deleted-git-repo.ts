@@ -4,6 +4,8 @@ import { asksToFollow, isFollowed } from "../delivery/stream/followed.ts";
 import { selectsWithLabels } from "../notification/resolving/match.ts";
 import type { Rule } from "../notification/rule.ts";
 import { keyOf } from "./notification-set.ts";
+import { isHistory } from "../notification/resolving/context-conflicts.ts";
+import { withStageTargets } from "./staging.ts";
 
 /**
  * The rule for a stream's last messages after its GitRepo was deleted; null if none is known. Prefers the Notification's current
@@ -12,7 +14,7 @@ import { keyOf } from "./notification-set.ts";
  */
 export function ruleForDeletedGitRepo(state: CoreState, { rule, identity, repo }: StreamState): Rule | null {
   // A deleted GitRepo cannot be matched against selectors, so look among all rules of its namespace.
-  const current = state.notifications.resolution.clusterRulesOf(identity.gitRepoNamespace).find((it) => isRuleOf(it, identity));
+  const current = ruleAmong(state.notifications.resolution.clusterRulesOf(identity.gitRepoNamespace), identity);
   const last =
     ruleWithoutLabels(state, { ...identity, repo }) ?? rule ?? (isSelectedByLabels(state, identity) ? current : null) ?? null;
   if (last === null) return null;
@@ -41,7 +43,15 @@ export function ruleWithoutLabels(state: CoreState, identity: StreamIdentity & {
     branch: "",
     revision: "",
   };
-  return state.notifications.resolution.rulesOf(gitRepo).rules.find((it) => isRuleOf(it, identity)) ?? null;
+  return ruleAmong(state.notifications.resolution.rulesOf(gitRepo).rules, identity) ?? null;
+}
+
+/** The history of a stage that clusters gave has no written rule of its own. */
+function ruleAmong(rules: readonly Rule[], identity: StreamIdentity): Rule | undefined {
+  const { target } = identity;
+  const own = rules.find((it) => isRuleOf(it, identity));
+  const whole = own ? undefined : rules.find((it) => isHistory(it) && isRuleOf(it, { ...identity, target: "" }));
+  return own ?? (whole && { ...whole, target, targets: withStageTargets(whole.targets, [target]) });
 }
 
 /** True if the stream of that identity belongs to the rule, provided that its GitRepo is selected. */

@@ -23,6 +23,7 @@ import {
 } from "./scope.ts";
 import { withUnappliedChange } from "./clusters/whose-change.ts";
 import { targetBundlesOf } from "./bundles/target-bundles.ts";
+import type { JudgedOnce } from "./clusters/judged-once.ts";
 
 export interface Judgement {
   readonly rollout: Rollout;
@@ -55,11 +56,11 @@ export function judge({ view, memory, ...standards }: Subject & JudgingSettings,
  *
  * Bundles and groups use `phaseOf` too. Only a target without clusters is overruled later (reconcile/occupancy.ts).
  */
-export function judgeTargets(division: Division, now: number): ReadonlyMap<string, Judgement> {
+export function judgeTargets(division: Division, now: number, once?: JudgedOnce): ReadonlyMap<string, Judgement> {
   const onlyBundle = dividingByBundle(division);
   const ofBundles = new Map<BundleRecord, ReturnType<typeof judgeScopes>>();
   return new Map(
-    judgeScopes(division, now).map(({ judgement, ...whole }, index) => {
+    judgeScopes(division, now, once).map(({ judgement, ...whole }, index) => {
       const { scope, alarm, tally } = whole;
       const judgeAlone = (bundle: BundleRecord) => {
         if (!ofBundles.has(bundle)) ofBundles.set(bundle, judgeScopes(onlyBundle(bundle), now));
@@ -75,9 +76,9 @@ export function judgeTargets(division: Division, now: number): ReadonlyMap<strin
   );
 }
 
-function judgeScopes({ view, memory, targets, claimOn }: Division, now: number) {
-  const scopes = targets.map((target) => ({ scope: { view, memory, ...target }, alarm: new Alarm(now) }));
-  return tallyClusters(scopes, { view, memory, claimOn }).map(({ scope, alarm, tally }) => {
+function judgeScopes({ view, memory, staging, targets, claimOn }: Division, now: number, once?: JudgedOnce) {
+  const scopes = targets.map((target) => ({ scope: { view, memory, staging, ...target }, alarm: new Alarm(now) }));
+  return tallyClusters(scopes, { view, memory, claimOn }, once).map(({ scope, alarm, tally }) => {
     const findings = findReasons(scope, tally, now);
     return { scope, alarm, tally, findings, judgement: judgeScope(scope, { tally, findings }, alarm) };
   });

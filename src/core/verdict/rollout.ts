@@ -3,6 +3,7 @@ import type { AppName, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
 import type { BundleVersions, Version } from "../fleet/version.ts";
 import type { Damage, Origin } from "./failures/failure-states.ts";
 import type { ReasonCode } from "./reasons/reason-codes.ts";
+import type { Part, PlacesByBundle, Stage, TargetStages } from "./stage.ts";
 
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
 export interface RolloutKey {
@@ -129,6 +130,8 @@ export interface Rollout {
   readonly former?: FormerCommit;
   /** Absent for a group, and for the repository of an application. */
   readonly targetBundles?: TargetBundles;
+  /** core/reconcile adds this to a finished verdict. Absent for a group. */
+  readonly stages?: TargetStages<Rollout>;
   /** Set only for a group of GitRepos. */
   readonly gitRepos?: GitRepoCounts;
   /** Set for a group if a member is pinned to the commit. The commit may then not be on the group's branch. */
@@ -147,7 +150,7 @@ export interface TargetBundles {
   /** The bundles that Fleet is still taking off the target. */
   readonly leaving: ReadonlySet<string>;
   /** Counts the clusters that have any of these bundles. Other bundles do not affect a cluster's status here. */
-  readonly countsOf: (names: readonly string[]) => ClusterCounts;
+  readonly countsOf: (names: readonly string[], places?: PlacesByBundle) => ClusterCounts;
 }
 
 /** The ways in which Pods show that they will not become ready by waiting. */
@@ -176,6 +179,7 @@ export interface BundleOnCluster {
   readonly name: string;
   /** NAMESPACE/NAME of Fleet's Cluster. */
   readonly key: string;
+  readonly stage: Stage;
   readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
   readonly variant: string;
   readonly stagedDeploymentId: string;
@@ -226,9 +230,15 @@ export interface TargetBundle {
   readonly isApplied: boolean;
   /**
    * Set if the bundle has Helm values from git. `optionIds` has the first few hashes of its clusters' options. The options
-   * include the values, so other values give other hashes.
+   * include the values, so other values give other hashes. `parts` has the same for each of `facts.parts`.
    */
-  readonly values?: { readonly from: GitValues; readonly optionIds: readonly string[] } | undefined;
+  readonly values?:
+    | (OptionIds & Pick<Part, "stage"> & { readonly from: GitValues; readonly parts?: readonly (Part & OptionIds)[] })
+    | undefined;
+}
+
+interface OptionIds {
+  readonly optionIds: readonly string[];
 }
 
 /** What is remembered of a bundle, to compare it with the same bundle at a later commit. */
@@ -248,9 +258,16 @@ export interface BundleFacts {
   readonly byVariant?: BundleVersions | undefined;
   /** Set if the bundle's workloads were read. These images take precedence over the images in `versions` (running-images.ts). */
   readonly running?: readonly RunningImages[] | undefined;
+  /** The stages that its clusters give the bundle. Absent if they give none. */
+  readonly stages?: readonly string[] | undefined;
+  /** Set if the clusters read different content, and neither the target nor the app names a stage. */
+  readonly parts?: readonly PartFacts[] | undefined;
   readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
   readonly keepsResources?: true | undefined;
 }
+
+/** The facts in which the parts of a bundle can differ. */
+export interface PartFacts extends Part, Pick<BundleFacts, "digest" | "chartVersion" | "versions" | "running"> {}
 
 /** The images of a bundle's workloads on the clusters that share a deployment id. */
 export interface RunningImages {

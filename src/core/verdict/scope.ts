@@ -3,11 +3,14 @@ import type { BundleDeploymentRecord, BundleRecord, DeploymentPlace } from "../f
 import type { Assignment } from "./tracking/assignment.ts";
 import type { RolloutMemory } from "./tracking/memory.ts";
 import type { Timing } from "./rollout.ts";
+import type { StageFinder } from "./stage.ts";
 
 /** The GitRepo to judge. `track` must have updated `memory` from `view`. */
 export interface Subject {
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
+  /** Without this, no stage is known. */
+  readonly staging?: StageFinder | undefined;
 }
 
 /** The settings by which the clusters of one target are judged. */

@@ -3,6 +3,7 @@ import type { BundleFacts, Rollout, TargetBundle } from "../verdict/rollout.ts";
 import { type UnreadyWorkload, unreadyWorkloadsOf, withCauses, podTroubleOf } from "./causes.ts";
 import { runningImagesOf } from "./images.ts";
 import type { Sampling } from "./sample.ts";
+import { withRunning } from "../verdict/bundles/running-images.ts";
 
 // This folder adds to a finished verdict what the workloads on its clusters show: why Pods are not ready, and which images run.
 // It runs after the judge and never waits, so it cannot change a rollout's phase or its time. A fault of Pods counts as trouble,
@@ -32,7 +33,7 @@ export function withWorkloads(
     const own = byBundle.get(name) ?? [];
     const troubles = unreadyWorkloadsOf({ bundle, own, rollout }, sampling);
     const running = reads.access.covers && runningImagesOf({ bundle, own, stored: storedByName.get(name) ?? [] }, sampling);
-    const facts = running === undefined ? bundle.facts : { ...bundle.facts, running };
+    const facts = running === undefined ? bundle.facts : withRunning(bundle, running);
     const [alone, failed] = [bundle.alone, bundle.failed].map((it) => it && withCauses(it, troubles, sampling));
     byName.set(name, { ...bundle, facts, alone, failed, trouble: podTroubleOf(troubles, rollout) ?? bundle.trouble });
     allTroubles.push(...troubles);

@@ -1,18 +1,20 @@
 import { z } from "zod";
-import { isSameValue } from "../../fleet/same-record.ts";
 import { type BundleFacts, podFaults } from "../../verdict/rollout.ts";
 import { harms } from "../../event-schema/app-data.ts";
-import type { ToldApp, ToldApps, ToldFailure } from "../stream/told-apps.ts";
+import { type ToldApp, type ToldApps, type ToldFailure, recordKeyOf } from "../stream/told-apps.ts";
 import { deflated, inflated } from "./deflated.ts";
 import { bundleFacts, packBundles } from "./stored-bundles.ts";
-import { storedIdentity } from "./stored-named-apps.ts";
+import { storedIdentity, storedStage } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
+import { areAlikeFacts } from "../../verdict/bundles/parts.ts";
 
 const text = z.string();
 const texts = z.array(text);
 
 const storedApp = z.object({
   identity: storedIdentity,
+  clusterStage: text.optional(),
+  stages: z.array(storedStage).optional(),
   serial: z.number(),
   /** true means that the facts equal the bundle's facts in the stream's last success. */
   ran: z.union([z.literal(true), bundleFacts]).optional(),
@@ -67,7 +69,7 @@ export function storeApps(apps: ToldApps, ran: Ran): unknown {
 function pack(records: readonly ToldApp[], ran: Ran): string {
   const base = new Map(ran === undefined || packBundles(ran) === undefined ? [] : ran.map((it) => [it.name, it]));
   const packWith = (kept: (facts: BundleFacts) => BundleFacts) =>
-    deflated(records.map((it) => ({ ...it, ran: it.ran && (isSameValue(it.ran, base.get(it.ran.name)) || kept(it.ran)) })));
+    deflated(records.map((it) => ({ ...it, ran: it.ran && (areAlikeFacts(it.ran, base.get(it.ran.name)) || kept(it.ran)) })));
   const whole = packWith((it) => it);
   return whole.length <= packedLengthMax ? whole : packWith(({ name, revision, digest }) => ({ name, revision, digest }));
 }
@@ -75,5 +77,5 @@ function pack(records: readonly ToldApp[], ran: Ran): string {
 export function restoreApps({ records, ...apps }: z.infer<typeof storedToldApps>, ran: Ran): ToldApps {
   const base = new Map(ran?.map((it) => [it.name, it]));
   const restored = records.map((it): ToldApp => ({ ...it, ran: it.ran === true ? base.get(it.identity.bundle) : it.ran }));
-  return { ...apps, records: new Map(restored.map((it) => [it.identity.bundle, it])) };
+  return { ...apps, records: new Map(restored.map((it) => [recordKeyOf(it), it])) };
 }

@@ -3,20 +3,26 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import type { SeenBundle } from "../../pull-requests/ledger.ts";
 import { deflated, inflated } from "./deflated.ts";
 import { storedVersion } from "./stored-message.ts";
-import { storedAppName } from "./stored-named-apps.ts";
+import { storedAppName, storedPart } from "./stored-named-apps.ts";
 
-export const bundleFacts = z.object({
-  name: z.string(),
-  app: storedAppName.optional(),
-  revision: z.string(),
+const content = {
   digest: z.string().optional(),
-  formerDigest: z.string().optional(),
-  byVariant: z.record(z.string(), z.array(storedVersion)).optional(),
   chartVersion: z.string().optional(),
   versions: z.array(storedVersion).optional(),
   running: z
     .array(z.object({ cluster: z.string(), variant: z.string(), id: z.string(), images: z.array(storedVersion) }))
     .optional(),
+};
+
+export const bundleFacts = z.object({
+  name: z.string(),
+  app: storedAppName.optional(),
+  revision: z.string(),
+  ...content,
+  formerDigest: z.string().optional(),
+  byVariant: z.record(z.string(), z.array(storedVersion)).optional(),
+  stages: z.array(z.string()).optional(),
+  parts: z.array(storedPart.extend(content)).optional(),
   sourceLabels: z.record(z.string(), z.string()).optional(),
   keepsResources: z.literal(true).optional(),
 } satisfies Record<keyof SeenBundle, z.ZodType>);
@@ -41,7 +47,7 @@ const packed = new WeakMap<readonly SeenBundle[], string | undefined>();
  */
 export function packBundles(bundles: readonly SeenBundle[]): string | undefined {
   const fitting = (list: readonly SeenBundle[]) => [deflated(list)].find((it) => it.length <= packedLengthMax);
-  const slim = ({ versions: _versions, byVariant: _byVariant, running: _running, ...it }: SeenBundle) => it;
+  const slim = ({ versions: _versions, byVariant: _byVariant, running: _running, parts: _parts, ...it }: SeenBundle) => it;
   if (!packed.has(bundles)) packed.set(bundles, fitting(bundles) ?? fitting(bundles.map(slim)));
   return packed.get(bundles);
 }

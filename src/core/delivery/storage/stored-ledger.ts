@@ -15,7 +15,7 @@ import { positionOf } from "../stream/receiver-position.ts";
 import { deflated, inflated } from "./deflated.ts";
 import { differenceTo, packBundles, packedBundles, plainBundlesMax } from "./stored-bundles.ts";
 import { storedChanges, storedEntryState, storedVersion } from "./stored-message.ts";
-import { storedApps } from "./stored-named-apps.ts";
+import { storedApps, storedPart, storedPlaces } from "./stored-named-apps.ts";
 
 const [text, number] = [z.string(), z.number()];
 
@@ -33,6 +33,7 @@ const unusual = z.object({
   appliedTo: z.array(text).optional(),
   movedOut: z.array(z.object({ from: text, to: text })).optional(),
   bundles: z.array(text).optional(),
+  places: z.record(text, storedPlaces).optional(),
   isShared: z.literal(true).optional(),
   changes: storedChanges.optional(),
   apps: storedApps.optional(),
@@ -57,8 +58,9 @@ const unusual = z.object({
 const storedEntry = z.tuple([number, text, z.enum(words), number, number, number, text, unusual]);
 type StoredEntry = z.infer<typeof storedEntry>;
 
-const bundleTags = z.array(z.object({ name: text, optionIds: z.array(text), tags: z.array(storedVersion) }));
-const placedTags = z.array(storedVersion.extend({ folder: text.optional() }));
+const tagged = { optionIds: z.array(text), tags: z.array(storedVersion) };
+const bundleTags = z.array(z.object({ name: text, ...tagged, parts: z.array(storedPart.extend(tagged)).optional() }));
+const placedTags = z.array(storedVersion.extend({ folder: text.optional(), file: text.optional() }));
 const valueTags = z.object({
   before: bundleTags,
   edits: z.object({ removed: placedTags, added: placedTags, others: z.enum(["none", "harmless", "unclear"]) }),

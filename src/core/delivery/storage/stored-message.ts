@@ -16,7 +16,7 @@ import {
   podFaults,
 } from "../../verdict/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
-import { storedAppName, storedAppNews, storedApps } from "./stored-named-apps.ts";
+import { storedAppName, storedAppNews, storedApps, storedPlaces, storedStage } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
 
 const text = z.string();
@@ -98,6 +98,7 @@ const bundleChanges = z.array(
   z.object({
     name: text,
     app: storedAppName.optional(),
+    places: storedPlaces.optional(),
     chartVersion: z.object({ before: text, after: text }).optional(),
     images: z.array(z.object({ name: text, before: text, after: text, isSetInValues: z.literal(true).optional() })).optional(),
     sources: z.array(z.object({ name: text, before: text, after: text })).optional(),
@@ -214,6 +215,7 @@ export const storedMessage = z.looseObject({
   } satisfies Shape<MessageGitRepo>),
   pages: z.object({ host: z.enum(hostNames), webUrl: z.url() }).optional(),
   target: text,
+  stages: z.array(storedStage).optional(),
   cluster: named.optional(),
   bundle: named.optional(),
   rollout,

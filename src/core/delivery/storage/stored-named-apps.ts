@@ -2,24 +2,49 @@ import { z } from "zod";
 import type { AppIdentity } from "../../app/apps-on.ts";
 import type { AppName } from "../../fleet/record.ts";
 import { type AppNews, removals } from "../../message/app-news.ts";
-import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
+import type { NamedApp, NamedApps, NamedPlaces } from "../../verdict/bundles/named-apps.ts";
 import { podFaults } from "../../verdict/rollout.ts";
 import { harms } from "../../event-schema/app-data.ts";
 import type { Shape } from "./shape.ts";
+import type { Part, Places, Stage } from "../../verdict/stage.ts";
 
 const [text, number] = [z.string(), z.number()];
 
 export const storedAppName = z.object({ name: text, stage: text.optional() } satisfies Shape<AppName>);
 
-const namedApp = z.object({
+const texts = z.array(text);
+
+export const storedStage = z.object({
   name: text,
-  stage: text.optional(),
-  bundle: text.optional(),
+  isProduction: z.boolean(),
+  isOfCluster: z.literal(true).optional(),
+} satisfies Shape<Stage>);
+
+export const storedPlaces = z.object({
+  stages: texts,
+  clusters: texts,
+  isExcept: z.literal(true).optional(),
+} satisfies Shape<Places>);
+
+export const storedPart = z.object({ stage: text.optional(), clusters: texts.optional() } satisfies Shape<Part>);
+
+const namedPlaces = z.object({ stages: texts, count: number, clusters: texts } satisfies Shape<NamedPlaces>);
+
+const version = {
   version: text.optional(),
   before: text.optional(),
   of: text.optional(),
   isSetInValues: z.literal(true).optional(),
+};
+
+const namedApp = z.object({
+  name: text,
+  stage: text.optional(),
+  bundle: text.optional(),
+  ...version,
   isRemoved: z.literal(true).optional(),
+  on: namedPlaces.optional(),
+  byStage: z.array(z.object({ stages: texts, ...version })).optional(),
 } satisfies Shape<NamedApp>);
 
 export const storedApps = z.object({
@@ -27,6 +52,7 @@ export const storedApps = z.object({
   listed: z.array(namedApp).min(1),
   more: number.optional(),
   stage: text.optional(),
+  on: namedPlaces.optional(),
   cluster: text.optional(),
   clusters: z.array(text).optional(),
   counts: z.object({ ready: number, total: number, failed: number.optional() }).optional(),
@@ -45,6 +71,7 @@ export const storedIdentity = z.object({
 export const storedAppNews = z.object({
   alertKey: text,
   listed: z.array(storedIdentity).min(1),
+  listedStages: z.array(z.array(text)).optional(),
   count: number,
   pushes: z.array(z.object({ commit: text, firstLine: text, author: text })),
   isLater: z.literal(true).optional(),

@@ -5,6 +5,8 @@ import type { Rule } from "../../notification/rule.ts";
 import type { BundleFacts, PodFault } from "../../verdict/rollout.ts";
 import { appEvents } from "../../event-schema/event-types.ts";
 import { type Change, changeStream } from "./change.ts";
+import type { Stage } from "../../verdict/stage.ts";
+import { stageOf } from "../../app/stage.ts";
 
 /*
  * What a receiver knows of each app of a GitRepo in a target. The GitRepo's own stream keeps the records of settled apps. An app
@@ -17,6 +19,10 @@ import { type Change, changeStream } from "./change.ts";
 
 export interface ToldApp {
   readonly identity: AppIdentity;
+  /** Set if the record is about only those clusters of the bundle that give this stage. A bundle then has several records. */
+  readonly clusterStage?: string | undefined;
+  /** Read them with `stagesOfRecord`. Absent if the target and the identity say all. */
+  readonly stages?: readonly Stage[] | undefined;
   /** Grows with each change of the app's state. */
   readonly serial: number;
   /** The app's content that was last deployed and healthy. Absent if there was none. */
@@ -44,7 +50,7 @@ export interface ToldFailure extends Omit<Alert, "harm"> {
   readonly clusterCount?: number | undefined;
   /** Set if the receiver has two alerts open: one for an edit, and one for the outage that followed it. */
   readonly isEscalated?: true | undefined;
-  /** The Bundle names of the apps that are expected to fail for the same reason. Set only on the first app of an alert. */
+  /** The keys (`recordKeyOf`) of the apps that are expected to fail for the same reason. Set only on the first app of an alert. */
   readonly expected?: readonly string[] | undefined;
   /** Set if the rule did not ask for the failure. The failure is reported if the rule asks for it later. */
   readonly isUnheard?: true | undefined;
@@ -57,7 +63,7 @@ export interface ToldApps {
   readonly rolledBackFrom: string;
   /** The GitRepo's `forceSyncGeneration` when `commit` came. */
   readonly forceSyncGeneration: number;
-  /** By the name of the Bundle. */
+  /** By `recordKeyOf`. */
   readonly records: ReadonlyMap<string, ToldApp>;
 }
 
@@ -76,11 +82,28 @@ export function recordApps(stream: Apps, apps: ToldApps | undefined): void {
   change(stream, { apps });
 }
 
-/** Adds or replaces records, and drops those of the bundles in `dropped`. */
+/** The Bundle's name, and after it the stage that clusters give. No name of a Bundle has an `@`. */
+export function recordKey(bundle: string, clusterStage = ""): string {
+  return clusterStage === "" ? bundle : `${bundle}@${clusterStage}`;
+}
+
+export function recordKeyOf({ identity, clusterStage }: Pick<ToldApp, "identity" | "clusterStage">): string {
+  return recordKey(identity.bundle, clusterStage);
+}
+
+/** Never empty. */
+export function stagesOfRecord(
+  { stages, identity }: Pick<ToldApp, "identity" | "stages">,
+  { target }: Pick<Rule, "target">,
+): readonly Stage[] {
+  return stages ?? [stageOf({ target, named: identity.stage })];
+}
+
+/** Adds or replaces records, and drops those with the keys in `dropped`. */
 export function putApps(stream: Apps, records: readonly ToldApp[], dropped: readonly string[] = []): void {
   const { apps = noApps } = stream;
   const all = new Map(apps.records);
-  for (const it of records) all.set(it.identity.bundle, it);
+  for (const it of records) all.set(recordKeyOf(it), it);
   for (const it of dropped) all.delete(it);
   change(stream, { apps: { ...apps, records: all } });
 }
@@ -97,7 +120,7 @@ export function adoptApps(stream: Apps, { apps }: Apps): void {
   const own = stream.apps.records;
   putApps(
     stream,
-    [...apps.records.values()].filter((it) => it.serial >= (own.get(it.identity.bundle)?.serial ?? 0)),
+    [...apps.records.values()].filter((it) => it.serial >= (own.get(recordKeyOf(it))?.serial ?? 0)),
   );
 }
 

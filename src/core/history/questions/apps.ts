@@ -89,10 +89,18 @@ export function appsOf(histories: readonly RolloutHistory[], present: Present = 
 
 /** The apps without their former targets. A former target's history is no longer written, while another of its GitRepo is. */
 export function presentAppsOf(histories: readonly RolloutHistory[], present?: Present): readonly App[] {
+  const former = new Set(formerAmong(histories));
+  return appsOf(
+    histories.filter((it) => !former.has(it)),
+    present,
+  );
+}
+
+/** The histories of former targets, such as that of all clusters together before they had stages. */
+export function formerAmong(histories: readonly RolloutHistory[]): readonly RolloutHistory[] {
   const isKept = (history: RolloutHistory) => history.current.state !== "unknown";
   const kept = new Set(histories.filter(isKept).map(gitRepoOf));
-  const ofToday = histories.filter((it) => isKept(it) || !kept.has(gitRepoOf(it)));
-  return appsOf(ofToday, present);
+  return histories.filter((it) => !isKept(it) && kept.has(gitRepoOf(it)));
 }
 
 export { gitRepoOf };

@@ -62,10 +62,11 @@ export function presenceIn(history: RolloutHistory, change: Change): Presence | 
   const named = rollouts.find((it) => filters.brings(it) || filters.takes(it) !== undefined);
   if (named === undefined) return null;
   const ended = endedPresence(history);
-  if (ended !== null) return ended;
   const settled = settledPresence(history, change, filters);
+  const hasRun = settled?.state === "runs" || settled?.state === "ran";
+  if (ended !== null) return history.isFormer === true && hasRun ? { ...settled, state: "ran" } : ended;
   const underWay = rolloutsUnderWay(history);
-  if (settled?.state === "runs" || settled?.state === "ran") {
+  if (hasRun) {
     const arrival = { brought: settled.rollout ?? named, change, history };
     const leaving = underWay.find((it) => filters.takes(it) !== undefined || rollsBack(it, arrival));
     if (leaving !== undefined) return { state: "leaving", sinceMs: leaving.startedMs, rollout: leaving };

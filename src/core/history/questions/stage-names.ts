@@ -28,7 +28,9 @@ export function stageNamesOf(all: readonly Staged[]): ReadonlyMap<RolloutHistory
   const named = [...alike].flatMap(([stage, same]) => {
     const histories = same.map((it) => it.history);
     if (same.length === 1 && (stage !== "" || isOnePlace))
-      return histories.map((it) => [it, { name: stage || (all.length === 1 ? "" : "(others)") }] as const);
+      return histories.map(
+        (it) => [it, { name: stage || (all.length === 1 ? "" : it.isFormer === true ? "(all)" : "(others)") }] as const,
+      );
     const placeOf = placeNaming(histories);
     const isCluster = (stage === "" && (placeOf === fewClustersOf || placeOf === clustersOf)) || undefined;
     return histories.map((it) => [it, { name: stage === "" ? placeOf(it) : `${stage} (${placeOf(it)})`, isCluster }] as const);

@@ -3,7 +3,7 @@ import { stageFolderOf, stagePlaceOf, stageWordIn, unknownPlace } from "../../fl
 import type { RolloutHistory } from "../rollout-history.ts";
 import { wordsOfBundle } from "./stage-names.ts";
 
-type AppSource = GitRepoSource & Pick<RolloutHistory, "bundle">;
+type AppSource = GitRepoSource & Pick<RolloutHistory, "bundle" | "app">;
 
 /** A GitRepo of an app. Those with the same `step` get a change side by side, as the regions of production do. */
 export interface Placed<Member> {
@@ -54,6 +54,7 @@ function guessedPlace(
     // A pin such as `v2-dev` changes with each promotion, and the order must not.
     source.isPinned === true || members.every((it) => it.branch === branch) ? undefined : stagePlaceOf(branch),
     members.every((it) => it.namespace === namespace) ? undefined : stagePlaceOf(namespace),
+    stagePlaceOf(source.app?.stage ?? ""),
     members.every((it) => it.repo === repo) ? undefined : stagePlaceOf(repo.split("/").at(-1) ?? ""),
   ];
   return places.find((it) => it !== undefined && it !== unknownPlace) ?? unknownPlace;

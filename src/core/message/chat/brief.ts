@@ -5,7 +5,7 @@ import type { Brief } from "../../event-schema/brief-data.ts";
 import { linkTarget } from "../../text/escape-markdown.ts";
 import { oneLine } from "../../text/one-line.ts";
 import type { AppNews } from "../app-news.ts";
-import { type AppsInStage, versionText } from "../sentences/app-words.ts";
+import { type AppsInStage, enumerated, stageVersionsText, versionText } from "../sentences/app-words.ts";
 import { commitUrls } from "../links/commit-urls.ts";
 import { fitBrief } from "./fit-brief.ts";
 import type { Message } from "../message.ts";
@@ -46,9 +46,9 @@ export function briefOf(message: Message): Brief {
     apps: (gitRepo.name === "" ? [] : named.apps).map(({ before = "", ...app }) => ({
       name: app.name,
       before,
-      after: versionText(app) + valuesRemark(app),
+      after: app.byStage ? stageVersionsText(app.byStage) : versionText(app) + valuesRemark(app),
     })),
-    stage: named.stage,
+    stage: named.stage || enumerated(named.on?.stages ?? []),
   };
 }
 
@@ -57,7 +57,7 @@ export function briefOf(message: Message): Brief {
  * app event never gets it, because Fleet's commit may have nothing to do with the app.
  */
 function commitAfter(message: Message, { apps }: AppsInStage): string {
-  const isBare = apps.every((it) => it.version === undefined) && changesOf(message).every((it) => it.url === "");
+  const isBare = apps.every((it) => (it.version ?? it.byStage) === undefined) && changesOf(message).every((it) => it.url === "");
   return isBare && message.appNews === undefined ? ` (${shortSha(message.commit)})` : "";
 }
 

@@ -6,7 +6,7 @@ import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import type { Failure, Remedy, PodFault } from "../../verdict/rollout.ts";
 import type { CommentData } from "../../event-schema/event-data.ts";
-import { withoutVersion } from "../sentences/app-words.ts";
+import { withoutFormerVersion, withoutVersion } from "../sentences/app-words.ts";
 import type { MessageRollout } from "../message.ts";
 import { listNames } from "../sentences/names.ts";
 
@@ -80,8 +80,10 @@ export interface CommentRow {
 export function shownApps({ apps, commit, state, changed, previewOf }: CommentRow): NamedApps | undefined {
   const runs = changed || previewOf !== undefined;
   const isBrought = state === "failed" || state === "inProgress" || (state === "deployed" && runs);
-  const shown = ({ before: _before, ...app }: NamedApp): NamedApp =>
-    isBrought && apps?.commit === commit ? app : withoutVersion({ ...app, isRemoved: isBrought ? app.isRemoved : undefined });
+  const shown = (app: NamedApp): NamedApp =>
+    isBrought && apps?.commit === commit
+      ? withoutFormerVersion(app)
+      : withoutVersion({ ...app, isRemoved: isBrought ? app.isRemoved : undefined });
   return apps && { ...apps, listed: apps.listed.map(shown) };
 }
 

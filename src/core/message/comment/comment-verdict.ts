@@ -10,6 +10,7 @@ import {
   clustersText,
   enumerated,
   namedClusters,
+  placeNames,
   podFaultVerb,
   podFaultWords,
   statementText,
@@ -130,6 +131,16 @@ function statementOf(leading: readonly Clause[], all: readonly Clause[]): Statem
 
 /** The ways to say where the rows are, the best first: by stage, or if there is none, by the names or the number of clusters. */
 function placings(leading: readonly Clause[], all: readonly Clause[]): readonly Placing[] {
+  const placesOf = ({ on, stage }: Clause) => (on === undefined ? [stage] : placeNames(on));
+  // Apps that are in different places have those in their own texts.
+  const isPlaced = (it: Clause) => it.stage !== "" || it.row.apps?.on !== undefined;
+  const hasPlaces = leading.some((it) => it.row.apps?.on !== undefined) && leading.every(isPlaced) && areDistinct(all, placesOf);
+  const isOnClusters = leading.every((it) => it.on?.stages.length === 0);
+  return [...(hasPlaces ? [{ placesOf, isOnClusters }] : []), ...placingsOfRows(leading, all)];
+}
+
+/** For rows whose apps have no places of their own. */
+function placingsOfRows(leading: readonly Clause[], all: readonly Clause[]): readonly Placing[] {
   const hasNoStage = all.every((it) => it.stage === "");
   const namesOf = ({ row }: Clause) => namedClusters(row.apps, concernedCount(row), row.total);
   const ownNamesOf = ({ row }: Clause) => namedClusters(row.apps, row.total, row.total);

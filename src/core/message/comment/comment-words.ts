@@ -3,7 +3,15 @@ import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
 import { cut } from "../../text/cut.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
-import { type AppsInStage, appText, appsInStage, clustersText, enumerated, podFaultWords } from "../sentences/app-words.ts";
+import {
+  type AppsInStage,
+  appText,
+  appsInStage,
+  clustersText,
+  enumerated,
+  podFaultWords,
+  withoutFormerVersion,
+} from "../sentences/app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { sharedWithText } from "../pull-request-view.ts";
 
@@ -72,9 +80,9 @@ function deployedWords({ changed, previewOf, by }: CommentRow): string {
 /** What runs in place of a replaced change: `cart 2.0.0 is deployed`. If a version is not known, the commit is named instead. */
 function deployedInstead(row: CommentRow): string {
   const { apps, more } = appsOfRow(row);
-  const isKnown = (it: NamedApp) => it.isRemoved === true || it.version !== undefined;
+  const isKnown = (it: NamedApp) => it.isRemoved === true || (it.version ?? it.byStage) !== undefined;
   if (row.apps?.commit !== row.commit || !apps.every(isKnown)) return `${commitText(row.commit)} is deployed`;
-  const subjects = apps.map((it) => appText({ ...it, before: undefined }));
+  const subjects = apps.map((it) => appText(withoutFormerVersion(it)));
   return escapeMarkdown(`${enumerated(subjects, more)} ${subjects.length + more > 1 ? "are" : "is"} deployed`);
 }
 

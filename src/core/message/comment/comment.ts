@@ -118,7 +118,8 @@ export function inOrder(rows: readonly CommentRow[], targets: readonly string[] 
 
 /** Puts `shop-staging` before `shop-prod`. */
 function inStageOrder(rows: readonly CommentRow[]): CommentRow[] {
-  const placeOf = (row: CommentRow) => stagePlaceOf(appsOfRow({ ...row, target: "" }).stage || gitRepoName(row));
+  const placeOf = (row: CommentRow) =>
+    stagePlaceOf(appsOfRow({ ...row, target: "" }).stage || (row.apps?.on?.stages[0] ?? gitRepoName(row)));
   return [...Map.groupBy(rows, placeOf)].sort(([one], [other]) => one - other).flatMap(([, same]) => same);
 }
 

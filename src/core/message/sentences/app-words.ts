@@ -3,7 +3,7 @@ import type { AppName } from "../../fleet/record.ts";
 import { valuesRemark } from "../../fleet/values-remark.ts";
 import { limits } from "../../limits.ts";
 import type { MovedFolder } from "../../pull-requests/folders.ts";
-import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
+import type { NamedApp, NamedApps, NamedPlaces, StageVersion } from "../../verdict/bundles/named-apps.ts";
 import type { PodFault } from "../../verdict/rollout.ts";
 import { cut } from "../../text/cut.ts";
 import { oneLine } from "../../text/one-line.ts";
@@ -25,16 +25,31 @@ export interface AppsInStage {
   readonly more: number;
   /** The stage or target that all the apps share; "" if none is known. */
   readonly stage: string;
+  /** Where all the apps are, if `stage` does not say that: the stages of their clusters, or the clusters that were changed. */
+  readonly on?: NamedPlaces | undefined;
 }
 
 /** The apps of a first line, and the stage that it says once for all of them. */
 export function appsInStage(deployed: Deployed): AppsInStage {
-  const { whole, target, apps: { more = 0, stage: ofAll = whole.stage } = {} } = deployed;
-  const apps = listedIn(deployed);
+  const { whole, target, apps: { more = 0, stage: ofAll = whole.stage, on: anywhere } = {} } = deployed;
+  const { listed: apps, on } = withOwnPlaces({ listed: listedIn(deployed), on: anywhere });
+  if (anywhere !== undefined) return { apps, more, stage: "", on };
   const [stage, ...others] = new Set(apps.map((it) => it.stage ?? ofAll));
   const isShared = others.length === 0 && (more === 0 || stage === ofAll);
   if (!isShared) return { apps: apps.map((it) => ({ ...it, stage: it.stage ?? ofAll })), more, stage: target };
   return { apps: apps.map((it) => ({ ...it, stage: undefined })), more, stage: stageText(target, stage) };
+}
+
+/** Keeps `on` if it is true of every app. Otherwise each app gets its own places as its `stage`. */
+export function withOwnPlaces({ listed, on }: Pick<NamedApps, "listed" | "on">): Pick<NamedApps, "listed" | "on"> {
+  if (on === undefined || listed.every((it) => (it.on ?? it.stage) === undefined)) return { listed, on };
+  return { listed: listed.map((it) => ({ ...it, stage: it.stage ?? enumerated(placeNames(it.on ?? on)) })) };
+}
+
+/** `dev`, `prod`, `c7`. Clusters that are too many to name are counted: `12 clusters`. */
+export function placeNames({ stages, count, clusters }: NamedPlaces): readonly string[] {
+  if (clusters.length === count) return [...stages, ...clusters];
+  return [...stages, stages.length === 0 ? clustersText(count) : `${count} other clusters`];
 }
 
 /** The apps to name, or else the GitRepo. An earlier version stored names such as `shop-prod`, whose stage is split off here. */
@@ -58,15 +73,27 @@ export function appText(app: NamedApp): string {
   const { name, version, of, isRemoved } = app;
   const inStage = app.stage ? ` in ${shortText(app.stage)}` : "";
   if (isRemoved === true) return `the removal of ${shortText(name)}${inStage}`;
+  if (app.byStage !== undefined) return `${shortText(name)} (${stageVersionsText(app.byStage)})${inStage}`;
   if (version === undefined) return shortText(name) + inStage;
   return `${shortText(name)} ${of === undefined ? versionText(app) : `(${versionText(app)})`}${valuesRemark(app)}${inStage}`;
 }
 
-export function withoutVersion({ name, stage, bundle, isRemoved }: NamedApp): NamedApp {
-  return { name, ...(stage && { stage }), ...(bundle !== undefined && { bundle }), ...(isRemoved && { isRemoved }) };
+/** `1.2 in dev, 1.1 in test and prod`. */
+export function stageVersionsText(byStage: readonly StageVersion[]): string {
+  const texts = byStage.map((it) => `${versionText(it)} in ${enumerated(it.stages.map(shortText))}`);
+  return texts.join(", ") + (byStage.some((it) => it.isSetInValues) ? ", set in values" : "");
 }
 
-export function versionText({ version = "", before, of }: NamedApp): string {
+export function withoutVersion({ name, stage, bundle, isRemoved, on }: NamedApp): NamedApp {
+  const place = { ...(stage && { stage }), ...(on && { on }) };
+  return { name, ...place, ...(bundle !== undefined && { bundle }), ...(isRemoved && { isRemoved }) };
+}
+
+export function withoutFormerVersion({ before: _before, byStage, ...app }: NamedApp): NamedApp {
+  return byStage === undefined ? app : { ...app, byStage: byStage.map(({ before: _former, ...it }) => it) };
+}
+
+export function versionText({ version = "", before, of }: Omit<StageVersion, "stages">): string {
   // The tag is usually enough. The image's digest is shown only if the tag has not changed.
   const [tag = "", formerTag] = [version, before].map((it) => it?.split("@")[0]);
   const sides = tag === formerTag ? [before, version] : [formerTag, tag];

@@ -7,9 +7,12 @@ import {
   appText,
   appsInStage,
   clustersText,
+  enumerated,
   namedClusters,
+  placeNames,
   podFaultVerb,
   statementText,
+  withoutFormerVersion,
   withoutVersion,
 } from "./app-words.ts";
 import { errorLine } from "../errors/error-text.ts";
@@ -132,8 +135,17 @@ function troubleIn(message: Message): AppVerdict {
   const isEdit = rollout.failure?.isDrift === true && message.appNews?.harm !== "down";
   if (isEdit) return { icon: "⚠️", verb: "was changed outside git in", count, cause };
   if (isLaterTrouble(message)) return { icon: "❌", verb: "is no longer healthy in", count, cause };
-  if (failedCommit(message) !== undefined) return { icon: "❌", verb: "failed in", count, cause };
+  if (failedCommit(message) !== undefined) return { icon: "❌", verb: "failed in", count, cause, rest: blockedText(message) };
   return { icon: "⚠️", verb: "is failing in", count, cause: withoutBlame(message, cause) };
+}
+
+/** `, which blocks prod` if Fleet cannot apply a commit to stages that the statement does not name; else "". */
+function blockedText(message: Message): string {
+  if (message.appNews?.harm !== "blocked" || message.target !== "") return "";
+  const { stage, on } = appsOf(message);
+  const named = new Set(["", stage, ...(on?.stages ?? [])]);
+  const others = (message.stages ?? []).map((it) => it.name).filter((it) => !named.has(it));
+  return others.length === 0 ? "" : `, which blocks ${enumerated(others.map((it) => cut(it, shortNameMax)))}`;
 }
 
 /**
@@ -165,16 +177,18 @@ export function statementOf(message: Message, said: AppVerdict & AppsInStage): s
   return wholeStatementOf(message, { ...said, apps: apps.map((it) => ({ ...it, name: cut(it.name, shortNameMax) })) });
 }
 
-function wholeStatementOf(message: Message, { prefix = "", verb, count, apps, more, stage }: AppVerdict & AppsInStage): string {
-  const places = stage === "" ? clustersIn(message, count) : [stage];
+function wholeStatementOf(message: Message, said: AppVerdict & AppsInStage): string {
+  const { prefix = "", verb, count, apps, more, stage, on } = said;
+  const hasOwnPlaces = on === undefined && message.apps?.on !== undefined;
+  const places = on ? placeNames(on) : stage === "" ? clustersIn(message, hasOwnPlaces ? 0 : count) : [stage];
   // The version that runs again after a rollback must not read as the one that was rolled back.
   const isBack = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
   const subjects = apps.map((it) =>
     appText(
-      isBack(it) ? withoutVersion({ ...it, isRemoved: undefined }) : isLaterTrouble(message) ? { ...it, before: undefined } : it,
+      isBack(it) ? withoutVersion({ ...it, isRemoved: undefined }) : isLaterTrouble(message) ? withoutFormerVersion(it) : it,
     ),
   );
-  return statementText({ prefix, subjects, more, verb, places, isOnClusters: stage === "" });
+  return statementText({ prefix, subjects, more, verb, places, isOnClusters: stage === "" && !on?.stages.length });
 }
 
 /** The clusters by their names if they are few, and else by their number. */

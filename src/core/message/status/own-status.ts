@@ -5,7 +5,7 @@ import { isOpen, isGreen } from "../../pull-requests/ledger.ts";
 import { cut, lengthOf } from "../../text/cut.ts";
 import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
 import { sentenceAbout } from "../sentences/app-cause.ts";
-import { appText, enumerated, withoutVersion } from "../sentences/app-words.ts";
+import { appText, enumerated, placeNames, withOwnPlaces, withoutFormerVersion, withoutVersion } from "../sentences/app-words.ts";
 import { failureSentence } from "../sentences/failure-sentence.ts";
 import type { MessageRollout, OwnStatus } from "../message.ts";
 import { shortSha } from "../sentences/names.ts";
@@ -45,13 +45,26 @@ function departureStatus({ commit, departure, ready, total }: EntryState): OwnSt
   return { ...commitState("failure", { opening }), over: "anything", isRolledBack: true };
 }
 
-/** `cart 1.2.0 deployed to 3/3 clusters`. */
+/** The stages or the few clusters that all of the entry's apps have in common; "" if only a count can say where they are. */
+function placesText({ details: { apps } }: Entry): string {
+  const { on } = (apps && withOwnPlaces(apps)) ?? {};
+  const isCounted = on === undefined || on.stages.length + on.clusters.length === 0;
+  return isCounted ? "" : cut(enumerated(placeNames(on)), placesMax);
+}
+
+/** This leaves room in a description for an app's name. */
+const placesMax = 60;
+
+/** `cart 1.2.0 is deployed to dev and prod`, or `cart 1.2.0 deployed to 3/3 clusters`. */
 function successText(entry: Entry): string {
   const { word, by, ready, total, offline, sharedWith, changedSince } = entry.state;
   const since = changedSince === undefined ? "" : `; changed since by ${changedSince}`;
   const clusters = { offline: offline?.count ?? 0, offlineNames: offline?.names ?? [] };
   const start = word === "changed" ? `Replaced${by === undefined ? "" : ` by ${namesText(by)}`}; ` : "";
-  const end = ` deployed to ${ready}/${total} clusters${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
+  const [places, counts] = [placesText(entry), `${ready}/${total} clusters`];
+  const verb = (entry.details.apps?.listed.length ?? 0) + (entry.details.apps?.more ?? 0) > 1 ? "are" : "is";
+  const where = places === "" ? `deployed to ${counts}` : `${verb} deployed to ${places}${ready < total ? ` (${counts})` : ""}`;
+  const end = ` ${where}${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
   const apps = appsText(entry, { commit: entry.state.commit, max: limits.statusDescriptionMax - lengthOf(start + end) });
   return apps === "" ? start + (start === "" ? `D${end.slice(2)}` : end.trimStart()) : start + apps + end;
 }
@@ -79,9 +92,16 @@ function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   const sentence = sentenceAbout(found, withBundle(entry));
   if (word === "heldUp")
     return { ...sentence, opening: `${apps} ${entry.details.apps?.listed[1] ? "were" : "was"} failing before this commit` };
-  const where = clusters.failed === 0 ? "" : ` on ${clusters.failed}/${clusters.total} clusters`;
+  const where = failurePlaceText(entry, clusters);
   const isDrift = failure?.isOnlyModified === true && entry.ran !== undefined;
   return { ...sentence, opening: `${apps} ${isDrift ? "deployed, then changed" : "failed"}${where}${shared}` };
+}
+
+/** ` in prod`, or without stages ` on 2/40 clusters`. */
+function failurePlaceText(entry: Entry, { failed, total }: MessageRollout["clusters"]): string {
+  const stages = entry.details.apps?.on?.stages.length ? placesText(entry) : "";
+  if (stages !== "") return ` in ${stages}`;
+  return failed === 0 ? "" : ` on ${failed}/${total} clusters`;
 }
 
 /** The entry's apps. An earlier version did not store an app's Bundle, which is filled in if the entry has only one bundle. */
@@ -92,9 +112,9 @@ function withBundle({ details: { apps }, bundles = [] }: Entry): NamedApps | und
 /** `cart 1.2.0 and pay`; "" if the apps are not known. Versions are shown only if they belong to `commit` and fit into `max`. */
 function appsText({ details: { apps } }: Entry, { commit, max }: { readonly commit: string; readonly max: number }): string {
   if (apps === undefined) return "";
-  const { listed, more = 0 } = apps;
+  const [{ listed }, { more = 0 }] = [withOwnPlaces(apps), apps];
   const names = listed.map((it) => appText(withoutVersion(it)));
-  const versions = apps.commit === commit ? listed.map((it) => appText({ ...it, before: undefined })) : names;
+  const versions = apps.commit === commit ? listed.map((it) => appText(withoutFormerVersion(it))) : names;
   const everyName = more === 0 && names.length > limits.namesInDescriptionMax + 1 ? [names.join(", ")] : [];
   const forms = [
     ...everyName,

@@ -32,6 +32,8 @@ function comparedWith({ exprKind }: Expression, path: readonly string[]): readon
   const { function: name, args } = exprKind.value;
   if (name === "_==_" || name === "_!=_") return args.some((it) => isField(it, path)) ? args : [];
   const [item, list] = args;
+  // The field may be the list itself: `"prod" in stages`.
+  if (name === "@in" && item !== undefined && isField(list, path)) return [item];
   return name === "@in" && isField(item, path) && list?.exprKind.case === "listExpr" ? list.exprKind.value.elements : [];
 }
 

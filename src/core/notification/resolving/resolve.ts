@@ -14,7 +14,7 @@ import type { NotificationIdentity, Rule, TargetSet } from "../rule.ts";
 import type { IsOwnHost } from "../../destination/account.ts";
 import type { Site } from "../../destination/host.ts";
 import { gitHubCom } from "../../destination/hosts/github-site.ts";
-import { type Pair, finestTargets, hasTarget, pairsOf, unreadableIn } from "./stages.ts";
+import { type Pair, type StageSources, finestTargets, hasTarget, pairsOf, stageSourcesOf } from "./stages.ts";
 import { type Completed, withTargetsFrom } from "./targets-from.ts";
 import { withBoard } from "./with-board.ts";
 import { withPages } from "./with-pages.ts";
@@ -34,8 +34,10 @@ export interface Resolution {
   rulesOf(gitRepo: SelectedGitRepo): Settled;
   /** Whether the Notification has the target in that namespace, whatever its destinations are. */
   hasTarget(notification: NotificationIdentity, place: { namespace: string; target: string }): boolean | "unreadable";
-  /** The GitRepo's stages, independent of destinations. `isComplete` is false while some Notification's stages cannot be read. */
-  stagesOf(gitRepo: SelectedGitRepo): { readonly targets: TargetSet; readonly isComplete: boolean };
+  /** The targets by which the gauge divides the GitRepo's clusters, independent of destinations. */
+  finestTargetsOf(gitRepo: SelectedGitRepo): TargetSet;
+  /** What gives the stages of a GitRepo's clusters, or of a cluster in this namespace apart from any GitRepo. */
+  stageSourcesOf(subject: SelectedGitRepo | string): StageSources;
 }
 
 /** The settings that decide which GitRepos are reported on a git host, and where links lead. By default nothing is limited. */
@@ -114,7 +116,8 @@ export function resolveRules(
     clusterRulesOf: (namespace) => resolution().clusterRulesOf(namespace),
     rulesOf: (gitRepo) => resolution().rulesOf(gitRepo),
     hasTarget: (notification, place) => resolution().hasTarget(notification, place),
-    stagesOf: (gitRepo) => resolution().stagesOf(gitRepo),
+    finestTargetsOf: (gitRepo) => resolution().finestTargetsOf(gitRepo),
+    stageSourcesOf: (subject) => resolution().stageSourcesOf(subject),
   };
 }
 
@@ -151,18 +154,18 @@ function resolve(
     under: (lowerByNamespace.get(gitRepo.namespace) ?? []).filter((it) => it.selects(gitRepo)),
   });
   const targetsOfSelection = cachedBy(selectionKey, (selected) => finestTargets(pairsIn(selected)));
+  const sourcesOfSelection = cachedBy(selectionKey, (selected) => stageSourcesOf(pairsIn(selected)));
+  const selectionIn = (namespace: string): Selection => ({ over: upper, under: lowerByNamespace.get(namespace) ?? [] });
   return {
     problems: problemsAmong(completed.slice(0, notifications.length), policy),
     hasTarget: (notification, place) => hasTarget(notification, { ...place, completed, invalid }),
-    stagesOf: (gitRepo) => ({
-      targets: targetsOfSelection(selectionOf(gitRepo)),
-      isComplete: unreadableIn(gitRepo.namespace, invalid).size === 0,
-    }),
+    finestTargetsOf: (gitRepo) => targetsOfSelection(selectionOf(gitRepo)),
+    stageSourcesOf: (it) => sourcesOfSelection(typeof it === "string" ? selectionIn(it) : selectionOf(it)),
     warnings: warningsOf(notifications, invalid),
     // These rules are needed each time the clusters are checked.
     clusterRulesOf: cachedBy(
       (namespace) => namespace,
-      (namespace) => rulesIn(namespace, { over: upper, under: lowerByNamespace.get(namespace) ?? [] }),
+      (namespace) => rulesIn(namespace, selectionIn(namespace)),
     ),
     rulesOf: onceForEach((gitRepo) => {
       const { over, under } = selectionOf(gitRepo);

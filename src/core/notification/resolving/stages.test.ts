@@ -12,7 +12,15 @@ test.each([
   ["one that lists them", [notification(spec(2, "targetsFrom: b"), { name: "a" }), notification(spec(1, prod), { name: "b" })]],
   ["a ClusterNotification", [notification(spec(2), { name: "a" }), clusterNotification(spec(1), { name: "b" })]],
   ["the first by name", [notification(spec(2), { name: "b" }), notification(spec(1), { name: "a" })]],
-])("a GitRepo's stages come from %s", (_, notifications) => {
+])("the gauge's targets come from %s", (_, notifications) => {
   for (const all of [notifications, notifications.toReversed()])
-    expect(resolveRules(all).stagesOf(gitRepo()).targets.targets[0]?.timing.settleMs).toBe(1_000);
+    expect(resolveRules(all).finestTargetsOf(gitRepo()).targets[0]?.timing.settleMs).toBe(1_000);
+});
+
+test.each([
+  ["fleet-default", false],
+  ["team", true],
+])("the targets of a Notification in %s are a tenant's: %s", (namespace, isOfTenant) => {
+  const { lists } = resolveRules([notification(spec(1, prod), { namespace })]).stageSourcesOf(gitRepo({ namespace }));
+  expect(lists.map((it) => it.isOfTenant)).toEqual([isOfTenant]);
 });

@@ -2,6 +2,7 @@ import type { InvalidNotification, Notification } from "../schema/notification.t
 import type { NotificationIdentity, TargetSet } from "../rule.ts";
 import { targetSetOf } from "./target-set.ts";
 import type { Completed } from "./targets-from.ts";
+import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 
 /** A ClusterNotification and the Notification of the same name. At most one is null. */
 export type Pair = readonly [upper: Notification | null, lower: Notification | null];
@@ -25,7 +26,7 @@ export function finestTargets(pairs: readonly Pair[]): TargetSet {
     set: targetSetOf(upper?.spec ?? null, lower?.spec ?? null),
     takesTargets: (upper?.spec.targetsFrom ?? lower?.spec.targetsFrom) !== undefined,
     isOfNamespace: upper === null,
-    name: (upper ?? lower)?.identity.name ?? "",
+    name: nameOfPair([upper, lower]),
   }));
   const [finest] = candidates.sort(
     (one, other) =>
@@ -37,8 +38,34 @@ export function finestTargets(pairs: readonly Pair[]): TargetSet {
   return finest?.set ?? targetSetOf(null, null);
 }
 
+/** The targets of all Notifications that select a GitRepo. Each says something of the stages of its clusters. */
+export interface StageSources {
+  /** Equal for equal lists. */
+  readonly key: string;
+  /** The ClusterNotifications come first, and then the name decides. */
+  readonly lists: readonly { readonly targets: TargetSet; readonly isOfTenant: boolean }[];
+}
+
+export function stageSourcesOf(pairs: readonly Pair[]): StageSources {
+  const inOrder = pairs.toSorted(
+    (one, other) => Number(one[0] === null) - Number(other[0] === null) || (nameOfPair(one) < nameOfPair(other) ? -1 : 1),
+  );
+  const all = inOrder.flatMap(([upper, lower]) => {
+    const isOfTenant = lower !== null && !isPlatformNamespace(lower.identity.namespace);
+    const joined = { targets: targetSetOf(upper?.spec ?? null, lower?.spec ?? null), isOfTenant };
+    // A tenant's override can change a target's `match`, so the platform's own targets count beside it.
+    return isOfTenant ? [{ targets: targetSetOf(upper?.spec ?? null, null), isOfTenant: false }, joined] : [joined];
+  });
+  const lists = all.filter((it) => it.targets.targets.length > 1);
+  return { key: JSON.stringify(lists.map((it) => [it.targets.key, it.isOfTenant])), lists };
+}
+
+function nameOfPair([upper, lower]: Pair): string {
+  return (upper ?? lower)?.identity.name ?? "";
+}
+
 /** The names of the invalid Notifications whose stages are not known, as far as they concern the namespace. */
-export function unreadableIn(namespace: string, invalid: readonly InvalidNotification[]): ReadonlySet<string> {
+function unreadableIn(namespace: string, invalid: readonly InvalidNotification[]): ReadonlySet<string> {
   const unreadable = invalid.filter((it) => it.stages === undefined && isVisibleIn(namespace, it));
   return new Set(unreadable.map((it) => it.name));
 }

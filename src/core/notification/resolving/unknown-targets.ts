@@ -64,7 +64,7 @@ function targetNamesOf(levels: readonly Notification[], { valid, invalid }: Surr
 }
 
 /** Every `when` of the destinations and of their follow-ups, with its path. */
-function conditionsOf({ spec }: Notification): readonly { when: string; path: Problem["path"]; destination: string }[] {
+export function conditionsOf({ spec }: Notification): readonly { when: string; path: Problem["path"]; destination: string }[] {
   const owners = [
     { destinations: spec.destinations, path: ["spec"] },
     ...(spec.targets ?? []).map(({ destinations }, index) => ({ destinations, path: ["spec", "targets", index] })),

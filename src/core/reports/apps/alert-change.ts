@@ -2,11 +2,12 @@ import { type Alert, dueAlert } from "../../app/alert.ts";
 import { type Failed, isOnlyEdited } from "../../app/health.ts";
 import type { ToldFailure } from "../../delivery/stream/told-apps.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import { likeliestOf } from "../../pull-requests/ledger.ts";
+import { likeliestOf, narrowed } from "../../pull-requests/ledger.ts";
 import type { BundleOnCluster, Rollout } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { unsettledIn } from "./app-records.ts";
 import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
+import { isWellOnOwnClusters, ownOkMs } from "../../pull-requests/own-clusters.ts";
 
 /**
  * The difference between the alert that the receiver has open (the rows) and the one that should be open (the columns).
@@ -51,12 +52,14 @@ export function changeOfAlert(subject: Subject, { step, due }: AlertStep, pass: 
   if (step === "end" || step === "ease") return recoveryOf(subject, step, pass);
   // An alert stays open while Fleet does not show its failure, as during the rollout of a fix. No message is due then.
   if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
-  const isRepeated = hasFailedAgain(subject, health);
+  const isRepeated = hasFailedAgain(subject, health) && changesBesideFailure(subject, pass).length === 0;
   if (step === "keep" && !isRepeated && !hasSpread(subject, due)) return undefined;
   const change = failureOf(subject, { health, due }, pass);
   if (step !== "keep" || isRepeated) return change;
   // When a further cluster breaks, the apps of a shared alert reach their deadlines one after the other.
-  const isShared = before !== undefined && unsettledIn(pass.appRecords, before.stream).length > 1;
+  const isShared =
+    before !== undefined &&
+    unsettledIn(pass.appRecords, before.stream).some((it) => it.identity.bundle !== before.record.identity.bundle);
   return { ...change, isUpdate: true, timing: isShared ? "early" : "due" };
 }
 
@@ -85,6 +88,12 @@ function hasFailedAgain(subject: Subject, { verdict }: Failed): boolean {
   return isOfChange && hasOtherContent(subject);
 }
 
+/** The app's landings of this rollout, if they have only touched clusters on which the app is well; otherwise none. */
+function changesBesideFailure({ bundle }: Subject, { entriesOf, rollout }: AppPass): readonly Entry[] {
+  const entries = entriesOf(bundle.facts.name).filter(({ state }) => state.word === "open" || state.ms >= rollout.startedMs);
+  return entries.every((it) => isWellOnOwnClusters(it, bundle)) ? entries : [];
+}
+
 /**
  * True if the failure has spread to all clusters, or to twice as many and at least two more. So a failure that spreads over 1,000
  * clusters costs about ten messages.
@@ -99,7 +108,7 @@ function failedClusters(clusters: readonly BundleOnCluster[], { harm }: Alert): 
   return clusters.filter((it) => it.status === "failed" && (harm === "edited" || !isOnlyEdited(it))).length;
 }
 
-function failureOf(subject: Subject, { health, due }: { health: Failed; due: Alert }, pass: AppPass): AppChange {
+export function failureOf(subject: Subject, { health, due }: { health: Failed; due: Alert }, pass: AppPass): AppChange {
   const { bundle, told, isNew } = subject;
   const { verdict } = health;
   const [change, isAgain, clusters] = [changeTo("AppFailed", subject, pass), hasOtherContent(subject), bundle.clusters()];
@@ -111,7 +120,7 @@ function failureOf(subject: Subject, { health, due }: { health: Failed; due: Ale
   const failure = { ...due, stamp, cause: change.cause, clusterCount };
   // If the trouble began before the newest change, an earlier change is blamed.
   const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === verdict.failure?.causeCommit);
-  const suspects = earlier.length > 0 ? earlier : change.entries;
+  const suspects = earlier.length > 0 ? earlier : narrowed(change.entries, (it) => !isWellOnOwnClusters(it, bundle));
   return {
     ...change,
     after: { ...change.after, failure, underWay: undefined, warning: undefined },
@@ -138,13 +147,16 @@ export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: A
   if (due === undefined) return failure;
   const { clusters: _clusters, expected: formerlyExpected = [], clusterCount = Infinity, ...kept } = failure;
   const isRetried = health.kind === "failed" && pass.isForced && differenceSince(failure.stamp, bundle) === "options";
+  const beside = health.kind === "failed" ? changesBesideFailure(subject, pass) : [];
+  // The failing clusters keep the content that failed: in a forced sync, and when a change of other clusters has run.
+  const hasSameContent = isRetried || (beside.length > 0 && beside.every((it) => ownOkMs(it, bundle) !== Infinity));
   const isWell = (it: BundleOnCluster) =>
     pass.alarm.passed((due.harm === "edited" ? it.okMs : it.runsMs) + pass.appRecords.rule.timing.settleMs);
   const expected = formerlyExpected.filter((it) => isStillExpected(it, pass));
   return {
     ...kept,
-    // A forced sync only gives Fleet another try at the content that failed.
-    stamp: isRetried || (failure.stamp === "" && health.kind === "failed") ? stampOf(bundle) : failure.stamp,
+    stamp:
+      hasSameContent || (failure.stamp === "" && health.kind === "failed") ? stampOf(bundle) || failure.stamp : failure.stamp,
     harm: step === "escalate" || step === "ease" ? failure.harm : due.harm,
     ...(due.clusters && { clusters: due.clusters }),
     clusterCount: Math.min(
@@ -157,8 +169,8 @@ export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: A
 }
 
 /** A shared alert expects an app until the app has failed or is healthy. A later failure of the app must page somebody. */
-function isStillExpected(name: string, { appRecords, targetBundles }: AppPass): boolean {
-  const hasFailed = appRecords.byBundle.get(name)?.record.failure !== undefined;
-  const clusters = targetBundles.byName.get(name)?.clusters() ?? [];
+function isStillExpected(key: string, { appRecords, bundleOf }: AppPass): boolean {
+  const hasFailed = appRecords.byKey.get(key)?.record.failure !== undefined;
+  const clusters = bundleOf(key)?.clusters() ?? [];
   return !hasFailed && clusters.some((it) => it.okMs === Infinity);
 }

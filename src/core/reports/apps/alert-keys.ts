@@ -1,11 +1,10 @@
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { appPrefix } from "../../delivery/stream/told-apps.ts";
-import { isWebhook } from "../../destination/kinds.ts";
 import { alertKeyOf } from "../../message/app-news.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { AppChange } from "./app-pass.ts";
 import { type AppRecords, unsettledIn } from "./app-records.ts";
-import { templatesReading } from "./templates-reading.ts";
+import { getsWholeEvent, templatesReading } from "./templates-reading.ts";
 
 // An alert has the key of its apps' stream. A pager calls nobody for a key that is open already, so an outage that follows an
 // edit by hand gets a second key. The app has not recovered, so the edit's alert stays open too, and both end together.
@@ -25,7 +24,7 @@ export function isEscalated(appRecords: AppRecords, stream: StreamState, changes
 
 /** True if the destination uses the alert's key. A chat does not, and would show the end of an alert with two keys twice. */
 function readsAlertKey({ config }: Rule): boolean {
-  return (isWebhook(config) && config.format !== "template") || templatesReading("alertKey", config).length > 0;
+  return getsWholeEvent(config) || templatesReading("alertKey", config).length > 0;
 }
 
 /** The keys under which a message is sent, one copy for each. */

@@ -9,9 +9,10 @@ import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { readStamp } from "../../verdict/bundles/stamp.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import { alertStepOf, changeOfAlert, refreshedFailure } from "./alert-change.ts";
-import type { AppChange, AppPass } from "./app-pass.ts";
+import { type AppChange, type AppPass, placeOf, recordOf } from "./app-pass.ts";
 import { type Subject, changeTo, differenceSince, hasNewContent, isOnlyForced, stampOf, subjectOf } from "./subject.ts";
 import { endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
+import { areAlikeFacts } from "../../verdict/bundles/parts.ts";
 
 /*
  * | what happens                                     | what follows                            | where                           |
@@ -64,8 +65,9 @@ const ownEvents = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", 
  * True if the app only changes along with another: as the bundle of its parent folder, or by options that Fleet has set by
  * itself. A failure, a warning, a recovery, a removal or a new version is never such an echo.
  */
-export function isEcho(change: AppChange, pass: AppPass): boolean {
-  const { event, before, after } = change;
+export function isEcho(change: AppChange): boolean {
+  const { event, before, after, pass } = change;
+  if (pass === undefined) return false;
   const { byName } = pass.targetBundles;
   const bundle = byName.get(after.identity.bundle);
   if (bundle === undefined || ownEvents.has(event) || (before && isUnsettled(before.record))) return false;
@@ -86,8 +88,8 @@ function hasOptionsFromFleet({ event, before, entries }: AppChange, bundle: Targ
 
 /** The record of an app that has no news, if it needs an update; otherwise undefined. */
 export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | undefined {
-  const { facts, phase, record } = bundle;
-  const told = pass.appRecords.byBundle.get(facts.name)?.record;
+  const { facts, phase } = bundle;
+  const told = recordOf({ bundle, pass })?.record;
   if (told === undefined || told.isGone === true) return undefined;
   const { ran, failure, warning, underWay } = told;
   // The digest of a bundle that was found in trouble, or in the middle of a commit, shows only later.
@@ -97,12 +99,14 @@ export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | 
     (facts.digest !== undefined && isOnlyForced({ bundle, told }, pass));
   const isAtRest = isCurrent && phase === "ready" && failure === undefined && underWay === undefined;
   const fields = {
-    ...(isCurrent && { identity: pass.identityOf(record), ran: facts }),
+    ...(isCurrent && { ...placeOf({ bundle, pass }), ran: facts }),
     ...(isAtRest && { landings: presentLandings(pass.entriesOf(facts.name)) }),
     ...(failure && { failure: refreshedFailure(subjectOf(bundle, pass), failure, pass) }),
     ...(warning?.stamp === "" && { warning: { ...warning, stamp: stampOf(bundle) } }),
   };
-  const isSame = Object.entries(fields).every(([name, value]) => isSameValue(value, told[name as keyof ToldApp]));
+  const isSame = Object.entries(fields).every(([name, value]) =>
+    name === "ran" ? areAlikeFacts(facts, ran) : isSameValue(value, told[name as keyof ToldApp]),
+  );
   return isSame ? undefined : { ...told, ...fields };
 }
 

@@ -1,17 +1,19 @@
-import { namedAppsOf } from "../changes/name-apps.ts";
 import { namedPullRequests, withoutState } from "../changes/pull-request-news.ts";
-import { withValueTags } from "../changes/versions.ts";
 import { withoutWait } from "../commits/decide-in-time.ts";
 import { limits } from "../../limits.ts";
 import { type AppNews, listedAppsMax } from "../../message/app-news.ts";
-import { withoutVersion } from "../../message/sentences/app-words.ts";
-import { changesSince } from "../../message/changes.ts";
-import { reportedRollout, reportedText } from "../../message/compose.ts";
+import { reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
-import type { Failure, Rollout } from "../../verdict/rollout.ts";
 import { type AppChange, type AppPass, harmIn } from "./app-pass.ts";
+import { shownRollout } from "./shown-rollout.ts";
+import type { Rule } from "../../notification/rule.ts";
+import { withStages } from "../../message/asks-for.ts";
+import { distinctStages } from "../../app/stage.ts";
+import { stagesOfRecord } from "../../delivery/stream/told-apps.ts";
+import { namedPlaces } from "../../app/placed-apps.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
 
 /** Where the messages of a batch get their content. */
 export interface Sources {
@@ -19,30 +21,34 @@ export interface Sources {
   readonly base: Message;
   /** Absent if the GitRepo or the target is gone. */
   readonly pass?: AppPass | undefined;
+  readonly rule: Rule;
 }
 
 /**
  * The message about these changes, all of one kind. Nothing in it comes from another app. It gets its `alertKey` when it is
  * queued.
  */
-export function appMessage(changes: readonly AppChange[], { base, pass }: Sources): Message {
+export function appMessage(changes: readonly AppChange[], { base, pass, rule }: Sources): Message {
   const [first] = changes as [AppChange];
-  const identities = changes
+  const apps = [...new Map(changes.map(({ after: { identity } }) => [identity.bundle, identity])).values()];
+  const identities = apps
     .slice(0, listedAppsMax)
-    .map(({ after: { identity } }, index) => (index === 0 ? identity : { ...identity, labels: undefined }));
+    .map((identity, index) => (index === 0 ? identity : { ...identity, labels: undefined }));
   const { pullRequests, pushes } = pass === undefined ? { pullRequests: [], pushes: [] } : landingsOf(changes, pass);
   const shown = pass === undefined || first.event === "AppRemoved" ? undefined : shownRollout(changes, pass);
   const harm = harmIn(first);
   const own = pushes.find((it) => it.commit === base.commit);
-  return {
+  const stage = apps.every((it) => it.stage === first.after.identity.stage) ? first.after.identity.stage : undefined;
+  const message: Message = {
     ...base,
     event: first.event,
     rollout: shown?.rollout ?? { ...base.rollout, phase: "removed" },
-    apps: { ...(shown?.apps ?? plainApps(changes, base)), stage: first.after.identity.stage },
+    apps: { ...(shown?.apps ?? plainApps(changes, base)), stage },
     appNews: {
       alertKey: "",
       listed: identities,
-      count: changes.length,
+      ...listedStagesOf(changes, rule),
+      count: apps.length,
       pushes,
       ...(harm && { harm }),
       ...caveatOf(changes),
@@ -52,6 +58,23 @@ export function appMessage(changes: readonly AppChange[], { base, pass }: Source
     ...(own && { commitText: { author: own.author, firstLine: own.firstLine } }),
     listsCulprits: first.event === "AppFailed",
   };
+  const staged = withStages(rule, message, distinctStages(changes.flatMap((it) => stagesOfRecord(it.after, rule))));
+  return shown?.apps === undefined ? withStagesNamed(staged) : staged;
+}
+
+function listedStagesOf(changes: readonly AppChange[], rule: Rule): Pick<AppNews, "listedStages"> {
+  const byApp = [...Map.groupBy(changes, (it) => it.after.identity.bundle).values()].slice(0, listedAppsMax);
+  const listedStages = byApp.map((own) =>
+    distinctStages(own.flatMap((it) => stagesOfRecord(it.after, rule))).flatMap((it) => it.name || []),
+  );
+  return listedStages.every((it) => isSameValue(it, listedStages[0])) ? {} : { listedStages };
+}
+
+/** A message without versions names the stages that its rule has accepted, unless its target or its apps name one. */
+function withStagesNamed(message: Message): Message {
+  const { apps, target, stages = [] } = message;
+  if (apps === undefined || apps.stage !== undefined || target !== "" || stages.some((it) => it.name === "")) return message;
+  return { ...message, apps: { ...apps, on: namedPlaces(stages.map((it) => ({ stage: it.name, clusters: [] }))) } };
 }
 
 function caveatOf(changes: readonly AppChange[]): Pick<AppNews, "remark"> {
@@ -95,61 +118,4 @@ function plainApps(changes: readonly AppChange[], { commit }: Message): NamedApp
   const names = [...new Set(first.names ?? changes.map((it) => it.after.identity.name))];
   const listed = names.slice(0, limits.namesInDescriptionMax).map((name) => ({ name, bundle: "" }));
   return { commit, listed, ...(names.length > listed.length && { more: names.length - listed.length }) };
-}
-
-/** The rollout as it would be if the GitRepo had only these apps. */
-function shownRollout(changes: readonly AppChange[], pass: AppPass): Pick<Message, "rollout" | "apps"> {
-  const { rollout, targetBundles, stream } = pass;
-  const [first] = changes as [AppChange];
-  const { event, verdict, details, after } = first;
-  const bundles = changes.map((it) => it.after.identity.bundle);
-  const isWhole = after.identity.bundle === "";
-  const counted = isWhole ? { ...rollout.clusters, failed: 0, failedNames: [] } : targetBundles.countsOf(bundles);
-  const clusters = event === "AppFailed" && !isWhole ? (verdict?.clusters ?? counted) : counted;
-  const phase = shownPhase(changes, pass);
-  const failure = shownFailure(first);
-  const ran = changes.flatMap((it) => it.before?.record.ran ?? []);
-  const now = new Map(bundles.flatMap((it) => targetBundles.byName.get(it) ?? []).map((it) => [it.facts.name, it]));
-  const sources = { rollout, ledger: stream.ledger, journal: stream.journal };
-  const moved = withValueTags(changesSince({ bundles: ran, touched: bundles }, now), sources);
-  const { workloadUrl, causeId, waitingFor = [] } = verdict ?? {};
-  const { workloadUrl: _workloadUrl, causeId: _causeId, ...whole } = rollout;
-  const changed = details?.isLater !== true && (event !== "AppRecovered" || moved.changedCount > 0);
-  const reported = reportedRollout({
-    ...whole,
-    phase,
-    confirming: false,
-    changed,
-    clusters,
-    failure,
-    waitingFor,
-    bundles: isWhole ? rollout.bundles : bundles.length,
-    ...(workloadUrl !== undefined && { workloadUrl }),
-    ...(causeId !== undefined && { causeId }),
-  });
-  if (isWhole) return { rollout: reported };
-  const named = namedAppsOf({ bundles, changes: moved }, sources);
-  // While some clusters still wait for the fix, the message must not say that the whole stage runs the fix's version.
-  const listed = event === "AppRecovered" && phase !== "ready" ? named.listed.map(withoutVersion) : named.listed;
-  const counts = rollout.bundles > 1 ? { ready: clusters.ready, total: clusters.total } : undefined;
-  return { rollout: { ...reported, changes: moved }, apps: { ...named, listed, counts } };
-}
-
-/** Apps count as ready if the present content of each is the content that last ran well. */
-function shownPhase(changes: readonly AppChange[], { targetBundles }: AppPass): Rollout["phase"] {
-  const [{ event }] = changes as [AppChange];
-  if (event === "AppFailed") return "failed";
-  const runsPresentContent = ({ after }: AppChange) => after.ran === targetBundles.byName.get(after.identity.bundle)?.facts;
-  return changes.every(runsPresentContent) ? "ready" : "deploying";
-}
-
-/**
- * The failure of an AppFailed. It omits whether the failure is older than Fleet's commit, as the message names the app's own
- * change.
- */
-function shownFailure({ event, verdict, details }: AppChange): Failure | null {
-  if (event !== "AppFailed" || !verdict?.failure) return null;
-  const { kind, message, clusters, uninstalled, isOnlyModified } = verdict.failure;
-  const failure: Failure = { kind, message, clusters, ...(uninstalled && { uninstalled }) };
-  return isOnlyModified && details?.isLater === true ? { ...failure, isOnlyModified, isDrift: true } : failure;
 }

@@ -1,7 +1,7 @@
 import { acknowledgementFlushMs } from "../../delivery/stream/delivery.ts";
 import { type DeliveryState, closeStream, markUnsaved, streamsNamed } from "../../delivery/stream/state.ts";
 import { type StreamIdentity, type StreamState, gitRepoNameOf, streamKey } from "../../delivery/stream/stream.ts";
-import { type ToldApp, appPrefix, isUnsettled, putApps } from "../../delivery/stream/told-apps.ts";
+import { type ToldApp, appPrefix, isUnsettled, putApps, recordKeyOf } from "../../delivery/stream/told-apps.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Alarm } from "../../verdict/alarm.ts";
 
@@ -21,8 +21,8 @@ export interface AppRecords {
   readonly own: StreamState | undefined;
   /** The streams of the apps that have a waiting message, an open alert or a rollout that is reported as under way. */
   readonly appStreams: readonly StreamState[];
-  /** Each bundle's newest record, which is the one with the greatest `serial`. */
-  readonly byBundle: Map<string, RecordInStream>;
+  /** The newest record for each `recordKeyOf`, which is the one with the greatest `serial`. */
+  readonly byKey: Map<string, RecordInStream>;
 }
 
 export function appRecordsOf(
@@ -33,17 +33,17 @@ export function appRecordsOf(
   const key = streamKey(identity);
   const own = state.streams.get(key);
   const appStreams = streamsNamed(state, gitRepoNameOf({ identity })).filter((it) => it.key.startsWith(`${key}:${appPrefix}`));
-  const byBundle = new Map<string, RecordInStream>();
+  const byKey = new Map<string, RecordInStream>();
   for (const stream of own === undefined ? appStreams : [own, ...appStreams])
-    for (const [bundle, record] of stream.apps?.records ?? [])
-      if (record.serial >= (byBundle.get(bundle)?.record.serial ?? 0)) byBundle.set(bundle, { record, stream });
-  return { state, rule, identity, own, appStreams, byBundle };
+    for (const [name, record] of stream.apps?.records ?? [])
+      if (record.serial >= (byKey.get(name)?.record.serial ?? 0)) byKey.set(name, { record, stream });
+  return { state, rule, identity, own, appStreams, byKey };
 }
 
 /** The records for which the receiver expects another message in this stream. */
-export function unsettledIn({ byBundle }: AppRecords, stream: StreamState): readonly ToldApp[] {
-  return [...(stream.apps?.records ?? [])].flatMap(([bundle, record]) =>
-    isUnsettled(record) && byBundle.get(bundle)?.stream === stream ? record : [],
+export function unsettledIn({ byKey }: AppRecords, stream: StreamState): readonly ToldApp[] {
+  return [...(stream.apps?.records ?? [])].flatMap(([key, record]) =>
+    isUnsettled(record) && byKey.get(key)?.stream === stream ? record : [],
   );
 }
 
@@ -53,12 +53,12 @@ export function keepRecords(
   { records, into }: { records: readonly ToldApp[]; into?: StreamState },
   now: number,
 ): void {
-  const homes = Map.groupBy(records, (it) => into ?? appRecords.byBundle.get(it.identity.bundle)?.stream ?? appRecords.own);
+  const homes = Map.groupBy(records, (it) => into ?? appRecords.byKey.get(recordKeyOf(it))?.stream ?? appRecords.own);
   for (const [stream, same] of homes) {
     if (stream === undefined) continue;
     putApps(stream, same);
     markUnsaved(appRecords.state, stream, { isUrgent: false, now });
-    for (const record of same) appRecords.byBundle.set(record.identity.bundle, { record, stream });
+    for (const record of same) appRecords.byKey.set(recordKeyOf(record), { record, stream });
   }
 }
 
@@ -90,15 +90,14 @@ export function closeFinishedAppStreams(appRecords: AppRecords, alarm: Alarm): v
   for (const stream of appStreams) {
     if (stream.queue.length > 0 || unsettledIn(appRecords, stream).length > 0) continue;
     const records = [...(stream.apps?.records.values() ?? [])].filter((it) => {
-      const { bundle } = it.identity;
-      return appRecords.byBundle.get(bundle)?.stream === stream && own.apps?.records.get(bundle) !== it;
+      const key = recordKeyOf(it);
+      return appRecords.byKey.get(key)?.stream === stream && own.apps?.records.get(key) !== it;
     });
     if (records.length > 0) keepRecords(appRecords, { records, into: own }, now);
     // A stream that is opened again starts numbering at the current second, and must not reuse a number.
     if (isStored(own) && now > stream.sequence * 1_000) closeStream(state, stream, now);
     else alarm.passed(now + releasePauseMs);
   }
-  const gone =
-    appStreams.length > 0 ? [] : [...appRecords.byBundle].flatMap(([bundle, it]) => (it.record.isGone === true ? bundle : []));
+  const gone = appStreams.length > 0 ? [] : [...appRecords.byKey].flatMap(([key, it]) => (it.record.isGone === true ? key : []));
   if (gone.length > 0) putApps(own, [], gone);
 }

@@ -17,18 +17,21 @@ import { batchesOf } from "./batches.ts";
 import { type RecordInStream, appRecordsOf, appStreamRule } from "./app-records.ts";
 import { tell } from "./tell.ts";
 
-/** The change of an app that is no longer on the target; undefined if it is there, or Fleet is still taking it away. */
+/** The change of a record that has no unit any more; undefined while Fleet is still taking the app away. */
 export function removalOfApp(before: RecordInStream, pass: AppPass): AppChange | undefined {
   const { rollout, targetBundles, isAdmitted } = pass;
-  const { identity, ran, isGone, landings } = before.record;
+  const { identity, clusterStage = "", ran, isGone, landings } = before.record;
   const { byName, isSettled } = targetBundles;
-  if (isGone === true || identity.bundle === "" || !isAdmitted || !hasLeftTarget(identity.bundle, rollout)) return undefined;
+  if (isGone === true || identity.bundle === "" || !isAdmitted) return undefined;
   const bundle = byName.get(identity.bundle);
+  const hasLeftStage = bundle?.isOnTarget === true && bundle.isKnown && !targetBundles.leaving.has(identity.bundle);
+  if (!hasLeftStage && !hasLeftTarget(identity.bundle, rollout)) return undefined;
   // The app is not uninstalled if its clusters have only left the target (the revision is the same), or if its folder has moved
   // and it runs as another bundle.
   const isMoved = () =>
     [...byName.values()].some((it) => it.isOnTarget && it.isChanged && isSameApp(pass.identityOf(it.record), identity));
-  const isLeft = bundle === undefined ? isMoved() : bundle.facts.revision === ran?.revision;
+  const isStageGone = hasLeftStage && rollout.stages?.hasCluster(clusterStage) !== true;
+  const isLeft = bundle === undefined ? isMoved() : bundle.facts.revision === ran?.revision || isStageGone;
   const moveIn = (entry: Entry) => moveOutOf(entry, { gitRepo: rollout.gitRepo.name, bundle: identity.bundle });
   // If Fleet's Job fails for the move, no landing is matched to any bundle.
   const moving = pass.stream.ledger.entries.filter((it) => moveIn(it) !== undefined);
@@ -51,9 +54,9 @@ function isSameApp(one: AppIdentity, other: AppIdentity): boolean {
 }
 
 function removalOf(before: RecordInStream, { isUninstalled }: { readonly isUninstalled: boolean }): AppChange {
-  const { identity, serial, ran } = before.record;
+  const { identity, clusterStage, stages, serial, ran } = before.record;
   const removal = !isUninstalled ? "unreported" : ran?.keepsResources === true ? "unmanaged" : "uninstalled";
-  const after = { identity, serial: serial + 1, landings: [], isGone: true } as const;
+  const after = { identity, clusterStage, stages, serial: serial + 1, landings: [], isGone: true } as const;
   return { event: "AppRemoved", before, after, cause: removal, timing: "due", entries: [], changedBy: "", details: { removal } };
 }
 
@@ -75,7 +78,7 @@ export function endApps(state: DeliveryState, { stream, rule, reason }: Ending, 
     reason === "removed"
       ? `The ${sourceKindOf(stream.identity.gitRepoName)} was deleted`
       : "The stage is gone, or has no clusters for it";
-  const changes = [...appRecords.byBundle.values()]
+  const changes = [...appRecords.byKey.values()]
     .filter((it) => it.record.isGone !== true)
     .map((it) => removalOf(it, { isUninstalled: reason === "removed" }))
     .map((it) => ({ ...it, details: { ...it.details, remark } }));

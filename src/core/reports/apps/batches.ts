@@ -1,14 +1,17 @@
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { type Apps, isUnsettled } from "../../delivery/stream/told-apps.ts";
+import { type Apps, type ToldApp, isUnsettled, recordKeyOf } from "../../delivery/stream/told-apps.ts";
 import { limits } from "../../limits.ts";
 import type { Alarm } from "../../verdict/alarm.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
-import type { AppChange } from "./app-pass.ts";
+import { type AppChange, bundleCountOf } from "./app-pass.ts";
+import { byStageOrder } from "../../fleet/stage-words.ts";
 
 /** How long news may wait for other apps or the git host. With storing and sending, an outcome is at most a minute late. */
 const gatherMs = 45_000;
+/** How long a warning waits for the Pods of the app's other stages, which are read at nearly the same time. */
+const otherStagesMs = 10_000;
 
-/** The changes of one event, cause and stage. If their apps have an open alert or message, all have the same `appStream`. */
+/** The changes of one event and cause. If their apps have an open alert or message, all have the same `appStream`. */
 export interface Batch {
   readonly event: AppEvent;
   readonly appStream: StreamState | undefined;
@@ -18,11 +21,20 @@ export interface Batch {
   readonly expected: readonly AppChange[];
 }
 
+/** The folders of two stages are two bundles, and each has an alert of its own. A change of both can still be one message. */
+const troubleEvents: ReadonlySet<AppEvent> = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered"]);
+
 export function batchesOf(changes: readonly AppChange[]): readonly Batch[] {
   const appStreamOf = ({ before }: AppChange) => (before && isUnsettled(before.record) ? before.stream : undefined);
-  const sorted = changes.toSorted((one, other) => (one.after.identity.bundle < other.after.identity.bundle ? -1 : 1));
+  const sorted = changes.toSorted((one, other) => compareApps(one.after, other.after));
   const alike = Map.groupBy(sorted, (it) =>
-    JSON.stringify([it.event, it.cause, it.after.identity.stage, appStreamOf(it)?.key, it.isUpdate]),
+    JSON.stringify([
+      it.event,
+      it.cause,
+      troubleEvents.has(it.event) && it.after.identity.stage,
+      appStreamOf(it)?.key,
+      it.isUpdate,
+    ]),
   );
   return [...alike.values()].flatMap((same) => {
     const { expected = [], due = [] } = Object.groupBy(same, (it) => (it.timing === "expected" ? "expected" : "due"));
@@ -34,9 +46,14 @@ export function batchesOf(changes: readonly AppChange[]): readonly Batch[] {
   });
 }
 
+function compareApps(one: ToldApp, other: ToldApp): number {
+  if (one.identity.bundle !== other.identity.bundle) return one.identity.bundle < other.identity.bundle ? -1 : 1;
+  return byStageOrder(one.clusterStage ?? "", other.clusterStage ?? "");
+}
+
 /** True if so many apps fail for one reason that they share an alert. Fewer get one each. */
 export function isMass({ changes, expected }: Pick<Batch, "changes" | "expected">): boolean {
-  return changes.length + expected.length > limits.namesInDescriptionMax;
+  return bundleCountOf([...changes, ...expected]) > limits.namesInDescriptionMax;
 }
 
 /** Lets news wait for a short time, so that apps which change together get one message, with its pull requests. */
@@ -63,8 +80,10 @@ export class Gathering {
     const { event, changes, expected } = batch;
     const isUrgent = event === "AppFailed" || event === "AppWarning";
     const awaitsOthers = expected.length > 0 && (!isUrgent || isMass(batch));
-    if (!lacksDetails && !awaitsOthers && changes.every((it) => it.timing === "due")) return true;
-    const sinceMs = changes.reduce((ms, it) => Math.min(ms, this.sinceMs(`${event} ${it.after.identity.bundle}`)), Infinity);
-    return this.#alarm.passed(sinceMs + gatherMs);
+    const isComplete = !lacksDetails && !awaitsOthers && changes.every((it) => it.timing === "due");
+    const isOfSameApp = (other: AppChange) => changes.some((it) => it.after.identity.bundle === other.after.identity.bundle);
+    if (isComplete && !(event === "AppWarning" && expected.some(isOfSameApp))) return true;
+    const sinceMs = changes.reduce((ms, it) => Math.min(ms, this.sinceMs(`${event} ${recordKeyOf(it.after)}`)), Infinity);
+    return this.#alarm.passed(sinceMs + (isComplete ? otherStagesMs : gatherMs));
   }
 }

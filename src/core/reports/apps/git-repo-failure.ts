@@ -3,15 +3,13 @@ import type { AppIdentity } from "../../app/apps-on.ts";
 import { blockingFailure } from "../../app/health.ts";
 import { appOfGitRepo } from "../../app/name.ts";
 import type { ToldApp } from "../../delivery/stream/told-apps.ts";
-import { filterDataOf } from "../../message/app-news.ts";
-import { mayAskFor } from "../../message/asks-for.ts";
 import { shortSha } from "../../message/sentences/names.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { hasLeft, idOf, mayHaveChanged } from "../../pull-requests/ledger.ts";
 import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import type { Failure } from "../../verdict/rollout.ts";
-import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
+import { type AppChange, type AppPass, mayAskForApp, nextRecord } from "./app-pass.ts";
 import type { RecordInStream } from "./app-records.ts";
 
 /** The `AppChange.cause` of every change that is about the whole GitRepo. */
@@ -22,7 +20,7 @@ const cause = "GitRepo";
  * recorded under the bundle name "". The apps that run meanwhile keep their own records.
  */
 export function changeOfGitRepo(pass: AppPass): AppChange | undefined {
-  const before = pass.appRecords.byBundle.get("");
+  const before = pass.appRecords.byKey.get("");
   const failure = blockingFailure(pass.rollout);
   if (!pass.isAdmitted) return undefined;
   return failure === null ? recoveryOfGitRepo(before, pass) : failureOfGitRepo(failure, before, pass);
@@ -64,11 +62,21 @@ function failureOfGitRepo(failure: Failure, before: RecordInStream | undefined, 
     entries,
     changedBy: isPartlyApplied(rollout) && isLedgerCurrent ? "" : stamp,
     event: "AppFailed",
-    after: nextRecord(before, { identity, landings: blocking.map(idOf), failure: { harm: "blocked", stamp, cause } }),
+    after: nextRecord(before, {
+      identity,
+      stages: blockedStages(pass),
+      landings: blocking.map(idOf),
+      failure: { harm: "blocked", stamp, cause },
+    }),
     timing: "due",
     verdict: rollout,
     names: apps.length > 0 ? apps.map((it) => it.name) : undefined,
   };
+}
+
+/** Fleet applies a commit to all its stages or to none. undefined if the GitRepo has no cluster yet. */
+function blockedStages({ rollout }: AppPass): ToldApp["stages"] {
+  return rollout.stages?.all.length === 0 ? undefined : rollout.stages?.all;
 }
 
 /** The record, if it has a failure that was reported to the receiver. */
@@ -106,12 +114,13 @@ function unreadableApps(
  * The app that the alert is about: the only changed app, so that its team gets the alert, or else the whole GitRepo. The failure
  * blocks every app, so the GitRepo is also named if the rule filters the changed app out.
  */
-function blamedApp(changed: readonly AppIdentity[], { appRecords, rollout, targetBundles, identityOf }: AppPass): AppIdentity {
+function blamedApp(changed: readonly AppIdentity[], pass: AppPass): AppIdentity {
+  const { appRecords, rollout, targetBundles, identityOf } = pass;
   const [only, ...others] =
     targetBundles.byName.size === 1 ? [...targetBundles.byName.values()].map((it) => identityOf(it.record)) : changed;
   const isOwn =
     only !== undefined &&
     others.length === 0 &&
-    mayAskFor(appRecords.rule, { type: "AppFailed", ...filterDataOf(only, appRecords.rule) });
+    mayAskForApp(appRecords.rule, { identity: only, stages: blockedStages(pass) }, { type: "AppFailed" });
   return isOwn ? { ...only, bundle: "" } : { bundle: "", ...appOfGitRepo(rollout.gitRepo), namespace: "" };
 }

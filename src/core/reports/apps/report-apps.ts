@@ -11,7 +11,15 @@ import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
 import { assumeTold } from "../../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
 import { identityOf, streamKey } from "../../delivery/stream/stream.ts";
-import { asksForApps, asksOnlyForApps, noApps, noteAppWaits, putApps, recordApps } from "../../delivery/stream/told-apps.ts";
+import {
+  asksForApps,
+  asksOnlyForApps,
+  noApps,
+  noteAppWaits,
+  putApps,
+  recordApps,
+  recordKeyOf,
+} from "../../delivery/stream/told-apps.ts";
 import { admit } from "../../git/admit.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import type { Message } from "../../message/message.ts";
@@ -19,23 +27,26 @@ import type { Rule } from "../../notification/rule.ts";
 import { idOf } from "../../pull-requests/ledger.ts";
 import { Alarm } from "../../verdict/alarm.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
-import { mayBeOnTarget } from "../../verdict/bundles/target-bundles.ts";
 import { takeRule } from "../events/news.ts";
 import { changeOfApp, expectedOfApp, isEcho, refreshedRecord } from "./app-change.ts";
 import { lacksLandings } from "./app-message.ts";
-import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
+import { type AppChange, type AppPass, type Unit, nextRecord, placeOf, recordOf } from "./app-pass.ts";
 import { removalOfApp } from "./app-removal.ts";
 import { Gathering, batchesOf } from "./batches.ts";
 import { changeOfGitRepo } from "./git-repo-failure.ts";
 import { appRecordsOf, appStreamRule, keepRecords, closeFinishedAppStreams } from "./app-records.ts";
 import { isNewsTo, tell, unheard } from "./tell.ts";
+import { unitsOf } from "./stage-passes.ts";
+import { moveRecords } from "./moved-records.ts";
+import { withAlikeFailures } from "./failing-alike.ts";
 
 /*
  * The events about apps. Each pass compares the verdict on every bundle with the record of what the receiver knows:
  *
- * 1. app-change.ts, app-removal.ts and git-repo-failure.ts find what has happened to each app. alert-change.ts has the table for alerts.
- * 2. batches.ts joins the changes of one cause, and lets them wait a moment for each other.
- * 3. tell.ts asks the rule, chooses the stream, and queues the message together with the new records.
+ * 1. stage-passes.ts divides each bundle by the stages of its clusters, and moved-records.ts follows a stage that is renamed.
+ * 2. app-change.ts, app-removal.ts and git-repo-failure.ts find what has happened to each app. alert-change.ts has the table for alerts.
+ * 3. batches.ts joins the changes of one cause, and lets them wait a moment for each other.
+ * 4. tell.ts asks the rule, chooses the stream, and queues the message together with the new records.
  *
  * The GitRepo's own stream has followed the commits before, so the order and the ledger need no further request to the host.
  */
@@ -71,11 +82,16 @@ export function reportApps(
   const finding = {
     identityOf: appsOn(rollout, stream.ledger).identityOf,
     entriesOf: findingChanges(stream.ledger, targetBundles),
+    clusterStage: "",
+    ledger: () => stream.ledger,
+    bundleOf: (key: string) => targetBundles.byName.get(key),
   };
   const isForced = isAdmitted && stream.apps?.forceSyncGeneration !== rollout.key.forceSyncGeneration;
   const pass: AppPass = { appRecords, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, isForced, ...finding };
-  if (isFirstSight) beginRecords(pass);
-  const effects = tellChanges(pass, gathering);
+  const units = unitsOf(pass);
+  moveRecords(units, pass);
+  if (isFirstSight) beginRecords(units, pass);
+  const effects = tellChanges({ units, pass }, gathering);
   closeFinishedAppStreams(appRecordsOf(state, appRecords), alarm);
   noteAppWaits(stream, gathering.waits);
   // The ledger may forget its landings only once no news waits for them.
@@ -119,14 +135,15 @@ function admitCommit(
  * Records the apps that run at first sight, so that they are not reported as deployed, unless the GitRepo is new. A failure is
  * still reported, and so is a change that is on its way.
  */
-function beginRecords({ appRecords, stream, rollout, targetBundles, alarm: { now }, identityOf, entriesOf }: AppPass): void {
-  const found = isNewGitRepo(rollout, appRecords.rule, now) ? [] : [...targetBundles.byName.values()];
-  const records = found.flatMap((bundle) => {
-    const { facts, record, isOnTarget, isChanged, isApplied } = bundle;
-    const before = appRecords.byBundle.get(facts.name);
-    const isUnderWay = isChanged && !isApplied && healthOf(bundle, rollout).kind !== "failed";
+function beginRecords(units: ReadonlyMap<string, Unit>, { appRecords, stream, rollout, alarm: { now } }: AppPass): void {
+  const found = isNewGitRepo(rollout, appRecords.rule, now) ? [] : [...units.values()];
+  const records = found.flatMap((unit) => {
+    const { bundle, pass } = unit;
+    const { facts, isOnTarget, isChanged, isApplied } = bundle;
+    const before = recordOf(unit);
+    const isUnderWay = isChanged && !isApplied && healthOf(bundle, pass.rollout).kind !== "failed";
     if (!isOnTarget || isUnderWay || (before !== undefined && before.record.isGone !== true)) return [];
-    return nextRecord(before, { identity: identityOf(record), ran: facts, landings: entriesOf(facts.name).map(idOf) });
+    return nextRecord(before, { ...placeOf(unit), ran: facts, landings: pass.entriesOf(facts.name).map(idOf) });
   });
   putApps(stream, []);
   keepRecords(appRecords, { records, into: stream }, now);
@@ -134,18 +151,25 @@ function beginRecords({ appRecords, stream, rollout, targetBundles, alarm: { now
   markUnsaved(appRecords.state, stream, { isUrgent: true, now });
 }
 
-function tellChanges(pass: AppPass, gathering: Gathering): DeliveryEffect[] {
-  const { appRecords, targetBundles, alarm } = pass;
-  const bundles = [...targetBundles.byName.values()].filter(mayBeOnTarget);
-  keepRecords(appRecords, { records: bundles.flatMap((it) => refreshedRecord(it, pass) ?? []) }, alarm.now);
-  const ofBundles = new Map(bundles.map((it) => [it, changeOfApp(it, pass)]));
-  const removals = [...appRecords.byBundle.values()].map((it) => removalOfApp(it, pass));
-  const found = [...ofBundles.values(), ...removals, changeOfGitRepo(pass)].filter((it) => it !== undefined);
-  const isNews = (it: AppChange) => isNewsTo(appRecords.rule, it) && !isEcho(it, pass);
-  const { news = [], others = [] } = Object.groupBy(found, (it) => (isNews(it) ? "news" : "others"));
+function tellChanges(
+  { units, pass }: { units: ReadonlyMap<string, Unit>; pass: AppPass },
+  gathering: Gathering,
+): DeliveryEffect[] {
+  const { appRecords, alarm } = pass;
+  const all = [...units.values()];
+  keepRecords(appRecords, { records: all.flatMap((it) => refreshedRecord(it.bundle, it.pass) ?? []) }, alarm.now);
+  const ofUnits = new Map(all.map((it) => [it, changeOfApp(it.bundle, it.pass)]));
+  const removals = [...appRecords.byKey].map(([key, it]) => (units.has(key) ? undefined : removalOfApp(it, pass)));
+  const found = [...ofUnits.values(), ...removals, changeOfGitRepo(pass)].filter((it) => it !== undefined);
+  const isNews = (it: AppChange) => isNewsTo(appRecords.rule, it) && !isEcho(it);
+  const { due = [], others = [] } = Object.groupBy(found, (it) => (isNews(it) ? "due" : "others"));
   keepRecords(appRecords, { records: others.flatMap(unheard) }, alarm.now);
-  if (news.length === 0) return [];
-  const expected = bundles.flatMap((it) => (ofBundles.get(it) === undefined ? expectedOfApp(it, pass) : []));
+  if (due.length === 0) return [];
+  const news = withAlikeFailures(due, { units, whole: pass, isNews });
+  const changed = new Set(news.map((it) => recordKeyOf(it.after)));
+  const expected = [...units].flatMap(([key, it]) =>
+    ofUnits.get(it) || changed.has(key) ? [] : expectedOfApp(it.bundle, it.pass),
+  );
   const base = baseMessage(pass);
   return batchesOf([...news, ...expected.filter(isNews)]).flatMap((batch) => {
     if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) })) return [];

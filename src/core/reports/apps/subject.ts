@@ -7,7 +7,7 @@ import { differenceOf, differenceOfStamps } from "../../verdict/bundles/bundle-d
 import type { BundleFacts, TargetBundle } from "../../verdict/rollout.ts";
 import { readDigest, writeStamp } from "../../verdict/bundles/stamp.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
-import { type AppChange, type AppPass, nextRecord } from "./app-pass.ts";
+import { type AppChange, type AppPass, nextRecord, placeOf, recordOf } from "./app-pass.ts";
 import type { RecordInStream } from "./app-records.ts";
 
 /** One app as it is now, beside what the receiver knows of it. */
@@ -22,7 +22,7 @@ export interface Subject {
 }
 
 export function subjectOf(bundle: TargetBundle, pass: AppPass): Subject {
-  const before = pass.appRecords.byBundle.get(bundle.facts.name);
+  const before = recordOf({ bundle, pass });
   const told = before?.record.isGone === true ? undefined : before?.record;
   const health = healthOf(bundle, pass.rollout);
   return { bundle, health, before, told, isNew: hasNewContent(bundle, told?.ran) && !isOnlyForced({ bundle, told }, pass) };
@@ -56,10 +56,10 @@ export function differenceSince(stamp: string, bundle: TargetBundle): ReturnType
 /** A change that is due, and that leaves the app's record as it is. Callers add what their event changes. */
 export function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppChange {
   const { bundle, before, isNew } = subject;
-  const after = nextRecord(before, { identity: pass.identityOf(bundle.record) });
+  const after = nextRecord(before, placeOf({ bundle, pass }));
   const entries = untoldEntries(subject, pass);
   const cause = causeOf(event, subject, entries);
-  return { event, before, after, cause, timing: "due", entries, changedBy: isNew ? unlistedCommit(bundle, pass) : "" };
+  return { event, before, pass, after, cause, timing: "due", entries, changedBy: isNew ? unlistedCommit(bundle, pass) : "" };
 }
 
 /** The commit that has changed the bundle, unless the ledger knows its files and has found them to be about other apps. */

@@ -1,31 +1,29 @@
 import { followGitRepo, followRule } from "../../delivery/stream/attachment.ts";
 import { type DeliveryEffect, noteUnsent } from "../../delivery/stream/effect.ts";
 import { enqueue, withdrawLast } from "../../delivery/stream/queue.ts";
-import { openStream } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { endThreadOfFailure } from "../../delivery/stream/thread.ts";
-import { type ToldApp, appPrefix, isAppStream, isUnsettled } from "../../delivery/stream/told-apps.ts";
+import { type ToldApp, isAppStream, isUnsettled, recordKeyOf } from "../../delivery/stream/told-apps.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { limits } from "../../limits.ts";
-import { appData, filterDataOf } from "../../message/app-news.ts";
 import { asksFor, mayAskFor } from "../../message/asks-for.ts";
 import { withPagesOf } from "../../message/links/commit-urls.ts";
-import { templateContext, eventDocument } from "../../message/event-document.ts";
+import { eventDocument } from "../../message/event-document.ts";
 import type { Message } from "../../message/message.ts";
 import { listNames } from "../../message/sentences/names.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { isUnderWayEvent } from "../../event-schema/event-types.ts";
-import { renderField } from "../../template/render-field.ts";
-import { TemplateError } from "../../template/template-problem.ts";
 import { noteUndecided } from "../events/news.ts";
 import { alertKeysOf, isEscalated } from "./alert-keys.ts";
 import { type Sources, appMessage } from "./app-message.ts";
-import { type AppChange, endsOwnFailure, harmIn } from "./app-pass.ts";
+import { type AppChange, endsOwnFailure, harmIn, mayAskForApp } from "./app-pass.ts";
 import { type Batch, isMass } from "./batches.ts";
 import { type AppRecords, appStreamRule, keepRecords, unsettledIn } from "./app-records.ts";
-import { templatesReading } from "./templates-reading.ts";
+import { awaitingAlert, streamFor } from "./app-stream.ts";
+import { byRoute } from "./routes.ts";
+import { clusterStageIn } from "../../verdict/stage.ts";
 
-interface Telling extends Sources {
+interface Telling extends Omit<Sources, "rule"> {
   readonly batch: Batch;
 }
 
@@ -35,17 +33,19 @@ export function tell(appRecords: AppRecords, telling: Telling, now: number): Del
   const effects: DeliveryEffect[] = [];
   const { asked = [], unasked = [] } = Object.groupBy(batch.changes, (change) => {
     const message =
-      isNewsTo(appRecords.rule, change) && needsAsking(appRecords.rule, change) ? appMessage([change], telling) : undefined;
+      isNewsTo(appRecords.rule, change) && needsAsking(appRecords.rule, change)
+        ? appMessage([change], { ...telling, rule: appRecords.rule })
+        : undefined;
     const answer = message && asksFor(appRecords.rule, { ...message, ...(endsOwnFailure(change) && { endsFailure: true }) });
     if (message && answer?.kind === "error")
       effects.push(...noteUndecided(appRecords.state, { ...appRecords, message, error: answer.error }));
     return isNewsTo(appRecords.rule, change) && (answer?.kind ?? "yes") === "yes" ? "asked" : "unasked";
   });
   keepRecords(appRecords, { records: unasked.flatMap(unheard) }, now);
-  for (const alike of byRoute(asked, appRecords.rule, telling)) {
+  for (const alike of byRoute(asked, { ...telling, rule: appRecords.rule })) {
     const opensAlerts = batch.event === "AppFailed" && alike.every((it) => it.isUpdate !== true);
     const isShared = !opensAlerts || isMass({ changes: alike, expected: batch.expected }) || awaitingAlert(appRecords, alike);
-    for (const changes of isShared ? [alike] : alike.map((it) => [it]))
+    for (const changes of isShared ? [alike] : Map.groupBy(alike, (it) => it.after.identity.bundle).values())
       effects.push(...send(appRecords, { ...telling, batch: { ...batch, changes } }, now));
   }
   return effects;
@@ -58,8 +58,7 @@ export function isNewsTo(rule: Rule, change: AppChange): boolean {
   // An app that never ran here, or that is only reported elsewhere now, gets no AppRemoved.
   if (event === "AppRemoved" && (before?.record.ran === undefined || details?.removal === "unreported")) return false;
   const harm = harmIn(change);
-  const known = { ...filterDataOf(after.identity, rule), endsFailure: endsOwnFailure(change), ...(harm && { harm }) };
-  return mayAskFor(rule, { type: event, ...known });
+  return mayAskForApp(rule, after, { type: event, endsFailure: endsOwnFailure(change), ...(harm && { harm }) });
 }
 
 /**
@@ -78,52 +77,6 @@ export function unheard({ event, before, after }: AppChange): readonly ToldApp[]
   if (after.underWay !== undefined && after.underWay !== before?.record.underWay) return [];
   if (after.failure === undefined) return [after];
   return before?.record.failure === undefined ? [{ ...after, failure: { ...after.failure, isUnheard: true } }] : [];
-}
-
-/** Groups the changes for which the webhook's templates give the same text, because a template can choose a channel by `app`. */
-function byRoute(changes: readonly AppChange[], { config }: Rule, sources: Sources): readonly (readonly AppChange[])[] {
-  const templates = templatesReading("app", config);
-  if (changes.length < 2 || templates.length === 0) return changes.length === 0 ? [] : [changes];
-  const context = templateContext(appMessage(changes.slice(0, 1), sources), "");
-  const routeOf = ({ after }: AppChange) => {
-    const { app } = appData({ listed: [after.identity] });
-    try {
-      return templates
-        .map((source) => renderField(config, { source, contentType: "text/plain", context: { ...context, app } }))
-        .join("\n");
-    } catch (error) {
-      // The message is parked with this error when it is sent.
-      if (error instanceof TemplateError) return "";
-      throw error;
-    }
-  };
-  return [...Map.groupBy(changes, routeOf).values()];
-}
-
-/** The stream of the open alert that lists all these failures as `expected`. */
-function awaitingAlert(appRecords: AppRecords, changes: readonly AppChange[]): StreamState | undefined {
-  const expects = ({ failure }: ToldApp) =>
-    changes.every(
-      (it) => it.event === "AppFailed" && failure?.cause === it.cause && failure.expected?.includes(it.after.identity.bundle),
-    );
-  return appRecords.appStreams.find((it) => unsettledIn(appRecords, it).some(expects));
-}
-
-/** The stream whose alert or message these changes continue, or else a stream that is named after their first app. */
-function streamFor(appRecords: AppRecords, batch: Batch): StreamState {
-  const { event, appStream, changes } = batch;
-  const [{ before, after, isUpdate = false }] = changes as [AppChange];
-  const isOfOpenAlert = before?.record.failure !== undefined && (event !== "AppFailed" || isUpdate);
-  const continues =
-    appStream && (unsettledIn(appRecords, appStream).length === changes.length || event === "AppWaiting" || isOfOpenAlert);
-  const known = continues ? appStream : awaitingAlert(appRecords, changes);
-  if (known !== undefined) return known;
-  const isAlone = changes.length === 1 && !(event === "AppFailed" && isMass(batch));
-  const { bundle } = after.identity;
-  return openStream(appRecords.state, {
-    ...appRecords.identity,
-    subject: appPrefix + (isAlone ? bundle : `${bundle}+${after.serial}`),
-  });
 }
 
 function send(appRecords: AppRecords, telling: Telling, now: number): DeliveryEffect[] {
@@ -155,7 +108,7 @@ function send(appRecords: AppRecords, telling: Telling, now: number): DeliveryEf
 
 /** The records of the batch's apps, with the fields that describe their whole alert: `isEscalated` and `expected`. */
 function recordsOf(batch: Batch, escalated: boolean): readonly ToldApp[] {
-  const expected = batch.event === "AppFailed" && isMass(batch) ? batch.expected.map((it) => it.after.identity.bundle) : [];
+  const expected = batch.event === "AppFailed" && isMass(batch) ? batch.expected.map((it) => recordKeyOf(it.after)) : [];
   return batch.changes.map(({ after }, index) => {
     const ofAlert = { ...(escalated && { isEscalated: true as const }), ...(index === 0 && expected.length > 0 && { expected }) };
     return after.failure === undefined ? after : { ...after, failure: { ...after.failure, ...ofAlert } };
@@ -168,12 +121,12 @@ function messageIn(
   { batch, stream, ...sources }: Telling & { readonly stream: StreamState },
 ): Message | null {
   const { rule } = appRecords;
-  const failing = unsettledIn(appRecords, stream).flatMap((it) => (it.failure === undefined ? [] : it.identity.name));
+  const failing = unsettledIn(appRecords, stream).flatMap((it) => (it.failure === undefined ? [] : failingName(it)));
   const hasEnded = batch.changes.some(endsOwnFailure);
   const endsFailure = hasEnded && failing.length === 0;
   const remark = hasEnded && !endsFailure ? { remark: `Still failing: ${listNames(failing, failing.length)}` } : {};
   const changes = batch.changes.map((it) => ({ ...it, details: { ...remark, ...it.details } }));
-  const message = { ...withPagesOf(rule, appMessage(changes, sources)), ...(endsFailure && { endsFailure }) };
+  const message = { ...withPagesOf(rule, appMessage(changes, { ...sources, rule })), ...(endsFailure && { endsFailure }) };
   // If a new version ends the failure, a receiver that asks only for recoveries gets AppRecovered.
   const isFix = hasEnded && (batch.event === "AppDeployed" || batch.event === "AppRolledBack");
   const { rollout } = eventDocument(message);
@@ -182,6 +135,10 @@ function messageIn(
   );
   if (event === undefined && endsFailure) endThreadOfFailure(stream);
   return event === undefined ? null : { ...message, event };
+}
+
+function failingName({ identity: { name }, clusterStage }: ToldApp): string {
+  return clusterStage === undefined ? name : `${name} in ${clusterStage}`;
 }
 
 /** Under `order: latest` a message replaces the waiting ones about the same apps, and takes over what they would end or list. */
@@ -215,7 +172,8 @@ function mayReplaceEndOfAlert(waiting: Message, next: Message): boolean {
 
 function isAboutSameApps(one: Message, other: Message): boolean {
   const appsOf = ({ appNews }: Message) => [appNews?.alertKey, appNews?.count, appNews?.listed.map((it) => it.bundle)];
-  return isSameValue(appsOf(one), appsOf(other));
+  const stagesOf = ({ stages = [] }: Message) => stages.map(clusterStageIn).filter(Boolean);
+  return isSameValue([appsOf(one), stagesOf(one)], [appsOf(other), stagesOf(other)]);
 }
 
 function isSuccess({ event }: Message): boolean {

@@ -6,6 +6,8 @@ import { type Ledger, hasLeft, isGreen, likeliestOf, withDetails, withEntries } 
 import { said } from "../../pull-requests/words.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { causeLine } from "./own-cause.ts";
+import { isWellOnOwnClusters } from "../../pull-requests/own-clusters.ts";
+import { overlap } from "../../verdict/bundles/places.ts";
 
 // A crash loop reaches its deadline only after many minutes, because its Pods are ready between the crashes. Until then, the
 // comment of the change that brought those Pods has a warning in place of its success.
@@ -19,15 +21,22 @@ export function withCrashLoops(ledger: Ledger, { targetBundles }: Rollout, now: 
   if (looping.length === 0 && ledger.entries.every((it) => it.state.crash === undefined)) return ledger;
   const entriesOf = findingChanges(ledger, targetBundles);
   const lastChangeOf = (bundle: string) => likeliestOf(entriesOf(bundle).filter((it) => !hasLeft(it)));
+  const isOwn = (entry: Entry, bundle: string) => {
+    const there = entriesOf(bundle).filter((it) => !hasLeft(it) && !isWellOnOwnClusters(it, targetBundles.byName.get(bundle)));
+    return likeliestOf(there).includes(entry);
+  };
   const withCrash = (entry: Entry, crash: Entry["state"]["crash"]) => said(entry, { ...entry.state, crash }, ledger.version + 1);
   return withEntries(ledger, (entry) => {
     const { crash } = entry.state;
     if (crash === undefined) {
-      const own = isSoonAfterSuccess(entry, now) ? looping.find((it) => lastChangeOf(it.bundle).includes(entry)) : undefined;
+      const own = isSoonAfterSuccess(entry, now) ? looping.find((it) => isOwn(entry, it.bundle)) : undefined;
       return own === undefined ? entry : withCrash(entry, own);
     }
     // A later change has replaced this one while its Pods still crashed, so its comment keeps the cause.
-    const isReplaced = lastChangeOf(crash.bundle).some((it) => it.cameWith !== entry.cameWith && isGreen(it.state));
+    const isReplaced = lastChangeOf(crash.bundle).some(
+      (it) =>
+        it.cameWith !== entry.cameWith && isGreen(it.state) && overlap(it.places?.[crash.bundle], entry.places?.[crash.bundle]),
+    );
     if (isReplaced) return withDetails(withCrash(entry, undefined), { cause: { text: crash.text } });
     return endMsOf(entry, { targetBundles }) <= now ? withCrash(entry, undefined) : entry;
   });

@@ -13,9 +13,10 @@ import type { Rollout } from "../../verdict/rollout.ts";
 import { withConfirmedImages } from "../../verdict/bundles/running-images.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import type { Draft } from "../pass.ts";
-import { failingBundles, namedAppsOf } from "./name-apps.ts";
+import { failingBundles, placedAppsOf } from "./name-apps.ts";
 import { troubledBundleOf } from "./own-cause.ts";
 import { rolloutChanges } from "./since-last-run.ts";
+import type { Concern } from "./place-apps.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
@@ -82,16 +83,24 @@ function naming(entry: Entry, { bundles, before }: { bundles: readonly string[];
   const ownChanges = withRunningImages(entry, sources);
   const changes = ownChanges ?? rolloutChanges(sources);
   const formerNameOf = (bundle: string) => formerName(bundle, { entry, before });
-  const current = namedAppsOf(
-    { bundles, changes, formerNameOf, listedMax: word === "failed" ? failedAppsMax : undefined },
-    sources,
-  );
+  const listedMax = word === "failed" ? failedAppsMax : undefined;
+  const placed = placedAppsOf({ bundles, changes, formerNameOf, listedMax, ...concernOf(entry) }, sources);
+  // An app that a later change has removed has no cluster left that could name its stages.
+  const isGone = bundles.length > 0 && bundles.every((it) => sources.rollout.targetBundles?.byName.has(it) !== true);
+  const on = placed.on ?? (isGone ? entry.details.apps?.on : undefined);
+  const current = on === undefined ? placed : { ...placed, on };
   // A change that was replaced names the version that is deployed instead.
   const hasLaterVersion = word !== "changed" && (isEdited || isOvertaken(entry, sources));
   const apps = hasLaterVersion ? withOwnVersions(current, entry) : current;
   return isSameValue([apps, ownChanges], [entry.details.apps, entry.details.changes])
     ? entry
     : withDetails(entry, { apps, ...(ownChanges && { changes: ownChanges }) });
+}
+
+function concernOf({ places, state: { word, jobError, wait }, details }: Entry): Concern {
+  if (jobError !== undefined) return { places };
+  if (word === "failed" || word === "heldUp") return { places, only: "failing" };
+  return { places, only: word === "open" && (wait ?? details.cause?.podFault) !== undefined ? "unready" : undefined };
 }
 
 /** The apps of one change fail within seconds of each other. All but the first are reported together, after this time. */
@@ -103,7 +112,7 @@ export function furtherAppsDueMs({ entries }: Ledger): readonly number[] {
   );
 }
 
-/** Adds newly failed apps to a failed entry, which makes the entry news again. An app that was fixed since stays listed. */
+/** Adds newly failed apps and stages to a failed entry, which makes the entry news again. An app that was fixed since stays listed. */
 function withFurtherApps(entry: Entry, before: Ledger, sources: Sources & { readonly now: number }): Entry {
   const { rollout, ledger, now } = sources;
   const { state } = entry;
@@ -112,10 +121,16 @@ function withFurtherApps(entry: Entry, before: Ledger, sources: Sources & { read
   const failing = failedApps(rollout)
     .filter((it) => hasBroken(entry, it, ledger))
     .map((it) => it.name);
+  const isBroken =
+    failing.length > 0 || (entry.bundles === undefined && state.commit === rollout.key.commit && rollout.phase === "failed");
   const mayGrow = now >= state.ms + furtherAppsMs;
   const next = naming(entry, { bundles: [...new Set([...named, ...(mayGrow ? failing : [])])], before }, sources);
   const growth = countOf(next.details.apps) - countOf(apps);
-  if (growth > 0) return said(next, { ...state, ms: now }, ledger.version + 1);
+  // An upgrade of Signalman must not write a failure again, only because it can name the stage now.
+  if (growth === 0 && apps?.on === undefined && next.details.apps?.on !== undefined) return entry;
+  const hasSpread =
+    growth === 0 && isBroken && next.details.apps?.on?.stages.some((it) => apps?.on?.stages.includes(it) !== true);
+  if (growth > 0 || hasSpread === true) return said(next, { ...state, ms: now }, ledger.version + 1);
   return growth === 0 && state.commit === rollout.key.commit ? next : entry;
 }
 
@@ -157,7 +172,8 @@ function withOwnVersions(current: NamedApps, { details: { apps }, state, cameWit
     one.bundle === undefined ? one.name === other.name : one.bundle === other.bundle;
   const ownOf = (app: NamedApp): NamedApp =>
     apps?.listed.find((it) => isSame(it, app)) ?? withoutVersion({ ...app, isRemoved: undefined });
-  const isOwn = (app: NamedApp) => app.version === ownOf(app).version;
+  const versionsOf = ({ version, byStage }: NamedApp) => [version, byStage?.map((it) => it.version)];
+  const isOwn = (app: NamedApp) => isSameValue(versionsOf(app), versionsOf(ownOf(app)));
   if (current.listed.every(isOwn)) return current;
   if (isOpen(state)) return { ...current, commit: cameWith, listed: current.listed.map((it) => (isOwn(it) ? it : ownOf(it))) };
   return { ...current, listed: current.listed.map((it) => (isOwn(it) || it.isRemoved ? it : withoutVersion(it))) };

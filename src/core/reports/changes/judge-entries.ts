@@ -3,7 +3,6 @@ import { isShown } from "../../app/versions-on.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isOfSameRef, withReturns } from "../../git/visits.ts";
 import { limits } from "../../limits.ts";
-import { changesSince } from "../../message/changes.ts";
 import { failureCells } from "../../message/comment/comment-row.ts";
 import { reportedRollout } from "../../message/compose.ts";
 import { cutToCause } from "../../message/errors/cut-to-cause.ts";
@@ -11,12 +10,11 @@ import { errorLine } from "../../message/errors/error-text.ts";
 import { withFailedJob, withoutFailedJob } from "../../pull-requests/failed-job.ts";
 import { type Trouble, withCulprits, withHeldUp } from "../../pull-requests/failures.ts";
 import type { Departure, Moment } from "../../pull-requests/entry-state.ts";
-import type { Ledger } from "../../pull-requests/ledger.ts";
+import { type Ledger, bundlesOf } from "../../pull-requests/ledger.ts";
 import type { Stages } from "../../pull-requests/stage-files.ts";
 import { type MatchContext, withCutFolders, withMatchedBundles } from "../../pull-requests/match-bundles.ts";
 import { withTrouble } from "../../pull-requests/trouble.ts";
 import type { FailedJob } from "../../pull-requests/unwritten-bundles.ts";
-import { tagsAfterSuccess } from "../../pull-requests/value-tags.ts";
 import { type Success, afterSuccess, momentOf, whileUnderWay, withLaterEdits } from "../../pull-requests/words.ts";
 import type { Failure, Rollout, TargetBundles } from "../../verdict/rollout.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
@@ -25,7 +23,10 @@ import type { Knowledge } from "../../state/knowledge.ts";
 import type { Pass } from "../pass.ts";
 import { unappliedCommits } from "./unapplied.ts";
 import { followsBundles, numberPrefixOf } from "./pull-request-news.ts";
-import { withValueTags } from "./versions.ts";
+import { changesOn } from "./on-cluster.ts";
+import { isWellOnOwnClusters, ownOkMs } from "../../pull-requests/own-clusters.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { tagsAfterSuccess } from "../../pull-requests/bundle-tags.ts";
 
 export interface Following extends Pass {
   /** Includes the rollout. */
@@ -39,11 +40,7 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   const { rule, rollout, now } = following;
   const { targetBundles } = rollout;
   const moment = momentOf(rollout.clusters, { commit: rollout.key.commit, ms: now });
-  const describe: MatchContext["describe"] = (names, bundles) => {
-    const now = names.flatMap((it) => targetBundles?.byName.get(it) ?? []);
-    const changes = changesSince({ bundles, touched: names }, new Map(now.map((it) => [it.facts.name, it])));
-    return withValueTags(changes, { rollout, ledger: arrived });
-  };
+  const describe: MatchContext["describe"] = (change) => changesOn(change, { rollout, ledger: arrived });
   const job = failedJobOf(rollout);
   const underWay = whileUnderWay(arrived, moment);
   const released = targetBundles?.isWritten === true ? withoutFailedJob(underWay, moment, job) : underWay;
@@ -106,7 +103,8 @@ function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Le
   const { rule, rollout } = following;
   const { phase, targetBundles } = rollout;
   const isByBundle = followsBundles(rule);
-  const part = phase !== "ready" && isByBundle && targetBundles?.isSettled === true ? runningPart(targetBundles) : undefined;
+  const part =
+    phase !== "ready" && isByBundle && targetBundles?.isSettled === true ? runningPart(targetBundles, following) : undefined;
   if (phase !== "ready" && part === undefined) return ledger;
   const departures = departuresTo(moment.commit, ledger, following);
   if (departures === null) return null;
@@ -115,11 +113,17 @@ function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Le
   return isByBundle && traitsOf(rule.config.type).keepsRow ? withLaterEdits(ran, part?.hasSettled, numberPrefixOf(rule)) : ran;
 }
 
-function runningPart({ byName, leaving }: TargetBundles): Pick<Success, "hasSettled" | "failingBeside"> {
-  const runs = (name: string) => !leaving.has(name) && (byName.get(name)?.phase ?? "ready") === "ready";
+function runningPart(
+  { byName, leaving }: TargetBundles,
+  { rule, now }: Following,
+): Pick<Success, "hasSettled" | "failingBeside"> {
+  const hasRunThere = (entry: Entry, name: string) => ownOkMs(entry, byName.get(name)) + rule.timing.settleMs <= now;
+  const runs = (entry: Entry, name: string) =>
+    !leaving.has(name) && ((byName.get(name)?.phase ?? "ready") === "ready" || hasRunThere(entry, name));
   const failing = [...byName].flatMap(([name, it]) => (it.phase === "failed" && !it.isSkipped ? name : [])).sort();
   return {
-    hasSettled: ({ impact, matching, bundles }) => impact === "own" && matching === undefined && bundles?.every(runs) === true,
+    hasSettled: (entry) =>
+      entry.impact === "own" && entry.matching === undefined && bundlesOf(entry)?.every((it) => runs(entry, it)) === true,
     failingBeside:
       failing.length === 0 ? undefined : { count: failing.length, names: failing.slice(0, limits.namesInDescriptionMax) },
   };
@@ -140,8 +144,10 @@ function bundleTroubles(following: Following): readonly Trouble[] {
   });
 }
 
-function asTrouble(rollout: Rollout & { readonly failure: Failure }, { journal, now }: Following): Trouble {
+function asTrouble(rollout: Rollout & { readonly failure: Failure }, { rule, rollout: whole, journal, now }: Following): Trouble {
   const { key, failure, former, clusters } = rollout;
+  const failing = [...new Set(failure.clusters.map((it) => it.bundle))].map((it) => whole.targetBundles?.byName.get(it));
+  const isOnClusters = followsBundles(rule) && failure.kind === "cluster" && failing.length > 0;
   const { standingSinceMs, causeCommit, hasOpenChange = false } = failure;
   return {
     ...momentOf(clusters, { commit: key.commit, ms: now }),
@@ -151,6 +157,7 @@ function asTrouble(rollout: Rollout & { readonly failure: Failure }, { journal, 
     // If every cluster runs the previous commit, that commit may count as deployed in a moment.
     onlyOf: unappliedCommits(journal, rollout) ?? (former?.hasSettled === false ? new Set([key.commit]) : undefined),
     failedNames: clusters.failedNames,
+    spares: (entry) => isOnClusters && failing.every((it) => isWellOnOwnClusters(entry, it)),
   };
 }
 

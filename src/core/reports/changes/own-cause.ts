@@ -7,10 +7,11 @@ import { failureSentence } from "../../message/sentences/failure-sentence.ts";
 import type { MessageRollout } from "../../message/message.ts";
 import { progress } from "../../message/sentences/progress.ts";
 import type { Entry, OwnCause } from "../../pull-requests/entry.ts";
-import { type Ledger, hasLeft, isOpen, withDetails, withEntries } from "../../pull-requests/ledger.ts";
+import { type Ledger, bundlesOf, hasLeft, isOpen, withDetails, withEntries } from "../../pull-requests/ledger.ts";
 import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { oneLine } from "../../text/one-line.ts";
 import { withoutRestarts } from "../../verdict/reasons/pod-cause-text.ts";
+import { ownClusters } from "../../pull-requests/own-clusters.ts";
 
 const causeMax = 240;
 
@@ -54,7 +55,21 @@ export function causeLine(text: string): string {
 }
 
 /** The verdict on the entry's bundles: on the first that fails or waits, or else their counts. */
-export function verdictOn({ bundles, state, details: { apps } }: Entry, rollout: Rollout): MessageRollout {
+export function verdictOn(entry: Entry, rollout: Rollout): MessageRollout {
+  const verdict = verdictOnBundles(entry, rollout);
+  const { failure, clusters } = verdict;
+  if (failure === null || entry.places === undefined || !entry.details.apps?.on?.stages.length) return verdict;
+  // A text that names stages must not list the failing clusters of a stage that the entry has not changed.
+  const failing = (bundlesOf(entry) ?? [])
+    .flatMap((it) => rollout.targetBundles?.byName.get(it) ?? [])
+    .flatMap((bundle) => ownClusters(entry, bundle).filter((it) => it.status !== "ready"));
+  const names = new Set(failing.map((it) => it.name));
+  const own = failure.clusters.filter((it) => names.has(it.cluster));
+  if (own.length === 0 || own.length === failure.clusters.length) return verdict;
+  return { ...verdict, failure: { ...failure, clusters: own }, clusters: { ...clusters, failed: names.size } };
+}
+
+function verdictOnBundles({ bundles, state, details: { apps } }: Entry, rollout: Rollout): MessageRollout {
   const { targetBundles } = rollout;
   if (bundles === undefined || state.jobError !== undefined || targetBundles?.isWritten !== true) return reportedRollout(rollout);
   // The cause should be that of an app which the text names.

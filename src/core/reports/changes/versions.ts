@@ -8,6 +8,7 @@ import type { BundleFacts, Rollout } from "../../verdict/rollout.ts";
 import { bestVersions, runningImages, withConfirmedImages } from "../../verdict/bundles/running-images.ts";
 import { attemptOf } from "../../delivery/stream/receiver-position.ts";
 import type { Draft } from "../pass.ts";
+import { isInFileOfStage } from "../../pull-requests/bundle-tags.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger">;
 
@@ -39,7 +40,10 @@ export function withValueTags(changes: Changes, sources: Sources): Changes {
     // A tag that the diff removed counts as this target's former tag only if the diff removed no other tag of that image.
     const removed = listedVersions(edits?.removed ?? []);
     const isSole = (tag: Version) => removed.filter((it) => it.name === tag.name).length === 1;
-    const former = replaced.length > 0 ? replaced : removed.filter(isSole);
+    const { gitRepo, target, targetBundles } = sources.rollout;
+    const { stage = target || gitRepo.app?.stage } = targetBundles?.byName.get(change.name)?.values ?? {};
+    const ofStage = edits?.removed.filter((it) => isInFileOfStage(it, { gitRepo: gitRepo.name, bundle: change.name, stage }));
+    const former = [replaced, ofStage?.length === 1 ? ofStage : []].find((it) => it.length > 0) ?? removed.filter(isSole);
     const images = asSetInValues(imageChanges(former, added), change.name, sources.rollout);
     return images.length === 0 ? change : { ...change, images: [...images, ...(change.images ?? [])].slice(0, imagesMax) };
   };

@@ -24,6 +24,7 @@ import { awaitDetails, noteGuessed, stopAwaitingDetails, stopAwaitingGit, awaitG
 import { followLedger } from "../changes/follow-ledger.ts";
 import type { Ledger } from "../../pull-requests/ledger.ts";
 import { decideInTime } from "./decide-in-time.ts";
+import { ownSettleTimesMs } from "../../pull-requests/own-clusters.ts";
 
 interface Considered extends Omit<Pass, "stream">, Pick<Draft, "gate" | "eachCluster"> {
   readonly memory: string;
@@ -111,10 +112,14 @@ function noteWaits(
 /** The next time at which the decision can change although Fleet shows nothing new. */
 function nextPassMs(pass: Pass & Pick<Draft, "journal">, decision: Decision, now: number): number {
   const { slowMs, longMs } = waitingTimes(pass);
+  const { targetBundles } = pass.rollout;
   const times = [
     slowMs,
     longMs,
     ...ownWaitTimesMs(pass),
+    ...(targetBundles === undefined
+      ? []
+      : ownSettleTimesMs(pass.stream.ledger.entries, targetBundles, pass.rule.timing.settleMs)),
     ...furtherAppsDueMs(pass.stream.ledger),
     ...crashLoopEndsMs(pass.stream.ledger, pass.rollout),
   ];

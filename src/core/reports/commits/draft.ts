@@ -6,7 +6,7 @@ import { isPreview } from "../../delivery/stream/followed.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { withFocus } from "../changes/failure-focus.ts";
-import { appsOfMessage } from "../changes/name-apps.ts";
+import { appsOfMessage, stagesOfMessage } from "../changes/name-apps.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import { isNaming, withNews } from "../changes/pull-request-news.ts";
 import { commitChangeOf, withBlame } from "../changes/commit-change.ts";
@@ -16,6 +16,7 @@ import { withChanges } from "../changes/since-last-run.ts";
 import { waitingTimes } from "../waiting.ts";
 import { withPagesOf } from "../../message/links/commit-urls.ts";
 import { awaitsList } from "../../delivery/stream/received.ts";
+import { withStages } from "../../message/asks-for.ts";
 
 /** The message without the parts that the host must be asked for. */
 export function bareMessage(draft: Draft, now: number): Message {
@@ -41,7 +42,7 @@ export function bareMessage(draft: Draft, now: number): Message {
   };
   const own = ownStatuses(draft);
   const composed = compose({ ...rollout, changed }, { ...content, pullRequests: [] }, now);
-  return {
+  const message: Message = {
     ...withPagesOf(draft.rule, withShownParts(withChanges(composed, draft), draft)),
     ...(isStanding && isOwed && { blamed: [] }),
     ...(endsFailure && { endsFailure }),
@@ -50,6 +51,9 @@ export function bareMessage(draft: Draft, now: number): Message {
     ...(isUnchanged && { isUnchanged }),
     ...(own && { own }),
   };
+  // Only `when` and an event's data have the stages, so other destinations need not store them.
+  const readsStages = draft.rule.when !== null || traitsOf(draft.rule.config.type).repeatsMessage || isWebhook(draft.rule.config);
+  return readsStages ? withStages(draft.rule, message, stagesOfMessage(message, draft)) : message;
 }
 
 /** Adds the parts that only some destinations show. The others need not store them. */

@@ -3,7 +3,7 @@ import { type ReceiverPosition, isAttemptAt } from "../../delivery/stream/receiv
 import { type StreamIdentity, streamKey } from "../../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
-import { mayAskFor } from "../../message/asks-for.ts";
+import { mayAskFor, withStages } from "../../message/asks-for.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import type { Message } from "../../message/message.ts";
 import { shortSha } from "../../message/sentences/names.ts";
@@ -15,7 +15,7 @@ import { noteBehind } from "../../verdict/tracking/track.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { explainedByPollingMs, shouldFollowBranch, watchHead } from "./branch-watch.ts";
 import { behindIdentity } from "./news-identity.ts";
-import { reportOrRemember, lastTold } from "./news.ts";
+import { type StagesOf, lastTold, reportOrRemember } from "./news.ts";
 
 interface Subject {
   readonly gitRepo: GitRepoRecord;
@@ -41,7 +41,7 @@ export function asksForBehind(rule: Rule): boolean {
  */
 export function reportBehind(
   state: CoreState,
-  { rules, ...subject }: Subject & { rules: readonly Rule[] },
+  { rules, stagesOf, ...subject }: Subject & { rules: readonly Rule[]; stagesOf: StagesOf },
   now: number,
 ): { wakeAtMs: number; effects: DeliveryEffect[] } {
   const { gitRepo, memory } = subject;
@@ -54,7 +54,8 @@ export function reportBehind(
   const isUnknown = isExpected && head === null;
   const hasChanged = !isUnknown && noteBehind(memory, isExpected && head?.sha !== memory.key?.commit, now);
   const effects = listeners.flatMap((listener) => {
-    const message = newsOf(listener, { ...subject, head }, now);
+    const bare = newsOf(listener, { ...subject, head }, now);
+    const message = bare && withStages(listener.rule, bare, stagesOf(listener.rule));
     return reportOrRemember(state.delivery, { ...listener, message, isQuiet: message?.event !== "GitRepoBehind" }, now);
   });
   // The memory is stored when the GitRepo is judged next.

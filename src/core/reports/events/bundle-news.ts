@@ -222,7 +222,7 @@ function messageOf(
   { rule, division, bundle, event }: Omit<BundleToReport, "reported" | "present"> & { event: EventType },
   now: number,
 ): Message {
-  const { view, memory } = division;
+  const { view, memory, staging } = division;
   const { deployment, message } = bundle;
   return composeNews(
     {
@@ -231,6 +231,7 @@ function messageOf(
       gitRepo: view.gitRepo,
       key: memory.key && { ...memory.key, commit: deployment.chartVersion ?? memory.key.commit },
       startedMs: memory.startedMs,
+      stages: staging && [staging.stageOn(deployment, rule.target)],
       cluster: {
         namespace: deployment.clusterNamespace,
         name: view.clusterOf(deployment)?.displayName ?? deployment.clusterName,

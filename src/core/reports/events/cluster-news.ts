@@ -15,6 +15,7 @@ import { clusterEvents } from "../../notification/schema/destination-events.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import { isRuleOf } from "../../state/rule-for-deleted-git-repo.ts";
 import { finishByRule } from "../../delivery/stream/attachment.ts";
+import { stageOf } from "../../app/stage.ts";
 
 /** The minimum pause between two checks of all clusters. A thousand clusters may each check in every 15 min. */
 const clustersPauseMs = 1_000;
@@ -77,7 +78,7 @@ function reportToRules(state: CoreState, { rules, namespace, clusters, open }: C
     count += 1;
     const event = isOffline ? "ClusterOffline" : "ClusterOnline";
     // A cluster that was registered again under its name is online only after its agent has checked in.
-    const message = cluster.lastSeenMs === 0 ? null : messageOf({ rule, cluster, event }, now);
+    const message = cluster.lastSeenMs === 0 ? null : messageOf(state, { rule, cluster, event }, now);
     if (isFirstSight && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
     else effects.push(...reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now));
   }
@@ -177,11 +178,19 @@ function nameOf({ notification, destination }: Rule): string {
   return [notification.kind, notification.namespace, notification.name, destination].join("/");
 }
 
-function messageOf({ rule, cluster, event }: { rule: Rule; cluster: ClusterRecord; event: EventType }, now: number): Message {
+function messageOf(
+  { stagings, notifications }: CoreState,
+  { rule, cluster, event }: { rule: Rule; cluster: ClusterRecord; event: EventType },
+  now: number,
+): Message {
   const { namespace, displayName } = cluster;
   const named = { namespace, name: displayName };
+  const { target } = rule;
+  const stages = [
+    stageOf({ target, cluster: stagings.clustersBy(notifications.resolution.stageSourcesOf(namespace)).of(cluster) }),
+  ];
   return composeNews(
-    { event, target: rule.target, gitRepo: null, key: null, startedMs: cluster.lastSeenMs, cluster: named, failure: "" },
+    { event, target, stages, gitRepo: null, key: null, startedMs: cluster.lastSeenMs, cluster: named, failure: "" },
     now,
   );
 }

@@ -1,6 +1,6 @@
 import type { CoreState } from "../../state/core-state.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
-import { takeRule, reportNews } from "./news.ts";
+import { type StagesOf, reportNews, takeRule } from "./news.ts";
 import { showsRollout } from "./failure-gone.ts";
 import { gitRepoIdentity, gitRepoSubject } from "./news-identity.ts";
 import { receivedBy } from "../../delivery/stream/received.ts";
@@ -8,7 +8,7 @@ import { type StreamState, streamKey } from "../../delivery/stream/stream.ts";
 import { withdraw } from "../../delivery/stream/withdraw.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
-import { mayAskFor } from "../../message/asks-for.ts";
+import { mayAskFor, withStages } from "../../message/asks-for.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import { isCreatedSince, type Rule } from "../../notification/rule.ts";
 import { keyOf } from "../../state/notification-set.ts";
@@ -26,7 +26,7 @@ const addedMsMax = 86_400_000;
  */
 export function reportAdded(
   state: CoreState,
-  { rule, gitRepo }: { rule: Rule; gitRepo: GitRepoRecord },
+  { rule, gitRepo, stagesOf }: { rule: Rule; gitRepo: GitRepoRecord; stagesOf: StagesOf },
   now: number,
 ): DeliveryEffect[] {
   if (rule.target !== "" || !asksForGitRepos(rule)) return [];
@@ -42,7 +42,8 @@ export function reportAdded(
     { event: "GitRepoAdded", target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" },
     now,
   );
-  return reportNews(state.delivery, { identity, rule, message, isQuiet: false }, now).effects;
+  return reportNews(state.delivery, { identity, rule, message: withStages(rule, message, stagesOf(rule)), isQuiet: false }, now)
+    .effects;
 }
 
 /**

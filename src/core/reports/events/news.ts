@@ -13,6 +13,7 @@ import { type ReceiverPosition, positionAfter, possiblePositions } from "../../d
 import { withdraw } from "../../delivery/stream/withdraw.ts";
 import { followGitRepo, followRule } from "../../delivery/stream/attachment.ts";
 import { withPagesOf } from "../../message/links/commit-urls.ts";
+import type { Stage } from "../../verdict/stage.ts";
 
 /**
  * A report that is not about a rollout: about a cluster, one bundle on one cluster, or a GitRepo itself and its polls. There
@@ -28,6 +29,9 @@ interface News {
   /** True for the normal state, which a receiver assumes without any message. */
   readonly isQuiet: boolean;
 }
+
+/** The stages of a GitRepo on all of a rule's targets. News about the GitRepo itself concerns each of them. */
+export type StagesOf = (rule: Rule) => readonly Stage[];
 
 /** News whose state is certain. */
 interface CertainNews extends Pick<News, "identity" | "rule"> {

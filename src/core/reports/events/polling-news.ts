@@ -1,11 +1,11 @@
 import type { CoreState } from "../../state/core-state.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
-import { reportOrRemember } from "./news.ts";
+import { type StagesOf, reportOrRemember } from "./news.ts";
 import { pollingSubject } from "./news-identity.ts";
 import { identityOf, streamKey } from "../../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
-import { mayAskFor } from "../../message/asks-for.ts";
+import { mayAskFor, withStages } from "../../message/asks-for.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import { pollingEvents } from "../../notification/schema/destination-events.ts";
 import type { Rule } from "../../notification/rule.ts";
@@ -22,7 +22,7 @@ export function asksForPolling(rule: Rule): boolean {
  */
 export function reportPolling(
   state: CoreState,
-  { rule, gitRepo, memory }: { rule: Rule; gitRepo: GitRepoRecord; memory: RolloutMemory },
+  { rule, gitRepo, memory, stagesOf }: { rule: Rule; gitRepo: GitRepoRecord; memory: RolloutMemory; stagesOf: StagesOf },
   now: number,
 ): { wakeAtMs: number; effects: DeliveryEffect[] } {
   const silent = { wakeAtMs: Infinity, effects: [] };
@@ -35,7 +35,8 @@ export function reportPolling(
   if (atMs > now) return { wakeAtMs: atMs, effects: [] };
   const event = isUnreadable ? "GitRepoUnreadable" : "GitRepoReadable";
   const content = { event, target: "", gitRepo, key: memory.key, startedMs: gitRepo.gitPollingMs || now } as const;
-  const message = composeNews({ ...content, failure: isUnreadable ? (gitRepo.gitPolling?.message ?? "") : "" }, now);
+  const bare = composeNews({ ...content, failure: isUnreadable ? (gitRepo.gitPolling?.message ?? "") : "" }, now);
+  const message = withStages(rule, bare, stagesOf(rule));
   const effects = reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isUnreadable }, now);
   return { wakeAtMs: Infinity, effects };
 }

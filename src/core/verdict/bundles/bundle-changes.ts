@@ -1,5 +1,6 @@
 import type { AppName } from "../../fleet/record.ts";
 import type { Version } from "../../fleet/version.ts";
+import type { Places } from "../stage.ts";
 
 /**
  * What a rollout does to the bundles of one target, compared with the last time that the target ran well. So the lists also have
@@ -20,6 +21,8 @@ export interface BundleChange {
   readonly name: string;
   /** See `BundleFacts.app`. */
   readonly app?: AppName | undefined;
+  /** Set if the change has touched only some of the bundle's clusters. */
+  readonly places?: Places | undefined;
   /** Absent if Fleet's objects show no version on either side. */
   readonly chartVersion?: BeforeAndAfter | undefined;
   /** The first few images that have another tag, or are new. A name is "" if it is not known. Absent if none is certain. */

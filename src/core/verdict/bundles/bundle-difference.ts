@@ -1,10 +1,11 @@
 import type { BundleFacts, TargetBundle } from "../rollout.ts";
 import { type Digest, readDigest, readStamp } from "./stamp.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
 
 // This file decides whether a change touched a bundle on a target, for comments, histories, `rollout.changes` and app events.
 // Fleet's deployment ids (whose-change.ts) are not enough: a change of another stage's overlay gives this stage new ids too.
 
-type Compared = Pick<BundleFacts, "revision" | "digest">;
+type Compared = Pick<BundleFacts, "revision" | "digest" | "stages" | "parts">;
 
 /** How two states of a bundle differ. Only the files and options that the target's clusters read are compared. */
 export type Difference = "none" | "options" | "files" | "unknown";
@@ -16,7 +17,18 @@ export type Difference = "none" | "options" | "files" | "unknown";
 export function differenceOf(before: Compared, after: Compared): Difference {
   if (before.revision === after.revision) return "none";
   if (before.digest === undefined || after.digest === undefined) return "unknown";
-  return differenceOfDigests(readDigest(before.digest), readDigest(after.digest));
+  const difference = differenceOfDigests(readDigest(before.digest), readDigest(after.digest));
+  return difference === "none" && isDistributedOtherwise(before, after) ? "options" : difference;
+}
+
+/**
+ * A digest is of the set of contents. It stays if a further stage gets the bundle, or if test gets the values that dev has while
+ * prod keeps those that test had. An earlier version of Signalman stored neither stages nor parts.
+ */
+function isDistributedOtherwise(before: Compared, after: Compared): boolean {
+  const digestsOf = ({ parts }: Compared) => parts?.map((it) => [it.stage, it.clusters, it.digest]);
+  const differ = (one: unknown, other: unknown) => one !== undefined && other !== undefined && !isSameValue(one, other);
+  return differ(before.stages, after.stages) || differ(digestsOf(before), digestsOf(after));
 }
 
 export function differenceOfStamps(before: string, after: string): Difference {

@@ -11,6 +11,8 @@ export interface NamedApps {
   readonly more?: number | undefined;
   /** The stage of the apps' GitRepo, if the GitRepo names a stage. */
   readonly stage?: string | undefined;
+  /** The stages or clusters that the message concerns. Absent if it is about all clusters, and none of them gives a stage. */
+  readonly on?: NamedPlaces | undefined;
   /** Set if the apps are on exactly one cluster. */
   readonly cluster?: string | undefined;
   /** Set if the apps are on several clusters, and these are few enough to name. */
@@ -42,4 +44,21 @@ export interface NamedApp extends AppName {
   /** See `Version.isSetInValues`. */
   readonly isSetInValues?: true | undefined;
   readonly isRemoved?: true | undefined;
+  /** Set if it differs from `NamedApps.on`. */
+  readonly on?: NamedPlaces | undefined;
+  /** Set in place of `version` if the stages have different versions. */
+  readonly byStage?: readonly StageVersion[] | undefined;
+}
+
+export interface StageVersion extends Pick<NamedApp, "version" | "before" | "of" | "isSetInValues"> {
+  readonly stages: readonly string[];
+}
+
+/** Where a statement is true. */
+export interface NamedPlaces {
+  /** The stages that clusters give, from development to production. */
+  readonly stages: readonly string[];
+  /** The number of clusters without a stage, and their names if they are few. */
+  readonly count: number;
+  readonly clusters: readonly string[];
 }

@@ -2,7 +2,8 @@ import { shortHash } from "../../fleet/short-hash.ts";
 import { shortImageName } from "../../fleet/image-name.ts";
 import { type Version, listedVersions, ofVariant } from "../../fleet/version.ts";
 import type { BundleChange } from "./bundle-changes.ts";
-import type { BundleFacts, BundleOnCluster, RunningImages } from "../rollout.ts";
+import type { BundleFacts, BundleOnCluster, RunningImages, TargetBundle } from "../rollout.ts";
+import { partOf } from "./parts.ts";
 
 // Images that were read from a bundle's workloads take precedence over the images in the bundle's files, and over the tags that a
 // diff has set in its Helm values.
@@ -17,10 +18,29 @@ export function bestVersions(facts: BundleFacts): readonly Version[] {
   return withImages(facts.versions ?? [], runningImages(facts));
 }
 
-export function versionsOnCluster(facts: BundleFacts, { variant, stagedDeploymentId }: BundleOnCluster): readonly Version[] {
-  const alike = facts.running?.filter((it) => it.variant === variant) ?? [];
-  const read = alike.length > 1 ? alike.find((it) => it.id === shortHash(stagedDeploymentId)) : undefined;
-  return versionsOfVariant(facts, read ?? alike[0] ?? { variant, images: [] });
+export function versionsOnCluster(facts: BundleFacts, cluster: BundleOnCluster): readonly Version[] {
+  return versionsOfVariant(facts, readFor(facts.running ?? [], cluster) ?? { variant: cluster.variant, images: [] });
+}
+
+/** Adds the images that were read to the bundle's facts, and to each of its parts. */
+export function withRunning({ facts, clusters }: TargetBundle, running: readonly RunningImages[]): BundleFacts {
+  if (facts.parts === undefined) return { ...facts, running };
+  const byPart = Map.groupBy(clusters(), (it) => partOf(facts.parts, it));
+  const parts = facts.parts.map((part) => {
+    const own = byPart.get(part) ?? [];
+    const [cluster = ""] = own.map((it) => it.name).sort();
+    const kinds = new Map(own.map((it) => [`${it.variant} ${it.stagedDeploymentId}`, it]));
+    const read = [...new Set([...kinds.values()].map((it) => readFor(running, it)))];
+    // A part that shares its content with another part may have been read on a cluster of that one.
+    const named = read.flatMap((it) => (it === undefined ? [] : read.length === 1 ? { ...it, cluster } : it));
+    return named.length === 0 ? part : { ...part, running: named };
+  });
+  return { ...facts, running, parts };
+}
+
+function readFor(running: readonly RunningImages[], { variant, stagedDeploymentId }: BundleOnCluster): RunningImages | undefined {
+  const alike = running.filter((it) => it.variant === variant);
+  return (alike.length > 1 ? alike.find((it) => it.id === shortHash(stagedDeploymentId)) : undefined) ?? alike[0];
 }
 
 /** A bundle's versions on `cluster`, if `facts.running` names that cluster. Otherwise its versions on the whole target. */

@@ -15,6 +15,8 @@ import type { BundleOnCluster, Rollout, TargetBundle, TargetBundles } from "../r
 import type { Scope } from "../scope.ts";
 import type { Tally } from "../clusters/tally-clusters.ts";
 import { bringsChange } from "../clusters/whose-change.ts";
+import { type Stage, unknownStage } from "../stage.ts";
+import { isAmong } from "./places.ts";
 
 /** The verdict on a whole target, from which the verdicts on its bundles follow. */
 interface Whole {
@@ -41,11 +43,12 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   const isWritten = isPartial || (memory.appliedMs !== Infinity && present.every(hasCommit));
   const isConfirmed = isWritten && findings.ofRollout.every(({ code }) => code === "JobFailed" || reasonCodes[code].part !== "A");
   // The settle time alone is no reason to judge a GitRepo of one plain bundle again.
-  const mayDiffer = present.length > 1 || present[0]?.digests !== undefined || phase === "failed";
+  const mayDiffer = present.length > 1 || present.some(differsByCluster) || phase === "failed";
   const isSettled = phase === "ready" || (isConfirmed && mayDiffer && alarm.passed(findings.confirmedMs + timing.settleMs));
   const made = phase === "ready" ? null : countsByBundle(whole.tally);
   const mayJudgeApart = made !== null && (present.length > 1 || isPartial);
   const withoutChildVersions = withOwnVersions(present);
+  const stageOf = (it: JudgedDeployment) => scope.staging?.stageOn(it.deployment, scope.target) ?? unknownStage;
   const bundles = present.map((record): TargetBundle => {
     const own = byBundle.get(record.name) ?? [];
     const isCurrent = isWritten && hasCommit(record);
@@ -55,6 +58,8 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     const alone = isApart || present.length > 1 ? verdict.alone : rollout;
     const { facts, values } = factsOf(withoutChildVersions(record), own, {
       isKnown,
+      stageOf,
+      stages: scope.staging?.clusterStagesOf(record.name, scope.target),
       app: view.gitRepo.bundleApps?.byName.get(record.name),
     });
     let clusters: readonly BundleOnCluster[] | undefined;
@@ -75,7 +80,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       isApplied: isAppliedEverywhere(own),
       trouble: made === null ? undefined : troubleOf(memory.bundles.get(record.uid), own, alarm),
       clusterCount: own.length,
-      clusters: () => (clusters ??= own.map((it) => onCluster(it, timing))),
+      clusters: () => (clusters ??= own.map((it) => onCluster(it, stageOf(it), timing))),
     };
   });
   return {
@@ -84,12 +89,18 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     isWritten,
     isSettled,
     leaving: new Set(byBundle.get(null)?.map((it) => it.deployment.bundleName)),
-    countsOf: (some) =>
-      countClusters(
-        some.flatMap((it) => byBundle.get(it) ?? []),
-        new Set(),
-      ),
+    countsOf: (some, places) => {
+      const counted = some.flatMap((name) => {
+        const [own = [], among] = [byBundle.get(name), places?.[name]];
+        return among === undefined ? own : own.filter((it) => isAmong(among, { name: it.cluster, stage: stageOf(it) }));
+      });
+      return countClusters(counted, new Set());
+    },
   };
+}
+
+function differsByCluster({ digests, gitValues }: BundleRecord): boolean {
+  return digests !== undefined || gitValues === "byTarget";
 }
 
 /** True if the commit's Job wrote some Bundles before it failed. Each of these Bundles is judged alone. */
@@ -146,15 +157,22 @@ function isPassedOn({ uid }: BundleRecord, own: readonly JudgedDeployment[], { m
   return memory.bundles.get(uid)?.health.code === null && own.every((it) => isLabelled(it) && !hasFormerIds(it.assignment));
 }
 
+/** A cache, because each scope of a division asks. */
+const knownCounts = new WeakMap<Tally["ofAllScopes"], ReadonlyMap<string, number>>();
+
 function countsByBundle({ ofAllScopes }: Tally): ReadonlyMap<string, number> {
+  const known = knownCounts.get(ofAllScopes);
+  if (known !== undefined) return known;
   const counts = new Map<string, number>();
   for (const judged of ofAllScopes)
     for (const { deployment: it } of judged) counts.set(it.bundleName, (counts.get(it.bundleName) ?? 0) + 1);
+  knownCounts.set(ofAllScopes, counts);
   return counts;
 }
 
 function onCluster(
   { cluster: name, deployment, verdict, assignment }: JudgedDeployment,
+  stage: Stage,
   timing: Scope["timing"],
 ): BundleOnCluster {
   const { variant = "", stagedDeploymentId, resourceCount = 0 } = deployment;
@@ -165,7 +183,18 @@ function onCluster(
   const symptom = status === "updating" || status === "failed" ? shown : undefined;
   const mayRun = status !== "offline" && deployment.lacksResource !== true;
   const runsMs = Math.min(okMs, mayRun ? steadySinceMs(health, timing.notReadyDeadlineMs, health.soundMs) : Infinity);
-  return { name, key: clusterKeyOf(deployment), status, variant, stagedDeploymentId, resourceCount, okMs, runsMs, symptom };
+  return {
+    name,
+    key: clusterKeyOf(deployment),
+    stage,
+    status,
+    variant,
+    stagedDeploymentId,
+    resourceCount,
+    okMs,
+    runsMs,
+    symptom,
+  };
 }
 
 /** True once Fleet has written every Bundle of the commit, and made all their BundleDeployments. */

@@ -9,6 +9,7 @@ import type { ClusterCounts } from "../rollout.ts";
 import type { Division, Scope } from "../scope.ts";
 import { blockersOf, withWaits } from "../reasons/waits.ts";
 import { type WhoseChange, changeByIds } from "./whose-change.ts";
+import type { JudgedOnce } from "./judged-once.ts";
 
 /** The summary of a scope's clusters. */
 export interface Tally {
@@ -45,9 +46,10 @@ interface Counted {
 export function tallyClusters(
   scopes: readonly Counted[],
   division: Omit<Division, "targets">,
+  once?: JudgedOnce,
 ): readonly (Counted & { readonly tally: Tally })[] {
   const { memory, claimOn } = division;
-  const { shares, unclaimed } = divide(scopes, division);
+  const { shares, unclaimed } = divide(scopes, division, once);
   const blockers = blockersOf(shares);
   const missingDeployments = new MissingDeployments(division, blockers);
   const explained = shares.map((it) => ({ ...it, judged: withWaits(it, blockers) }));
@@ -78,11 +80,13 @@ export function tallyClusters(
 }
 
 /** Judges each BundleDeployment in its scope. `movedMs`: when a cluster last came from another target, or went to one. */
-function divide(scopes: readonly Counted[], { view, memory, claimOn }: Omit<Division, "targets">) {
+function divide(scopes: readonly Counted[], { view, memory, claimOn }: Omit<Division, "targets">, once?: JudgedOnce) {
   const shares = scopes.map(({ scope, alarm }) => ({ scope, alarm, judged: [] as JudgedDeployment[], movedMs: -Infinity }));
   const byTarget = new Map(shares.map((it) => [it.scope.target, it]));
   const unclaimed: Judged[] = [];
+  let index = -1;
   for (const deployment of view.bundleDeployments.values()) {
+    index += 1;
     const assignment = memory.deployments.get(deployment.uid);
     if (assignment === undefined) continue;
     const claim = claimOn(deployment);
@@ -92,7 +96,10 @@ function divide(scopes: readonly Counted[], { view, memory, claimOn }: Omit<Divi
       continue;
     }
     const share = byTarget.get(claim.target);
-    share?.judged.push(judgeDeployment({ deployment, assignment, scope: share.scope }, share.alarm));
+    if (share !== undefined) {
+      const subject = { deployment, assignment, scope: share.scope };
+      share.judged.push(once?.at(index, subject, share.alarm) ?? judgeDeployment(subject, share.alarm));
+    }
     if (claim.movedMs === -Infinity) continue;
     for (const it of [share, byTarget.get(claim.from)]) if (it !== undefined) it.movedMs = Math.max(it.movedMs, claim.movedMs);
   }

@@ -1,0 +1,31 @@
+import { isAmong } from "../verdict/bundles/places.ts";
+import type { BundleOnCluster, TargetBundle, TargetBundles } from "../verdict/rollout.ts";
+import type { Entry } from "./entry.ts";
+import { bundlesOf, isOpen } from "./ledger.ts";
+
+// A change of only some clusters is judged on those. An app that is ill in production does not fail a change of dev's values.
+
+/** The clusters on which the entry has changed a bundle. */
+export function ownClusters({ places }: Pick<Entry, "places">, bundle: TargetBundle): readonly BundleOnCluster[] {
+  const own = places?.[bundle.facts.name];
+  return own === undefined ? bundle.clusters() : bundle.clusters().filter((it) => isAmong(own, it));
+}
+
+/** True if the entry has changed the bundle on only some clusters, and none of those shows a problem. */
+export function isWellOnOwnClusters(entry: Entry, bundle: TargetBundle | undefined): boolean {
+  if (bundle === undefined || entry.places?.[bundle.facts.name] === undefined) return false;
+  return ownClusters(entry, bundle).every((it) => it.symptom === undefined && it.status !== "failed");
+}
+
+/** Since when the entry's change runs on all the clusters that it has changed in a bundle; Infinity if not, or if those are all. */
+export function ownOkMs(entry: Entry, bundle: TargetBundle | undefined): number {
+  if (bundle?.isKnown !== true || entry.places?.[bundle.facts.name] === undefined) return Infinity;
+  const own = ownClusters(entry, bundle);
+  return own.length === 0 ? Infinity : own.reduce((ms, it) => Math.max(ms, it.okMs), -Infinity);
+}
+
+/** The times at which the settle time of a change on its own clusters ends. */
+export function ownSettleTimesMs(entries: readonly Entry[], { byName }: TargetBundles, settleMs: number): readonly number[] {
+  const open = entries.filter((it) => it.places !== undefined && isOpen(it.state));
+  return open.flatMap((entry) => (bundlesOf(entry) ?? []).map((it) => ownOkMs(entry, byName.get(it)) + settleMs));
+}
