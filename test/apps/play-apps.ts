@@ -95,9 +95,10 @@ function following(truths: readonly AppTruth[]): (now: number) => readonly TrueH
 
 /**
  * Plays a random story of six apps in two stages, and judges it at each rest. Every second ends with a Job that fails for several
- * commits, on each Fleet in turn. `sabotage` breaks a rule on purpose.
+ * commits, on each Fleet in turn. `sabotage` breaks a rule on purpose. The judges need targets, so a story without them is only
+ * compared with its twin (test/stages/twins.ts).
  */
-export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
+export async function playApps(seed: number, sabotage = (_it: OnCall) => {}, { hasStages = true } = {}) {
   const dice = new Dice(seed).fork("apps");
   const repository: Repository = {
     images: Object.fromEntries(names.map((it) => [it, `acme/${it}:1`])),
@@ -109,7 +110,10 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
   const log = copied("slack", { order, webhook: { url: "https://receiver.example.com/log" } });
   const files = { ...apps(typoApp), ...filesOf(repository) };
   const fleetVersion = seed % 4 === 0 ? "0.17" : "0.16";
-  await using it = await startOnCall({ files, seed, fleetVersion, status: { scope: "apps" } }, { slack: log });
+  await using it = await startOnCall(
+    { files, seed, fleetVersion, status: { scope: "apps" }, hasStages, hasLabels: true },
+    { slack: log },
+  );
   const outages = withOutages(it);
   sabotage(it);
   const [story, merges] = [[`order: ${order}`], [] as Merge[]];
@@ -124,17 +128,23 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}) {
     ...(await agreement()),
   ];
   const playing = { it, dice, repository, outages, story, merges, truths, contents };
+  const outcome = (findings: readonly string[]) => ({
+    story,
+    findings,
+    events: eventsOf(it),
+    comments: it.merges.map(({ number }) => it.comment(number)),
+  });
   const afterRest = async (findingsOf: typeof agreement) => {
     story.push("rest");
     await watch(it, { truths, contents, pauseMs: restMs });
-    return { story, findings: await findingsOf(), events: eventsOf(it) };
+    return outcome(hasStages ? await findingsOf() : []);
   };
   for (let act = 1; act <= 12; act += 1) {
     await playAct(playing, { act, isMerge: dice.chance(0.6) });
     const judged = act % 4 === 0 ? await afterRest(judge) : undefined;
     if (judged?.findings.length) return judged;
   }
-  if (seed % 2 === 1) return { story, findings: [], events: eventsOf(it) };
+  if (seed % 2 === 1) return outcome([]);
   const mergesBefore = merges.length;
   await setFleetYaml(playing, "a: [\n");
   for (let act = 13; act <= 17; act += 1) await playAct(playing, { act, isMerge: act % 2 === 1 });

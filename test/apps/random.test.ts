@@ -2,16 +2,19 @@ import { expect, test } from "vitest";
 import type { OnCall } from "./on-call.ts";
 import { playAlerts } from "./play-alerts.ts";
 import { playApps } from "./play-apps.ts";
+import { differences } from "../stages/twins.ts";
 
 const first = Number(process.env["PROPERTY_SEED"] ?? 1);
 const seeds = Array.from({ length: 12 }, (_, index) => first + index);
 
 test.each(seeds)(
-  "story %i: no failure is unheard, none is told twice, no alert is left open, and all outputs agree",
+  "story %i: no failure is unheard, none is told twice, no alert is left open, all outputs agree, and labels say what targets say",
   async (seed) => {
-    const { story, findings, events } = await playApps(seed);
+    const withTargets = await playApps(seed);
+    const { story, findings, events } = withTargets;
     const told = events.map(({ timestamp, data }) => `${timestamp} ${data.summary.slice(20, 140)}`);
     expect(findings, [...story, ...told].join("\n")).toEqual([]);
+    expect(differences(withTargets, await playApps(seed, undefined, { hasStages: false })), story.join("\n")).toEqual([]);
   },
 );
 

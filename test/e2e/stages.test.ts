@@ -1,0 +1,64 @@
+import { readFileSync } from "node:fs";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { render } from "../../src/commands/render.ts";
+import { status } from "../../src/commands/status.ts";
+import { runCommand } from "../docs/run-command.ts";
+import { startSampleBoard } from "../samples/board.ts";
+import { SimulatedStage } from "./simulated-stage.ts";
+import { until } from "./until.ts";
+
+// The commands that read a live cluster, beside a real process. Only the clusters' labels give stages.
+
+let stage: SimulatedStage;
+
+beforeAll(async () => {
+  stage = await SimulatedStage.start();
+  await stage.product.ready();
+  stage.fleet.setClusterLabels("berlin", { env: "production" });
+  stage.fleet.setClusterLabels("lisbon", { env: "dev" });
+  const pager = { ...stage.webhook("pay"), events: ["AppFailed"], when: 'stage == "prod"' };
+  stage.notify("pay", { destinations: [{ name: "history", history: {} }, pager] });
+  await stage.commit("pay");
+  stage.addGitRepo("pay");
+  await until("the app runs", async () => (await shownStages()).join() === "dev deployed,production deployed");
+  stage.fleet.deleteWorkload({ gitRepo: "pay", path: "app", cluster: "berlin" });
+  await until("production fails", async () => (await shownStages()).join() === "dev deployed,production degraded");
+});
+afterAll(() => stage?.stop());
+
+async function shownStages(): Promise<readonly string[]> {
+  const { stdout } = await runCommand(status, ["-n", "fleet-default", "-o", "json"], "", stage.environment);
+  const { apps = [] } = JSON.parse(stdout || "{}") as { apps?: { stages: { name: string; current: { state: string } }[] }[] };
+  return apps.flatMap((app) => app.stages.map((it) => `${it.name} ${it.current.state}`));
+}
+
+test("the condition names the spelling that the filter misses", async () => {
+  await until("the warning is there", () => stage.condition("pay", "Ready").includes("production"));
+  expect(stage.condition("pay", "Ready")).toMatch(/^True .*Did you mean "production"\?.* exist: "dev", "production"\.$/);
+});
+
+test("render warns too, and tries a filter on each stage", async () => {
+  const file = (when: string) =>
+    JSON.stringify({
+      apiVersion: "signalman.dev/v1alpha1",
+      kind: "Notification",
+      metadata: { name: "chat", namespace: "fleet-default" },
+      spec: { destinations: [{ name: "chat", when, webhook: { preset: "slack", url: "https://hooks.example.com" } }] },
+    });
+  const rendered = (when: string) =>
+    runCommand(render, ["-", "--event", "AppFailed", "--gitrepo", "fleet-default/pay"], file(when), stage.environment);
+  expect((await rendered('stage == "prod"')).stderr).toContain('Did you mean "production"?');
+  const { stdout } = await rendered("production");
+  expect([stdout.includes("failed in production"), stdout.includes("failed in dev")]).toEqual([true, false]);
+});
+
+test("the board lists only a stage's own clusters", async () => {
+  const board = await startSampleBoard(readFileSync(stage.environment["KUBECONFIG"]!, "utf8"));
+  try {
+    await fetch(new URL("view.json", board.url));
+    const clusters = await (await fetch(new URL("clusters.json?app=fleet-default/pay&target=production", board.url))).text();
+    expect([clusters.includes("berlin"), clusters.includes("lisbon")], clusters).toEqual([true, false]);
+  } finally {
+    await board.close();
+  }
+});

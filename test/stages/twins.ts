@@ -1,0 +1,72 @@
+import { verdictOf } from "../../simulator/world/comment-table.ts";
+
+// The law of twins: a story with `targets` and the same story with only labels name the same stages and versions for each change.
+// It reads what receivers got, and imports no product.
+
+interface Changed {
+  readonly name: string;
+  readonly images?: readonly { readonly after: string }[];
+}
+
+interface Event {
+  readonly type: string;
+  readonly data: {
+    readonly stages?: readonly string[];
+    readonly apps: readonly { readonly name: string; readonly bundle?: string; readonly stages?: readonly string[] }[];
+    readonly pullRequests: readonly { readonly number: number }[];
+    readonly rollout?: { readonly changes?: { readonly added: readonly Changed[]; readonly changed: readonly Changed[] } };
+  };
+}
+
+export interface Twin {
+  readonly events: readonly Event[];
+  /** The Markdown of each pull request's comments, from #1 on. */
+  readonly comments: readonly string[];
+}
+
+export function differences(withTargets: Twin, withLabels: Twin): readonly string[] {
+  return withTargets.comments.flatMap((comment, index) => {
+    const number = index + 1;
+    const found = [
+      ...ofComments(comment, withLabels.comments[index] ?? ""),
+      ...ofEvents(claims(withTargets, number), claims(withLabels, number)),
+    ];
+    return found.map((it) => `#${number}: ${it}`);
+  });
+}
+
+function stagesIn(text: string): readonly string[] {
+  return text.match(/(?<![\w-])(?:dev|test|staging|prod|production)(?![\w-])/g) ?? [];
+}
+
+/** A first line with targets sums up several rows by the worst. So only a success has the very same words. */
+function ofComments(withTargets: string, withLabels: string): readonly string[] {
+  const [one = "", other = ""] = [withTargets, withLabels].map((it) => (it === "" ? "" : verdictOf(it)));
+  const isAlike =
+    one.startsWith("✅") || other.startsWith("✅")
+      ? one === other
+      : stagesIn(one).length === 0 ||
+        (stagesIn(other).length > 0 && stagesIn(other).every((it) => stagesIn(withTargets).includes(it)));
+  return isAlike ? [] : [`the comment says "${one}" with targets, and "${other}" with labels`];
+}
+
+/** What the events say of a pull request: each app in each stage, and each version of an app. */
+function claims({ events }: Twin, number: number): ReadonlySet<string> {
+  const own = events.filter((it) => it.data.pullRequests.some((named) => named.number === number));
+  return new Set(
+    own.flatMap(({ type, data: { apps, stages: ofAll = [], rollout } }) => {
+      const { added = [], changed = [] } = rollout?.changes ?? {};
+      return [
+        ...apps.flatMap(({ name, stages = ofAll }) => stages.map((stage) => `${type} of ${name} in ${stage}`)),
+        ...[...added, ...changed].flatMap(({ name, images = [] }) => images.map(({ after }) => `${type} of ${name} ${after}`)),
+      ];
+    }),
+  );
+}
+
+function ofEvents(withTargets: ReadonlySet<string>, withLabels: ReadonlySet<string>): readonly string[] {
+  return [
+    ...[...withTargets].filter((it) => !withLabels.has(it)).map((it) => `only targets give ${it}`),
+    ...[...withLabels].filter((it) => !withTargets.has(it)).map((it) => `only labels give ${it}`),
+  ];
+}
