@@ -1,4 +1,4 @@
-import { type App, appsOf, formerAmong, gitRepoOf, presentAppsOf } from "../core/history/questions/apps.ts";
+import { type App, appsOf, formerAmong, formerWholesOf, presentAppsOf } from "../core/history/questions/apps.ts";
 import { bundleAppsOf } from "../core/history/questions/bundle-apps.ts";
 import { clusterNamesOf, contentsOf } from "../core/history/questions/on-cluster.ts";
 import type { RolloutHistory } from "../core/history/rollout-history.ts";
@@ -43,8 +43,7 @@ export const status = answerFromHistory("status", statusQuestion);
 /** Only a GitRepo's former history knows the changes from before its stages had histories of their own. */
 function appsKnowing(asked: AskedChange, apps: Apps, all: readonly RolloutHistory[]): Apps {
   const histories = apps.wholes.flatMap(({ stages }) => stages.map((it) => it.history));
-  const gitRepos = new Set(histories.map(gitRepoOf));
-  const former = formerAmong(all).filter((it) => it.target === "" && gitRepos.has(gitRepoOf(it)));
+  const former = formerWholesOf(histories, formerAmong(all));
   if (former.length === 0 || findChanges(histories, asked).length > 0 || findChanges(former, asked).length === 0) return apps;
   const wholes = appsOf([...histories, ...former.map((it) => ({ ...it, isFormer: true }) as const)]);
   return { shown: wholes, wholes };

@@ -1,5 +1,5 @@
 import { repositoryKeyOf } from "../../core/git/parse-repository.ts";
-import { type App, type Stage, appsOf, gitRepoOf } from "../../core/history/questions/apps.ts";
+import { type App, type Stage, appsOf, formerWholesOf } from "../../core/history/questions/apps.ts";
 import { bundleAppsOf } from "../../core/history/questions/bundle-apps.ts";
 import { figuresOf } from "../../core/history/questions/figures.ts";
 import type { Present } from "../../core/history/questions/present.ts";
@@ -57,7 +57,8 @@ function stageOfCommit(
   address: Address,
   { stages, former }: { stages: readonly Stage[]; former: readonly RolloutHistory[] },
 ): Stage | undefined {
-  const whole = former.filter((it) => it.target === "" && stages.some(({ history }) => gitRepoOf(history) === gitRepoOf(it)));
+  const histories = stages.map((it) => it.history);
+  const whole = formerWholesOf(histories, former);
   const all = [...stages.toReversed(), ...appsOf(whole).flatMap((it) => it.stages)];
   const knowing = all.flatMap((stage) =>
     [rolloutOf(stage.history, address)].flatMap((it) => (it === null ? [] : { ...it, stage })),

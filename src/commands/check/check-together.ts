@@ -42,11 +42,12 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
 export function checkTargetNames(checked: readonly CheckedNotification[]): readonly Finding[] {
   const valid = checked.flatMap((it) => validOf(it) ?? []);
   const invalid = checked.flatMap(({ parsed }) => (parsed.kind === "invalid" ? parsed.identity : []));
+  const stages = stagesInFiles(valid);
   return checked.flatMap((one) => {
     const notification = validOf(one);
     if (notification === null) return [];
     const ofTargets = unknownTargetsOf(notification, { valid, invalid, isComplete: false });
-    return [...ofTargets, ...unknownStagesOf(notification, stagesInFiles(valid))].map(one.place);
+    return [...ofTargets, ...unknownStagesOf(notification, stages)].map(one.place);
   });
 }
 

@@ -79,7 +79,7 @@ function sum(earlier: Edits, later: Edits): Edits {
   added.push(...later.added);
   const others = new Set([earlier.others, later.others]);
   // An added line and an equal removed line have cancelled out, but they may belong to different stages. With "harmless", the
-  // remaining tags count only where all clusters have the same values (`isOwn` in `tagsOf`).
+  // remaining tags count only where all clusters have the same values (`isShared` in bundle-tags.ts).
   if (removed.length < earlier.removed.length + later.removed.length) others.add("harmless");
   if (others.has("unclear") || added.length + removed.length > 2 * versionsMax) return unclear;
   return { removed, added, others: others.has("harmless") ? "harmless" : "none" };

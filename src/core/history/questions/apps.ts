@@ -103,6 +103,15 @@ export function formerAmong(histories: readonly RolloutHistory[]): readonly Roll
   return histories.filter((it) => !isKept(it) && kept.has(gitRepoOf(it)));
 }
 
+/** The former histories of all clusters together, of the GitRepos that these histories are about. */
+export function formerWholesOf(
+  histories: readonly RolloutHistory[],
+  former: readonly RolloutHistory[],
+): readonly RolloutHistory[] {
+  const gitRepos = new Set(histories.map(gitRepoOf));
+  return former.filter((it) => it.target === "" && gitRepos.has(gitRepoOf(it)));
+}
+
 export { gitRepoOf };
 
 /** True if nothing runs on the stage, or nobody knows what does. */

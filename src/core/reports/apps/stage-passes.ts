@@ -28,7 +28,8 @@ export function unitsOf(whole: AppPass): ReadonlyMap<string, Unit> {
 }
 
 function isTold(unit: Unit): boolean {
-  return [recordOf(unit)].some((it) => it !== undefined && it.record.isGone !== true);
+  const told = recordOf(unit);
+  return told !== undefined && told.record.isGone !== true;
 }
 
 function passOn(whole: AppPass, { clusterStage, rollout }: { clusterStage: string; rollout: Rollout }): AppPass {

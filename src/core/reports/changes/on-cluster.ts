@@ -76,7 +76,8 @@ export function mergedChange(each: readonly BundleChange[]): BundleChange {
     same.slice(0, 1).map((it) => ({ ...it, before: joined(same.map(({ before }) => before)) })),
   );
   const charts = each.flatMap((it) => it.chartVersion ?? []);
-  const moved = [charts.filter((it) => it.before !== it.after)].find((it) => it.length > 0) ?? charts;
+  const differing = charts.filter((it) => it.before !== it.after);
+  const moved = differing.length > 0 ? differing : charts;
   const chartVersion = { before: joined(moved.map((it) => it.before)), after: joined(moved.map((it) => it.after)) };
   return {
     ...first,

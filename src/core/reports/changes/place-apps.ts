@@ -1,9 +1,10 @@
 import { type Site, appOnSites, withPlaces } from "../../app/placed-apps.ts";
 import { healthOf } from "../../app/health.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
-import { alikeIn, isAmong } from "../../verdict/bundles/places.ts";
+import { alikeIn } from "../../verdict/bundles/places.ts";
 import type { BundleOnCluster, Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { type PlacesByBundle, type Stage, type StagedCluster, clusterStageIn } from "../../verdict/stage.ts";
+import { ownClusters } from "../../pull-requests/own-clusters.ts";
 
 // A text names only the places that it concerns: a failure its failing clusters, and a change the clusters that it has touched.
 
@@ -29,7 +30,7 @@ function concernedClusters(
 ): readonly BundleOnCluster[] | undefined {
   const own = places?.[bundle.facts.name];
   if (own === undefined && only === undefined) return undefined;
-  const changed = bundle.clusters().filter((it) => isAmong(own, it));
+  const changed = ownClusters({ places }, bundle);
   const health = healthOf(bundle, rollout);
   // A failure also counts the clusters that are about to fail in the same way.
   const failedNames = health.kind === "failed" ? health.verdict.clusters.failedNames : [];
