@@ -171,17 +171,19 @@ function monitored(deployment: BundleDeploymentState, nowMs: number, live: LiveC
   const namespace = bundle.gitRepo.name;
   const name = resourceName(deployment);
   const isWhole = live?.isWhole === true && live.manifest === spec.content.manifest;
-  const isReady = live?.isHealthy === true;
+  const isReady = live?.isHealthy === true && live.hasSuspendedJob !== true;
   const outcome = spec.content.outcome;
   const problem = "message" in outcome ? outcome.message : "Available: 0/1";
   const summary = { message: [problem], state: "in-progress", transitioning: true };
   const patch = JSON.stringify({ data: { value: spec.content.manifest.slice(0, 40) } });
   const [unready = { apiVersion: "apps/v1", kind: "Deployment", name: "web", namespace }] = workloadsOf(deployment);
   const workload = `${unready.kind.toLowerCase()}.apps ${namespace}/${unready.name}`;
+  const configMap = { apiVersion: "v1", kind: "ConfigMap", name, namespace };
+  const edit = live?.hasLostOwnership === true ? { missing: true, exist: true } : { patch };
   const [difference, differenceText] =
     live?.lacksWorkload === true
       ? [{ ...unready, missing: true }, `${workload} missing`]
-      : [{ apiVersion: "v1", kind: "ConfigMap", name, namespace, patch }, `configmap.v1 ${namespace}/${name} modified ${patch}`];
+      : [{ ...configMap, ...edit }, `configmap.v1 ${namespace}/${name} modified ${patch}`];
   const text = isReady ? differenceText : `${workload} [progressing] ${problem}`;
   const ready: ConditionChange =
     isReady && isWhole ? { type: "Ready", status: "True" } : { type: "Ready", status: "False", reason: "Error", message: text };
@@ -194,10 +196,16 @@ function monitored(deployment: BundleDeploymentState, nowMs: number, live: LiveC
     ]),
     modifiedStatus: isWhole ? undefined : [difference],
     nonModified: isWhole ? true : undefined,
-    nonReadyStatus: isReady ? undefined : [{ ...unready, summary }],
+    nonReadyStatus: isReady ? undefined : unreadyEntries({ ...unready, summary }, live),
     ready: isReady ? true : undefined,
     resourceCounts: { desiredReady: 1, ...(isReady ? { ready: 1 } : { notReady: 1 }) },
   };
+}
+
+function unreadyEntries<Entry extends { namespace: string; summary: object }>(ofWorkload: Entry, live: LiveContent | undefined) {
+  const summary = { ...ofWorkload.summary, message: ["Job is suspended"] };
+  const ofJob = { apiVersion: "batch/v1", kind: "Job", name: "reindex", namespace: ofWorkload.namespace, summary };
+  return [...(live?.hasSuspendedJob === true ? [ofJob] : []), ...(live?.isHealthy === true ? [] : [ofWorkload])];
 }
 
 function conditions(

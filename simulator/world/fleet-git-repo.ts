@@ -229,7 +229,12 @@ function tellCommit(context: FleetContext, gitRepo: GitRepoState, { commit, gene
     { type: "Stalled", status: "False" },
     { type: "Accepted", status: "True" },
   ];
+  const { updateGeneration = 0 } = gitRepo.status;
   writeGitRepoStatus(context, gitRepo, { fields, conditions });
+  // As in the recording beside-gitea/bundle, a reconcile that has read the status before this write can undo a part of it.
+  const { lostSyncs } = context.timings;
+  if (updateGeneration !== forceSyncGeneration && lostSyncs > 0 && context.agenda.chance(lostSyncs))
+    writeGitRepoStatus(context, gitRepo, { fields: { updateGeneration } });
   context.wake.gitRepoStatus(gitRepo, "now");
 }
 

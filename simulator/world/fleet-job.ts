@@ -109,16 +109,17 @@ interface Cloned {
 }
 
 /** Returns the commit and tree to apply, or the problem: the server is down, the commit is missing, or a bundle is unreadable. */
-function clone({ git, version }: FleetContext, { spec }: GitRepoState): Cloned | { readonly problem: string } {
+function clone({ git, version, chartErrors }: FleetContext, { spec }: GitRepoState): Cloned | { readonly problem: string } {
   try {
     const sha = wantedCommit(git, spec);
     const tree = sha === null ? null : git.tree(spec.repo, sha);
     if (sha === null || tree === null) return { problem: `fatal: reference is not a tree: ${sha ?? spec.branch}` };
     const [readable, errors] = [new Map(inPaths(tree, spec)), [] as string[]];
     for (const [path, { outcome }] of readable) {
-      if (outcome.kind !== "jobFails") continue;
-      if (version === "0.16") return { problem: outcome.message };
-      errors.push(`${path}: ${outcome.message}`);
+      const problem = outcome.kind === "jobFails" ? outcome.message : chartErrors.get(path);
+      if (problem === undefined) continue;
+      if (version === "0.16") return { problem };
+      errors.push(`${path}: ${problem}`);
       readable.delete(path);
     }
     return { sha, tree: readable, errors };

@@ -183,6 +183,8 @@ export interface FleetContext {
   readonly gitRepos: Map<string, GitRepoState>;
   readonly bundles: Map<string, BundleState>;
   readonly clusters: Map<string, ClusterState>;
+  /** By folder: the error of each Job that reads the folder, because its chart cannot be fetched. */
+  readonly chartErrors: Map<string, string>;
   readonly wake: Wake;
   /** The Jobs that cloned another commit than they are named after. Fleet's objects do not show that. */
   readonly strayClones: StrayClone[];

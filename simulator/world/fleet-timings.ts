@@ -38,6 +38,8 @@ export interface FleetTimings {
   readonly pollJitter: number;
   /** The fraction of polling intervals that have an extra poll, which times out. */
   readonly failedPolls: number;
+  /** The fraction of forced syncs after which Fleet overwrites `status.updateGeneration` with its former value. */
+  readonly lostSyncs: number;
   /** How long Fleet waits for a webhook's commit that is not the branch's head. */
   readonly webhookPatience: Duration;
   /** An agent came back → it checks in for the first time (fleet-facts §2.4), and then at intervals. */
@@ -67,6 +69,7 @@ export const recordedTimings: FleetTimings = {
   gitRepoStatus: [300, 3_000],
   pollJitter: 0.1,
   failedPolls: 0,
+  lostSyncs: 0,
   webhookPatience: 30_000,
   agentFirstCheckin: 15_000,
   agentCheckin: 900_000,

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { Agenda } from "./agenda.ts";
 import { createCluster, labelCluster, removeCluster, setOnline, writeCheckin, type ClusterOptions } from "./cluster.ts";
-import { noticeLater } from "./cluster-agent.ts";
 import { removeBundle } from "./fleet-bundle.ts";
 import type { FleetGit, FleetTree } from "./fleet-content.ts";
 import {
@@ -34,6 +33,7 @@ import { makeWake } from "./fleet-wake.ts";
 import { wantedId } from "./fleet-wanted-id.ts";
 import type { Random } from "./seeded-random.ts";
 import type { LiveContent } from "./live-contents.ts";
+import { type Place, Mishaps, clusterNamed, gitRepoNamed } from "./fleet-mishaps.ts";
 
 export interface FleetOptions {
   /** When the story begins, in ms since the epoch. */
@@ -61,13 +61,15 @@ const defaultNamespace = "fleet-default";
  * `runs`, `holds` and `isTrue` are the ground truth: what the clusters really run, whatever Fleet reports.
  */
 export class Fleet {
+  readonly mishaps: Mishaps;
   readonly #context: FleetContext;
 
   constructor({ startMs, objects, git, random, timings = recordedTimings, version = "0.16" }: FleetOptions) {
     const agenda = new Agenda(startMs, random);
-    const maps = { gitRepos: new Map(), bundles: new Map(), clusters: new Map() };
+    const maps = { gitRepos: new Map(), bundles: new Map(), clusters: new Map(), chartErrors: new Map() };
     const wake = makeWake(() => this.#context);
     this.#context = { agenda, objects, git, timings, version, wake, allowedRepo: null, strayClones: [], ...maps };
+    this.mishaps = new Mishaps(this.#context);
   }
 
   get nowMs(): number {
@@ -196,18 +198,18 @@ export class Fleet {
   }
 
   /** Makes a bundle unhealthy or healthy on one cluster. The agent sees it a little later. */
-  setHealthy(target: { gitRepo: string; path: string; cluster: string }, isHealthy: boolean): void {
-    this.#changeLive(target, { isHealthy });
+  setHealthy(target: Place, isHealthy: boolean): void {
+    this.mishaps.changeLive(target, { isHealthy });
   }
 
   /** Simulates a manual edit of a bundle's live resource on one cluster (false), or undoes the edit (true). */
-  setWhole(target: { gitRepo: string; path: string; cluster: string }, isWhole: boolean): void {
-    this.#changeLive(target, { isWhole, lacksWorkload: false });
+  setWhole(target: Place, isWhole: boolean): void {
+    this.mishaps.changeLive(target, { isWhole, lacksWorkload: false });
   }
 
   /** Simulates `kubectl delete` of a bundle's workload on one cluster. `setWhole` brings it back. */
-  deleteWorkload(target: { gitRepo: string; path: string; cluster: string }): void {
-    this.#changeLive(target, { isWhole: false, lacksWorkload: true });
+  deleteWorkload(target: Place): void {
+    this.mishaps.changeLive(target, { isWhole: false, lacksWorkload: true });
   }
 
   // -- ground truth
@@ -272,27 +274,11 @@ export class Fleet {
     return [...this.#context.clusters.values()].map(({ name }) => name);
   }
 
-  #changeLive(target: { gitRepo: string; path: string; cluster: string }, change: Partial<LiveContent>): void {
-    const gitRepo = this.#gitRepo(target.gitRepo);
-    const cluster = this.#cluster(target.cluster);
-    const key = liveKey(gitRepo, target.path);
-    const live = cluster.live.get(key);
-    if (live === undefined) return;
-    cluster.live.set(key, { ...live, ...change, touchedMs: this.nowMs });
-    const bundle = [...this.#context.bundles.values()].find((each) => each.gitRepo === gitRepo && each.path === target.path);
-    const deployment = bundle?.deployments.get(cluster.name);
-    if (deployment !== undefined) noticeLater(this.#context, deployment);
-  }
-
   #gitRepo(name: string): GitRepoState {
-    const found = [...this.#context.gitRepos.values()].find((gitRepo) => gitRepo.name === name);
-    if (found === undefined) throw new Error(`No GitRepo "${name}". There is: ${[...this.#context.gitRepos.keys()].join(", ")}.`);
-    return found;
+    return gitRepoNamed(this.#context, name);
   }
 
   #cluster(name: string): ClusterState {
-    const found = [...this.#context.clusters.values()].find((cluster) => cluster.name === name);
-    if (found === undefined) throw new Error(`No cluster "${name}". There is: ${this.clusterNames.join(", ")}.`);
-    return found;
+    return clusterNamed(this.#context, name);
   }
 }

@@ -10,6 +10,10 @@ export interface LiveContent {
   readonly isWhole: boolean;
   /** True if somebody has deleted its workload. It is then not whole. */
   readonly lacksWorkload?: boolean;
+  /** True if another release has taken over one of its resources. It is then not whole. */
+  readonly hasLostOwnership?: boolean;
+  /** True if it has a suspended Job, which Fleet calls not ready. Its workload may serve all the same. */
+  readonly hasSuspendedJob?: boolean;
   /** When a story last changed it without a commit. Absent if it is as the agent applied it. */
   readonly touchedMs?: number;
 }

@@ -47,7 +47,8 @@ export class StagedFleet extends Fleet {
   #remember(): void {
     this.#revision = this.liveRevision;
     for (const name of this.gitRepoNames) {
-      const live = clusters.flatMap((cluster) => [...this.runs(cluster, name).values()]);
+      const present = clusters.filter((it) => this.clusterNames.includes(it));
+      const live = present.flatMap((cluster) => [...this.runs(cluster, name).values()]);
       this.#ran.set(name, new Set([...this.ran(name), ...live.map((it) => it.sha)]));
     }
   }
