@@ -96,8 +96,8 @@ spec:
                   minLength: 1
                   maxLength: 253
                 modified:
-                  description: "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore the
-                    difference. Default failure."
+                  description: "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore fields that
+                    differ. Default failure."
                   type: string
                   enum:
                     - failure
@@ -257,7 +257,7 @@ spec:
                         message: only one of github, gitea, gitlab, webhook, history may be set; make one destination for each
                       - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() > 0 ||
                           has(self.events) || has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) ||
-                          has(self.order) || has(self.suspend)"
+                          has(self.untargeted) || has(self.order) || has(self.suspend)"
                         message: a destination needs github, gitea, gitlab, webhook, history, or a field that overrides an inherited destination
                       - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.events) || self.events.all(it, it in
                           ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
@@ -334,6 +334,13 @@ spec:
                         enum:
                           - report
                           - skip
+                      untargeted:
+                        description: "The event for apps that Fleet uninstalls because a cluster's labels or groups changed: AppRemoved (removal), or
+                          AppFailed (failure), which pages. Default removal."
+                        type: string
+                        enum:
+                          - removal
+                          - failure
                       order:
                         description: latest sends the newest state once the receiver is reachable; every sends each message, in order. Default latest.
                         type: string
@@ -1687,7 +1694,7 @@ spec:
                               message: only one of github, gitea, gitlab, webhook, history may be set; make one destination for each
                             - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() > 0 ||
                                 has(self.events) || has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) ||
-                                has(self.order) || has(self.suspend)"
+                                has(self.untargeted) || has(self.order) || has(self.suspend)"
                               message: a destination needs github, gitea, gitlab, webhook, history, or a field that overrides an inherited destination
                             - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.events) || self.events.all(it, it in
                                 ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
@@ -1764,6 +1771,13 @@ spec:
                               enum:
                                 - report
                                 - skip
+                            untargeted:
+                              description: "The event for apps that Fleet uninstalls because a cluster's labels or groups changed: AppRemoved (removal), or
+                                AppFailed (failure), which pages. Default removal."
+                              type: string
+                              enum:
+                                - removal
+                                - failure
                             order:
                               description: latest sends the newest state once the receiver is reachable; every sends each message, in order. Default latest.
                               type: string

@@ -366,6 +366,48 @@ spec:
                             type: array
                             items:
                               type: string
+                blocked:
+                  description: "Set while Fleet cannot apply commits: the apps that it cannot read, and the oldest changes that wait."
+                  type: object
+                  required:
+                    - sinceMs
+                    - cause
+                    - apps
+                    - waiting
+                    - waitingCount
+                  properties:
+                    sinceMs:
+                      type: number
+                      minimum: 0
+                      maximum: 8640000000000000
+                    cause:
+                      type: string
+                    apps:
+                      type: array
+                      items:
+                        type: string
+                    waiting:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - commit
+                          - title
+                          - author
+                          - url
+                        properties:
+                          number:
+                            type: number
+                          commit:
+                            type: string
+                          title:
+                            type: string
+                          author:
+                            type: string
+                          url:
+                            type: string
+                    waitingCount:
+                      type: number
                 settleMs:
                   description: The target's settle time in milliseconds, if it is longer than the default.
                   type: number

@@ -159,7 +159,7 @@ function receive(
 }
 
 /** The fields by which a tenant chooses when a message is sent. A change of any other, also a future one, makes the request the tenant's. */
-const fieldsOfWhen = new Set(["name", "events", "when", "suspend", "unchanged", "order"]);
+const fieldsOfWhen = new Set(["name", "events", "when", "suspend", "unchanged", "untargeted", "order"]);
 
 function isAsPlatformWrote({ rule }: Send, { destinations, targets = [] }: DrawnSpec): boolean {
   const ofTarget = targets.find((it) => it.name === rule.target)?.destinations ?? [];

@@ -7,7 +7,7 @@ import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
 import { project } from "../core/fleet/project.ts";
 import { type RolloutMemory, confirm } from "../core/verdict/tracking/memory.ts";
 import { memoryAmong } from "../core/state/restored-memory.ts";
-import { newMemory, track } from "../core/verdict/tracking/track.ts";
+import { newMemory } from "../core/verdict/tracking/track.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
 import { fromDeliveryObject } from "../kubernetes/delivery-object.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
@@ -17,6 +17,7 @@ import { missingKinds } from "../kubernetes/missing-kinds.ts";
 import { resources } from "../kubernetes/resources.ts";
 import { fleetKinds, kindsWithout } from "../kubernetes/watch-fleet.ts";
 import { type GitRepoName, MissingGitRepoError } from "./missing-git-repo-error.ts";
+import { trackWithStandIns } from "../core/reconcile/deleted-bundles.ts";
 
 /** A GitRepo's current state, and the rollout memory that `run` stored, updated with that state. */
 export interface LiveGitRepo {
@@ -81,7 +82,7 @@ export class LiveCluster {
     if (view === null) throw new MissingGitRepoError({ namespace, name }, this.inventory.gitRepos());
     const stored = memoryAmong(this.streams, view.gitRepo.uid);
     const memory = stored ?? newMemory();
-    track(memory, view, now);
+    trackWithStandIns({ inventory: this.inventory, view, memory }, undefined, now);
     // An attempt that `run` saw ready was confirmed, even if the restored memory does not show that.
     const attempt = memory.key === null ? null : attemptOf(memory.key);
     if (this.streams.some((it) => it.gitRepoUid === view.gitRepo.uid && it.journal.attempt === attempt)) confirm(memory, now);

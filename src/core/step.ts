@@ -211,6 +211,7 @@ function takeRecordChange(state: CoreState, change: RecordChange, now: number): 
   const kind = change.kind === "put" ? change.record.kind : change.recordKind;
   const checkedIn = routineCheckinOf(change, state.inventory);
   const before = state.inventory.recordOf(change);
+  state.losses.note(change, now);
   for (const uid of state.inventory.apply(change)) {
     state.stagings.follow(uid, { before, change });
     if (kind === "GitRepo") takeGitRepo(state, uid, now);
@@ -218,6 +219,9 @@ function takeRecordChange(state: CoreState, change: RecordChange, now: number): 
     else if (checkedIn === null || awaitsCheckin(state.memories.get(uid), checkedIn)) state.toJudge.add(uid);
   }
   if (kind === "Cluster" || kind === "ClusterGroup") touchClusters(state);
+  // The inventory knows no GitRepo of a cluster that has lost all its bundles.
+  if (kind === "Cluster" && change.kind === "remove")
+    for (const [uid, { absences }] of state.memories) if (absences.untargeted.length > 0) state.toJudge.add(uid);
 }
 
 /** Follows a GitRepo that was created, changed or deleted. */

@@ -1,30 +1,31 @@
 import { z } from "zod";
-import { storedGateTime, storedVersion } from "../core/delivery/storage/stored-message.ts";
+import { storedGateTime } from "../core/delivery/storage/stored-message.ts";
 import type { Shape } from "../core/delivery/storage/shape.ts";
 import { storedAppName } from "../core/delivery/storage/stored-named-apps.ts";
 import type { BundleNames } from "../core/message/history/bundles-report.ts";
 import {
+  type Blocked,
   type CurrentCommit,
   type RolloutHistory,
   type RunningCommit,
   type TakenAway,
   currentStates,
 } from "../core/history/rollout-history.ts";
+import { storedVersion } from "../core/fleet/stored-version.ts";
 
 const text = z.string();
 /** Bounded, because no date can be made of a greater number. */
 const time = z.number().min(0).max(8.64e15);
 const flag = z.literal(true).optional();
 
+const change = z.object({ number: z.number().optional(), commit: text, title: text, author: text, url: text });
+
 const recognised = {
   versions: z
     .array(storedVersion)
     .optional()
     .describe("The pinned tag, the charts' versions and the images' tags, as far as they are certain."),
-  lastChange: z
-    .object({ number: z.number().optional(), commit: text, title: text, author: text, url: text })
-    .optional()
-    .describe("The newest pull request or push that changed the target."),
+  lastChange: change.optional().describe("The newest pull request or push that changed the target."),
 };
 
 const groups = z
@@ -85,6 +86,16 @@ export const rolloutHistorySpecSchema = z
       .object({ commit: text, title: text, sinceMs: time, ...recognised, groups } satisfies Shape<RunningCommit>)
       .optional()
       .describe("The last commit that ran on every cluster."),
+    blocked: z
+      .object({
+        sinceMs: time,
+        cause: text,
+        apps: z.array(text),
+        waiting: z.array(change),
+        waitingCount: z.number(),
+      } satisfies Shape<Blocked>)
+      .optional()
+      .describe("Set while Fleet cannot apply commits: the apps that it cannot read, and the oldest changes that wait."),
     settleMs: z.number().optional().describe("The target's settle time in milliseconds, if it is longer than the default."),
     gate: storedGateTime.optional().describe("The time of the target's gate."),
     deletedMs: time.optional().describe("When the GitRepo was deleted, or the target lost its last cluster."),

@@ -78,7 +78,8 @@ export interface StatusRow {
 }
 
 export function statusTable(text: string): { readonly titles: readonly string[]; readonly rows: readonly StatusRow[] } {
-  const [head = "", ...blocks] = text.trimEnd().split(/\n(?=\S)/);
+  const table = text.replace(/^(?:Blocked.*\n(?:.+\n)*\n)+/, "");
+  const [head = "", ...blocks] = table.trimEnd().split(/\n(?=\S)/);
   const columns = [...head.matchAll(/\S+/g)];
   const common = blocks.find((it) => it.startsWith("Same for all: ")) ?? "";
   const shared = [...common.matchAll(/[:,] ([A-Z]+) (.*?)(?=, [A-Z]+ |$)/g)].map(([, title, cell]) => [title!, cell!] as const);

@@ -53,7 +53,7 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     await it.merge("Wiki", release("wiki"));
     await it.stage.notify("team", it.spec);
     await it.merge("Pay", { "apps/pay/fleet.yaml": "defaultNamespace: pay\n" }, deploysMs);
-    expect(it.rows(3)).toEqual([expect.stringMatching(/^⚠️ Held up by/)]);
+    expect(it.rows(3)).toEqual(["⚠️ Held up"]);
   });
 
   test("a change that is held up costs a status, a head and a comment, however many wait", async () => {

@@ -103,7 +103,7 @@ test("an outage ends when the app runs again, also if it is still edited", async
   it.setHealthy("pay", "c2", true);
   await it.pass();
   expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([
-    ["⚠️ pay 1 was changed outside git in prod", "⚠️ pay runs again in prod, but still differs from git"],
+    ["⚠️ pay 1 was changed outside git in prod", "⚠️ pay has stopped failing in prod, but still differs from git"],
     [],
     ["prod pay edited"],
   ]);

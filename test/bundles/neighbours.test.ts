@@ -79,7 +79,7 @@ test("a Job that fails concerns every bundle", async () => {
   await using it = await startEstate({ files });
   await it.merge("Break", { "apps/cart/fleet.yaml": "a: [\n" }, failsMs);
   expect([it.rows(1), placesOf(it, 1)]).toEqual([["❌ Failed"], ["house | failed"]]);
-  expect(it.status({ name: "pay" }).text()).toMatch(/not up to date.*house fails at .*did not find expected/s);
+  expect(it.status({ name: "pay" }).text()).toMatch(/^Blocked .*house.*did not find expected.*not up to date/s);
   await it.merge("Mend", { "apps/cart/fleet.yaml": "{}\n" });
   expect([it.rows(1), it.rows(2)]).toEqual([["↩️ Reverted by #2"], ["✅ Deployed"]]);
   expect(columnsOf(it.status(), "STATE")).toEqual(["deployed", "deployed", "deployed"]);

@@ -32,8 +32,8 @@ export function askHistory(subcommand: "status" | "history", all: readonly Rollo
 
 /** These columns of each row of an answer's table, joined by " | ". Empty cells and the notes below a row are left out. */
 export function columnsOf(answer: Answer, ...titles: readonly string[]): readonly string[] {
-  const lines = answer.text().split("\n\n")[0]!.split("\n");
-  const [head = "", ...rest] = lines.slice(lines.findIndex((it) => /^[A-Z ]+$/.test(it)));
+  const [table = ""] = /^[A-Z ]+$(?:\n.+)*/m.exec(answer.text()) ?? [];
+  const [head = "", ...rest] = table.split("\n");
   const starts = [...head.matchAll(/\S+/g)];
   const cellOf = (row: string, title: string) =>
     starts.flatMap((it, index) => (it[0] === title ? row.slice(it.index, starts[index + 1]?.index).trim() || [] : []));

@@ -47,9 +47,10 @@ export class JudgedFleet {
     this.#begin(name, { outcome: "failed", message: errorOf(message) });
   }
 
-  /** A new attempt at the same commit. */
+  /** A new attempt at the same commit. Fleet makes a Job for it when it observes the edit. */
   editGitRepo({ observedGeneration = 2 } = {}): void {
     this.#put(gitRepo(this.#rollout), "shop", { generation: 2, observedGeneration });
+    if (observedGeneration === 2) this.#put(job(this.#rollout, { uid: "shop", generation: 2 }), "edited");
   }
 
   set(name: string, fields: Fields): void {

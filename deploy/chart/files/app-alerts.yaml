@@ -33,5 +33,5 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: '{{ $labels.app }} runs{{ with $labels.stage }} in {{ . }}{{ end }}, but was changed outside git.'
+          summary: '{{ $labels.app }} was changed outside git{{ with $labels.stage }} in {{ . }}{{ end }}.'
           description: '`signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` and the board show the clusters and the cause.'

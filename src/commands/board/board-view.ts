@@ -11,6 +11,7 @@ import { type Address, searchWordsOf } from "./address.ts";
 import { changedTodayMs, isAsFirstSeen } from "./own-changes.ts";
 import { appAddressOf, leftOutOf, stageNow, stagesNow } from "./stages-now.ts";
 import type { BoardView, StageNow } from "./views.ts";
+import { blocksAmong, troubleBesideBlock } from "../../core/history/questions/blocks.ts";
 
 /** What a stage lacks may be read from its rollouts, which take about 10 ms for each app to unpack. */
 const appsOnPage = 150;
@@ -44,14 +45,22 @@ export function boardView(
     namespace: app.namespace,
     name: app.name,
     origin: origins.get(app),
-    stages: asCells(cluster === undefined ? stagesNow(app, lackingListed) : app.stages.map(stageNow), app),
+    stages: asCells(cellsOf(app, { isOfCluster: cluster !== undefined }), app),
     ...(changedMs.get(app) && { hasChangedToday: true as const }),
     ...(folded.has(app) && { isFolded: true as const }),
   }));
   const counts = [...Map.groupBy(matching, (it) => it.state)].map(([state, { length }]) => ({ state, count: length }));
   const clusters = clusterNamesOf(all).slice(0, clustersListed);
   const namespaces = [...new Set(all.flatMap((app) => app.stages.flatMap(namespacesOf)))].sort();
-  return { kind: "board", apps, page, pages, counts, clusters, namespaces, unlistedCount, caveats: caveatsIn(matching) };
+  const blocks = blocksAmong(matching);
+  const notes = { caveats: caveatsIn(matching), ...(blocks.length > 0 && { blocks }) };
+  return { kind: "board", apps, page, pages, counts, clusters, namespaces, unlistedCount, ...notes };
+}
+
+/** The cause of a block stands once, above all apps. */
+function cellsOf(app: App, { isOfCluster }: { readonly isOfCluster: boolean }): readonly StageNow[] {
+  const cells = isOfCluster ? app.stages.map(stageNow) : stagesNow(app, lackingListed);
+  return cells.map((it, index) => ({ ...it, trouble: app.stages[index] && troubleBesideBlock(app.stages[index]) }));
 }
 
 /** A platform team thinks of where an app is installed, and a tenant of where its GitRepos are. */
@@ -91,10 +100,11 @@ function caveatsOf(stage: Stage): readonly string[] {
   const names = leftOutOf(stage);
   const leftOut = names.length === 0 ? "" : `Left out, and may run an older commit: ${listNames(names, names.length)}`;
   const { whole } = stage.history;
-  // A GitRepo can be stuck while each of its bundles runs an older commit well.
-  const isStuck = whole !== undefined && ["waiting", "degraded"].includes(whole.current.state) && !hasUnwellBundle(whole);
+  // A GitRepo can be stuck while each of its bundles runs an older commit well. A block is shown above the apps.
+  const isUnexplained = whole !== undefined && whole.blocked === undefined && !hasUnwellBundle(whole);
+  const isStuck = isUnexplained && ["waiting", "degraded"].includes(whole.current.state);
   const stuck = isStuck ? `${whole.gitRepo} is ${whole.current.state}: ${whole.current.cause}` : "";
-  return [stage.trouble ?? "", leftOut, stuck].filter((it) => it !== "");
+  return [troubleBesideBlock(stage) ?? "", leftOut, stuck].filter((it) => it !== "");
 }
 
 /** Each is said once, because an expired token or an offline cluster concerns a hundred apps alike. */

@@ -13,6 +13,7 @@ import type {
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
 import type { Writers } from "../history-writers.ts";
 import type { Address } from "./address.ts";
+import type { Block } from "../../core/history/questions/blocks.ts";
 
 /** What the page gets from `view.json`. A view holds only what it shows, because all histories together are many megabytes. */
 export interface Answer {
@@ -44,6 +45,8 @@ export interface BoardView {
   readonly namespaces: readonly string[];
   /** With a cluster: the number of stages that it may have too, because their history does not list all their clusters. */
   readonly unlistedCount: number;
+  /** The GitRepos of the matching apps to which Fleet cannot apply commits. Absent if there are none. */
+  readonly blocks?: readonly Block[];
   /** What qualifies a "deployed" among the apps that match, and the first names of those that it concerns. */
   readonly caveats?: readonly { readonly text: string; readonly apps: string }[];
 }

@@ -51,7 +51,7 @@ function keyOf({ namespace, name }: { namespace: string; name: string }): string
 }
 
 /** The histories that are kept, and whether each has a grant; undefined while its stream has no rule. */
-function keptAddresses({ delivery }: SweepOptions["state"]): ReadonlyMap<string, boolean | undefined> {
+export function keptAddresses({ delivery }: SweepOptions["state"]): ReadonlyMap<string, boolean | undefined> {
   const addresses = [...delivery.streams.values()].filter(keepsHistory).map(({ identity, rule }) => {
     const name = historyName({ gitRepo: identity.gitRepoName, target: identity.target });
     return [keyOf({ namespace: identity.gitRepoNamespace, name }), rule === null ? undefined : rule.isGranted === true] as const;

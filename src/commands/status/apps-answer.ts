@@ -10,6 +10,8 @@ import { duration } from "../explain/duration.ts";
 import { type Row, indented, line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, authorText, versionCell, versionsText } from "../terminal/view.ts";
 import { type Apps, appsJson } from "./apps-json.ts";
+import { type Block, blocksAmong, troubleBesideBlock } from "../../core/history/questions/blocks.ts";
+import { enumerated } from "../../core/message/sentences/app-words.ts";
 
 /** The table of apps and stages. Only `showsLacking` makes it unpack any rollouts, so it stays quick for many apps. */
 export function appsAnswer(apps: Apps, { showsLacking }: { readonly showsLacking: boolean }, view: View): Answer {
@@ -25,6 +27,9 @@ export function appsAnswer(apps: Apps, { showsLacking }: { readonly showsLacking
         }),
       );
       return (
+        blocksAmong(shown)
+          .map((it) => blockText(it, view))
+          .join("") +
         table(rows, view.width) +
         (showsLacking ? shown.map((app) => lackingOfApp(app, { isAlone: shown.length === 1 }, view)).join("") : "")
       );
@@ -33,12 +38,22 @@ export function appsAnswer(apps: Apps, { showsLacking }: { readonly showsLacking
   };
 }
 
+/** This stands above the table, whose rows may all be green. */
+function blockText({ gitRepo, apps, sinceMs, cause, advice, waiting, waitingCount }: Block, { now, width }: View): string {
+  const since = sinceMs === undefined ? "" : ` for ${duration(now - sinceMs)}`;
+  const because = apps.length === 0 ? "" : `, because of ${enumerated(apps)}`;
+  const changes = waiting.map((it) => `${numberText(it) || shortSha(it.commit)} ${it.title}${it.author && ` (${it.author})`}`);
+  const more = waitingCount > waiting.length ? `and ${waitingCount - waiting.length} more` : "";
+  const notes = [cause, advice, ...changes.map((it) => `Waiting: ${it}`), more].filter(Boolean);
+  return `${line(`Blocked${since}: Fleet cannot apply commits of ${gitRepo}${because}`, width)}${notes.map((it) => indented(it, width)).join("")}\n`;
+}
+
 /** All bundles of a GitRepo share its trouble. Only the first of their rows tells it. */
 function withNewTrouble(stage: Stage, told: Set<string>): Stage {
   const { history, trouble } = stage;
   const key = `${gitRepoOf(history)} ${trouble}`;
   if (history.whole === undefined || history.unreadyCause !== undefined) return stage;
-  if (told.has(key)) return { ...stage, trouble: undefined };
+  if (told.has(key) || troubleBesideBlock(stage) === undefined) return { ...stage, trouble: undefined };
   told.add(key);
   return stage;
 }

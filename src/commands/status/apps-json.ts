@@ -5,6 +5,7 @@ import { versionGroupsOf, withOwnVersions } from "../../core/history/questions/o
 import { titleOf } from "../../core/history/recognised.ts";
 import type { RolloutHistory, RunningCommit } from "../../core/history/rollout-history.ts";
 import { placeJson, timeJson } from "../terminal/view.ts";
+import { blocksAmong } from "../../core/history/questions/blocks.ts";
 
 export interface Apps {
   /** As the text lists them (`bundleAppsOf`). */
@@ -34,7 +35,9 @@ export function appsJson({ shown, wholes }: Apps, { showsLacking }: { readonly s
       ...(bundleCount !== undefined && { bundleCount, bundles: bundles ?? null }),
     };
   };
+  const blocked = blocksAmong(shown).map(({ sinceMs, advice: _advice, ...it }) => ({ ...it, sinceTime: timeJson(sinceMs) }));
   return {
+    ...(blocked.length > 0 && { blocked }),
     apps: wholes.map((app) => ({
       name: app.name,
       state: worstOf(app.stages.map((it) => (it.state === "unready" || it.state === "behind" ? "deployed" : it.state))),

@@ -15,7 +15,13 @@ import { withdrawWaiting } from "../delivery/stream/queue.ts";
 import { asksToFollow, isAboutRollouts, isFollowed } from "../delivery/stream/followed.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
 import { isCleanup } from "../delivery/stream/cleanup-identity.ts";
-import { behindSubject, gitRepoSubject, pollingSubject, bundlePrefix } from "../reports/events/news-identity.ts";
+import {
+  behindSubject,
+  bundlePrefix,
+  gitRepoSubject,
+  pollingSubject,
+  untargetedPrefix,
+} from "../reports/events/news-identity.ts";
 import { type StreamIdentity, type StreamState, gitRepoNameOf } from "../delivery/stream/stream.ts";
 import { traitsOf } from "../destination/traits.ts";
 import { helmOpNameOf } from "../fleet/helm-op.ts";
@@ -35,6 +41,7 @@ import type { Orphaned } from "../delivery/stream/orphanhood.ts";
 import { finishByRule } from "../delivery/stream/attachment.ts";
 import { withStageHistories } from "./stage-histories.ts";
 import { withAppNames } from "../state/app-names.ts";
+import { endUntargeted } from "../reports/apps/untargeted-news.ts";
 
 /**
  * Orphans the streams whose GitRepo or rule is gone or muted, and closes their pending marks. A changed GitRepo costs O(streams
@@ -89,6 +96,7 @@ function check(
     const rule = ruleOfLostTarget(state, stream, gitRepos);
     reportFailureGone(state.delivery, { stream, rule, isStillDeployed: true }, now);
     endApps(state.delivery, { stream, rule, reason }, now);
+    endUntargeted(state.delivery, { stream, rule, isResolved: false }, now);
   }
   orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
 }
@@ -101,6 +109,7 @@ function reportDeletion(state: CoreState, stream: StreamState, now: number): voi
   const rule = ruleForDeletedGitRepo(state, stream);
   setFinalRule(rule && isAppStream(stream.identity) ? appStreamRule(rule) : rule, stream);
   if (!isUnwanted) endApps(state.delivery, { stream, rule, reason: "removed" }, now);
+  if (isNews) endUntargeted(state.delivery, { stream, rule, isResolved: false }, now);
   if (isNews) reportRemoved(state, stream, now);
   if (isNews && rule !== null && stream.identity.subject.startsWith(bundlePrefix))
     reportBundleGone(state.delivery, { stream, rule }, now);
@@ -216,7 +225,7 @@ function hadNoListener(stream: StreamState): boolean {
 function asksAbout(rule: Rule, subject: string): boolean {
   if (subject === "") return true;
   if (isFollowed(subject)) return asksToFollow(rule, subject);
-  if (isAppStream({ subject })) return asksForApps(rule);
+  if (isAppStream({ subject }) || subject.startsWith(untargetedPrefix)) return asksForApps(rule);
   if (subject === behindSubject) return asksForBehind(rule);
   if (subject === pollingSubject) return asksForPolling(rule);
   return subject === gitRepoSubject ? asksForGitRepos(rule) : asksForBundles(rule);

@@ -68,7 +68,10 @@ function ofBundle(bundle: string, naming: Naming, moved: readonly BundleChange[]
   const former = found ? undefined : (formerNameOf?.(bundle) ?? changes?.removed.find((it) => it.name === bundle)?.app);
   const app = { ...apps.nameOf(bundle, former), bundle };
   // A failed Job has made no Bundle of a new folder.
-  if (found === undefined && !rollout.applied && changes?.removed.some((it) => it.name === bundle) !== true) return app;
+  const isUnmade = found === undefined && !rollout.applied;
+  // If no cluster matches the GitRepo, its bundles are on none, although no change has removed them.
+  const isUnmatched = found !== undefined && rollout.clusters.total === 0 && rollout.phase === "deploying";
+  if ((isUnmade || isUnmatched) && changes?.removed.some((it) => it.name === bundle) !== true) return app;
   if (found === undefined || (found.isKnown && !found.isOnTarget)) return { ...app, isRemoved: true };
   const own = moved.filter((it) => it.name === bundle);
   return withVersion(app, found.isKnown ? versionsOf(found.facts) : [], own);

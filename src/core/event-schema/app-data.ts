@@ -14,7 +14,7 @@ export const harms = ["edited", "down", "blocked"] as const;
 export const harmSchema = z
   .enum(["", ...harms])
   .describe(
-    'How bad the failure is that an app event tells or ends: the app runs but differs from git (edited), any other failure of an app (down), or Fleet cannot apply the commit (blocked). It is "" for other events, and format: event then leaves it out',
+    'How bad the failure is that an app event tells or ends: the app only differs from git (edited), any other failure of an app (down), or Fleet cannot apply the commit (blocked). It is "" for other events, and format: event then leaves it out',
   );
 
 /** The fields of an event about apps. */

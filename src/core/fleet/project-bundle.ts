@@ -4,7 +4,7 @@ import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { gitValuesOf } from "./helm-values.ts";
 import { readMetadata } from "./metadata.ts";
 import { bundleVersionOf } from "./project-helm-op.ts";
-import { type RawObject, flagOf, nameOf, numberOf, objectOf, textsOf } from "./raw-value.ts";
+import { type RawObject, flagOf, nameOf, numberOf, objectOf, textsOf, timeMsOf } from "./raw-value.ts";
 import type { BundleRecord } from "./record.ts";
 import { sourceLabelsOf } from "./source-labels.ts";
 import { heldBackOf } from "./held-back.ts";
@@ -25,6 +25,7 @@ export function projectBundle(
   const spec = objectOf(object["spec"]);
   const status = objectOf(object["status"]);
   const gitValues = gitValuesOf(spec);
+  const forceSyncGeneration = numberOf(spec["forceSyncGeneration"]);
   return {
     kind: "Bundle",
     uid: metadata.uid,
@@ -41,6 +42,8 @@ export function projectBundle(
     ...(gitValues !== undefined && { gitValues }),
     ...(flagOf(spec["keepResources"]) && { keepsResources: true }),
     deleting: metadata.deleting,
+    ...(metadata.deleting && { deletionMs: timeMsOf(objectOf(object["metadata"])["deletionTimestamp"]) }),
+    ...(forceSyncGeneration > 0 && { forceSyncGeneration }),
     generation: metadata.generation,
     observedGeneration: numberOf(status["observedGeneration"]),
     paused: flagOf(spec["paused"]),

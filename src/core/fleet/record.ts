@@ -145,6 +145,12 @@ export interface BundleRecord {
   /** `spec.keepResources`: the agents leave its resources on the clusters when it is removed. */
   readonly keepsResources?: true;
   readonly deleting: boolean;
+  /** `metadata.deletionTimestamp`, in whole seconds. Set only while `deleting`. */
+  readonly deletionMs?: number;
+  /** Set if the Bundle was deleted by hand, and this record only stands for it (stand-ins.ts). */
+  readonly isStandIn?: true;
+  /** The GitRepo's `forceSyncGeneration` when a Job last wrote the Bundle. Absent if it is 0. */
+  readonly forceSyncGeneration?: number;
   readonly generation: number;
   readonly observedGeneration: number;
   readonly paused: boolean;
@@ -198,12 +204,14 @@ export interface BundleDeploymentRecord {
   readonly ready: ConditionRecord | null;
   /** The time of the agent's last change, by its clock: the newest `lastUpdateTime` of the conditions; 0 if there is none. */
   readonly reportedMs: number;
-  /** First text of `status.nonReadyStatus` or `modifiedStatus`: names a resource and what it lacks; "" if none. */
+  /** Names the worst resource of `status.nonReadyStatus` or `modifiedStatus`, and what it lacks; "" if there is none. */
   readonly resourceMessage: ErrorText;
   /** Absent if no field of a live resource is known to differ. */
   readonly modified?: readonly ModifiedResource[];
-  /** Set if a resource of its release is missing from the cluster. A Job that has gone does not count. */
+  /** Set if a resource of its release is missing from the cluster. A Job that has gone, or another owner's resource, does not count. */
   readonly lacksResource?: true;
+  /** Set if a workload is missing, or has too few available Pods. A rollout whose old Pods still serve does not count. */
+  readonly hasOutage?: true;
   /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;
   /** The number of entries in `status.nonReadyStatus` other than the one in `resourceMessage`; absent if there are none. */
@@ -227,6 +235,8 @@ export interface ClusterRecord {
   readonly displayName: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly paused: boolean;
+  /** Set while Fleet unregisters the cluster. */
+  readonly deleting?: true;
   /** `status.agent.lastSeen`; 0 if the agent never checked in. */
   readonly lastSeenMs: number;
   /** The time of the agent's first check-in after it counted as offline (checkins.ts); 0 if that was not seen. */

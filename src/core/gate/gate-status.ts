@@ -22,7 +22,7 @@ export function currentStatus(gate: Gate, look: GateLook): CommitState {
   const duration = formatDuration(healthyForMsOf(rule));
   const clusters = `${rollout.clusters.total}/${rollout.clusters.total} clusters`;
   if (passed[rollout.key.commit] === "running") return commitState("success", { opening: passedText(duration, clusters) });
-  if (rollout.phase === "failed") return commitState("failure", failureSentence(rollout));
+  if (rollout.phase === "failed" && gate.deployedCommit === "") return commitState("failure", failureSentence(rollout));
   if (sight.silentNames.length > 0)
     return commitState("pending", { opening: "No time counts while a cluster does not check in", names: sight.silentNames });
   if (sight.blind !== undefined)

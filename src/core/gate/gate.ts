@@ -68,11 +68,12 @@ export function gateAfter(before: Gate | undefined, look: GateLook, now: number)
 
 /**
  * True if the rollout's commit is deployed and still runs. A commit that the gate has seen deployed stays so while its rollout is
- * "deploying" again, as in a dip or after a restart of Signalman.
+ * "deploying" again, as in a dip or after a restart of Signalman. It also stays so if a further Job for it fails.
  */
 function countsAsDeployed(gate: Gate, { rollout, sight }: GateLook, now: number): boolean {
   const { commit } = rollout.key;
-  const wasDeployed = rollout.phase === "deploying" && gate.deployedCommit === commit && now < lacksClusterFromMs(sight);
+  const isInDoubtOnly = rollout.phase === "deploying" || rollout.failure?.kind === "job";
+  const wasDeployed = isInDoubtOnly && gate.deployedCommit === commit && now < lacksClusterFromMs(sight);
   const runs = sight.healthySinceMs !== Infinity || isInDip(gate);
   return commit !== "" && (rollout.phase === "ready" || wasDeployed) && runs;
 }

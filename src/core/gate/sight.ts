@@ -94,11 +94,10 @@ function blindBy(cause: NonNullable<Sight["blind"]>["cause"], judged: readonly J
  * (is-deployed-on-cluster.ts), so later clauses are checked here.
  */
 function isOnlyUnready({ deployment, assignment, verdict }: JudgedDeployment, modified: JudgingSettings["modified"]): boolean {
-  const { resourceError, nonModified, deployed, monitored } = deployment;
+  const { resourceError, nonModified, lacksResource, deployed, monitored } = deployment;
   const hasError = resourceError || deployed?.status !== "True" || monitored?.status !== "True";
-  return (
-    assignment.health.code === "NotReady" && verdict.status === "updating" && !hasError && (nonModified || modified === "ignore")
-  );
+  const isWhole = nonModified || (modified === "ignore" && lacksResource !== true);
+  return assignment.health.code === "NotReady" && verdict.status === "updating" && !hasError && isWhole;
 }
 
 function digestOf(lines: readonly string[]): string {

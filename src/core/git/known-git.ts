@@ -1,6 +1,6 @@
 import type { UnknownOriginal } from "./copies.ts";
 import { limits } from "../limits.ts";
-import type { BranchHead } from "../verdict/tracking/memory.ts";
+import type { BranchHead } from "../verdict/tracking/known-commits.ts";
 import {
   type Inquiry,
   shouldWakeReaders,

@@ -7,6 +7,7 @@ import { subjectOf, withFailureOfOnlyBundle } from "./present-health.ts";
 import type { RolloutHistory } from "./rollout-history.ts";
 import { withLateMoves } from "./late-moves.ts";
 import { type Told, stateAfter } from "./state-after.ts";
+import { blockedAfter } from "./blocked-after.ts";
 
 /** The history after a message; null if the message changes nothing. So a message that comes twice costs no write. */
 export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory | null {
@@ -20,7 +21,11 @@ export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory 
   const about = only === undefined ? message : { ...message, apps: subjectOf(only.names, message) };
   const own = stateAfter(completed, { ...told, message: hasVariants ? withoutIdleChange(about, before, whole) : about }, whole);
   if (own === null) return null;
-  const history = withFailureOfOnlyBundle({ ...own, ...bundlesAfter({ before: completed, after: own }, told) }, message);
+  const parts = {
+    ...bundlesAfter({ before: completed, after: own }, told),
+    blocked: blockedAfter(before, own, message),
+  };
+  const history = withFailureOfOnlyBundle({ ...own, ...parts }, message);
   const mayBeSame = completed === before && history.current.commit === before?.current.commit;
   if (kept !== null && kept.unkeptMs === undefined && mayBeSame && isSameHistory(history, kept.history)) return null;
   return { history: bounded(history), last: { writer, sequence, createdMs } };

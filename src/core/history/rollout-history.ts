@@ -45,6 +45,8 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   readonly running?: RunningCommit | undefined;
   /** The target's settle time, if it is longer than the default. */
   readonly settleMs?: number | undefined;
+  /** Set while Fleet cannot apply commits. */
+  readonly blocked?: Blocked | undefined;
   /** Absent if the target has no gate. */
   readonly gate?: GateTime | undefined;
   /** When the GitRepo was deleted, or the target lost its last cluster. `current.state` is then "removed". */
@@ -67,6 +69,17 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   readonly unreadyCause?: string | undefined;
   /** Only for one bundle among several. See `TargetBundle.isSkipped`. */
   readonly isSkipped?: true | undefined;
+}
+
+export interface Blocked {
+  readonly sinceMs: number;
+  /** Fleet's error, in one line. */
+  readonly cause: string;
+  /** The first few apps that Fleet cannot read; empty if they are not known. */
+  readonly apps: readonly string[];
+  /** The oldest few of the changes that Fleet has not applied, and the number of all. */
+  readonly waiting: readonly LastChange[];
+  readonly waitingCount: number;
 }
 
 /**

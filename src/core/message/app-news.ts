@@ -34,7 +34,7 @@ export interface AppNews {
   readonly harm?: Harm | undefined;
   /** Set with AppWarning, and with the AppRecovered that takes a warning back. */
   readonly podFault?: PodFault | undefined;
-  /** Set with an AppRecovered whose apps run again, while their resources still differ from git. */
+  /** Set with an AppRecovered whose apps are ready again, while their resources still differ from git. */
   readonly isStillEdited?: true | undefined;
   /** Set with AppRemoved. */
   readonly removal?: (typeof removals)[number] | undefined;

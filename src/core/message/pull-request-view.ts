@@ -31,13 +31,14 @@ export function fateOfState(
   return word === "changed" ? { fate: "replaced", by: namesText(state.by) } : undefined;
 }
 
-/** The status of a change that the landings in `by` hold up. */
+/** The status of a change that the landings or apps in `by` hold up, or else a failed Job. */
 export function heldUpSentence({ by, jobError }: Pick<EntryState, "by" | "jobError">): Sentence {
+  if (by === undefined) return { opening: "Held up, because Fleet cannot apply commits", reason: jobError ?? "" };
   const why = jobError === undefined ? "failed in the same rollout" : "Fleet cannot apply";
   return { opening: `Held up by ${namesText(by)}, which ${why}`, reason: jobError ?? "" };
 }
 
-/** Lists landings: `#6, 4f2a91c`. Signalman makes these names itself, so they need no escaping. */
+/** Lists landings: `#6, 4f2a91c`. The names are plain, so they need no escaping. */
 export function namesText(names: readonly string[] | undefined): string | undefined {
   return names && listNames(names, names.length);
 }

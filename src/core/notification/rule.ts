@@ -3,12 +3,12 @@ import type { LabelSelector } from "../fleet/label-selector.ts";
 import type { Condition } from "./conditions/condition.ts";
 import type { HostAccount } from "../destination/account.ts";
 import type { EventType } from "../event-schema/event-types.ts";
-import type { Timing } from "../verdict/rollout.ts";
+import type { Timing } from "../verdict/timing.ts";
 import type { JudgingSettings } from "../verdict/scope.ts";
 import type { Pages } from "../destination/pages.ts";
 
 export { eventTypes, type EventType } from "../event-schema/event-types.ts";
-export type { Timing } from "../verdict/rollout.ts";
+export type { Timing } from "../verdict/timing.ts";
 export type { CommitStatusConfig } from "../destination/kinds/commit-status.ts";
 export type { PullRequestCommentConfig } from "../destination/kinds/pull-request-comment.ts";
 export type { SecretReference } from "../fields/secret-reference.ts";
@@ -80,6 +80,8 @@ export interface Rule {
   readonly alwaysEndsAlerts?: true;
   /** "skip": a commit is not reported for a GitRepo that it does not change. */
   readonly unchanged: "report" | "skip";
+  /** Set if an app fails when its cluster is no longer targeted. Otherwise the app is removed there. */
+  readonly untargeted?: "failure";
   readonly order: "latest" | "every";
   readonly timing: Timing;
   readonly modified: "failure" | "ignore";

@@ -5,7 +5,7 @@ import type { PodFault, Remedy } from "../verdict/rollout.ts";
  * - open: the change has no outcome yet.
  * - unchanged: the change did not affect this target.
  * - failed: the change is blamed for a failing rollout.
- * - heldUp: the rollout fails for an older cause, or because of the files of other changes.
+ * - heldUp: the rollout fails for an older cause, or Fleet's Job fails through no fault of this change.
  * - deployed: the target ran healthy with all lines of the change. That is a past fact, which later edits do not revise.
  * - changed: the target ran healthy with only some of the lines, or with newer values. All may have run before a rollback.
  * - unconfirmed: a later change may have removed this change, or switched it off.
@@ -27,7 +27,10 @@ export const words = [
 /** An entry's state, with all that a report about the state needs. */
 export interface EntryState extends Moment {
   readonly word: (typeof words)[number];
-  /** The landings that reverted this change, edited it, hold it up, or fixed its failure: "#14", or a short SHA. */
+  /**
+   * The landings that reverted this change, edited it, hold it up, or fixed its failure: "#14", or a short SHA. If a failed Job
+   * blames no change, the apps that Fleet cannot read.
+   */
   readonly by?: readonly string[] | undefined;
   /** The other landings that the change, or the failure, may belong to. */
   readonly sharedWith?: readonly string[] | undefined;
@@ -37,7 +40,7 @@ export interface EntryState extends Moment {
   readonly jobError?: string | undefined;
   /** Only with "open", in a comment or a status by app: what the change waits for. Set once that is due to be reported. */
   readonly wait?: OwnWait | undefined;
-  /** Set from a rollback until the entry's next outcome, if the change was deployed before the rollback. */
+  /** Set from a rollback or a failure until the entry's next outcome, if the change was deployed before that. */
   readonly wasDeployed?: true | undefined;
   /** Only with "changed": set if none of the lines that the change added is left. */
   readonly isSuperseded?: true | undefined;

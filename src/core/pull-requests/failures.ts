@@ -58,6 +58,7 @@ export function withCulprits(ledger: Ledger, troubles: readonly Trouble[], numbe
       const words = {
         word: "failed",
         hasFailed: true,
+        wasDeployed: state.word === "deployed" || undefined,
         sharedWith: sharingFailure(entry, culprits, numberPrefix),
         failure,
       } as const;

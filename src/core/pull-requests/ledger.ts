@@ -14,6 +14,7 @@ import { overlap } from "../verdict/bundles/places.ts";
  * 2. impacts.ts says which of the new landings changed the target, by Fleet's deployment ids and by their files.
  * 3. match-bundles.ts says which of the GitRepo's bundles each new landing changed.
  * 4. words.ts sets each entry's state at a success, failures.ts at a failure, and failed-job.ts if Fleet's Job fails.
+ *    job-culprits.ts says whom a failed Job blames.
  *
  * This folder knows no kind of destination and no merge method. An unclear case is "unconfirmed", and gets no special rule.
  */

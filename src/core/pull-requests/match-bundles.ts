@@ -9,7 +9,7 @@ import { configuredFolders, foldersAround, placesAmong } from "./bundle-folders.
 import type { Entry } from "./entry.ts";
 import { type Ledger, type SeenBundle, bundlesOf, hasLeft, withDetails, withEntries } from "./ledger.ts";
 import type { Stages } from "./stage-files.ts";
-import { foldersNamedIn, unwrittenBundlesOf } from "./unwritten-bundles.ts";
+import { faultyBundlesOf, unwrittenBundlesOf } from "./unwritten-bundles.ts";
 
 // Matches each new entry to the bundles that it changed. Fleet shows which bundles have changed, and the landings' files show
 // which landing caused each change (authors.ts).
@@ -20,8 +20,6 @@ const matchedBundlesMax = 200;
 export interface MatchContext {
   readonly rollout: Rollout;
   readonly stages: Stages;
-  /** Set if the Job has failed. */
-  readonly jobError: string | undefined;
   /** Set if the entries should keep what happened to their bundles. `before` has those of the bundles that existed before. */
   readonly describe?:
     | ((change: { names: readonly string[]; before: readonly BundleFacts[] } & Pick<Entry, "places">) => Changes)
@@ -31,24 +29,26 @@ export interface MatchContext {
 type Match = Pick<Entry, "bundles" | "places" | "isShared">;
 
 /** Matches the new entries to bundles. This is repeated in each pass, until Fleet has shown all that the commit does. */
-export function withMatchedBundles(ledger: Ledger, { rollout, stages, jobError, describe }: MatchContext): Ledger {
+export function withMatchedBundles(ledger: Ledger, { rollout, stages, describe }: MatchContext): Ledger {
   const { targetBundles, phase } = rollout;
   if (targetBundles?.isWritten !== true) return ledger;
   const before = new Map(ledger.bundles?.map((it) => [it.name, it]));
   const revised = [...targetBundles.byName.values()].filter((it) => it.facts.revision !== before.get(it.facts.name)?.revision);
-  const isFinal = phase === "ready" || (targetBundles.isSettled && (phase === "failed" || revised.every((it) => it.isKnown)));
+  // Bundles that were on no cluster and are on none show nothing of a change. It has neither been deployed, nor removed them.
+  const isShown = rollout.clusters.total > 0 || before.size > 0;
+  const isFinal =
+    phase === "ready" || (targetBundles.isSettled && (phase === "failed" || (isShown && revised.every((it) => it.isKnown))));
   const fresh = ledger.entries.filter((it) => it.matching !== undefined && it.impact !== "none" && !hasLeft(it));
   const matches = matchesOf(fresh, {
     rollout,
     stages,
-    jobError,
     targetBundles,
     before,
     revised: ledger.bundles === undefined ? [] : revised,
   });
   const matched = withEntries(ledger, (entry) => {
     if (entry.matching === undefined) return entry;
-    const unwritten = jobError === undefined ? undefined : unwrittenBundlesOf(entry, { rollout, error: jobError });
+    const unwritten = unwrittenBundlesOf(entry, rollout);
     if (unwritten !== undefined)
       return withPartialMatch(entry, { unwritten, written: matches.get(entry)?.bundles ?? [], isFinal });
     const { bundles, places, isShared } = matches.get(entry) ?? {};
@@ -118,7 +118,7 @@ export function formerDigestOf({ revision, digest }: BundleFacts, seen: SeenBund
   return digest === undefined || digest === former ? undefined : former;
 }
 
-interface Comparison extends Pick<MatchContext, "rollout" | "stages" | "jobError"> {
+interface Comparison extends Pick<MatchContext, "rollout" | "stages"> {
   readonly targetBundles: TargetBundles;
   readonly before: ReadonlyMap<string, SeenBundle>;
   /** The Bundles that have a new revision. A cluster that joins or leaves causes none, and so changes no bundle. */
@@ -127,7 +127,7 @@ interface Comparison extends Pick<MatchContext, "rollout" | "stages" | "jobError
 
 function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<Entry, Match> {
   if (entries.length === 0) return new Map();
-  const { rollout, stages, jobError, targetBundles, before, revised } = comparison;
+  const { rollout, stages, targetBundles, before, revised } = comparison;
   const { byName } = targetBundles;
   const earlier = new Set(entries.flatMap((it) => (it.cameWith === rollout.key.commit ? [] : (it.bundles ?? []))));
   // An unhealthy bundle still shows the new deployment ids of an older change that never ran. Such ids count only if a fleet.yaml
@@ -142,8 +142,7 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
   ];
   const gitRepo = rollout.gitRepo.name;
   // A new folder that Fleet cannot read has no Bundle. It is counted as a bundle here, or its files would look like shared files.
-  const unreadable = jobError === undefined ? [] : entries.flatMap((it) => foldersNamedIn(jobError, it));
-  const names = new Set([...byName.keys(), ...before.keys(), ...unreadable.map((it) => bundleNameOf(gitRepo, it))]);
+  const names = new Set([...byName.keys(), ...before.keys(), ...faultyBundlesOf(rollout)]);
   const seenFolders = new Set(entries.flatMap((it) => it.matching?.folders.flatMap(foldersAround) ?? []));
   const homes = Map.groupBy(seenFolders, (it) => bundleNameOf(gitRepo, it));
   const files = entries.map((entry) => ({ entry, ...placesAmong(entry, { gitRepo, names, homes }) }));

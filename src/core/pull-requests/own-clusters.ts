@@ -29,3 +29,11 @@ export function ownSettleTimesMs(entries: readonly Entry[], { byName }: TargetBu
   const open = entries.filter((it) => it.places !== undefined && isOpen(it.state));
   return open.flatMap((entry) => (bundlesOf(entry) ?? []).map((it) => ownOkMs(entry, byName.get(it)) + settleMs));
 }
+
+/** True if an open change has lost all its clusters for a bundle, as through their labels. It has not been seen to run. */
+export function hasLostItsClusters(entry: Entry, { byName }: TargetBundles): boolean {
+  const isLost = (bundle: TargetBundle | undefined) => bundle?.isUntargeted === true && ownClusters(entry, bundle).length === 0;
+  return (
+    isOpen(entry.state) && entry.impact === "own" && (bundlesOf(entry) ?? [...byName.keys()]).some((it) => isLost(byName.get(it)))
+  );
+}

@@ -19,6 +19,7 @@ import {
 } from "./ledger.ts";
 import { inDoubt, isOverwritten } from "./trace.ts";
 import { maySwitchOff } from "./trouble.ts";
+import { hasLostItsClusters } from "./own-clusters.ts";
 
 export interface Success extends Moment {
   /** How Fleet came from `commit` to the successful commit; undefined if Fleet has moved on since, so that this is no news. */
@@ -68,7 +69,8 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
   const { departureFrom, targetBundles, isByBundle = false, hasSettled, failingBeside, ...moment } = success;
   const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
   const ledger = withEntries(whileUnderWay(before, moment), (it) => {
-    const isOff = it.place === "inside" && isDue(it) && targetBundles && maySwitchOff(it, before, targetBundles);
+    if (targetBundles === undefined || !isDue(it)) return it;
+    const isOff = (it.place === "inside" && maySwitchOff(it, before, targetBundles)) || hasLostItsClusters(it, targetBundles);
     return isOff ? { ...it, ...inDoubt(it), troubled: undefined } : it;
   });
   const version = ledger.version + 1;
@@ -87,7 +89,9 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
     if (word === "reverted") return state.isUnderWay && revertedBy(entry);
     const isIdle = hasChangedNothing(entry, isByBundle);
     if (isOpen(state) || hasReturnedOverwritten(entry))
-      return isIdle ? { word: "unchanged" } : { ...onceRunning(entry, { arriving, numberPrefix }), failingBeside };
+      return isIdle
+        ? { word: "unchanged" }
+        : { ...onceRunning(entry, { entries: ledger.entries, arriving, numberPrefix }), failingBeside };
     return !isIdle && isIncompleteSuccess(state) && hasClusterReturned(state, momentFor(entry)) ? state : undefined;
   };
   const judged = withEntries(ledger, (entry) => {
@@ -139,15 +143,15 @@ export function withoutNews(ledger: Ledger, { commit, isLeftOut }: Pick<Entry, "
   });
 }
 
-interface Arrival {
+interface Arrival extends Pick<Ledger, "entries"> {
   /** The entries whose change runs for the first time, or again after a failure. */
   readonly arriving: readonly Entry[];
   readonly numberPrefix: string;
 }
 
-function onceRunning(entry: Entry, { arriving, numberPrefix }: Arrival): Said {
+function onceRunning(entry: Entry, { entries, arriving, numberPrefix }: Arrival): Said {
   if (isEditedAfterRunning(entry)) return { word: "deployed", changedSince: entry.changedBy };
-  if (entry.content !== "whole") return withLostLines(entry);
+  if (entry.content !== "whole") return hasRecoveredByItself(entry, entries) ? { word: "deployed" } : withLostLines(entry);
   const later = entry.state.hasFailed === true ? arriving.slice(arriving.indexOf(entry) + 1) : [];
   const fixes = later.filter((it) => it.state.word === "open" && sharesBundle(it, entry));
   const fix = fixes.findLast(isCertain) ?? fixes.at(-1);
@@ -159,6 +163,18 @@ function onceRunning(entry: Entry, { arriving, numberPrefix }: Arrival): Said {
     sharedWith: namesBeside(entry, together, numberPrefix),
     by: namesBeside(entry, fix === undefined ? [] : [fix], numberPrefix),
   };
+}
+
+/** True if the change was deployed before it failed, and no other change has since come for the apps that were in trouble. */
+function hasRecoveredByItself(entry: Entry, entries: readonly Entry[]): boolean {
+  const { state, troubled } = entry;
+  if (state.word !== "failed" || state.wasDeployed !== true) return false;
+  const ill = { ...entry, bundles: troubled?.map((it) => it.name) ?? entry.bundles };
+  const later = entries.slice(entries.indexOf(entry));
+  const failedAt = later.findLastIndex((it) => it.commit === state.commit);
+  const hasComeSince = (it: Entry, index: number) =>
+    isOpen(it.state) || it.state.ms >= state.ms || (failedAt !== -1 && index > failedAt);
+  return !later.some((it, index) => it !== entry && it.impact === "own" && hasComeSince(it, index) && sharesBundle(ill, it));
 }
 
 /**

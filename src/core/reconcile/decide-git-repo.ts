@@ -24,10 +24,14 @@ import { orphanEmptyTarget } from "../active-rules/orphan-streams.ts";
 import { reportPolling } from "../reports/events/polling-news.ts";
 import { restoredMemory } from "../state/restored-memory.ts";
 import { storeMemory } from "../verdict/tracking/stored-memory.ts";
-import { type RolloutMemory, newMemory, track } from "../verdict/tracking/track.ts";
+import { type RolloutMemory, newMemory } from "../verdict/tracking/track.ts";
 import { Judging } from "./judging.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { noteStageHistories, withStageHistories } from "../active-rules/stage-histories.ts";
+import { dropStandIns, trackWithStandIns } from "./deleted-bundles.ts";
+import { followUntargeted } from "./untargeted.ts";
+import { reportUntargeted } from "../reports/apps/untargeted-news.ts";
+import { asksForApps } from "../delivery/stream/told-apps.ts";
 
 /**
  * The pause between two verdicts on a GitRepo, for each full hundred of its BundleDeployments: 50 ms for 1,000 clusters. A
@@ -65,10 +69,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   state.decided.set(uid, now);
   cancelRelabellingWakes(state, seen);
   state.references.forget(uid);
-  const view = withAppNames(state, seen);
+  const { view, memory, wakeAtMs: absenceWakeAtMs } = follow(state, seen, now);
   const rules = rulesInOrder(state, view);
-  const memory = remember(state, gitRepo);
-  track(memory, seen, now);
   const judging = new Judging(state, { view, memory, rules }, now);
   const gaugeWakeAtMs = followFailingApps(state, { gitRepo, memory, judging }, now);
   // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
@@ -80,7 +82,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   for (const rule of rules) {
     const division = judging.divisionOf(rule.targets);
     const { whole, counted: judgement } = judging.forRule(rule);
-    const occupancy = occupancyOf(state, { ...judgement, rule, division });
+    const occupancy = occupancyOf(state, { ...judgement, rule, division }, now);
+    if (occupancy.kind === "unsettled") wakeAtMs = Math.min(wakeAtMs, occupancy.untilMs ?? Infinity);
     if (occupancy.kind === "vacant") orphanEmptyTarget(state, { rule, gitRepo, hasLostObjects: memory.hasLostObjects }, now);
     if (occupancy.kind !== "occupied") continue;
     const { rollout, eachCluster } = occupancy;
@@ -106,8 +109,21 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   // The verdicts on the stages take as long again, so the next pause begins later.
   if (judging.hasJudgedStages) state.decided.set(uid, now + pauseMsOf(seen));
   // Everything due was just judged. Wake strictly later, or the loop would never rest.
-  state.wakes.set(uid, Math.max(Math.min(wakeAtMs, judging.wakeAtMs, gaugeWakeAtMs, news.wakeAtMs), now + 1));
+  state.wakes.set(uid, Math.max(Math.min(wakeAtMs, judging.wakeAtMs, gaugeWakeAtMs, absenceWakeAtMs, news.wakeAtMs), now + 1));
   return [...effects, ...news.effects];
+}
+
+/** Brings the GitRepo's memory up to date. The view that is returned has the names of the apps. */
+function follow(
+  state: CoreState,
+  seen: GitRepoView,
+  now: number,
+): { view: GitRepoView; memory: RolloutMemory; wakeAtMs: number } {
+  const memory = remember(state, seen.gitRepo);
+  const lost = state.losses.take(seen.gitRepo.uid, now);
+  trackWithStandIns({ inventory: state.inventory, view: seen, memory }, lost, now);
+  const view = withAppNames(state, seen);
+  return { view, memory, wakeAtMs: followUntargeted(state, { view, memory, lost: lost.deployments }, now) };
 }
 
 function pauseMsOf({ bundleDeployments }: GitRepoView): number {
@@ -150,6 +166,9 @@ function reportNews(
   for (const rule of rules) {
     reports.push({ wakeAtMs: Infinity, effects: reportAdded(state, { rule, gitRepo, stagesOf }, now) });
     reports.push(reportPolling(state, { rule, gitRepo, memory, stagesOf }, now));
+    if (!asksForApps(rule)) continue;
+    const rollout = () => judging.forRule(rule).whole.rollout;
+    reports.push({ wakeAtMs: Infinity, effects: reportUntargeted(state.delivery, { rule, view, memory, rollout }, now) });
   }
   const ofBundles = rules.filter(asksForBundles);
   forgetBundles(state, { gitRepo, rules: ofBundles });
@@ -183,6 +202,8 @@ function remember(state: CoreState, gitRepo: GitRepoRecord): RolloutMemory {
 }
 
 function forget(state: CoreState, uid: string): void {
+  dropStandIns(state.inventory, state.memories.get(uid));
+  state.losses.forget(uid);
   state.memories.delete(uid);
   state.appNames.delete(uid);
   state.historyStages.delete(uid);

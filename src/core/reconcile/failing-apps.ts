@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { appsOn } from "../app/apps-on.ts";
 import { type FailingApp, failingAppsAmong } from "../app/failing-apps.ts";
-import { deflated, inflated } from "../delivery/storage/deflated.ts";
+import { deflated, inflated } from "../fleet/deflated.ts";
 import type { Shape } from "../delivery/storage/shape.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";

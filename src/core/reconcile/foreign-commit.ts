@@ -1,6 +1,7 @@
 import { repositoryKeyOf } from "../git/parse-repository.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import { type RolloutMemory, type ShownCommit, noteShown } from "../verdict/tracking/memory.ts";
+import { type RolloutMemory, noteShown } from "../verdict/tracking/memory.ts";
+import type { ShownCommit } from "../verdict/tracking/known-commits.ts";
 
 /**
  * Hides the rollout's commit until it is known to belong to the GitRepo's current repository. After `spec.repo` changes, Fleet

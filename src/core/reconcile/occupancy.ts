@@ -11,6 +11,7 @@ import { reasonCodes } from "../verdict/reasons/reason-codes.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import type { Division } from "../verdict/scope.ts";
 import type { CoreState } from "../state/core-state.ts";
+import { isHistory } from "../notification/resolving/context-conflicts.ts";
 
 /**
  * Whether a GitRepo has anything to report in one target, if a Notification divides its clusters.
@@ -27,29 +28,40 @@ import type { CoreState } from "../state/core-state.ts";
 export type Occupancy =
   | { readonly kind: "occupied"; readonly rollout: Rollout; readonly eachCluster?: Judgement["eachCluster"] }
   | { readonly kind: "vacant" }
-  | { readonly kind: "unsettled" };
+  | { readonly kind: "unsettled"; readonly untilMs?: number };
 
 interface Occupant extends Pick<Judgement, "rollout" | "eachCluster"> {
   readonly rule: Rule;
   readonly division: Division;
 }
 
-export function occupancyOf(state: CoreState, occupant: Occupant): Occupancy {
+/** A cluster that has lost its label is in the unnamed target, until Fleet takes its bundles away a moment later. */
+const followsLabelMs = 30_000;
+
+export function occupancyOf(state: CoreState, occupant: Occupant, now: number): Occupancy {
   const { rule, division, rollout, eachCluster } = occupant;
   const { clusters, phase, target, waitingFor } = rollout;
-  if (clusters.total > 0 || !isDivided(rule.targets)) return { kind: "occupied", rollout, eachCluster };
   const streamIn = (name: string) =>
     state.delivery.streams.get(streamKey(identityOf({ ...rule, target: name }, rollout.gitRepo, "")));
+  const untilMs = state.losses.relabelledMs + followsLabelMs;
+  if (now < untilMs && opensUnnamedTarget(occupant, streamIn(""))) return { kind: "unsettled", untilMs };
+  if (clusters.total > 0 || !isDivided(rule.targets)) return { kind: "occupied", rollout, eachCluster };
   const isKept = (name: string) => phase === "failed" && hasLostBundles(name, streamIn(name), division);
   if (isKept(target)) return failedOn(lostClusters(target, division), rollout);
   const reasons = phase === "failed" ? [] : waitingFor.filter(({ code }) => code !== "NoTargets");
   if (reasons.some(({ code }) => reasonCodes[code].work !== "proof")) return { kind: "unsettled" };
-  if (target === "" && division.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => isKept(it.name)))
-    return { kind: "occupied", rollout, eachCluster };
+  // The histories of its former stages show that the GitRepo has left them.
+  const isShownAsRemoved = isHistory(rule) && phase !== "failed" && division.memory.absences.untargeted.length > 0;
+  const isNowhere = division.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => isKept(it.name));
+  if (target === "" && isNowhere && !isShownAsRemoved) return { kind: "occupied", rollout, eachCluster };
   if (phase === "failed" || !owesRemoval(streamIn(target), occupant)) return { kind: "vacant" };
   // Until the commit is confirmed, its Job may have cloned the next one.
   if (reasons.length > 0) return { kind: "unsettled" };
   return { kind: "occupied", rollout: { ...rollout, phase: "ready", confirming: false, waitingFor: [] } };
+}
+
+function opensUnnamedTarget({ rule, rollout }: Occupant, stream: StreamState | undefined): boolean {
+  return rollout.target === "" && rollout.clusters.total > 0 && isDivided(rule.targets) && stream?.orphanedFor !== "";
 }
 
 function isDivided({ targets, written }: TargetSet): boolean {

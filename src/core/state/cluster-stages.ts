@@ -39,8 +39,17 @@ export class ClusterStages {
     return this.#byRecord.get(cluster) ?? this.#read(cluster);
   }
 
+  /** The stage of a cluster with these labels and groups, such as those that it had before. */
+  ofGrouped(subject: { cluster: ClusterRecord; groups: ReadonlySet<string> }): ClusterStage {
+    const targets = this.#sources.lists.flatMap(({ targets: set, isOfTenant }): MatchingTarget | [] => {
+      const name = targetOf(set, subject);
+      return name === "" ? [] : { name, isOfTenant };
+    });
+    return clusterStageOf(subject.cluster.labels, targets);
+  }
+
   #read(cluster: ClusterRecord): ClusterStage {
-    const found = clusterStageOf(cluster.labels, this.#targetsWith(cluster));
+    const found = this.ofGrouped({ cluster, groups: this.#inventory.groupsOf(cluster) });
     const name = `${found.isProduction} ${found.name}`;
     const stage = this.#shared.get(name) ?? found;
     if (this.#last.size >= rememberedMax) for (const it of [this.#last, this.#shared]) it.clear();
@@ -48,12 +57,5 @@ export class ClusterStages {
     this.#last.set(keyOf(cluster.namespace, cluster.name), stage);
     this.#byRecord.set(cluster, stage);
     return stage;
-  }
-
-  #targetsWith(cluster: ClusterRecord): readonly MatchingTarget[] {
-    return this.#sources.lists.flatMap(({ targets, isOfTenant }) => {
-      const name = targetOf(targets, { cluster, groups: this.#inventory.groupsOf(cluster) });
-      return name === "" ? [] : { name, isOfTenant };
-    });
   }
 }

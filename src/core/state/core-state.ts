@@ -25,6 +25,7 @@ import { gitHubCom } from "../destination/hosts/github-site.ts";
 import { Stagings } from "./stagings.ts";
 import type { Staging } from "./staging.ts";
 import type { TargetSet } from "../notification/rule.ts";
+import { Losses } from "./losses.ts";
 
 /** The names of a GitRepo's apps, with what they were made from (app-names.ts). */
 export interface KeptNames {
@@ -58,6 +59,7 @@ export interface CoreState {
   readonly installation: string;
   /** True if git history can be read from the host without a Notification's account. In a replay, that holds for every host. */
   readonly canAskGitOf: (host: string) => boolean;
+  readonly losses: Losses;
   readonly clusterClaims: ClusterClaims;
   /** Read it with `stagingOf`. */
   readonly stagings: Stagings;
@@ -139,6 +141,7 @@ export function newCoreState({
     boardUrl,
     installation,
     canAskGitOf,
+    losses: new Losses(inventory),
     clusterClaims: new ClusterClaims(),
     stagings: new Stagings(inventory),
     historyStages: new Map(),

@@ -4,6 +4,7 @@ import type { BundleVersions, Version } from "../fleet/version.ts";
 import type { Damage, Origin } from "./failures/failure-states.ts";
 import type { ReasonCode } from "./reasons/reason-codes.ts";
 import type { Part, PlacesByBundle, Stage, TargetStages } from "./stage.ts";
+import type { Spell } from "./tracking/health.ts";
 
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
 export interface RolloutKey {
@@ -145,6 +146,8 @@ export interface TargetBundles {
   readonly isComplete: boolean;
   /** True once Fleet has written every Bundle of the commit, or some before its Job failed. The clusters may not have them yet. */
   readonly isWritten: boolean;
+  /** The commit of the last attempt before this one that Fleet has applied; "" if none is known. */
+  readonly appliedBefore: string;
   /** True once the written commit has also been confirmed for the settle time, so the Job cannot have cloned a later commit. */
   readonly isSettled: boolean;
   /** The bundles that Fleet is still taking off the target. */
@@ -190,6 +193,7 @@ export interface BundleOnCluster {
   readonly runsMs: number;
   /** What the agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
   readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
+  readonly outage: Spell;
 }
 
 /** One bundle on one target. */
@@ -221,6 +225,8 @@ export interface TargetBundle {
   /** The commit whose change of the bundle has not run yet, or has run only in this rollout; "" if there is none. */
   readonly changedBy: string;
   readonly trouble?: BundleTrouble | undefined;
+  /** True if the last cluster that lost the bundle did so although the Bundle had not changed. */
+  readonly isUntargeted: boolean;
   readonly clusterCount: number;
   /** The list is made at the first request, because most passes do not need it. */
   readonly clusters: () => readonly BundleOnCluster[];
@@ -283,14 +289,4 @@ export interface FormerCommit {
   readonly commit: string;
   /** True once the commit has run for `settle`. Before that it does not count as deployed. */
   readonly hasSettled: boolean;
-}
-
-/** Durations of one Notification, milliseconds. */
-export interface Timing {
-  readonly settleMs: number;
-  readonly errorGraceMs: number;
-  /** Set if a user chose `errorGrace`. The grace then also applies to errors that no retry fixes. */
-  readonly isErrorGraceChosen?: true;
-  readonly notReadyDeadlineMs: number;
-  readonly maxHoldMs: number;
 }

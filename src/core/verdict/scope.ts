@@ -2,7 +2,7 @@ import type { GitRepoView } from "../fleet/inventory.ts";
 import type { BundleDeploymentRecord, BundleRecord, DeploymentPlace } from "../fleet/record.ts";
 import type { Assignment } from "./tracking/assignment.ts";
 import type { RolloutMemory } from "./tracking/memory.ts";
-import type { Timing } from "./rollout.ts";
+import type { Timing } from "./timing.ts";
 import type { StageFinder } from "./stage.ts";
 
 /** The GitRepo to judge. `track` must have updated `memory` from `view`. */

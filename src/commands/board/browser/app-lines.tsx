@@ -9,9 +9,10 @@ import { Caveats } from "./headline.tsx";
 import { needsAttention, toneOf, wordOf } from "./marks.tsx";
 import { LastChange, LastDeployed, Standing } from "./stage.tsx";
 import { counted, Time } from "./texts.tsx";
+import { Blocks } from "./blocks.tsx";
 
 /** The apps of a page, one line each. Those in trouble come before all others, whichever table they belong to. */
-export function AppLines({ view: { apps, caveats } }: { view: BoardView }) {
+export function AppLines({ view: { apps, caveats, blocks } }: { view: BoardView }) {
   const tables = tablesOf(apps);
   const only = (fits: (app: ListedApp) => boolean) =>
     tables.map((it) => ({ ...it, apps: it.apps.filter(fits) })).filter((it) => it.apps.length > 0);
@@ -26,6 +27,7 @@ export function AppLines({ view: { apps, caveats } }: { view: BoardView }) {
   const drawn = (some: readonly Table<ListedApp>[]) => some.map((it, index) => <Lines key={index} table={it} />);
   return (
     <div class="apps">
+      <Blocks blocks={blocks} />
       {drawn(troubled)}
       <Caveats caveats={caveats} />
       {drawn(only((it) => isCalm(it) && isNews(it)))}

@@ -39,7 +39,7 @@ export function Headline({ view, address, isCurrent }: BoardProps) {
   );
 }
 
-function verdictOn({ counts, caveats = [] }: BoardView, noun: string): readonly [State, string] {
+function verdictOn({ counts, caveats = [], blocks = [] }: BoardView, noun: string): readonly [State, string] {
   const countOf = (fits: (state: State) => boolean) => counts.reduce((sum, it) => sum + (fits(it.state) ? it.count : 0), 0);
   const total = countOf((it) => it !== "removed");
   const say = (count: number, one: string, many: string) =>
@@ -47,6 +47,12 @@ function verdictOn({ counts, caveats = [] }: BoardView, noun: string): readonly 
   const [worst] = counts;
   if (worst === undefined) return ["unknown", "No app matches"];
   const { state, count } = worst;
+  if (blocks.length > 0) {
+    // The apps that are not up to date only wait behind the block.
+    const illCount = countOf((it) => needsAttention(it) && it !== "behind");
+    const others = illCount === 0 ? "" : `, and ${counted(illCount, noun)} ${illCount === 1 ? "needs" : "need"} attention`;
+    return ["failed", `${counted(blocks.length, "GitRepo")} ${blocks.length === 1 ? "is" : "are"} blocked${others}`];
+  }
   if (state === "removed") return [state, `${counted(count, noun)} removed`];
   if (needsAttention(state)) return [state, `${say(countOf(needsAttention), "needs", "need")} attention`];
   const text = `${say(count, "is", "are")} ${state}`;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { type BundleFacts, podFaults } from "../../verdict/rollout.ts";
 import { harms } from "../../event-schema/app-data.ts";
 import { type ToldApp, type ToldApps, type ToldFailure, recordKeyOf } from "../stream/told-apps.ts";
-import { deflated, inflated } from "./deflated.ts";
+import { deflated, inflated } from "../../fleet/deflated.ts";
 import { bundleFacts, packBundles } from "./stored-bundles.ts";
 import { storedIdentity, storedStage } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
@@ -26,6 +26,7 @@ const storedApp = z.object({
       harm: z.enum(harms).optional(),
       clusters: texts.optional(),
       clusterCount: z.number().optional(),
+      hasOutage: z.boolean().optional(),
       isEscalated: z.literal(true).optional(),
       expected: texts.optional(),
       isUnheard: z.literal(true).optional(),

@@ -1,9 +1,9 @@
 import * as z from "zod";
 import { isSameValue } from "../../fleet/same-record.ts";
 import type { SeenBundle } from "../../pull-requests/ledger.ts";
-import { deflated, inflated } from "./deflated.ts";
-import { storedVersion } from "./stored-message.ts";
+import { deflated, inflated } from "../../fleet/deflated.ts";
 import { storedAppName, storedPart } from "./stored-named-apps.ts";
+import { storedVersion } from "../../fleet/stored-version.ts";
 
 const content = {
   digest: z.string().optional(),

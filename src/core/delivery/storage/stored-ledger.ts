@@ -12,10 +12,11 @@ import { type BundleFacts, podFaults } from "../../verdict/rollout.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { withDifference } from "../stream/last-run.ts";
 import { positionOf } from "../stream/receiver-position.ts";
-import { deflated, inflated } from "./deflated.ts";
+import { deflated, inflated } from "../../fleet/deflated.ts";
 import { differenceTo, packBundles, packedBundles, plainBundlesMax } from "./stored-bundles.ts";
-import { storedChanges, storedEntryState, storedVersion } from "./stored-message.ts";
+import { storedChanges, storedEntryState } from "./stored-message.ts";
 import { storedApps, storedPart, storedPlaces } from "./stored-named-apps.ts";
+import { storedVersion } from "../../fleet/stored-version.ts";
 
 const [text, number] = [z.string(), z.number()];
 

@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { type Version, versionKinds } from "../../fleet/version.ts";
 import type { CommitText } from "../../git/relation.ts";
 import { type ForHistory, type GateTime, storedPartOf } from "../../message/history/for-history.ts";
 import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
@@ -18,6 +17,7 @@ import {
 import { hostNames } from "../../destination/host-names.ts";
 import { storedAppName, storedAppNews, storedApps, storedPlaces, storedStage } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
+import { storedVersion } from "../../fleet/stored-version.ts";
 
 const text = z.string();
 const number = z.number();
@@ -85,14 +85,6 @@ const formerLists = z.object({
     .optional(),
   reverts: z.array(z.object({ byName: text, pullRequest: namedPullRequest.optional() })).optional(),
 });
-
-export const storedVersion = z.object({
-  kind: z.enum(versionKinds),
-  name: text,
-  version: text,
-  isSetInValues: z.literal(true).optional(),
-  isMoved: z.literal(true).optional(),
-} satisfies Shape<Version>);
 
 const bundleChanges = z.array(
   z.object({
@@ -246,7 +238,7 @@ export const storedMessage = z.looseObject({
       lastChange: namedPullRequest.optional(),
       mergedMs: z.record(text, number).optional(),
       isCommitIdle: z.literal(true).optional(),
-    } satisfies Shape<Omit<ForHistory, "clusters" | "bundles" | "causes" | "isOtherContent">>)
+    } satisfies Shape<Omit<ForHistory, "clusters" | "bundles" | "causes" | "isOtherContent" | "unapplied" | "blockedBy">>)
     .optional(),
   endedIn: event.optional(),
   unheard: text.optional(),

@@ -48,6 +48,8 @@ export interface ToldFailure extends Omit<Alert, "harm"> {
   readonly cause: string;
   /** The number of clusters that the last message counted, without those that have recovered since. */
   readonly clusterCount?: number | undefined;
+  /** Whether the receiver knows that a workload is unavailable. Absent in a record of an earlier version. */
+  readonly hasOutage?: boolean | undefined;
   /** Set if the receiver has two alerts open: one for an edit, and one for the outage that followed it. */
   readonly isEscalated?: true | undefined;
   /** The keys (`recordKeyOf`) of the apps that are expected to fail for the same reason. Set only on the first app of an alert. */

@@ -80,7 +80,7 @@ const resources = [
   raw`${kind} in version "${version}"(?: cannot be handled as a ${kind})?`,
   raw`no matches for kind "${kind}" in version "${version}"`,
   raw`for name: "${name}?" namespace: "${name}?" from ""`,
-  raw`^${kind} ${placedName}(?=: | is missing| is not in the commit| differs)`,
+  raw`^${kind} ${placedName}(?=: | is missing| has another owner| is not in the commit| differs)`,
   raw`^[a-z0-9]{1,63}${group} ${placedName} (?:(?:\[?(?:progressing|error|failed),?){1,2}\]|modified|missing|extra|is not owned by us)`,
 ];
 

@@ -52,6 +52,13 @@ export function readResourceError(
   return withHint(textOf(texts.length === 0 ? about : `${about}: ${texts.join(", ")}`, limits.conditionMessageMax), source);
 }
 
+/** Two errors of one object in one text, with at most one hint. Either may be empty. */
+export function joinErrors(first: ErrorText, second: ErrorText): ErrorText {
+  if (first === noError || second === noError) return first || second;
+  const [[one, hint], [other, otherHint]] = [splitHint(first), splitHint(second)];
+  return (textOf(`${one}; ${other}`, limits.conditionMessageMax) + (hint || otherHint)) as ErrorText;
+}
+
 /**
  * Replaces texts such as `Pending termination: 1`. They read as if the old Pods were the problem, but those only stay until the
  * new Pods are ready. In a recording, the number may be withheld.

@@ -42,7 +42,9 @@ export function bundleAppsOf(gitRepoApps: readonly App[], { dividesLabelled } = 
   const apps = asStored(guessed, (it) => it.bundle.app)
     .filter((same) => same.some(({ source }) => source.targets.some((it) => it.whole !== undefined || isOfBundles(wholeOf(it)))))
     .map((same) => same.map(({ source, app }) => ({ source, app: { ...app, stage: app.stage ?? source.gitRepoApp.stage } })))
-    .map((same) => appOf(same, (history) => presentOfBundle(history, wholeOf(history))));
+    .map((same) =>
+      appOf(same, (history) => ({ ...presentOfBundle(history, wholeOf(history)), applyError: wholeOf(history).applyError })),
+    );
   const divided = new Set(apps.flatMap((app) => app.stages.map(({ history }) => history.whole ?? history)));
   const others = gitRepoApps.flatMap((app) =>
     withStages(

@@ -13,6 +13,8 @@ export interface StageInFleet {
   readonly present?: PresentCounts | undefined;
   /** One line on what Fleet shows and the history lacks. */
   readonly trouble?: string | undefined;
+  /** Why Fleet cannot apply its commit now. */
+  readonly applyError?: string | undefined;
 }
 
 /** `live` are the histories of the GitRepo's targets that have not ended, this one included. */
@@ -32,7 +34,14 @@ export function stageInFleet(history: RolloutHistory, live: readonly RolloutHist
     commit === "" || commit === current.commit || isExcused ? "" : `The history is behind Fleet, which is at ${shortSha(commit)}`,
     unexplained,
   ];
-  return { present, trouble: lines.filter(Boolean).join(". ") || undefined, ...(state && { state }) };
+  // Fleet repeats the error of a poll as that of the commit.
+  const applyError = pollError === undefined ? fleet.applyError : undefined;
+  return {
+    present,
+    ...(applyError !== undefined && { applyError }),
+    trouble: lines.filter(Boolean).join(". ") || undefined,
+    ...(state && { state }),
+  };
 }
 
 function unexplainedTrouble(

@@ -14,6 +14,7 @@ import { ownPullRequests } from "../pull-request-view.ts";
 import { asReason, summary, trialMark } from "../sentences/summary.ts";
 import { appsOf, statementOf, verdictIn } from "../sentences/verdict.ts";
 import { workloadLinkTitle } from "../links/workload-link.ts";
+import { retryAdvice } from "../sentences/failure-sentence.ts";
 
 /** Builds `brief`, from which chat templates take their text: a headline, a cause, the apps and the links. */
 export function briefOf(message: Message): Brief {
@@ -28,7 +29,7 @@ export function briefOf(message: Message): Brief {
   const workload = linkOf({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
   const { headline, cause, names, links } = fitBrief({
     headline: installation === "" ? line : `${installation}: ${line}`,
-    cause: wholeCause,
+    cause: withAdvice(wholeCause, message),
     links: [
       ...(verdict === undefined ? [] : changesOf(message)),
       ...(wholeCause === "" || workload.url === "" ? [] : [workload]),
@@ -50,6 +51,11 @@ export function briefOf(message: Message): Brief {
     })),
     stage: named.stage || enumerated(named.on?.stages ?? []),
   };
+}
+
+function withAdvice(cause: string, { rollout: { failure } }: Message): string {
+  const advice = failure?.kind === "job" && cause !== "" ? retryAdvice(failure.message) : "";
+  return advice === "" ? cause : `${cause}. ${advice}`;
 }
 
 /**

@@ -10,6 +10,7 @@ import { cutToCause } from "../errors/cut-to-cause.ts";
 import { bundleErrorLine, errorBlock } from "../errors/error-text.ts";
 import { listNames } from "../sentences/names.ts";
 import { workloadLink } from "../links/workload-link.ts";
+import { retryAdvice } from "../sentences/failure-sentence.ts";
 
 /** About three lines of a comment. */
 const causeMax = 240;
@@ -40,6 +41,7 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): 
   const cause = seenOn.length === 0 ? shared : podCauseText(shared, { seenOn, rows, verdict, title });
   const whole = first.state === "failed" ? errorBlock(first.failureMessage) : "";
   const said = cutToCause(causeOf(first) ?? "", causeMax);
+  const advice = first.state === "failed" && first.failed === 0 ? retryAdvice(first.failureMessage) : "";
   const isAllSaid =
     whole === "" ||
     whole === said ||
@@ -49,6 +51,7 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): 
     ...(first.state === "failed" || nameOf !== undefined ? [`**${escapeMarkdown(title)}**`] : []),
     `${quoted(cause)}\n`,
     ...workloadLink(first),
+    ...(advice === "" ? [] : [`${advice}\n`]),
     ...(isAllSaid ? [] : [folded("The whole error", fencedBlock(whole))]),
     ...remedyNote(rows),
   ].join("\n");

@@ -1,6 +1,6 @@
 import { cut, ellipsis, lengthOf } from "../../text/cut.ts";
 import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
-import { betweenErrors } from "./joined-errors.ts";
+import { betweenErrors } from "../../fleet/errors/joined-errors.ts";
 
 /** `spec.template.spec.containers[0].resources.requests:`, with its last two parts as a group. */
 const fieldPath = /(?<=^| )(?:spec|metadata)(?:\.[\w[\]]+)+\.([\w[\]]+\.[\w[\]]+)(?=:)/g;

@@ -4,7 +4,7 @@ import { cut } from "../../text/cut.ts";
 import { oneLine, printable } from "../../text/one-line.ts";
 import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
 import { cutToCause } from "./cut-to-cause.ts";
-import { betweenErrors, joinedErrors } from "./joined-errors.ts";
+import { betweenErrors, joinedErrors } from "../../fleet/errors/joined-errors.ts";
 import { listedErrors } from "./listed-errors.ts";
 
 /** Go wraps errors as `action: cause: cause`. These patterns match actions that mean nothing to a user of Fleet. */
@@ -35,7 +35,9 @@ export function errorLine(message: string): string {
   const own = lastLogLine(splitHint(message)[0].slice(0, 2 * limits.conditionMessageMax));
   const joined = joinedErrors(own);
   if (joined === null) return causeOf(own);
-  return joined.map(({ place, error }) => (place === "" ? causeOf(error) : `${place}: ${causeOf(error)}`)).join(betweenErrors);
+  return joined
+    .map(({ place, error }) => (place === "" ? causeOf(error) : `${oneLine(place)}: ${causeOf(error)}`))
+    .join(betweenErrors);
 }
 
 /** Shortens each error of a list separately, so that no pattern matches from one error's field to the next error's cause. */

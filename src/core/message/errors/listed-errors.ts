@@ -1,6 +1,6 @@
 import { beforeNextField } from "../../fleet/errors/known-forms.ts";
 import { oneLine } from "../../text/one-line.ts";
-import { betweenErrors } from "./joined-errors.ts";
+import { betweenErrors } from "../../fleet/errors/joined-errors.ts";
 
 const { raw } = String;
 

@@ -21,6 +21,8 @@ export interface HistoryLandings {
   readonly mergedMs?: Readonly<Record<string, number>> | undefined;
   /** See `PastRollout.isCommitIdle`. */
   readonly isCommitIdle?: true | undefined;
+  /** The landings that a failed Job keeps from the clusters, oldest first. Never stored. */
+  readonly unapplied?: readonly PullRequest[] | undefined;
 }
 
 /** What a message has only for the destination `history`. */
@@ -48,12 +50,22 @@ export interface ForHistory extends HistoryLandings {
   readonly bundles?: BundlesReport | undefined;
   /** A hash of the failures, which changes with their clusters and causes. Absent if nothing fails. Never stored. */
   readonly causes?: string | undefined;
+  /** Set while Fleet cannot apply commits: the apps that it cannot read, as far as they are known. Never stored. */
+  readonly blockedBy?: readonly string[] | undefined;
   /** See `GitRepoRecord.paths`. */
   readonly paths?: readonly string[] | undefined;
 }
 
 /** Drops the fields that are not stored with a waiting message. */
-export function storedPartOf({ clusters: _clusters, bundles: _bundles, causes: _causes, ...stored }: ForHistory): ForHistory {
+export function storedPartOf(forHistory: ForHistory): ForHistory {
+  const {
+    clusters: _clusters,
+    bundles: _bundles,
+    causes: _causes,
+    unapplied: _unapplied,
+    blockedBy: _by,
+    ...stored
+  } = forHistory;
   return stored;
 }
 

@@ -3,6 +3,7 @@ import type { MessageRollout } from "../message.ts";
 import { listNames } from "./names.ts";
 import { countReady, progress } from "./progress.ts";
 import type { Sentence } from "./sentence.ts";
+import { mayPass } from "../../fleet/errors/job-error.ts";
 
 /** Explains why a rollout failed: the clusters or the step, and the cause from Fleet's message. */
 export function failureSentence(rollout: MessageRollout): Sentence {
@@ -46,4 +47,9 @@ export function degradedSentence(rollout: MessageRollout): Sentence {
   if (rollout.failure?.kind === "bundle")
     return { opening: "Fleet cannot update a bundle", reason: errorLine(rollout.failure.message) };
   return rollout.failure === null ? progress(rollout) : failureSentence(rollout);
+}
+
+/** What to do about a failed Job whose cause may pass; "" for any other error. `message` is Fleet's. */
+export function retryAdvice(message: string): string {
+  return mayPass(message) ? "Fleet does not try again by itself. Force Update or any commit does." : "";
 }

@@ -105,7 +105,9 @@ function removalIn(message: Message): AppVerdict {
 function recoveryIn({ appNews }: Message): Omit<AppVerdict, "count"> & { readonly count?: 0 } {
   // The end of a failure of the whole GitRepo says nothing about the health of any app.
   if (appNews?.listed[0]?.bundle === "") return { icon: "▶️", prefix: "Fleet applies commits for ", verb: "again in", count: 0 };
-  if (appNews?.isStillEdited === true) return { icon: "⚠️", verb: "runs again in", rest: ", but still differs from git" };
+  // The edit may have scaled the app to 0, so the text does not say that it runs.
+  if (appNews?.isStillEdited === true)
+    return { icon: "⚠️", verb: "has stopped failing in", rest: ", but still differs from git" };
   return { icon: "✅", verb: appNews?.podFault === undefined ? "has stopped failing in" : "has stopped crashing in" };
 }
 

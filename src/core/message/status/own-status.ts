@@ -82,8 +82,8 @@ function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Se
 }
 
 function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
-  const { word, by, sharedWith, commit } = entry.state;
-  if (word === "heldUp" && by !== undefined) return heldUpSentence(entry.state);
+  const { word, by, sharedWith, commit, jobError } = entry.state;
+  if (word === "heldUp" && (by ?? jobError) !== undefined) return heldUpSentence(entry.state);
   const { failure, clusters, applied } = verdict;
   const found = failure === null ? { opening: "", reason: entry.details.cause?.text ?? "" } : failureSentence(verdict);
   const shared = sharedWithText(namesText(sharedWith));

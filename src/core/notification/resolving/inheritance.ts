@@ -13,6 +13,7 @@ const openFields: ReadonlySet<string> = new Set([
   "events",
   "when",
   "unchanged",
+  "untargeted",
   "order",
   "suspend",
   "timing",

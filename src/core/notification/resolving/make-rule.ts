@@ -45,6 +45,7 @@ export function makeRule(owner: Notification, frame: RuleFrame, destination: Wri
     when: allOf(conditions.map((it) => frame.conditionOf(it))),
     ...(preset !== undefined && { alwaysEndsAlerts: true }),
     unchanged: destination.unchanged ?? (traitsOf(config.type).skipsUnchanged ? "skip" : "report"),
+    ...(destination.untargeted === "failure" && { untargeted: "failure" }),
     order,
     timing: preset?.timing === undefined ? frame.target.timing : mergeTiming(...frame.timings, preset.timing),
     modified: frame.target.modified,

@@ -64,7 +64,7 @@ interface Level extends Completed {
  *    target, the Notification, the ClusterNotification's target, the ClusterNotification.
  * 5. On each level, a target's destinations first override the level's destinations of the same name. Then the Notification's
  *    result overrides the ClusterNotification's. So a Notification wins over a target of the ClusterNotification.
- * 6. An override works field by field: `events`, `when`, `unchanged`, `order`, `suspend`, and every field of `webhook` and of
+ * 6. An override works field by field: `events`, `when`, `unchanged`, `untargeted`, `order`, `suspend`, and every field of `webhook` and of
  *    each type of `github`. A list or map is one field. An override without a type keeps the type. An override of another
  *    type or preset inherits nothing.
  * 7. An override of a webhook's address (`url`, `urlSecretRef`) inherits no `auth`, `headers`, `signing` or `tls` from any level.

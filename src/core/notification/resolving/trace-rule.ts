@@ -68,6 +68,7 @@ const order = [
   "events",
   "when",
   "unchanged",
+  "untargeted",
   "order",
   "webhook",
   "history",

@@ -43,6 +43,12 @@ const common = {
     .describe(
       "skip leaves out the GitRepos and stages that a commit does not change. A new failure, its end and a rollback are still sent. Default report; for a deployment, skip.",
     ),
+  untargeted: z
+    .enum(["removal", "failure"])
+    .optional()
+    .describe(
+      "The event for apps that Fleet uninstalls because a cluster's labels or groups changed: AppRemoved (removal), or AppFailed (failure), which pages. Default removal.",
+    ),
   order: z
     .enum(["latest", "every"])
     .optional()
@@ -125,7 +131,7 @@ const overridingSchema = <Schema extends z.ZodType<WrittenDestination>>(fields: 
         message: `only one of ${typeFields.join(", ")} may be set; make one destination for each`,
       },
       {
-        rule: `${typeCountCel} > 0 || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.unchanged) || has(self.order) || has(self.suspend)`,
+        rule: `${typeCountCel} > 0 || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.unchanged) || has(self.untargeted) || has(self.order) || has(self.suspend)`,
         message: `a destination needs ${typeFields.join(", ")}, or a field that overrides an inherited destination`,
       },
       ...eventsCel,

@@ -29,7 +29,7 @@ const common = {
     .enum(["failure", "ignore"])
     .optional()
     .describe(
-      "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore the difference. Default failure.",
+      "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore fields that differ. Default failure.",
     ),
 };
 

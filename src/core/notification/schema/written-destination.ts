@@ -8,6 +8,7 @@ export interface WrittenDestination extends WrittenHosts {
   readonly events?: readonly EventType[] | undefined;
   readonly when?: string | undefined;
   readonly unchanged?: "report" | "skip" | undefined;
+  readonly untargeted?: "removal" | "failure" | undefined;
   readonly order?: "latest" | "every" | undefined;
   readonly suspend?: boolean | undefined;
   /** Only in a ClusterNotification. */

@@ -8,13 +8,15 @@ import type { AppChange, AppPass } from "./app-pass.ts";
 import { unsettledIn } from "./app-records.ts";
 import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
 import { isWellOnOwnClusters, ownOkMs } from "../../pull-requests/own-clusters.ts";
+import { limits } from "../../limits.ts";
 
 /**
  * The difference between the alert that the receiver has open (the rows) and the one that should be open (the columns).
  *
  * - open: AppFailed. Its `harm` lets a pager leave edits out.
  * - escalate: AppFailed under a key of its own, so that the alert of the edit does not hide the outage (alert-keys.ts).
- * - keep: AppFailed again if a change of the app has failed too, or if many more clusters fail. Otherwise nothing.
+ * - keep: AppFailed again if a change of the app has failed too, if many more clusters fail, or if a workload becomes
+ *   unavailable beside something lesser. Otherwise nothing.
  * - ease: the outage ends. The edit that is left opens its alert in the next pass.
  * - end: the app was seen healthy. If it has new content, its success ends the alert; otherwise AppRecovered does.
  */
@@ -53,7 +55,7 @@ export function changeOfAlert(subject: Subject, { step, due }: AlertStep, pass: 
   // An alert stays open while Fleet does not show its failure, as during the rollout of a fix. No message is due then.
   if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
   const isRepeated = hasFailedAgain(subject, health) && changesBesideFailure(subject, pass).length === 0;
-  if (step === "keep" && !isRepeated && !hasSpread(subject, due)) return undefined;
+  if (step === "keep" && !isRepeated && !hasSpread(subject, due) && !hasNewOutage(subject, pass)) return undefined;
   const change = failureOf(subject, { health, due }, pass);
   if (step !== "keep" || isRepeated) return change;
   // When a further cluster breaks, the apps of a shared alert reach their deadlines one after the other.
@@ -103,6 +105,23 @@ function hasSpread({ bundle, told }: Subject, due: Alert): boolean {
   return now > before && (now === bundle.clusterCount || now >= Math.max(2 * before, before + 2));
 }
 
+/** An outage gets the grace of an error, so that a Pod which only restarts is no news. */
+function hasNewOutage({ bundle, told }: Subject, { alarm, appRecords }: AppPass): boolean {
+  if (told?.failure?.hasOutage !== false || told.failure.harm !== "down") return false;
+  const graceMs = Math.max(appRecords.rule.timing.errorGraceMs, limits.errorGraceMinMs);
+  return bundle.clusters().some((it) => showsOutage(it) && alarm.passed(it.outage.sinceMs + graceMs));
+}
+
+function showsOutage({ outage, symptom }: BundleOnCluster): boolean {
+  return outage.isOn && symptom !== undefined;
+}
+
+/** Whether the receiver still takes a workload to be unavailable. A crashing Pod is available between its crashes. */
+function knowsOutage({ bundle }: Subject, { hasOutage }: ToldFailure, { alarm }: AppPass): boolean {
+  if (hasOutage === undefined) return bundle.clusters().some(showsOutage);
+  return hasOutage && !bundle.clusters().every(({ outage }) => !outage.isOn && alarm.passed(outage.sinceMs + limits.steadyMaxMs));
+}
+
 /** Clusters that are only edited do not count for an outage. */
 function failedClusters(clusters: readonly BundleOnCluster[], { harm }: Alert): number {
   return clusters.filter((it) => it.status === "failed" && (harm === "edited" || !isOnlyEdited(it))).length;
@@ -117,7 +136,7 @@ export function failureOf(subject: Subject, { health, due }: { health: Failed; d
   const clusterCount = Math.max(counted, failedClusters(clusters, due)) || bundle.clusterCount;
   // Fleet shows no content while its Job fails. Without a stamp, the next change would be taken for the content that has failed.
   const stamp = stampOf(bundle) || (told?.ran?.revision === bundle.facts.revision ? stampOf({ facts: told.ran }) : "");
-  const failure = { ...due, stamp, cause: change.cause, clusterCount };
+  const failure = { ...due, stamp, cause: change.cause, clusterCount, hasOutage: clusters.some(showsOutage) };
   // If the trouble began before the newest change, an earlier change is blamed.
   const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === verdict.failure?.causeCommit);
   const suspects = earlier.length > 0 ? earlier : narrowed(change.entries, (it) => !isWellOnOwnClusters(it, bundle));
@@ -159,6 +178,7 @@ export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: A
       hasSameContent || (failure.stamp === "" && health.kind === "failed") ? stampOf(bundle) || failure.stamp : failure.stamp,
     harm: step === "escalate" || step === "ease" ? failure.harm : due.harm,
     ...(due.clusters && { clusters: due.clusters }),
+    hasOutage: knowsOutage(subject, failure, pass),
     clusterCount: Math.min(
       clusterCount,
       bundle.clusters().filter((it) => !isWell(it)).length || clusterCount,

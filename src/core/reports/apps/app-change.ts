@@ -18,9 +18,10 @@ import { areAlikeFacts } from "../../verdict/bundles/parts.ts";
  * | what happens                                     | what follows                            | where                           |
  * |--------------------------------------------------|-----------------------------------------|---------------------------------|
  * | new content runs                                 | AppDeployed or AppRolledBack            | `successOfApp`                  |
- * | an app is edited by hand, and still runs         | AppFailed with the harm "edited"        | alert-change.ts: open           |
+ * | an app is edited by hand, and nothing is lacking | AppFailed with the harm "edited"        | alert-change.ts: open           |
  * | an app is down, or lacks a resource              | AppFailed with the harm "down"          | alert-change.ts: open, escalate |
  * | a fix fails too, or many more clusters fail      | AppFailed again                         | alert-change.ts: keep           |
+ * | a workload goes down beside something lesser     | AppFailed again                         | alert-change.ts: keep           |
  * | the rollout of a fix hides a failure             | nothing; its alert stays open           | app/alert.ts                    |
  * | a failing app is healthy again, or only edited   | its alert ends                          | alert-change.ts: end, ease      |
  * | an app of a shared alert recovers, then fails    | an alert of its own                     | `isStillExpected` there         |

@@ -4,7 +4,7 @@ import { closingMessage, orphan } from "../commits/orphan.ts";
 import { finishByRule } from "../../delivery/stream/attachment.ts";
 import type { DeliveryState } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { asksForApps, isAppStream, recordApps } from "../../delivery/stream/told-apps.ts";
+import { type ToldApp, asksForApps, isAppStream, recordApps } from "../../delivery/stream/told-apps.ts";
 import { sourceKindOf } from "../../fleet/helm-op.ts";
 import { movedOutText } from "../../message/sentences/app-words.ts";
 import { composeNews } from "../../message/compose-news.ts";
@@ -16,22 +16,22 @@ import type { AppChange, AppPass } from "./app-pass.ts";
 import { batchesOf } from "./batches.ts";
 import { type RecordInStream, appRecordsOf, appStreamRule } from "./app-records.ts";
 import { tell } from "./tell.ts";
+import type { TargetBundle } from "../../verdict/rollout.ts";
 
 /** The change of a record that has no unit any more; undefined while Fleet is still taking the app away. */
 export function removalOfApp(before: RecordInStream, pass: AppPass): AppChange | undefined {
   const { rollout, targetBundles, isAdmitted } = pass;
-  const { identity, clusterStage = "", ran, isGone, landings } = before.record;
+  const { identity, clusterStage = "", isGone, landings } = before.record;
   const { byName, isSettled } = targetBundles;
   if (isGone === true || identity.bundle === "" || !isAdmitted) return undefined;
   const bundle = byName.get(identity.bundle);
   const hasLeftStage = bundle?.isOnTarget === true && bundle.isKnown && !targetBundles.leaving.has(identity.bundle);
   if (!hasLeftStage && !hasLeftTarget(identity.bundle, rollout)) return undefined;
-  // The app is not uninstalled if its clusters have only left the target (the revision is the same), or if its folder has moved
-  // and it runs as another bundle.
+  // The app is not uninstalled if its clusters have only left the target, or if its folder has moved and it runs as another bundle.
   const isMoved = () =>
     [...byName.values()].some((it) => it.isOnTarget && it.isChanged && isSameApp(pass.identityOf(it.record), identity));
   const isStageGone = hasLeftStage && rollout.stages?.hasCluster(clusterStage) !== true;
-  const isLeft = bundle === undefined ? isMoved() : bundle.facts.revision === ran?.revision || isStageGone;
+  const isLeft = bundle === undefined ? isMoved() : isStageGone || haveClustersLeft(bundle, before.record);
   const moveIn = (entry: Entry) => moveOutOf(entry, { gitRepo: rollout.gitRepo.name, bundle: identity.bundle });
   // If Fleet's Job fails for the move, no landing is matched to any bundle.
   const moving = pass.stream.ledger.entries.filter((it) => moveIn(it) !== undefined);
@@ -47,6 +47,10 @@ export function removalOfApp(before: RecordInStream, pass: AppPass): AppChange |
     entries: isLeft ? [] : entries,
     details: { ...change.details, remark: move && movedOutText(move, rollout.gitRepo.name) },
   };
+}
+
+function haveClustersLeft({ facts, isUntargeted }: TargetBundle, { ran }: ToldApp): boolean {
+  return isUntargeted || facts.revision === ran?.revision;
 }
 
 function isSameApp(one: AppIdentity, other: AppIdentity): boolean {

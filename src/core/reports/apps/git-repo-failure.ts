@@ -6,11 +6,11 @@ import type { ToldApp } from "../../delivery/stream/told-apps.ts";
 import { shortSha } from "../../message/sentences/names.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { hasLeft, idOf, mayHaveChanged } from "../../pull-requests/ledger.ts";
-import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
-import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
+import { unreadableBundlesAmong } from "../../pull-requests/unwritten-bundles.ts";
 import type { Failure } from "../../verdict/rollout.ts";
 import { type AppChange, type AppPass, mayAskForApp, nextRecord } from "./app-pass.ts";
 import type { RecordInStream } from "./app-records.ts";
+import { blamesNobody, breaksJob } from "../../pull-requests/job-culprits.ts";
 
 /** The `AppChange.cause` of every change that is about the whole GitRepo. */
 const cause = "GitRepo";
@@ -50,17 +50,20 @@ function failureOfGitRepo(failure: Failure, before: RecordInStream | undefined, 
   if (reported !== undefined && (stamp === "" || stamp === reported.failure?.stamp)) return undefined;
   const blocking = ledger.entries.filter(breaksJob);
   const unreported = blocking.filter((it) => reported?.landings.includes(idOf(it)) !== true);
-  const isLedgerCurrent = ledger.commit === rollout.key.commit;
-  // The Job's error also changes when one of several broken folders is fixed. That is no new failure.
-  if (unreported.length === 0 && blocking.length > 0 && isLedgerCurrent) return undefined;
-  const entries = unreported.length > 0 || isPartlyApplied(rollout) ? unreported : arrivedWith(stamp || rollout.key.commit, pass);
+  const isNobody = blamesNobody(ledger, rollout);
+  const isKnown = isNobody || (blocking.length > 0 && ledger.commit === rollout.key.commit);
+  // The Job's error also changes when one of several broken folders is fixed, or a server gives another answer.
+  const isSameBlame = isNobody ? reported?.landings.length === 0 : unreported.length === 0;
+  if (isKnown && isSameBlame) return undefined;
+  // Until the ledger has caught up, the landings of the commit that broke the Job stand in for the culprits.
+  const entries = isKnown || unreported.length > 0 ? unreported : arrivedWith(stamp || rollout.key.commit, pass);
   const apps = unreadableApps(entries, pass);
   const identity = reported === undefined ? blamedApp(apps, pass) : reported.identity;
   return {
     before,
     cause,
     entries,
-    changedBy: isPartlyApplied(rollout) && isLedgerCurrent ? "" : stamp,
+    changedBy: isKnown ? "" : stamp,
     event: "AppFailed",
     after: nextRecord(before, {
       identity,
@@ -92,22 +95,12 @@ function stampOfFailure(failure: Failure, { rollout }: AppPass): string {
   return failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : "";
 }
 
-function breaksJob(entry: Entry): boolean {
-  return entry.state.word === "failed" && entry.state.jobError !== undefined && !hasLeft(entry);
-}
-
 function arrivedWith(commit: string, { stream }: AppPass): readonly Entry[] {
   return stream.ledger.entries.filter((it) => it.cameWith === commit && mayHaveChanged(it) && !hasLeft(it));
 }
 
-/** The apps that Fleet cannot read. If no change is blamed, as when a chart's server is down, they are those the Job skipped. */
-function unreadableApps(
-  entries: readonly Entry[],
-  { rollout, targetBundles: { byName }, identityOf }: AppPass,
-): readonly AppIdentity[] {
-  const skipped = [...byName].flatMap(([name, it]) => (it.isSkipped ? name : []));
-  const bundles = entries.length === 0 ? skipped : entries.flatMap((it) => unreadableBundlesOf(it, rollout));
-  return [...new Set(bundles)].map((name) => identityOf(byName.get(name)?.record ?? { name }));
+function unreadableApps(entries: readonly Entry[], { rollout, targetBundles, identityOf }: AppPass): readonly AppIdentity[] {
+  return unreadableBundlesAmong(entries, rollout).map((name) => identityOf(targetBundles.byName.get(name)?.record ?? { name }));
 }
 
 /**

@@ -7,6 +7,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Draft, Pass } from "../pass.ts";
 import { hasNews } from "./pull-request-news.ts";
+import { blamesNobody } from "../../pull-requests/job-culprits.ts";
 
 // Fleet gives every GitRepo of a repository every commit. These functions find whether a message brings a change, and whose.
 
@@ -86,9 +87,13 @@ function hasHeard(turn: SeenCommit, event: EventType): boolean {
   return isDeliveredOrLeftOut(turn) || (event === "GitRepoWaiting" && turn.shows === "waiting");
 }
 
-/** Fills `Message.blamed`. null: not known yet. */
+/** Fills `Message.blamed`, or takes the blame from the commit at which a Job first failed. null: not known yet. */
 export function withBlame(draft: Draft, message: Message, knowledge: Knowledge): Message | null {
   const { event, rollout, fates } = message;
+  if (rollout.failure !== null && blamesNobody(draft.ledger, draft.rollout)) {
+    const { causeCommit: _causeCommit, ...failure } = rollout.failure;
+    return { ...message, rollout: { ...rollout, failure }, listsCulprits: false };
+  }
   const owed = owedChanges(turnsAfterQueue(draft, draft.journal.turns), event);
   const cause = owed.find((it) => it.commit === rollout.failure?.causeCommit)?.commit;
   if (cause === undefined) return message;

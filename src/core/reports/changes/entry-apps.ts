@@ -66,7 +66,7 @@ function bundlesToName(entry: Entry, rollout: Rollout): readonly string[] {
   const { word, jobError, by } = entry.state;
   if (word === "failed" && jobError !== undefined) return unreadableBundlesOf(entry, rollout);
   const own = ownBundles(entry, rollout);
-  const unwritten = jobError === undefined ? undefined : unwrittenBundlesOf(entry, { rollout, error: jobError });
+  const unwritten = jobError === undefined ? undefined : unwrittenBundlesOf(entry, rollout);
   if (unwritten?.length && isPartlyApplied(rollout)) return unwritten;
   const faulty = word === "open" && entry.details.cause?.podFault !== undefined ? troubledBundleOf(entry, rollout) : undefined;
   const isFailing = word === "failed" || (word === "heldUp" && by === undefined);

@@ -28,11 +28,12 @@ export function historyLandings(
   const isQuiet = journal.turns.at(-1)?.change === "none" && !message.rollout.changed && !hasGap(draft);
   const last = isQuiet ? undefined : lastChangeIn(draft);
   const ofBundles = entriesForBundles(draft);
-  const pushed = [...new Set([...ofBundles, ...news, ...(last ? [last] : [])])].filter((it) => it.number === 0);
+  const unapplied = ledger.entries.filter((it) => it.state.jobError !== undefined && !hasLeft(it));
+  const pushed = [...new Set([...ofBundles, ...news, ...unapplied, ...(last ? [last] : [])])].filter((it) => it.number === 0);
   const untitled = pushed.filter((it) => touches(it) && knowledge.commitText?.(it.commit) === null).slice(-askedPushesMax);
   const isAwaited = untitled.map((it) => knowledge.landings("", it.commit)).includes("unknownYet");
   const lastPullRequests = namedPullRequests(last ? [last] : [], knowledge);
-  const matched = namedPullRequests(ofBundles, knowledge);
+  const matched = namedPullRequests([...new Set([...ofBundles, ...unapplied])], knowledge);
   if (isAwaited || lastPullRequests === null || matched === null) return null;
   const asPush = ({ commit, impact, state }: Entry) => {
     const { firstLine: title, author } = reportedText(knowledge.commitText?.(commit) ?? { firstLine: "", author: "" });
@@ -52,6 +53,7 @@ export function historyLandings(
   }));
   return {
     bundles: bundlesReportOf(draft, landings),
+    unapplied: unapplied.map((entry) => matched.find((it) => it.number === entry.number) ?? asPush(entry)),
     pushes: news.filter((it) => it.number === 0).map(asPush),
     lastChange: last && withoutState(lastPullRequests[0] ?? asPush(last)),
     mergedMs: Object.fromEntries(merges),

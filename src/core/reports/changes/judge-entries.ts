@@ -7,14 +7,13 @@ import { failureCells } from "../../message/comment/comment-row.ts";
 import { reportedRollout } from "../../message/compose.ts";
 import { cutToCause } from "../../message/errors/cut-to-cause.ts";
 import { errorLine } from "../../message/errors/error-text.ts";
-import { withFailedJob, withoutFailedJob } from "../../pull-requests/failed-job.ts";
+import { type FailedJob, withFailedJob, withoutFailedJob } from "../../pull-requests/failed-job.ts";
 import { type Trouble, withCulprits, withHeldUp } from "../../pull-requests/failures.ts";
 import type { Departure, Moment } from "../../pull-requests/entry-state.ts";
 import { type Ledger, bundlesOf } from "../../pull-requests/ledger.ts";
 import type { Stages } from "../../pull-requests/stage-files.ts";
 import { type MatchContext, withCutFolders, withMatchedBundles } from "../../pull-requests/match-bundles.ts";
 import { withTrouble } from "../../pull-requests/trouble.ts";
-import type { FailedJob } from "../../pull-requests/unwritten-bundles.ts";
 import { type Success, afterSuccess, momentOf, whileUnderWay, withLaterEdits } from "../../pull-requests/words.ts";
 import type { Failure, Rollout, TargetBundles } from "../../verdict/rollout.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
@@ -27,6 +26,7 @@ import { changesOn } from "./on-cluster.ts";
 import { isWellOnOwnClusters, ownOkMs } from "../../pull-requests/own-clusters.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { tagsAfterSuccess } from "../../pull-requests/bundle-tags.ts";
+import { appsOn } from "../../app/apps-on.ts";
 
 export interface Following extends Pass {
   /** Includes the rollout. */
@@ -41,27 +41,26 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   const { targetBundles } = rollout;
   const moment = momentOf(rollout.clusters, { commit: rollout.key.commit, ms: now });
   const describe: MatchContext["describe"] = (change) => changesOn(change, { rollout, ledger: arrived });
-  const job = failedJobOf(rollout);
   const underWay = whileUnderWay(arrived, moment);
-  const released = targetBundles?.isWritten === true ? withoutFailedJob(underWay, moment, job) : underWay;
+  const released = targetBundles?.isWritten === true ? withoutFailedJob(underWay, moment, rollout) : underWay;
   const matched = withMatchedBundles(withCutFolders(released, rollout), {
     rollout,
     stages: stagesOf(following),
-    jobError: job?.error,
     describe: traitsOf(rule.config.type).keepsRow ? describe : undefined,
   });
   const ran = withSuccesses(withTags(matched, rollout), moment, following);
   if (ran === null || rollout.phase === "ready") return ran;
-  const judged = withFailures(ran, job, following);
+  const judged = withFailures(ran, following);
   return targetBundles?.isWritten === true ? withTrouble(judged, targetBundles, numberPrefixOf(rule)) : judged;
 }
 
 /** The Job's error is cut to this length, because each entry that is held up stores a copy. */
 const jobErrorMax = 500;
 
-function failedJobOf(rollout: Rollout): FailedJob | undefined {
-  const { failure } = rollout;
-  return failure?.kind === "job" ? { rollout, error: cutToCause(errorLine(failure.message), jobErrorMax) } : undefined;
+function failedJobOf(ledger: Ledger, { rollout, trouble }: Pick<FailedJob, "rollout" | "trouble">): FailedJob | undefined {
+  if (rollout.failure?.kind !== "job") return undefined;
+  const error = cutToCause(errorLine(rollout.failure.message), jobErrorMax);
+  return { rollout, trouble, error, appNameOf: (bundle) => appsOn(rollout, ledger).partOf(bundle).name };
 }
 
 function stagesOf({ rule, rollout: { target, gitRepo } }: Following): Stages {
@@ -70,14 +69,15 @@ function stagesOf({ rule, rollout: { target, gitRepo } }: Following): Stages {
 }
 
 /** Finds the entries that are blamed for a failure, and then the entries that are held up by it. */
-function withFailures(ledger: Ledger, job: FailedJob | undefined, following: Following): Ledger {
+function withFailures(ledger: Ledger, following: Following): Ledger {
   const { rule, rollout } = following;
   const { failure } = rollout;
   const [isByBundle, numberPrefix] = [followsBundles(rule), numberPrefixOf(rule)];
   const ofBundles = failure !== null || isByBundle ? bundleTroubles(following) : [];
   if (failure === null) return withCulprits(ledger, ofBundles, numberPrefix);
   const ofWhole = asTrouble({ ...rollout, failure }, following);
-  const blocked = job === undefined ? ledger : withFailedJob(ledger, { ...job, trouble: ofWhole }, numberPrefix);
+  const job = failedJobOf(ledger, { rollout, trouble: ofWhole });
+  const blocked = job === undefined ? ledger : withFailedJob(ledger, job, numberPrefix);
   const blamed = withCulprits(blocked, ofBundles.length > 0 || job !== undefined ? ofBundles : [ofWhole], numberPrefix);
   const isPartial = isByBundle && isPartlyApplied(rollout);
   return withHeldUp(blamed, { ofWhole, ofBundles: isByBundle ? ofBundles : [], isPartial }, numberPrefix);

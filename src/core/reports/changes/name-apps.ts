@@ -6,7 +6,7 @@ import { versionsByBundle } from "../../app/versions-on.ts";
 import type { AppName } from "../../fleet/record.ts";
 import type { Message } from "../../message/message.ts";
 import { changesNoBundle, isOpen } from "../../pull-requests/ledger.ts";
-import { unreadableBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
+import { unreadableBundlesAmong } from "../../pull-requests/unwritten-bundles.ts";
 import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import type { BundleFacts, Rollout } from "../../verdict/rollout.ts";
@@ -16,6 +16,7 @@ import { type Concern, concernedStages, placeApps } from "./place-apps.ts";
 import { sourcesOn } from "./on-cluster.ts";
 import type { PlacesByBundle, Stage, StagedCluster } from "../../verdict/stage.ts";
 import { distinctStages } from "../../app/stage.ts";
+import { blamesNobody } from "../../pull-requests/job-culprits.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
@@ -45,8 +46,8 @@ export function appsOfMessage({ rollout: { changes } }: Message, sources: Source
 function unappliedApps(sources: Sources): NamedApps {
   const { rollout, ledger } = sources;
   const failed = ledger.entries.filter(({ state }) => state.word === "failed" && state.commit === rollout.key.commit);
-  const bundles = [...new Set(failed.flatMap((it) => unreadableBundlesOf(it, rollout)))];
-  return placedAppsOf({ bundles, changes: undefined }, sources);
+  const apps = placedAppsOf({ bundles: unreadableBundlesAmong(failed, rollout), changes: undefined }, sources);
+  return blamesNobody(ledger, rollout) ? { ...apps, landings: [] } : apps;
 }
 
 function failingApps(

@@ -32,8 +32,10 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
   const { word, commit } = state;
   const words = { changed: impactOf(told) === "own", sharedWith: namesText(state.sharedWith), by: namesText(state.by) };
   if (latest.state === "removed") return latest;
-  if (isHeldUpByJob(told))
-    return { ...rowAt(state, latest), ...words, state: "failed", ready: 0, failureMessage: state.jobError ?? "" };
+  if (isHeldUpByJob(told)) {
+    const why = { failureMessage: state.jobError ?? "", ...(state.by === undefined && { headline: "Held up" }) };
+    return { ...rowAt(state, latest), ...words, state: "failed", ready: 0, ...why };
+  }
   if (!isOpen(state) || state.failure !== undefined) {
     const { owners, changes } = [latest, deployedRow].find((it) => (it?.rolledBackTo || it?.commit) === commit) ?? {};
     return { ...closedRow(state, latest), ...words, owners, changes };

@@ -16,6 +16,10 @@ import { versionsOf } from "../changes/versions.ts";
 import { withPullRequests } from "./draft.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Draft } from "../pass.ts";
+import { isOfGitRepo } from "../../verdict/bundles/bundle-failure.ts";
+import { appsOn } from "../../app/apps-on.ts";
+import { breaksJob } from "../../pull-requests/job-culprits.ts";
+import { unreadableBundlesAmong } from "../../pull-requests/unwritten-bundles.ts";
 
 /** Limits on the GitRepo's `paths` in a message. They only distinguish apps, and each waiting message has a copy. */
 const pathsMax = 10;
@@ -46,9 +50,15 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
     gate,
     clusters: clustersOf(draft),
     causes: causesText(rollout),
+    blockedBy: rollout.failure !== null && isOfGitRepo(rollout.failure) ? unreadableAppsOf(draft) : undefined,
     paths: rollout.gitRepo.paths?.slice(0, pathsMax).map((it) => cut(it, pathMax)),
   };
   return { ...message, forHistory };
+}
+
+function unreadableAppsOf({ rollout, ledger }: Draft): readonly string[] {
+  const apps = appsOn(rollout, ledger);
+  return [...new Set(unreadableBundlesAmong(ledger.entries.filter(breaksJob), rollout).map((it) => apps.partOf(it).name))];
 }
 
 /** The commit at which the ledger began, if that is its only gap, and the history got that commit's success before then. */

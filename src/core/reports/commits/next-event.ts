@@ -11,6 +11,7 @@ import { isOwnOutcomeDue } from "./own-statuses.ts";
 import type { Draft, Pass } from "../pass.ts";
 import type { Rollback } from "./rollback.ts";
 import { isEditedInPlace, waitingTimes } from "../waiting.ts";
+import { failedApps } from "../../app/health.ts";
 
 /** A rollout, and what its receiver knows. `journal` and `ledger` include the rollout; `stream.journal` does not yet. */
 type Situation = Pass & Pick<Draft, "received" | "journal" | "ledger" | "focus">;
@@ -26,6 +27,7 @@ export function nextEvent(situation: Situation, rollback: Rollback, now: number)
     case "ready":
       return rollback.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
     case "failed":
+      if (isBesideMark(situation)) return "GitRepoDegraded";
       return failsAfterSuccess(situation) && !mustRevokeSuccess(situation, now) ? "GitRepoDegraded" : "GitRepoFailed";
   }
 }
@@ -81,10 +83,19 @@ function repeatedEvent({ rollout, received }: Situation): EventType {
 /** True if the attempt that fails now was ready before, and the receiver got that success or did not ask for it. */
 function failsAfterSuccess({ stream, rule, rollout: { key }, received }: Situation): boolean {
   const isSuccessUnwanted = !mayAskFor(rule, { type: "GitRepoReady" }) || isLeftOutSuccess(stream.journal.turns.at(-1));
-  const isSuccessReceived =
-    received.acknowledged !== null &&
-    possiblePositions(received).every((it) => it.commit === key.commit && wasDeployed(it.event));
-  return (isSuccessUnwanted || isSuccessReceived) && attemptOf(key) === stream.journal.attempt;
+  return (isSuccessUnwanted || hasSuccessOf(key.commit, received)) && attemptOf(key) === stream.journal.attempt;
+}
+
+function hasSuccessOf(commit: string, received: Situation["received"]): boolean {
+  return (
+    received.acknowledged !== null && possiblePositions(received).every((it) => it.commit === commit && wasDeployed(it.event))
+  );
+}
+
+/** A Job for a commit that already runs, as after a forced sync, is no reason to take the success from that commit's mark. */
+function isBesideMark({ rule, rollout, received }: Situation): boolean {
+  const isOnlyJob = rollout.failure?.kind === "job" && failedApps(rollout).length === 0;
+  return isOnlyJob && traitsOf(rule.config.type).marksCommits && hasSuccessOf(rollout.key.commit, received);
 }
 
 /**

@@ -42,7 +42,7 @@ function isIdle(entry: Entry): boolean {
   return entry.state.word === "unchanged" || !mayHaveChanged(entry) || changesNoBundle(entry);
 }
 
-function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources): OwnStatus {
+function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources): OwnStatus | undefined {
   const turn = journal.turns.find((it) => it.commit === commit);
   const entries = ledger.entries.filter((it) => it.commit === commit);
   const isKnownOf = (it: Entry) =>
@@ -54,6 +54,8 @@ function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources)
   const over = rule.unchanged === "skip" && !showsOutcome ? "pending" : "unlessSuccess";
   if (isKnown && (isSettled || entries.some((it) => !isOpen(it.state))))
     return { state: "success", description: "No changes", over };
+  // Without clusters Fleet shows nothing of a change, and the status of the whole GitRepo says why.
+  if (rollout.applied && rollout.clusters.total === 0) return undefined;
   return { state: "pending", description: "Waiting for Fleet to apply this commit", over };
 }
 

@@ -10,12 +10,13 @@ import { shortSha } from "../../message/sentences/names.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { behindEvents } from "../../notification/schema/destination-events.ts";
 import { mayBeLateWebhook } from "../../verdict/is-wanted.ts";
-import type { BranchHead, RolloutMemory } from "../../verdict/tracking/memory.ts";
+import type { RolloutMemory } from "../../verdict/tracking/memory.ts";
 import { noteBehind } from "../../verdict/tracking/track.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { explainedByPollingMs, shouldFollowBranch, watchHead } from "./branch-watch.ts";
 import { behindIdentity } from "./news-identity.ts";
 import { type StagesOf, lastTold, reportOrRemember } from "./news.ts";
+import type { BranchHead } from "../../verdict/tracking/known-commits.ts";
 
 interface Subject {
   readonly gitRepo: GitRepoRecord;

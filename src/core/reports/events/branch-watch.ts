@@ -2,9 +2,10 @@ import { followedBranch } from "../../fleet/followed-branch.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";
-import type { BranchHead, RolloutMemory } from "../../verdict/tracking/memory.ts";
+import type { RolloutMemory } from "../../verdict/tracking/memory.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { knownGitOf } from "../../state/known-git-of.ts";
+import type { BranchHead } from "../../verdict/tracking/known-commits.ts";
 
 /** A GitRepo that polls less often than this relies on a webhook, and its polls explain no delay. */
 const regularPollingMaxMs = 3_600_000;

@@ -41,3 +41,6 @@ export function clusterIdentity({ notification, destination }: ReportingRule, cl
   const subject = clusterSubject(cluster);
   return { notification, destination, gitRepoNamespace: cluster.namespace, gitRepoName: "", target: "", subject };
 }
+
+/** The start of the subjects of streams that report apps whose clusters are no longer targeted. */
+export const untargetedPrefix = "untargeted/";

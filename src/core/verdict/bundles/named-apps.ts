@@ -21,7 +21,7 @@ export interface NamedApps {
   readonly counts?: (Pick<ClusterCounts, "ready" | "total"> & { readonly failed?: number | undefined }) | undefined;
   /**
    * The numbers of the pull requests that changed these apps; 0 stands for the message's commit. Set only in a message about the
-   * failure of some of several bundles.
+   * failure of some of several bundles, or about a failed Job that blames nobody.
    */
   readonly landings?: readonly number[] | undefined;
   /** Only in a message: set if Fleet's ids have changed, but no file that the target's clusters read. */

@@ -6,7 +6,7 @@ import { bundleFailure } from "./bundle-failure.ts";
 import { troubleOf } from "./bundle-trouble.ts";
 import { countClusters } from "../clusters/count-clusters.ts";
 import type { Findings } from "../reasons/find-reasons.ts";
-import { steadySinceMs } from "../tracking/health.ts";
+import { runsSinceMs, steadySinceMs } from "../tracking/health.ts";
 import { type JudgedDeployment, hasFormerIds, isLabelled, okMsOf } from "../clusters/judged.ts";
 import { withOwnVersions } from "./parent-bundle.ts";
 import { phaseOf } from "../phase.ts";
@@ -17,6 +17,8 @@ import type { Tally } from "../clusters/tally-clusters.ts";
 import { bringsChange } from "../clusters/whose-change.ts";
 import { type Stage, unknownStage } from "../stage.ts";
 import { isAmong } from "./places.ts";
+import type { Untargeted } from "../tracking/absences.ts";
+import type { RolloutMemory } from "../tracking/memory.ts";
 
 /** The verdict on a whole target, from which the verdicts on its bundles follow. */
 interface Whole {
@@ -49,6 +51,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   const mayJudgeApart = made !== null && (present.length > 1 || isPartial);
   const withoutChildVersions = withOwnVersions(present);
   const stageOf = (it: JudgedDeployment) => scope.staging?.stageOn(it.deployment, scope.target) ?? unknownStage;
+  const untargeted = untargetedBundlesIn(memory);
   const bundles = present.map((record): TargetBundle => {
     const own = byBundle.get(record.name) ?? [];
     const isCurrent = isWritten && hasCommit(record);
@@ -79,6 +82,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       isChanged: own.some((it) => bringsChange(it, scope)),
       isApplied: isAppliedEverywhere(own),
       trouble: made === null ? undefined : troubleOf(memory.bundles.get(record.uid), own, alarm),
+      isUntargeted: untargeted.has(record.name),
       clusterCount: own.length,
       clusters: () => (clusters ??= own.map((it) => onCluster(it, stageOf(it), timing))),
     };
@@ -87,6 +91,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     byName: new Map(bundles.map((it) => [it.facts.name, it])),
     isComplete: isPartial ? bundles.every((it) => it.isKnown || it.isSkipped) : judged.every(isLabelled) && areAllWritten(scope),
     isWritten,
+    appliedBefore: memory.former?.commit ?? "",
     isSettled,
     leaving: new Set(byBundle.get(null)?.map((it) => it.deployment.bundleName)),
     countsOf: (some, places) => {
@@ -97,6 +102,12 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       return countClusters(counted, new Set());
     },
   };
+}
+
+/** The bundles that a cluster has lost without any commit, unless Fleet's commit has since taken them off another one. */
+function untargetedBundlesIn({ absences, removed, commitMs }: RolloutMemory): ReadonlySet<string> {
+  const isLast = ({ sinceMs, bundleName }: Untargeted) => sinceMs >= commitMs || !removed.bundles.has(bundleName);
+  return new Set(absences.untargeted.filter(isLast).map((it) => it.bundleName));
 }
 
 function differsByCluster({ digests, gitValues }: BundleRecord): boolean {
@@ -181,8 +192,8 @@ function onCluster(
   const { code } = health;
   const shown = code === "NotReady" || code === "Modified" ? code : showsError ? "error" : undefined;
   const symptom = status === "updating" || status === "failed" ? shown : undefined;
-  const mayRun = status !== "offline" && deployment.lacksResource !== true;
-  const runsMs = Math.min(okMs, mayRun ? steadySinceMs(health, timing.notReadyDeadlineMs, health.soundMs) : Infinity);
+  const runsMs =
+    status === "offline" ? Infinity : Math.min(okMs, steadySinceMs(health, timing.notReadyDeadlineMs, runsSinceMs(health)));
   return {
     name,
     key: clusterKeyOf(deployment),
@@ -194,6 +205,7 @@ function onCluster(
     okMs,
     runsMs,
     symptom,
+    outage: health.outage,
   };
 }
 

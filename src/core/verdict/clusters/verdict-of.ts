@@ -3,7 +3,7 @@ import type { ClusterRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
 import type { Alarm } from "../alarm.ts";
 import { type Scope, bundleAssignment } from "../scope.ts";
-import { relapseDueMs, type Health, steadySinceMs } from "../tracking/health.ts";
+import { type Health, relapseDueMs, runsSinceMs, steadySinceMs } from "../tracking/health.ts";
 import { reasonCodes, isMissingDependency } from "../reasons/reason-codes.ts";
 import { agentWorkMs } from "../tracking/track-answers.ts";
 
@@ -48,8 +48,8 @@ export function verdictOf({ health, cluster, scope, bundleName }: Deployed, alar
   const { code } = health;
   const { notReadyDeadlineMs } = scope.timing;
   if (code === null) return readySince(steadySinceMs(health, notReadyDeadlineMs));
-  if (scope.modified === "ignore" && health.soundMs !== Infinity)
-    return readySince(steadySinceMs(health, notReadyDeadlineMs, health.soundMs));
+  if (scope.modified === "ignore" && runsSinceMs(health) !== Infinity)
+    return readySince(steadySinceMs(health, notReadyDeadlineMs, runsSinceMs(health)));
   if (code === "Paused") return paused;
   if (isMissingDependency(health)) return withoutDependency({ health, cluster, scope, bundleName }, alarm);
   const { work, deadline } = reasonCodes[code];
@@ -113,6 +113,9 @@ function errorDueMs(health: Health, scope: Scope): number {
   const { code, codeMs, errorMs } = health;
   // Helm's errors of this kind are not tried again (fleet-facts §2.1).
   if (code === "NotInstalled") return codeMs + limits.errorGraceMinMs;
+  // The time in which only ignored fields differed does not shorten the grace for a missing resource.
+  if (code === "Modified" && scope.modified === "ignore" && health.lack.isOn)
+    return graceEndMs(health, health.lack.sinceMs, scope);
   return graceEndMs(health, errorMs === Infinity ? codeMs : errorMs, scope);
 }
 

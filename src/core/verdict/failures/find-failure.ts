@@ -43,9 +43,7 @@ function failedJob(scope: Scope, { ofRollout }: Findings, alarm: Alarm): Failure
 }
 
 export function clusterFailure(scope: Scope, tally: Pick<Tally, "failing" | "judged" | "change">): Failure | null {
-  // The first cluster gives the failure's message. Clusters with only edited resources go last, so that they do not hide an
-  // outage.
-  const failing = tally.failing.toSorted((one, other) => Number(isEdited(one)) - Number(isEdited(other)));
+  const failing = tally.failing.toSorted((one, other) => rankOf(one) - rankOf(other));
   const own = failing.filter((it) => it.standingSinceMs === Infinity);
   const ordered = [...own, ...failing.filter((it) => it.standingSinceMs !== Infinity)];
   const reason = ordered[0]?.reason ?? null;
@@ -71,8 +69,10 @@ export function clusterFailure(scope: Scope, tally: Pick<Tally, "failing" | "jud
   return isOnlyModified ? { ...failure, isOnlyModified } : failure;
 }
 
-function isEdited({ assignment: { health }, deployment }: JudgedDeployment): boolean {
-  return health.code === "Modified" && deployment.lacksResource !== true;
+/** The first cluster gives the failure's message. So an outage goes first, and clusters with only edited resources go last. */
+function rankOf({ assignment: { health } }: JudgedDeployment): number {
+  if (health.outage.isOn) return 0;
+  return health.code === "Modified" && !health.lack.isOn ? 2 : 1;
 }
 
 function deadlineFailure({ view }: Scope, reason: Reason): Failure & Caused {

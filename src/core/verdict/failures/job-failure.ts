@@ -3,7 +3,7 @@ import { limits } from "../../limits.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
 import type { Failure, Reason } from "../rollout.ts";
 import type { Subject } from "../scope.ts";
-import { isCloneError } from "../tracking/track-jobs.ts";
+import { isCloneError } from "../../fleet/errors/job-error.ts";
 
 /**
  * True if Fleet cannot read the repository, and the bundles have the commit from an earlier attempt. After a mistyped `revision`
@@ -14,13 +14,13 @@ export function isUnreadable({ view: { gitRepo, bundles }, memory }: Subject): b
   return bundles.size > 0 && [...bundles.values()].every((it) => it.commit === memory.key?.commit);
 }
 
-/** True if the failed Job has given its commit to some Bundles, as it does from Fleet 0.17 on (fleet-facts §1.1). */
-export function hasWrittenBeforeFailing({ view, memory }: Subject): boolean {
+/**
+ * True if some Bundles have the commit although its Job has failed. Fleet 0.17 writes the readable ones first (fleet-facts §1.1),
+ * and before a forced sync an earlier Job has written them all. The failure is no verdict on these Bundles.
+ */
+export function isWrittenBesideFailure({ view, memory }: Subject): boolean {
   if (memory.job.outcome !== "failed" || isCloneError(memory.job.message)) return false;
-  const labelled = [...view.bundles.values()].filter((it) => it.commit === memory.key?.commit);
-  // If an earlier attempt at this commit has labelled every Bundle, the labels say nothing of this Job.
-  const mayBeOfEarlierAttempt = memory.commitMs < memory.startedMs && labelled.length === view.bundles.size;
-  return labelled.length > 0 && !mayBeOfEarlierAttempt;
+  return [...view.bundles.values()].some((it) => it.commit === memory.key?.commit);
 }
 
 /** The failure of a Job whose grace is over. All `reasons` have the code "JobFailed". */

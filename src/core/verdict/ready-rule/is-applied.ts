@@ -13,6 +13,8 @@ export interface AppliedSubject {
   readonly jobMessage: string;
   /** Replaces a missed Job: bundles exist, all are labelled with the commit, and a poll came after the rollout began. */
   readonly isAppliedWithoutJob: boolean;
+  /** True if bundles exist, and all have the GitRepo's `forceSyncGeneration`. */
+  readonly haveBundlesSync: boolean;
 }
 
 /**
@@ -20,6 +22,9 @@ export interface AppliedSubject {
  * `Ready` and `gitJobStatus` prove nothing while it runs (fleet-facts §1.2, W1). A later poll and the bundles' labels can replace
  * a missed Job (a restart, a gap in the watch). They never replace a Job that was seen to fail: on Fleet 0.13 a deleted failed
  * Job leaves no trace.
+ *
+ * The GitRepo's status counts only where the attempt's own Job has not answered. Fleet can overwrite a field with its former
+ * value, and `gitJobStatus` stays `Failed` for five seconds after a forced sync has deleted the failed Job (fleet-facts §1.5).
  */
 export const appliedClauses: Clauses<AppliedSubject> = {
   commit: ({ gitRepo, commit }) => {
@@ -27,10 +32,12 @@ export const appliedClauses: Clauses<AppliedSubject> = {
     return gitRepo.commit === commit ? null : broken("NotAccepted", gitRepo.accepted?.message ?? "");
   },
   accepted: ({ gitRepo }) => (gitRepo.accepted?.status === "False" ? broken("NotAccepted", gitRepo.accepted.message) : null),
-  observedGeneration: ({ gitRepo }) =>
-    gitRepo.observedGeneration === gitRepo.generation ? null : broken("GenerationNotObserved"),
-  updateGeneration: ({ gitRepo }) =>
-    gitRepo.updateGeneration === gitRepo.forceSyncGeneration ? null : broken("ForceSyncNotObserved"),
+  observedGeneration: ({ gitRepo, jobOutcome }) =>
+    isObserved(gitRepo) || hasEnded(jobOutcome) ? null : broken("GenerationNotObserved"),
+  updateGeneration: ({ gitRepo, jobOutcome, haveBundlesSync }) =>
+    gitRepo.updateGeneration === gitRepo.forceSyncGeneration || hasEnded(jobOutcome) || haveBundlesSync
+      ? null
+      : broken("ForceSyncNotObserved"),
   job: ({ jobOutcome, jobMessage, isAppliedWithoutJob }) => {
     if (jobOutcome === "failed") return broken("JobFailed", jobMessage);
     if (jobOutcome === "unfinished") return broken("JobUnfinished");
@@ -38,6 +45,16 @@ export const appliedClauses: Clauses<AppliedSubject> = {
   },
   // Do not test `Stalled`: one failed poll sets it too, until Fleet's next reconcile, which can be much later
   // (fleet-facts §2.2).
-  gitJobStatus: ({ gitRepo, jobMessage }) =>
-    gitRepo.gitJobStatus === "Failed" ? broken("JobFailed", gitRepo.stalled?.message || jobMessage) : null,
+  gitJobStatus: ({ gitRepo, jobOutcome, jobMessage }) => {
+    const isOfAttempt = jobOutcome === "failed" || (jobOutcome === "notSeen" && isObserved(gitRepo));
+    return isOfAttempt && gitRepo.gitJobStatus === "Failed" ? broken("JobFailed", gitRepo.stalled?.message || jobMessage) : null;
+  },
 };
+
+function isObserved({ observedGeneration, generation }: GitRepoRecord): boolean {
+  return observedGeneration === generation;
+}
+
+function hasEnded(outcome: JobOutcome): boolean {
+  return outcome === "complete" || outcome === "failed";
+}

@@ -14,6 +14,8 @@ const commit = shaOf("shop");
 const rollout = { gitRepo: "shop", commit, repo: "https://git.example.com/acme/shop", clusters: ["c0"] };
 const no = (message = "no", reason = "Error") => ({ status: "False", reason, message: errorOf(message) });
 
+const missed = { jobOutcome: "notSeen", isAppliedWithoutJob: true } as const;
+
 function recordOf<Record>(object: { readonly metadata: object }, fields: Partial<Record>): Record {
   return { ...project({ ...object, metadata: { ...object.metadata, uid: "uid", generation: 1 } }), ...fields } as Record;
 }
@@ -22,15 +24,30 @@ test.each<[string, ReasonCode[], Partial<GitRepoRecord>, Partial<AppliedSubject>
   ["the Job has completed", [], {}],
   ["nothing was polled", ["NoCommit"], {}, { commit: "" }],
   ["Fleet refuses the GitRepo", ["NotAccepted"], { accepted: no() }],
-  ["the spec has changed", ["GenerationNotObserved"], { generation: 2 }],
-  ["a sync was forced", ["ForceSyncNotObserved"], { forceSyncGeneration: 1 }],
+  ["the spec has changed", ["GenerationNotObserved"], { generation: 2 }, missed],
+  ["a sync was forced", ["ForceSyncNotObserved"], { forceSyncGeneration: 1 }, missed],
+  ["the Job has completed, and Fleet has lost both generations", [], { generation: 2, forceSyncGeneration: 1 }],
+  ["only the Bundles show the forced sync", [], { forceSyncGeneration: 1 }, { ...missed, haveBundlesSync: true }],
   ["the Job runs", ["JobUnfinished"], {}, { jobOutcome: "unfinished" }],
   ["the Job was missed", ["JobNotSeen"], {}, { jobOutcome: "notSeen" }],
-  ["a poll replaces a missed Job", [], {}, { jobOutcome: "notSeen", isAppliedWithoutJob: true }],
+  ["a poll replaces a missed Job", [], {}, missed],
   ["nothing replaces a failed Job", ["JobFailed"], {}, { jobOutcome: "failed", isAppliedWithoutJob: true }],
-  ["only the GitRepo shows the failure", ["JobFailed"], { gitJobStatus: "Failed" }],
+  ["only the GitRepo shows the failure", ["JobFailed"], { gitJobStatus: "Failed" }, missed],
+  ["the Job has completed, and the GitRepo still shows a failure", [], { gitJobStatus: "Failed" }],
+  [
+    "the GitRepo shows the failure of the former attempt",
+    ["GenerationNotObserved"],
+    { generation: 2, gitJobStatus: "Failed" },
+    missed,
+  ],
 ])("applied: %s: %j", (_name, expected, fields, facts = {}) => {
-  const complete = { commit, jobOutcome: "complete", jobMessage: "", isAppliedWithoutJob: false } as const;
+  const complete = {
+    commit,
+    jobOutcome: "complete",
+    jobMessage: "",
+    isAppliedWithoutJob: false,
+    haveBundlesSync: false,
+  } as const;
   const subject = { gitRepo: recordOf(gitRepo(rollout), fields), ...complete, ...facts };
   expect(allBroken(readyRule.applied, subject).map((it) => it.code)).toEqual(expected);
 });

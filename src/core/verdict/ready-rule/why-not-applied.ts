@@ -16,7 +16,12 @@ export function whyNotApplied(memory: RolloutMemory, view: GitRepoView, now: num
     jobOutcome: job.outcome,
     jobMessage: job.message,
     isAppliedWithoutJob: job.outcome === "notSeen" && isAppliedWithoutJob(memory, view, now),
+    haveBundlesSync: haveBundlesSync(view),
   });
+}
+
+function haveBundlesSync({ gitRepo, bundles }: GitRepoView): boolean {
+  return bundles.size > 0 && [...bundles.values()].every((it) => (it.forceSyncGeneration ?? 0) === gitRepo.forceSyncGeneration);
 }
 
 /** The clauses that keep an applied commit from being confirmed; empty if it is confirmed. */
@@ -34,6 +39,5 @@ export function whyNotConfirmed(memory: RolloutMemory, { gitRepo }: GitRepoView,
 function isAppliedWithoutJob(memory: RolloutMemory, { gitRepo, bundles }: GitRepoView, now: number): boolean {
   if (now < memory.startedMs + limits.watchLagMs || bundles.size === 0) return false;
   if (!isPollTooLate(gitRepo) && memory.polls.newestMs <= memory.job.missedPollMs) return false;
-  for (const { commit } of bundles.values()) if (commit !== null && commit !== memory.key?.commit) return false;
-  return true;
+  return [...bundles.values()].every((it) => it.commit === null || it.commit === memory.key?.commit || it.isStandIn === true);
 }

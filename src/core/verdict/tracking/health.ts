@@ -1,6 +1,7 @@
 import { limits } from "../../limits.ts";
 import type { Broken } from "../ready-rule/clause.ts";
 import { type ReasonCode, reasonCodes } from "../reasons/reason-codes.ts";
+import type { BundleDeploymentRecord } from "../../fleet/record.ts";
 
 /** A relapse counts as a failure only after it has lasted this long: a short dip is not a crash loop. */
 const relapseMinMs = 60_000;
@@ -41,8 +42,28 @@ interface Fields {
   permanentMs: number;
   /** A resource has failed and is not progressing (`nonReadyStatus[].summary.error`). */
   isResourceError: boolean;
+  /** Whether a resource is missing, and whether a workload is unavailable. `code` shows only the first broken clause. */
+  lack: Spell;
+  outage: Spell;
   /** Only the first ok counts as progress, so that progress cannot repeat for ever. */
   hasBeenOk: boolean;
+}
+
+/** Whether something is so, and since when this process has seen that answer. */
+export interface Spell {
+  readonly isOn: boolean;
+  readonly sinceMs: number;
+}
+
+const unseen: Spell = { isOn: false, sinceMs: Infinity };
+
+function spellAfter(before: Spell, isOn: boolean, now: number): Spell {
+  return before.isOn === isOn && before !== unseen ? before : { isOn, sinceMs: now };
+}
+
+/** Since when all resources exist and are ready, even if some of their fields differ; Infinity if not. */
+export function runsSinceMs({ soundMs, lack }: Health): number {
+  return lack.isOn ? Infinity : Math.max(soundMs, lack.sinceMs);
 }
 
 /** The stored times of a Bundle or BundleDeployment that was broken when an earlier process ended. */
@@ -66,6 +87,8 @@ const noPast = {
   errorMs: Infinity,
   errorMessage: "",
   permanentMs: Infinity,
+  lack: unseen,
+  outage: unseen,
 };
 
 export function newHealth(): Health {
@@ -85,6 +108,7 @@ export function resumeDeadlines(health: Fields, trouble: StoredHealth): void {
   if (health.code === null || (trouble.wasSound === true && health.soundMs === Infinity)) return;
   health.brokenMs = Math.min(health.brokenMs, trouble.brokenMs);
   health.codeMs = Math.min(health.codeMs, trouble.codeMs);
+  if (health.lack.isOn) health.lack = { isOn: true, sinceMs: health.codeMs };
   if (health.errorMs !== Infinity || reasonCodes[health.code].error === "kept")
     health.errorMs = Math.min(health.errorMs, trouble.errorMs);
   if (health.permanentMs !== Infinity) health.permanentMs = Math.min(health.permanentMs, trouble.permanentMs);
@@ -97,7 +121,8 @@ export interface Finding {
   /** What the agent has to deploy has changed, so earlier problems do not count. */
   readonly isNewWork: boolean;
   readonly isPermanent: boolean;
-  readonly isResourceError: boolean;
+  /** Absent for a Bundle. */
+  readonly resources?: Pick<BundleDeploymentRecord, "resourceError" | "lacksResource" | "hasOutage">;
   /** The agent was away and has only just begun, so its deadline starts now. */
   readonly isBack: boolean;
 }
@@ -119,10 +144,16 @@ export function follow(health: Fields, finding: Finding, now: number): void {
   if (health.code !== code || health.codeMs === Infinity) health.codeMs = now;
   health.code = code;
   health.message = message;
-  health.isResourceError = finding.isResourceError;
+  followResources(health, finding, now);
   health.okMs = code === null ? Math.min(health.okMs, now) : Infinity;
   health.soundMs = finding.isSound ? Math.min(health.soundMs, now) : Infinity;
   followError(health, finding, now);
+}
+
+function followResources(health: Fields, { resources }: Finding, now: number): void {
+  health.isResourceError = resources?.resourceError === true;
+  health.lack = spellAfter(health.lack, resources?.lacksResource === true, now);
+  health.outage = spellAfter(health.outage, resources?.hasOutage === true, now);
 }
 
 /** Ends the period of the current code, before another code replaces it. */
@@ -141,7 +172,7 @@ function followRelapse(health: Fields, now: number): void {
 
 /**
  * The time from which the health counts as stable. After relapses that reached the deadline the object must first stay ok for as
- * long, or each round of a crash loop would be reported as a recovery. `sinceMs` is `okMs`, or `soundMs` if modified resources do
+ * long, or each round of a crash loop would be reported as a recovery. `sinceMs` is `okMs`, or `runsSinceMs` if modified resources do
  * not count.
  */
 export function steadySinceMs(health: Health, deadlineMs: number, sinceMs = health.okMs): number {

@@ -8,18 +8,8 @@ import { type Recollection, nothingRecalled } from "./recollection.ts";
 import type { RolloutKey } from "../rollout.ts";
 import { type JobMemory, noJob } from "./track-jobs.ts";
 import type { PollMemory } from "./track-polls.ts";
-
-/** A branch's head as its host reported it. `askedMs`: when the request was sent, to order the answer among other facts. */
-export interface BranchHead {
-  readonly sha: string;
-  readonly askedMs: number;
-}
-
-export interface ShownCommit {
-  readonly commit: string;
-  /** null once the GitRepo was pointed to another repository. */
-  readonly repository: string | null;
-}
+import type { BranchHead, ShownCommit } from "./known-commits.ts";
+import { type Absences, noAbsences } from "./absences.ts";
 
 /**
  * The memory of a GitRepo's current rollout: times and observations that cannot be read again. It is independent of any
@@ -98,6 +88,7 @@ interface Fields {
   trackedMs: number;
   /** The series of the gauge of failing apps, serialized by reconcile/failing-apps.ts and opaque here; "" if there are none. */
   failingApps: string;
+  absences: Absences;
 }
 
 /** The start values of the fields that every attempt has to prove again. */
@@ -144,6 +135,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     recalled: nothingRecalled,
     trackedMs: 0,
     failingApps: "",
+    absences: noAbsences,
     ...unproven,
   };
 }
@@ -255,6 +247,10 @@ export function noteShown(memory: Fields, shown: ShownCommit): void {
 
 export function noteFailingApps(memory: Fields, failingApps: string): void {
   memory.failingApps = failingApps;
+}
+
+export function noteAbsences(memory: Fields, absences: Absences): void {
+  memory.absences = absences;
 }
 
 /** Starts the deadline of Fleet's controllers again. */

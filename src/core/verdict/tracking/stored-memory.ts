@@ -8,6 +8,7 @@ import type { StoredHealth } from "./health.ts";
 import type { ReasonCode } from "../reasons/reason-codes.ts";
 import { recallAssignments, splitKeys, storeAssignments, storedAssignments } from "./stored-assignments.ts";
 import { parseJson } from "../../fleet/raw-value.ts";
+import { restoreAbsences, storeAbsences } from "./absences.ts";
 
 /** The stored length of a failed Job's message. */
 const storedMessageMax = 300;
@@ -37,6 +38,7 @@ const stored = z.object({
   /** Absent unless Fleet is behind its branch. */
   behindMs: z.number().optional(),
   failingApps: z.string().optional(),
+  absences: z.string().optional(),
   /** Since when parts of rule A do not hold. */
   waits: z.record(z.string(), z.number()),
   /** Absent in the format of 0.1.0, which has the three fields below instead. */
@@ -88,6 +90,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     stuckSinceMs: !memory.hasMetRule && isOld(memory.progressMs) ? memory.progressMs : null,
     behindMs: memory.behindMs === Infinity ? undefined : memory.behindMs,
     failingApps: memory.failingApps || undefined,
+    absences: storeAbsences(memory.absences),
     waits: Object.fromEntries([...memory.waits].filter(([, sinceMs]) => isOld(sinceMs))),
     // Every write of a Delivery carries this text, so the usual values are left out.
     objects: {
@@ -146,6 +149,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
     progressMs: value.stuckSinceMs ?? Infinity,
     behindMs: value.behindMs ?? Infinity,
     failingApps: value.failingApps ?? "",
+    absences: restoreAbsences(value.absences),
     job: { ...empty.job, outcome: value.job, message: safeText(value.jobMessage, false) },
     polls: { ...empty.polls, newestMs: pollMs ?? 0, later: value.wanted ? 2 : 0 },
     firstAppliedMs,

@@ -3,6 +3,7 @@ import type { GitRepoRecord, JobRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
 import type { JobOutcome } from "../ready-rule/is-applied.ts";
 import type { RolloutKey } from "../rollout.ts";
+import { isCloneError } from "../../fleet/errors/job-error.ts";
 
 /** What is known of the Job that writes the rollout's bundles. Only this file changes it. */
 export type JobMemory = Readonly<Fields>;
@@ -46,7 +47,7 @@ export function followJobs(job: Fields, { view, key, polledMs, failedMs }: Follo
   const seenUid = job.uid;
   for (const ended of endedSince(view, job.endedCount)) if (isOf(ended, key)) setJob(job, ended);
   job.endedCount = view.endedJobs.count;
-  const present = presentJob(view, key.commit);
+  const present = presentJob(view, key);
   if (present !== undefined) setJob(job, present);
   else if (job.outcome === "unfinished" || (job.outcome === "failed" && deniesFailure(gitRepo))) missJob(job, polledMs);
   if (job.outcome === "failed") job.message = bestFailureMessage(job.message, gitRepo);
@@ -92,9 +93,13 @@ function deniesFailure({ gitJobStatus, pollingCommit }: GitRepoRecord): boolean 
   return gitJobStatus !== "Failed" && pollingCommit !== "";
 }
 
-/** Fleet names a Job after its commit, so there is at most one. A running or failed Job of an older generation counts too. */
-function presentJob(view: GitRepoView, commit: string): JobRecord | undefined {
-  const jobs = [...view.jobs.values()].filter((it) => it.commit === commit);
+/**
+ * Fleet names a Job after its commit, so there is at most one. A Job of an older generation counts only while it runs, because it
+ * may still write. Its outcome is that of another attempt.
+ */
+function presentJob(view: GitRepoView, { commit, generation }: RolloutKey): JobRecord | undefined {
+  const counts = (it: JobRecord) => it.commit === commit && (it.generation >= generation || it.outcome === "unfinished");
+  const jobs = [...view.jobs.values()].filter(counts);
   return jobs.find((it) => it.outcome !== "complete") ?? jobs.at(-1);
 }
 
@@ -105,11 +110,4 @@ function endedSince({ endedJobs }: GitRepoView, count: number): readonly JobReco
 
 function isOf(job: JobRecord, key: RolloutKey): boolean {
   return job.commit === key.commit && job.generation === key.generation && job.forceSyncGeneration === key.forceSyncGeneration;
-}
-
-/** The errors of Fleet's cloner, and of a poll for a revision or branch that does not exist. */
-export function isCloneError(message: string): boolean {
-  return /failed to (?:clone (?:main )?repo|reset clone dir|resolve revision)|commit not found for (?:revision|branch)/.test(
-    message,
-  );
 }

@@ -75,7 +75,7 @@ function followBundle(pass: Pass, bundle: BundleRecord): void {
   const isOwn = bundle.observedGeneration !== bundle.generation && isFresh;
   const isLabelled = firstBroken(memory.rule.bundle, { bundle, commit })?.code !== "BundleCommit";
   const finding = { found, isLabelled, isNewWork, isSound: found === null, isPermanent: isOwn && isPermanent(message) };
-  if (observe(assignment, { ...finding, isResourceError: false, isBack: false }, now) && !isFirst) noteProgress(memory, now);
+  if (observe(assignment, { ...finding, isBack: false }, now) && !isFirst) noteProgress(memory, now);
   if (trouble !== undefined) resumeDeadlines(health, trouble);
 }
 
@@ -110,7 +110,7 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
     isLabelled: countsAsLabelled(subject, commit, rule),
     isSound: isSound(found, subject, rule),
     isPermanent: isReported && isPermanent(found.message),
-    isResourceError: deployment.resourceError,
+    resources: deployment,
   };
   if (observe(assignment, finding, now) && !isFirst) noteProgress(memory, now);
   if (trouble !== undefined && !isBack) resumeDeadlines(health, trouble);

@@ -4,7 +4,7 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import { limits } from "../../limits.ts";
 import { formerOf } from "./former-commit.ts";
 import { isPollTooLate } from "../ready-rule/is-confirmed.ts";
-import { failedJobOf, hasWrittenBeforeFailing } from "../failures/job-failure.ts";
+import { failedJobOf, isWrittenBesideFailure } from "../failures/job-failure.ts";
 import {
   type RolloutMemory,
   beginAttempt,
@@ -53,7 +53,7 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
     forgetApplied(memory, hasClonedItsCommit(memory, gitRepo, now));
   followObjects({ memory, view, isFirst, now });
   const codes = whyNotApplied(memory, view, now).map((it) => it.code);
-  const isWritten = codes.length === 0 || (codes.every((it) => it === "JobFailed") && hasWrittenBeforeFailing({ view, memory }));
+  const isWritten = codes.length === 0 || (codes.every((it) => it === "JobFailed") && isWrittenBesideFailure({ view, memory }));
   noteApplied(memory, codes, now);
   noteWritten(memory, isWritten, now);
   if (isShownByPoll && polls.newestMs > memory.firstAppliedPollMs) confirm(memory, now);

@@ -1,5 +1,3 @@
-import { oneLine } from "../../text/one-line.ts";
-
 // From version 0.17, Fleet's Job goes on after a bundle that it cannot read or write, and joins the errors with line ends.
 
 /** Separates the errors in one line. A semicolon would be ambiguous, because errors contain semicolons. */
@@ -13,7 +11,7 @@ const place = /^(?!(?:error|fatal|warning|remote|hint|ssh|yaml|template): )([-\w
 const ofPath = /^(?:invalid path glob|failed walking path|checking for bundle in path) /;
 
 export interface PlacedError {
-  /** The folder or bundle that the error is about; "" if the error's text names the folder. */
+  /** The folder or bundle that the error is about; "" if the error's text names the folder. Untrusted. */
   readonly place: string;
   readonly error: string;
 }
@@ -24,7 +22,7 @@ export function joinedErrors(text: string): readonly PlacedError[] | null {
   for (const line of text.split("\n")) {
     const [start = "", name = ""] = folder.exec(line) ?? place.exec(line) ?? [];
     const last = errors.at(-1);
-    if (start !== "" || ofPath.test(line)) errors.push({ place: oneLine(name), error: line.slice(start.length) });
+    if (start !== "" || ofPath.test(line)) errors.push({ place: name, error: line.slice(start.length) });
     else if (last === undefined) return null;
     else last.error += `\n${line}`;
   }

@@ -1,0 +1,42 @@
+import type { Block } from "../../../core/history/questions/blocks.ts";
+import { Outside, Since } from "./texts.tsx";
+
+/** The GitRepos to which Fleet cannot apply commits. They stand above the apps, which may all run well. */
+export function Blocks({ blocks = [] }: { blocks: readonly Block[] | undefined }) {
+  return (
+    <>
+      {blocks.map((it) => (
+        <BlockNote key={it.gitRepo} block={it} />
+      ))}
+    </>
+  );
+}
+
+function BlockNote({ block: { gitRepo, apps, sinceMs, cause, advice, waiting, waitingCount } }: { block: Block }) {
+  return (
+    <section class="block">
+      <p>
+        <strong>
+          Fleet cannot apply commits of {gitRepo}
+          {apps.length > 0 && `, because of ${apps.join(", ")}`}
+        </strong>{" "}
+        {sinceMs !== undefined && (
+          <span class="soft">
+            <Since ms={sinceMs} />
+          </span>
+        )}
+      </p>
+      <p>
+        <bdi>{cause}</bdi>
+      </p>
+      {advice !== "" && <p>{advice}</p>}
+      {waiting.map(({ number, commit, title, author, url }) => (
+        <p key={commit}>
+          Waiting: <Outside url={url}>{number === undefined ? commit.slice(0, 7) : `#${number}`}</Outside> <bdi>{title}</bdi>{" "}
+          {author !== "" && <span class="soft">by {author}</span>}
+        </p>
+      ))}
+      {waitingCount > waiting.length && <p>and {waitingCount - waiting.length} more</p>}
+    </section>
+  );
+}

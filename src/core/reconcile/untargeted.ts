@@ -1,0 +1,113 @@
+import { rulesOf } from "../active-rules/notifications.ts";
+import { helmOpNameOf } from "../fleet/helm-op.ts";
+import type { GitRepoView } from "../fleet/inventory.ts";
+import { clusterKeyOf } from "../fleet/record-key.ts";
+import type { DeploymentPlace } from "../fleet/record.ts";
+import { limits } from "../limits.ts";
+import { withAppNames } from "../state/app-names.ts";
+import { targetOf } from "../state/cluster-claims.ts";
+import type { CoreState } from "../state/core-state.ts";
+import type { FormerCluster, LostDeployment } from "../state/losses.ts";
+import { Alarm } from "../verdict/alarm.ts";
+import { type Untargeted, untargetedKeptMs } from "../verdict/tracking/absences.ts";
+import { type RolloutMemory, noteAbsences } from "../verdict/tracking/memory.ts";
+
+// A BundleDeployment is untargeted if it goes after its cluster's labels or groups have changed, while its Bundle has not.
+
+/** A loss is judged again for this long, because the watch of Bundles can be behind. */
+const inDoubtMs = 5_000;
+/** Fleet follows a changed label within seconds, unless its controller is down. */
+const followsLabelMs = 3_600_000;
+/** Losses within this time are reported together. */
+const togetherMs = 20_000;
+/** By then a cluster that has only moved to another stage has the app again. */
+const confirmedMs = 30_000;
+/** A loss beyond this number is not reported. */
+const untargetedMax = 5_000;
+
+interface Followed {
+  /** Its GitRepo has the names of its apps. */
+  readonly view: GitRepoView;
+  readonly memory: RolloutMemory;
+  readonly lost: readonly LostDeployment[];
+}
+
+/** Brings `Absences.untargeted` up to date. Call it after `track`. Returns when the list changes by time alone. */
+export function followUntargeted(state: CoreState, followed: Followed, now: number): number {
+  const { view, memory } = followed;
+  const before = memory.absences.untargeted;
+  const recent = followed.lost.filter((it) => now - it.ms <= inDoubtMs);
+  if (before.length + recent.length === 0 || helmOpNameOf(view.gitRepo.name) !== null) return Infinity;
+  const all = new Map(before.map((it) => [placeKeyOf(it), it]));
+  const sinceMs = before.findLast((it) => now - it.sinceMs <= togetherMs)?.sinceMs ?? now;
+  for (const loss of recent) {
+    const { clusterNamespace, clusterName, bundleName } = loss.deployment;
+    const key = placeKeyOf(loss.deployment);
+    if (hasBundleChanged(loss, memory)) all.delete(key);
+    else if (!all.has(key) && all.size < untargetedMax)
+      all.set(key, { clusterNamespace, clusterName, bundleName, sinceMs, commit: view.gitRepo.commit });
+  }
+  for (const it of view.bundleDeployments.values()) if (!it.deleting) all.delete(placeKeyOf(it));
+  const alarm = new Alarm(now);
+  const hasAppOtherwise = findingApps(state, view);
+  const untargeted = [...all.values()].map(describing(state, view)).flatMap((it): Untargeted | [] => {
+    if (!alarm.passed(it.sinceMs + confirmedMs)) return it;
+    const cluster = view.clusterOf(it);
+    const isOver = cluster === null || cluster.deleting === true || !memory.bundlesByName.has(it.bundleName);
+    if (isOver || it.former === undefined || alarm.passed(it.sinceMs + untargetedKeptMs)) return [];
+    if (it.isConfirmed === true) return it;
+    return hasAppOtherwise(it) ? [] : { ...it, isConfirmed: true };
+  });
+  if (untargeted.length !== before.length || untargeted.some((it, index) => it !== before[index]))
+    noteAbsences(memory, { ...memory.absences, untargeted });
+  return alarm.nextMs;
+}
+
+function placeKeyOf(place: DeploymentPlace): string {
+  return `${clusterKeyOf(place)}/${place.bundleName}`;
+}
+
+/** Fleet removes the BundleDeployments that a commit no longer wants in the same step in which it observes the changed Bundle. */
+function hasBundleChanged({ deployment, ms }: LostDeployment, memory: RolloutMemory): boolean {
+  const bundle = memory.bundlesByName.get(deployment.bundleName);
+  if (bundle === undefined || bundle.isStandIn === true) return true;
+  return (memory.bundles.get(bundle.uid)?.health.okMs ?? Infinity) >= ms - limits.watchLagMs;
+}
+
+/** Returns a function that sets `former`, if the cluster's labels or groups have changed. That may be seen after the loss. */
+function describing(state: CoreState, view: GitRepoView): (loss: Untargeted) => Untargeted {
+  const { gitRepo } = view;
+  const known = new Map<FormerCluster, Untargeted["former"]>();
+  return (loss) => {
+    const cluster = loss.former === undefined ? view.clusterOf(loss) : null;
+    const former = cluster === null ? undefined : state.losses.formerOf(cluster);
+    if (former === undefined || loss.sinceMs - former.ms > followsLabelMs) return loss;
+    const found = known.get(former) ?? {
+      stage: state.stagings.clustersBy(state.notifications.resolution.stageSourcesOf(gitRepo)).ofGrouped(former),
+      targets: [...new Set(rulesOf(state, gitRepo).map((it) => targetOf(it.targets, former)))].filter(Boolean),
+    };
+    known.set(former, found);
+    return { ...loss, former: found };
+  };
+}
+
+/**
+ * Returns a test for whether a cluster has a bundle's app from any GitRepo of the namespace. The first call costs O(the
+ * namespace's BundleDeployments).
+ */
+function findingApps(state: CoreState, view: GitRepoView): (place: DeploymentPlace) => boolean {
+  const keyOf = ({ gitRepo }: GitRepoView, place: DeploymentPlace) =>
+    `${clusterKeyOf(place)} ${gitRepo.bundleApps?.byName.get(place.bundleName)?.name ?? gitRepo.app?.name}`;
+  const keysOf = (named: GitRepoView) =>
+    [...named.bundleDeployments.values()].flatMap((it) => (it.deleting ? [] : keyOf(named, it)));
+  let present: ReadonlySet<string> | undefined;
+  return (place) => {
+    present ??= new Set(
+      [...state.inventory.gitRepos()].flatMap(({ uid, namespace }) => {
+        const other = namespace === view.gitRepo.namespace ? state.inventory.view(uid) : null;
+        return other === null ? [] : keysOf(withAppNames(state, other));
+      }),
+    );
+    return present.has(keyOf(view, place));
+  };
+}

@@ -1,0 +1,106 @@
+import { z } from "zod";
+import { deflated, inflated } from "../../fleet/deflated.ts";
+import type { DeploymentPlace } from "../../fleet/record.ts";
+import type { DeletedBundle } from "../../fleet/stand-ins.ts";
+import { storedVersion } from "../../fleet/stored-version.ts";
+
+/**
+ * What is gone although no commit, edit of the GitRepo or deletion of a cluster explains it. The values come from
+ * reconcile/deleted-bundles.ts and reconcile/untargeted.ts.
+ */
+export interface Absences {
+  /** `attempt` names the attempt in which the Bundle was deleted. The Job of a later one decides whether it is still wanted. */
+  readonly deleted: readonly (DeletedBundle & { readonly attempt: string })[];
+  readonly untargeted: readonly Untargeted[];
+}
+
+/** A bundle that Fleet has taken off a cluster, although the Bundle has not changed. */
+export interface Untargeted extends DeploymentPlace {
+  /** When the first of the losses was seen that are reported together with this one. */
+  readonly sinceMs: number;
+  /** Fleet's commit at that time. */
+  readonly commit: string;
+  /** Set if the cluster's labels or groups have changed: the stage that it gave before, and the names of its targets. */
+  readonly former?: { readonly stage: FormerStage; readonly targets: readonly string[] } | undefined;
+  /** Set once it is known that the cluster still exists, and has not got the same app from another bundle. Needs `former`. */
+  readonly isConfirmed?: true | undefined;
+}
+
+interface FormerStage {
+  readonly name: string;
+  readonly isProduction?: boolean | undefined;
+}
+
+/** A cluster that has been without an app for a day is taken to be meant so. */
+export const untargetedKeptMs = 86_400_000;
+
+export const noAbsences: Absences = { deleted: [], untargeted: [] };
+
+const [text, flag] = [z.string(), z.literal(true).optional()];
+const cluster = { clusterNamespace: text, clusterName: text };
+
+const bundle = z.object({
+  uid: text,
+  name: text,
+  commit: text,
+  generation: z.number(),
+  labels: z.record(text, text).optional(),
+  versions: z.record(text, z.array(storedVersion)).optional(),
+  digests: z.record(text, text).optional(),
+  releaseName: text.optional(),
+  releaseNamespace: text.optional(),
+  keepsResources: flag,
+});
+
+const deployment = z.object({
+  ...cluster,
+  namespace: text,
+  deploymentId: text,
+  variant: text.optional(),
+  chartVersion: text.optional(),
+  keepsResources: flag,
+});
+
+/** Parsing also drops the fields that are not stored. The uids of BundleDeployments are among them, as they do not compress. */
+const stored = z.object({
+  deleted: z.array(z.object({ attempt: text, deletionMs: z.number(), bundle, deployments: z.array(deployment) })),
+  untargeted: z.array(
+    z.object({
+      ...cluster,
+      bundleName: text,
+      sinceMs: z.number(),
+      commit: text,
+      former: z
+        .object({ stage: z.object({ name: text, isProduction: z.boolean().optional() }), targets: z.array(text) })
+        .optional(),
+      isConfirmed: flag,
+    }),
+  ),
+});
+
+/** Enough for a Bundle on some 2,000 clusters. A longer text is not stored, and a restart then forgets the absences. */
+const storedLengthMax = 49_152;
+
+/** A cache, because each verdict serializes the memory. */
+const packed = new WeakMap<Absences, string | undefined>();
+
+/** undefined if there is nothing to store. */
+export function storeAbsences(absences: Absences): string | undefined {
+  if (absences.deleted.length + absences.untargeted.length === 0) return undefined;
+  if (!packed.has(absences)) {
+    const packedText = deflated(stored.parse(absences));
+    packed.set(absences, packedText.length <= storedLengthMax ? packedText : undefined);
+  }
+  return packed.get(absences);
+}
+
+export function restoreAbsences(packedText: string | undefined): Absences {
+  const value = packedText === undefined ? undefined : stored.safeParse(inflated(packedText)).data;
+  if (value === undefined) return noAbsences;
+  const deleted = value.deleted.map((it) => ({
+    ...it,
+    deployments: it.deployments.map((one, index) => ({ ...one, uid: `${it.bundle.uid}/${index}` })),
+  }));
+  // JSON has no undefined, so the optional fields are absent, as the records' types demand.
+  return { deleted, untargeted: value.untargeted } as Absences;
+}
