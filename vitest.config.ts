@@ -13,7 +13,7 @@ const withNock = [
 
 /** Random inputs, worlds, replays and programs: minutes of computing, which `.ci/run` has and `npm test` has not. */
 const histories = [
-  "test/{apps,bundles,stages}/*.test.ts",
+  "test/{apps,bundles,mishaps,stages}/*.test.ts",
   "simulator/world/git-history.test.ts",
   "src/core/template/handlebars-oracle.test.ts",
   "src/core/delivery/storage/packing.test.ts",

@@ -1,7 +1,17 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { failsMs, heal, type LeftBehind, playFailures, type Post, startWorld, type World } from "../upgrade/open-alerts-world.ts";
+import {
+  failsMs,
+  heal,
+  type LeftBehind,
+  playBlocks,
+  playFailures,
+  type Post,
+  startWorld,
+  unblock,
+  type World,
+} from "../upgrade/open-alerts-world.ts";
 import { shipped } from "./on-call.ts";
 import { askHistory, columnsOf } from "../samples/ask-history.ts";
 import { shownHistory } from "../../src/core/history/kept-history.ts";
@@ -12,11 +22,11 @@ import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
 const folder = join(import.meta.dirname, "../upgrade/stored/open-alerts");
 
 /** Plays the story without Signalman, and puts all that the earlier version left into the world. The next restart is the upgrade. */
-async function prepareUpgrade(world: World, left: LeftBehind): Promise<void> {
+async function prepareUpgrade(world: World, left: LeftBehind, play = playFailures): Promise<void> {
   const { stage, host } = world;
   const writes = [...left.writes];
   stage.kill();
-  await playFailures(world, left.notifications, async () => {
+  await play(world, left.notifications, async () => {
     while (writes[0] !== undefined && writes[0].atMs <= world.now()) {
       const { method, path, body } = writes.shift()!;
       const headers = { authorization: `token ${host.token}`, "content-type": "application/json" };
@@ -102,3 +112,24 @@ describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
     expect(pagesOf(world.posts)).toContainEqual(expect.stringMatching(/^trigger/));
   });
 });
+
+test.each(readdirSync(join(folder, "../blocked")))(
+  "an upgrade from %s with blocked GitRepos sends nothing, and their alerts end",
+  async (file) => {
+    const left = JSON.parse(readFileSync(join(folder, "../blocked", file), "utf8")) as LeftBehind;
+    const open = openAlerts(left.pages);
+    expect(open.map((it) => it.split("/").at(-3))).toEqual(["house", "shop-prod", "tools"]);
+    await using world = await startWorld();
+    await prepareUpgrade(world, left, playBlocks);
+    await world.stage.restart(4 * failsMs);
+    await world.stage.restart(failsMs);
+    // The one exception corrects a wrong result: 0.3.0 has failed the deployed change of scanner for the forced sync.
+    const { corrections = [], others = [] } = Object.groupBy(world.writes, (it) =>
+      JSON.stringify(it.body).includes("scanner 1.1") ? "corrections" : "others",
+    );
+    expect({ posts: world.posts, others }).toEqual({ posts: [], others: [] });
+    expect(JSON.stringify(corrections.at(-1))).toContain("✅ scanner 1.1 is deployed");
+    await unblock(world);
+    expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
+  },
+);

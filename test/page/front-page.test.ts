@@ -9,6 +9,8 @@ import { oneCluster, threeStages } from "../samples/large-layouts.ts";
 import { sampleCommit, sampleHistory, samplePastRollout } from "../samples/rollout-history.ts";
 import { startChromium } from "./chromium.ts";
 import { findCrampedTexts, findPoorContrast } from "./looks.ts";
+import { release, startShop } from "../mishaps/world.ts";
+import { deploysMs } from "../stages/world.ts";
 
 let browser: Awaited<ReturnType<typeof startChromium>>;
 let page: Page;
@@ -162,4 +164,21 @@ test("apps of one name are told apart, and that name offers both", async () => {
   await page.getByRole("link", { name: "team-b/shop" }).click();
   await page.getByRole("link", { name: "All apps" }).click();
   await expect.poll(() => textsOf(".app-name")).toEqual(["shop team-a/shop", "shop team-b/shop"]);
+});
+
+test("a blocked GitRepo stands above its healthy apps, with the cause and the changes that wait", async () => {
+  await using it = await startShop();
+  it.setChartFault("serverDown");
+  await it.merge("Cart: <b>bold</b> prices", release("cart"), deploysMs);
+  await open(it.stage.histories.all);
+  expect(await textsOf("h1 > .bad")).toEqual(["1 GitRepo is blocked"]);
+  expect(await textsOf(".apps > :first-child p")).toEqual([
+    expect.stringMatching(/^Fleet cannot apply commits of fleet-default\/house, because of cache for \d/),
+    expect.stringMatching(/error code: 503$/),
+    "Fleet does not try again by itself. Force Update or any commit does.",
+    "Waiting: #2 Cart: <b>bold</b> prices by author2",
+  ]);
+  expect([await textsOf("#caveats"), await page.evaluate(findPoorContrast)]).toEqual([[], []]);
+  expect((await textsOf(".app")).join()).not.toContain("503");
+  await expectToFit();
 });

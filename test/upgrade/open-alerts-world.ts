@@ -93,17 +93,20 @@ export async function startWorld() {
   };
 }
 
-/** Applies the Notifications, and lets apps fail in each way. `afterStep` is called whenever time has passed. */
-export async function playFailures(
+/** `afterStep` is called whenever time has passed. */
+export type Story = (
   world: World,
   notifications: Readonly<Record<string, object>>,
-  afterStep = async () => {},
-): Promise<void> {
+  afterStep?: () => Promise<void>,
+) => Promise<void>;
+
+/** Applies the Notifications, and deploys the GitRepos and one change. Returns a function that plays one more step. */
+async function begin(...[world, notifications, afterStep]: Parameters<Story>) {
   const { stage, host } = world;
   const step = async (act: () => unknown) => {
     await act();
     await stage.pass(failsMs);
-    await afterStep();
+    await afterStep?.();
   };
   stage.fleet.setClusterLabels("c1", { stage: "dev" });
   stage.fleet.setClusterLabels("c2", { stage: "prod" });
@@ -115,11 +118,17 @@ export async function playFailures(
     }
   });
   await step(() => world.merge("Cart and shop 1.1", { ...running("apps/cart", "1.1"), ...running("shop/dev", "1.1") }));
+  return step;
+}
+
+/** Lets apps fail in each way. */
+export const playFailures: Story = async (world, ...rest) => {
+  const [{ stage }, step] = [world, await begin(world, ...rest)];
   await step(() => world.merge("Checker 1.1", running("apps/canary-checker", "1.l")));
   await step(() => world.merge("Shop on prod", { "shop/prod/odd.yaml": "kind: Nothing\n" }));
   await step(() => crashed.forEach((it) => stage.fleet.setHealthy(it, false)));
   await step(() => stage.fleet.setWhole(edited, false));
-}
+};
 
 /** Ends each failure of `playFailures`. */
 export async function heal(world: World): Promise<void> {
@@ -131,7 +140,26 @@ export async function heal(world: World): Promise<void> {
   await stage.pass(failsMs);
 }
 
-/** What a version left behind after `playFailures`: in Kubernetes, on the git host and at the receivers. */
+/** Blocks three GitRepos: by a chart that is gone, by a typo, and by a forced sync while a chart's server is down. */
+export const playBlocks: Story = async (world, ...rest) => {
+  const [{ fleet }, step] = [world.stage, await begin(world, ...rest)];
+  fleet.mishaps.setChartFault("apps/wiki", "versionGone");
+  await step(() => world.merge("Pay 1.1", running("apps/pay", "1.1")));
+  await step(() => world.merge("Mail 1.1", running("apps/mail", "1.1")));
+  await step(() => world.merge("Tidy", { "shop/prod/fleet.yaml": "dependsOn: [\n" }));
+  await step(() => world.merge("Scanner 1.1", running("scanner/overlays/quay", "1.1")));
+  fleet.mishaps.setChartFault("scanner/overlays/harbour", "serverDown");
+  await step(() => fleet.forceSync("tools"));
+};
+
+/** Ends each block of `playBlocks`. */
+export async function unblock(world: World): Promise<void> {
+  for (const it of ["apps/wiki", "scanner/overlays/harbour"]) world.stage.fleet.mishaps.setChartFault(it, null);
+  await world.merge("Mend", { "shop/prod/fleet.yaml": "{}\n" });
+  await world.stage.pass(failsMs);
+}
+
+/** What a version left behind after a story: in Kubernetes, on the git host and at the receivers. */
 export interface LeftBehind {
   readonly head: string;
   readonly notifications: Readonly<Record<string, object>>;

@@ -1,11 +1,12 @@
 import { mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { copiedPager, shipped } from "../apps/on-call.ts";
 import { readmeInstall } from "../samples/readme-install.ts";
-import { type LeftBehind, playFailures, startWorld } from "./open-alerts-world.ts";
+import { type LeftBehind, playBlocks, playFailures, startWorld } from "./open-alerts-world.ts";
 
 /**
- * `node test/upgrade/write-open-alerts.ts VERSION` keeps what the code in src/ leaves behind while many alerts are open.
+ * `node test/upgrade/write-open-alerts.ts VERSION` keeps what the code in src/ leaves behind while many alerts are open,
+ * and while GitRepos are blocked.
  * If a change of the simulators makes a file unfit for its world, write it again with the src/, deploy/ and docs/recipes/ of
  * its own version. A file that the present code writes under an earlier version's name proves nothing.
  */
@@ -14,10 +15,13 @@ if (!/^\d+\.\d+\.\d+(-[0-9a-f]{7})?$/.test(version))
   throw new Error("usage: node test/upgrade/write-open-alerts.ts 1.2.3[-COMMIT]");
 
 const targets = ["dev", "prod"].map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } }));
-const folder = join(import.meta.dirname, "stored/open-alerts");
-mkdirSync(folder, { recursive: true });
+const files = [
+  [`open-alerts/${version}`, playFailures, {}],
+  [`open-alerts/${version}-with-targets`, playFailures, { targets }],
+  [`blocked/${version}`, playBlocks, {}],
+] as const;
 
-for (const [name, more] of Object.entries({ [version]: {}, [`${version}-with-targets`]: { targets } })) {
+for (const [name, play, more] of files) {
   const notifications = {
     team: { ...readmeInstall().spec, ...more },
     slack: shipped("slack"),
@@ -25,7 +29,7 @@ for (const [name, more] of Object.entries({ [version]: {}, [`${version}-with-tar
     checker: filteredPager(),
   };
   await using world = await startWorld();
-  await playFailures(world, notifications);
+  await play(world, notifications);
   const left: LeftBehind = {
     head: world.host.git.head("main")!,
     notifications,
@@ -34,7 +38,9 @@ for (const [name, more] of Object.entries({ [version]: {}, [`${version}-with-tar
     writes: world.writes,
     pages: world.posts.filter((it) => "dedup_key" in it.body),
   };
-  writeFileSync(join(folder, `${name}.jsonl`), `${JSON.stringify(left)}\n`);
+  const file = join(import.meta.dirname, `stored/${name}.jsonl`);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, `${JSON.stringify(left)}\n`);
 }
 
 /** A pager that chooses its apps by name. Unlike the preset, it also pages for the edit of cart. */

@@ -1,0 +1,82 @@
+import { expect, test } from "vitest";
+import { failsMs } from "../apps/on-call.ts";
+import { deploysMs } from "../stages/world.ts";
+import { payIsDeployed, release, removal, type Shop, startShop } from "./world.ts";
+
+const payIsDown = "❌ pay 2 is no longer healthy in dev and prod";
+
+test.each(["a forced sync", "any commit"])(
+  "bundle-deleted: it pages after the grace period, and %s ends that",
+  async (remedy) => {
+    await using it = await startShop();
+    it.deleteBundle("pay");
+    await it.pass(60_000);
+    expect([it.chat(), it.alerts]).toEqual([[], []]);
+    await it.pass();
+    await it.stage.restart(failsMs);
+    expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([[payIsDown], ["/pay"], ["dev pay down", "prod pay down"]]);
+    expect((await it.toldTo(1))[1]).toMatch(/^failure: .* its Bundle was deleted/);
+    expect(it.table("pay", "STAGE", "STATE")).toEqual(["dev | degraded", "prod | degraded"]);
+    expect(it.comment(1)).not.toContain("@");
+    if (remedy === "any commit") await it.merge("Readme", { "README.md": "Hello\n" }, 0);
+    else it.forceSync();
+    await it.pass();
+    expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([["✅ pay 2 has stopped failing in dev and prod"], [], []]);
+    expect(await it.toldTo(1)).toEqual(payIsDeployed);
+  },
+);
+
+test("a Bundle that is back within the grace period is no news", async () => {
+  await using it = await startShop();
+  it.deleteBundle("pay");
+  await it.pass(30_000);
+  it.forceSync();
+  await it.pass();
+  expect([it.chat(), it.alerts, await it.toldTo(1)]).toEqual([[], [], payIsDeployed]);
+});
+
+test("a commit that removes the app after all ends the alert", async () => {
+  await using it = await startShop();
+  it.deleteBundle("pay");
+  await it.pass();
+  it.chat();
+  await it.merge("No pay", removal("pay"), failsMs);
+  expect([it.headlines(), it.openAlerts()]).toEqual([["🗑️ pay is uninstalled from dev and prod; the failure is over"], []]);
+});
+
+test("while no Job can bring it back, it stays down", async () => {
+  await using it = await startShop();
+  it.setChartFault("serverDown");
+  it.deleteBundle("pay");
+  await it.pass();
+  await it.merge("Cart", release("cart"), failsMs);
+  expect(it.openAlerts()).toEqual(["/", "/pay"]);
+  expect((await it.toldTo(1))[1]).toMatch(/^failure: /);
+});
+
+test.each([
+  ["a commit", (it: Shop) => it.merge("No pay", removal("pay"), 0)],
+  ["an edit of the GitRepo's paths", (it: Shop) => it.fleet.changeGitRepo("house", { paths: ["apps/cache", "apps/cart"] })],
+  ["the deletion of the GitRepo", (it: Shop) => it.fleet.removeGitRepo("house")],
+])("a Bundle that goes with %s is wanted, and pages nobody", async (_, act) => {
+  await using it = await startShop();
+  await Promise.resolve(act(it));
+  await it.pass();
+  expect([it.headlines(), it.alerts]).toEqual([[expect.stringMatching(/^🗑️ .*pay.* uninstalled from dev and prod$/)], []]);
+});
+
+test("no gate counts the time without the Bundle", async () => {
+  await using it = await startShop();
+  const gate = { name: "gate", github: { commitStatus: { context: "gate", healthyFor: "20m" } } };
+  await it.stage.notify("gate", { destinations: [gate] });
+  const { sha } = await it.merge("Cart", release("cart"), deploysMs);
+  const gateState = async () => [...(await it.host.statuses(sha))].find(([context]) => context.startsWith("gate"))?.[1].state;
+  it.deleteBundle("pay");
+  await it.pass(failsMs);
+  expect(await gateState()).toBe("failure");
+  it.forceSync();
+  await it.pass(900_000);
+  expect(await gateState()).toBe("pending");
+  await it.pass(600_000);
+  expect(await gateState()).toBe("success");
+});

@@ -1,0 +1,45 @@
+import { bundles } from "../bundles/estate.ts";
+import { apps } from "../apps/on-call.ts";
+import { deploysMs, startWorld, type WorldOptions } from "../stages/world.ts";
+import { keptAddresses } from "../../src/commands/run/sweep-histories.ts";
+import { historyName, shownHistory } from "../../src/core/history/kept-history.ts";
+import { askHistory } from "../samples/ask-history.ts";
+
+export const release = (app: string, tag = 2) => bundles({ [`apps/${app}`]: `acme/${app}:${tag}` });
+export const removal = (app: string) => ({ [`apps/${app}/fleet.yaml`]: null, [`apps/${app}/main.yaml`]: null });
+
+/** The GitRepo's targets, which choose clusters by their label `stage`. */
+export const selecting = (...stages: readonly string[]) => ({
+  targets: stages.map((stage) => ({ name: stage, matchLabels: { stage } })),
+});
+
+export type Shop = Awaited<ReturnType<typeof startShop>>;
+
+/** The README's install with a chat and a pager. Cache, cart and pay run on c1 (dev) and c2 (prod), and #1 has raised pay to 2. */
+export async function startShop(options: Partial<WorldOptions> = {}) {
+  const it = await startWorld({ files: apps("cache", "cart", "pay"), stages: { c1: "dev", c2: "prod" }, ...options });
+  const { fleet } = it.stage;
+  fleet.changeGitRepo("house", selecting("dev", "prod"));
+  await it.pass(deploysMs);
+  await it.merge("Pay", release("pay"), deploysMs);
+  it.chat();
+  return {
+    ...it,
+    fleet,
+    /** Like `status`, once Signalman has marked the histories that it no longer keeps. */
+    sweptStatus() {
+      const kept = keptAddresses(it.stage.state);
+      const last = { writer: "", sequence: 0, createdMs: 0 };
+      const histories = it.stage.histories.all.map((history) => {
+        const isKept = history.deletedMs !== undefined || kept.has(`${history.namespace}/${historyName(history)}`);
+        return shownHistory({ history, last, unkeptMs: isKept ? undefined : it.now() });
+      });
+      return askHistory("status", histories);
+    },
+    setChartFault: (fault: "serverDown" | "versionGone" | null) => fleet.mishaps.setChartFault("apps/cache", fault),
+    deleteBundle: (app: string) => fleet.mishaps.deleteBundle({ gitRepo: "house", path: `apps/${app}` }),
+    forceSync: () => fleet.forceSync("house"),
+  };
+}
+
+export const payIsDeployed = ["✅ pay 2 is deployed to dev and prod", "success: pay 2 is deployed to dev and prod"];
