@@ -48,18 +48,20 @@ export function jobCulprits(ledger: Ledger, { rollout, unapplied, numberPrefix }
 }
 
 /** The entries whose files can have caused the fault. */
-function suspectsOf(
-  { cause, folder }: JobFault,
-  unapplied: readonly Entry[],
-  { gitRepo, targetBundles }: Rollout,
-): readonly Entry[] {
-  if (cause === "clone" || cause === "server") return [];
+function suspectsOf(fault: JobFault, unapplied: readonly Entry[], { gitRepo, targetBundles }: Rollout): readonly Entry[] {
+  if (isOutsideRepository(fault)) return [];
+  const { cause, folder } = fault;
   const inFolder = unapplied.filter((it) => folder === undefined || hasFilesIn(folder, it));
   if (inFolder.length > 0) return cause === "fleetYaml" ? narrowed(inFolder, (it) => configuredFolders(it).length > 0) : inFolder;
   // A fleet.yaml can name a chart or values outside its folder. But the address of a chart to fetch is in the folder itself.
   const bundles = { gitRepo: gitRepo.name, names: new Set(targetBundles?.byName.keys()) };
   const mayReachIn = (it: Entry) => cause !== "chart" && placesAmong(it, bundles).isOutside;
   return unapplied.filter((it) => it.matching?.folders.includes(anyFolder) === true || mayReachIn(it));
+}
+
+/** True if no file of the repository can have caused the fault. */
+function isOutsideRepository({ cause }: JobFault): boolean {
+  return cause === "clone" || cause === "server";
 }
 
 /** True if the entry is blamed for the failure of Fleet's Job. */
@@ -78,5 +80,5 @@ export function blamesNobody({ commit, entries }: Ledger, rollout: Rollout): boo
   const bundles = [...(targetBundles?.byName.values() ?? [])];
   const isNewFolder = faultyBundlesOf(rollout).some((it) => targetBundles?.byName.has(it) !== true);
   const isRunning = targetBundles?.isWritten === true && !isNewFolder && bundles.every((it) => !it.isSkipped);
-  return isListed || isRunning || jobFaultsOf(rollout).every(({ cause }) => cause === "clone" || cause === "server");
+  return isListed || isRunning || jobFaultsOf(rollout).every(isOutsideRepository);
 }

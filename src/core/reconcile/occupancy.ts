@@ -36,14 +36,14 @@ interface Occupant extends Pick<Judgement, "rollout" | "eachCluster"> {
 }
 
 /** A cluster that has lost its label is in the unnamed target, until Fleet takes its bundles away a moment later. */
-const followsLabelMs = 30_000;
+const leavingClusterMs = 30_000;
 
 export function occupancyOf(state: CoreState, occupant: Occupant, now: number): Occupancy {
   const { rule, division, rollout, eachCluster } = occupant;
   const { clusters, phase, target, waitingFor } = rollout;
   const streamIn = (name: string) =>
     state.delivery.streams.get(streamKey(identityOf({ ...rule, target: name }, rollout.gitRepo, "")));
-  const untilMs = state.losses.relabelledMs + followsLabelMs;
+  const untilMs = state.losses.relabelledMs + leavingClusterMs;
   if (now < untilMs && opensUnnamedTarget(occupant, streamIn(""))) return { kind: "unsettled", untilMs };
   if (clusters.total > 0 || !isDivided(rule.targets)) return { kind: "occupied", rollout, eachCluster };
   const isKept = (name: string) => phase === "failed" && hasLostBundles(name, streamIn(name), division);
