@@ -75,12 +75,12 @@ function isOldCopy(other: StreamState, stream: StreamState): boolean {
 }
 
 /**
- * True if both processes have finished the same messages, and only the former Lease holder has queued news of its ledger. Such
+ * True if both processes have finished the same messages, and the former Lease holder has queued news of its ledger. Such
  * messages name a version of that ledger, so the stream must continue with it.
  */
 function needsOtherLedger(stream: StreamState, other: StreamState): boolean {
   const isLevel = lastFinishedSequence(other) === lastFinishedSequence(stream);
-  return isLevel && hasQueuedLedgerNews(other) && !hasQueuedLedgerNews(stream);
+  return isLevel && hasQueuedLedgerNews(other);
 }
 
 function hasQueuedLedgerNews({ queue }: StreamState): boolean {

@@ -8,12 +8,12 @@ import type { StreamState } from "../../delivery/stream/stream.ts";
 const refusals: ReadonlySet<string> = new Set<ParkCode>(["NotFound", "Gone", "NotInstalled", "NotOnGitHub", "Refused"]);
 
 /**
- * Forgets the marks that were only intended, if the repository refuses the stream: there is nothing to close. A mark that the
- * host has acknowledged stays. Returns true if any was forgotten.
+ * Forgets the marks that were only intended, if the repository refuses the stream: there is nothing to close. A repository
+ * that has taken a mark before may also have taken one whose answer a crash has lost, so its marks all stay. Returns true if any was forgotten.
  */
 export function forgetRefusedMarks(stream: StreamState): boolean {
-  const { front, journal } = stream;
-  if (front.phase !== "parked" || !refusals.has(front.parkedFor)) return false;
+  const { front, journal, acknowledged } = stream;
+  if (acknowledged !== null || front.phase !== "parked" || !refusals.has(front.parkedFor)) return false;
   const intended = mayBePending(journal).filter((it) => it.shows === "unknown");
   if (intended.length === 0) return false;
   recordJournal(stream, withShownStates(journal, new Map(intended.map(({ commit }) => [commit, ""]))));
