@@ -218,6 +218,8 @@ function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted:
       return shown.state === "success";
     case "unlessPending":
       return shown.state === "success" || shown.state === "pending";
+    case "unsuccessful":
+      return shown.state === nothingShown.state || shown.state === "success";
     case "pending":
       return shown.state !== "pending";
   }

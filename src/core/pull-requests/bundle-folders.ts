@@ -19,6 +19,13 @@ export function configuredFolders({ matching }: Entry): readonly string[] {
   return files.filter(isFleetYaml).map(folderOf);
 }
 
+/** Returns a test of whether the entries may have changed a bundle's fleet.yaml. A fleet.yaml can give its bundle any name. */
+export function configuredAmong(entries: readonly Entry[], { gitRepo, names }: Bundles): (bundle: string) => boolean {
+  const configured = new Set(entries.flatMap(configuredFolders).map((it) => bundleNameOf(gitRepo, it)));
+  const mayBeAny = entries.some((it) => it.matching?.files === undefined) || [...configured].some((it) => !names.has(it));
+  return (bundle) => mayBeAny || configured.has(bundle);
+}
+
 /** The entry's files below a bundle's folder, as paths relative to that folder. undefined unless all its files are known. */
 export function filesBelow(
   { matching }: Entry,

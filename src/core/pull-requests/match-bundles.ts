@@ -5,7 +5,7 @@ import { differenceOf, isTouched } from "../verdict/bundles/bundle-difference.ts
 import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 import { isPartlyApplied, mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
 import { placedAuthorsOf } from "./authors.ts";
-import { configuredFolders, foldersAround, placesAmong } from "./bundle-folders.ts";
+import { configuredAmong, foldersAround, placesAmong } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
 import { type Ledger, type SeenBundle, bundlesOf, hasLeft, withDetails, withEntries } from "./ledger.ts";
 import type { Stages } from "./stage-files.ts";
@@ -130,19 +130,20 @@ function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyM
   const { rollout, stages, targetBundles, before, revised } = comparison;
   const { byName } = targetBundles;
   const earlier = new Set(entries.flatMap((it) => (it.cameWith === rollout.key.commit ? [] : (it.bundles ?? []))));
-  // An unhealthy bundle still shows the new deployment ids of an older change that never ran. Such ids count only if a fleet.yaml
+  const gitRepo = rollout.gitRepo.name;
+  // A new folder that Fleet cannot read has no Bundle. It is counted as a bundle here, or its files would look like shared files.
+  const names = new Set([...byName.keys(), ...before.keys(), ...faultyBundlesOf(rollout)]);
+  // An unhealthy bundle still shows the new deployment ids of an older change that never ran. Such ids count only if its fleet.yaml
   // may have changed, because no digest covers its `dependsOn`.
-  const isConfigured = entries.some((it) => it.matching?.files === undefined || configuredFolders(it).length > 0);
-  const commits = new Set([rollout.key.commit, ...entries.map((it) => it.cameWith)]);
+  const isConfigured = configuredAmong(entries, { gitRepo, names });
+  // An entry stays here while it fails a Job. The other changes of its commit were matched long ago.
+  const commits = new Set([rollout.key.commit, ...entries.flatMap((it) => (it.state.jobError === undefined ? it.cameWith : []))]);
   const hasNewIds = (it: TargetBundle) =>
-    (it.isChanged && (isConfigured || commits.has(it.changedBy))) || earlier.has(it.facts.name);
+    (it.isChanged && (isConfigured(it.facts.name) || commits.has(it.changedBy))) || earlier.has(it.facts.name);
   const changed = [
     ...revised.filter((it) => hasChanged(it, before.get(it.facts.name), hasNewIds(it))).map((it) => it.facts.name),
     ...[...before.keys()].filter((it) => !byName.has(it)),
   ];
-  const gitRepo = rollout.gitRepo.name;
-  // A new folder that Fleet cannot read has no Bundle. It is counted as a bundle here, or its files would look like shared files.
-  const names = new Set([...byName.keys(), ...before.keys(), ...faultyBundlesOf(rollout)]);
   const seenFolders = new Set(entries.flatMap((it) => it.matching?.folders.flatMap(foldersAround) ?? []));
   const homes = Map.groupBy(seenFolders, (it) => bundleNameOf(gitRepo, it));
   const files = entries.map((entry) => ({ entry, ...placesAmong(entry, { gitRepo, names, homes }) }));

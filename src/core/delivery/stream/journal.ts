@@ -128,7 +128,8 @@ function changeShownBy(rollout: Rollout, turns: readonly SeenCommit[]): SeenComm
     return rollout.applied && rollout.waitingFor.every(({ code }) => code !== "BundleCommit" && code !== "BundleNotObserved")
       ? "none"
       : undefined;
-  if (rollout.changed) return "some";
+  // The author of a repair waits for its outcome, also where an unhealthy app keeps the rollout from succeeding (`turnAfter`).
+  if (rollout.changed || (rollout.isRepair === true && rollout.phase === "failed")) return "some";
   return rollout.phase === "ready" || rollout.failure?.kind === "cluster" || looksSettled(rollout) ? "none" : undefined;
 }
 

@@ -13,10 +13,11 @@ import type { Rollout } from "../../verdict/rollout.ts";
 import { withConfirmedImages } from "../../verdict/bundles/running-images.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import type { Draft } from "../pass.ts";
-import { failingBundles, placedAppsOf } from "./name-apps.ts";
+import { failingBundles, namedAppsOf, placedAppsOf } from "./name-apps.ts";
 import { troubledBundleOf } from "./own-cause.ts";
 import { rolloutChanges } from "./since-last-run.ts";
 import type { Concern } from "./place-apps.ts";
+import type { Following } from "./judge-entries.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
@@ -24,11 +25,12 @@ type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
  * Notes the apps of each pull request until it has its outcome, and of each push if `namesPushes`. `before` is the ledger before
  * this pass.
  */
-export function withApps(before: Ledger, sources: Sources & { readonly now: number }, namesPushes = false): Ledger {
-  const { ledger, rollout } = sources;
+export function withApps(before: Ledger, sources: Sources & Pick<Following, "stream" | "now">, namesPushes = false): Ledger {
+  const { ledger, rollout, stream } = sources;
   return withEntries(ledger, (entry) => {
     const isNamed = (entry.number !== 0 || namesPushes) && entry.impact !== "none" && !hasLeft(entry);
-    if (!isNamed || hasEarlierOutcome(entry, before, rollout)) return entry;
+    if (!isNamed) return entry;
+    if (hasEarlierOutcome(entry, before, rollout)) return entry.version > stream.toldVersion ? namingLate(entry, sources) : entry;
     if (entry.details.apps !== undefined) {
       if (mustKeepApps(entry, before)) return entry;
       if (isStillFailed(entry, before)) return withFurtherApps(entry, before, sources);
@@ -43,7 +45,22 @@ function hasEarlierOutcome({ state, version }: Entry, before: Ledger, { key }: R
   return !isOpen(state) && (version <= before.version || state.commit !== key.commit);
 }
 
-function mustKeepApps({ content, state, version, details }: Entry, before: Ledger): boolean {
+/**
+ * Names the apps of an entry whose commit came and ran while the git host gave no answer. Fleet shows only the versions of a later
+ * commit by now, so the apps get none.
+ */
+function namingLate(entry: Entry, sources: Sources): Entry {
+  const { rollout } = sources;
+  if (entry.details.apps !== undefined || entry.state.commit === rollout.key.commit) return entry;
+  const bundles = ownBundles(entry, rollout);
+  if (bundles.length === 0 || bundles.some((it) => rollout.targetBundles?.byName.has(it) !== true)) return entry;
+  const apps = namedAppsOf({ bundles, changes: undefined }, sources);
+  return withDetails(entry, { apps: { ...apps, commit: entry.state.commit, listed: apps.listed.map(withoutVersion) } });
+}
+
+function mustKeepApps({ content, state, version, details, bundles }: Entry, before: Ledger): boolean {
+  // A change that has left every bundle as it was is still about the apps that have its files.
+  if (bundles?.length === 0) return true;
   // A landing that undoes this change can bring back an app that the change removed, or remove an app that it added.
   if (content === "undone" && state.word !== "changed") return true;
   // An upgrade of Signalman must not write the status of a failure again, only because it gives an app another name.

@@ -51,12 +51,20 @@ function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources)
   // Until Fleet's commit is confirmed, Fleet's ids may belong to another commit.
   const isSettled = commit !== rollout.key.commit || rollout.targetBundles?.isSettled === true;
   const showsOutcome = turn !== undefined && turn.shows !== "" && turn.shows !== "ended" && !isOpenTurn(turn);
-  const over = rule.unchanged === "skip" && !showsOutcome ? "pending" : "unlessSuccess";
-  if (isKnown && (isSettled || entries.some((it) => !isOpen(it.state))))
-    return { state: "success", description: "No changes", over };
+  const isSkipped = rule.unchanged === "skip" && !showsOutcome;
+  if (isKnown && (isSettled || entries.some((it) => !isOpen(it.state)))) return noChanges(isSkipped);
   // Without clusters Fleet shows nothing of a change, and the status of the whole GitRepo says why.
   if (rollout.applied && rollout.clusters.total === 0) return undefined;
-  return { state: "pending", description: "Waiting for Fleet to apply this commit", over };
+  return {
+    state: "pending",
+    description: "Waiting for Fleet to apply this commit",
+    over: isSkipped ? "pending" : "unlessSuccess",
+  };
+}
+
+/** Even a commit that is skipped may show something: a failed Job holds a change up before Fleet can show that it is none. */
+function noChanges(isSkipped: boolean): OwnStatus {
+  return { state: "success", description: "No changes", over: isSkipped ? "unsuccessful" : "unlessSuccess" };
 }
 
 /** What the journal notes of a commit that has got this status. */
@@ -115,12 +123,14 @@ export function ownStatuses(draft: Draft): OwnStatuses | undefined {
 }
 
 function headStatuses(news: readonly Entry[], { rule, rollout }: Sources): OwnStatuses["heads"] {
-  const noChanges = { state: "success", description: "No changes", over: "unlessSuccess" } as const;
-  const told = news.filter((it) => it.number !== 0 && (rule.unchanged !== "skip" || !isIdle(it)));
+  const isSkipped = rule.unchanged === "skip";
+  // A change that was held up comes with a later commit.
+  const mayShowStatus = (it: Entry) => !isIdle(it) || (it.impact === "own" && it.cameWith !== it.commit);
+  const told = news.filter((it) => it.number !== 0 && (!isSkipped || mayShowStatus(it)));
   return new Map(
     told.map((it) => [
       it.number,
-      isIdle(it) ? noChanges : ownStatusOf(it, { verdict: verdictOn(it, rollout), isCurrent: false }),
+      isIdle(it) ? noChanges(isSkipped) : ownStatusOf(it, { verdict: verdictOn(it, rollout), isCurrent: false }),
     ]),
   );
 }
