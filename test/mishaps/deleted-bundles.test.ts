@@ -80,3 +80,30 @@ test("no gate counts the time without the Bundle", async () => {
   await it.pass(600_000);
   expect(await gateState()).toBe("success");
 });
+
+test("a change whose deleted Bundle loses its last cluster gets no success for a removal", async () => {
+  await using it = await startShop();
+  it.deleteBundle("pay");
+  await it.pass();
+  for (const cluster of ["c1", "c2"]) it.fleet.setClusterLabels(cluster, {});
+  await it.pass();
+  it.fleet.setClusterLabels("c1", { stage: "dev" });
+  await it.pass();
+  expect((await it.toldTo(1)).at(-1)).toMatch(/^failure: Not confirmed/);
+});
+
+test("a stage that returns while a Job fails does not show a deleted app as deployed", async () => {
+  await using it = await startShop();
+  it.fleet.setClusterLabels("c1", {});
+  await it.pass();
+  it.setChartFault("serverDown");
+  await it.merge("Pay", release("pay", 3));
+  it.deleteBundle("cart");
+  await it.pass();
+  await it.merge("Pay", release("pay", 4));
+  it.fleet.setClusterLabels("c1", { stage: "dev" });
+  await it.pass();
+  const text = it.sweptStatus().text();
+  expect(text).toMatch(/^pay +dev /m);
+  expect(text).not.toMatch(/^cart .* deployed\b/m);
+});

@@ -30,10 +30,13 @@ export function ownSettleTimesMs(entries: readonly Entry[], { byName }: TargetBu
   return open.flatMap((entry) => (bundlesOf(entry) ?? []).map((it) => ownOkMs(entry, byName.get(it)) + settleMs));
 }
 
-/** True if an open change has lost all its clusters for a bundle, as through their labels. It has not been seen to run. */
+/**
+ * True if an open change has lost all its clusters for a bundle, as through their labels. It has not been seen to run. A Bundle
+ * that was deleted by hand goes with its last cluster, although git still has the whole change.
+ */
 export function hasLostItsClusters(entry: Entry, { byName }: TargetBundles): boolean {
   const isLost = (bundle: TargetBundle | undefined) => bundle?.isUntargeted === true && ownClusters(entry, bundle).length === 0;
-  return (
-    isOpen(entry.state) && entry.impact === "own" && (bundlesOf(entry) ?? [...byName.keys()]).some((it) => isLost(byName.get(it)))
-  );
+  if (!isOpen(entry.state) || entry.impact !== "own") return false;
+  const isGone = entry.state.wasDeployed === true && entry.content === "whole" && bundlesOf(entry)?.some((it) => !byName.has(it));
+  return isGone === true || (bundlesOf(entry) ?? [...byName.keys()]).some((it) => isLost(byName.get(it)));
 }

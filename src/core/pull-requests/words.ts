@@ -70,8 +70,10 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
   const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
   const ledger = withEntries(whileUnderWay(before, moment), (it) => {
     if (targetBundles === undefined || !isDue(it)) return it;
-    const isOff = (it.place === "inside" && maySwitchOff(it, before, targetBundles)) || hasLostItsClusters(it, targetBundles);
-    return isOff ? { ...it, ...inDoubt(it), troubled: undefined } : it;
+    const isLost = hasLostItsClusters(it, targetBundles);
+    if (!isLost && !(it.place === "inside" && maySwitchOff(it, before, targetBundles))) return it;
+    // A failure that has gone with its clusters is no recovery.
+    return { ...it, ...inDoubt(it), troubled: undefined, state: isLost ? { ...it.state, wasDeployed: undefined } : it.state };
   });
   const version = ledger.version + 1;
   const arriving = ledger.entries.filter((it) => isOpen(it.state) && it.impact === "own" && !hasLeft(it));

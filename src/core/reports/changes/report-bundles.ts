@@ -122,7 +122,9 @@ export function causesText(rollout: Rollout): string | undefined {
 }
 
 function sortedBundles({ targetBundles }: Rollout): readonly TargetBundle[] {
-  const bundles = [...(targetBundles?.byName.values() ?? [])].filter(mayBeOnTarget);
+  // A Bundle that was deleted by hand comes to no further cluster.
+  const isThere = (it: TargetBundle) => (it.record.isStandIn === true ? it.isOnTarget : mayBeOnTarget(it));
+  const bundles = [...(targetBundles?.byName.values() ?? [])].filter(isThere);
   return bundles.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
 }
 
