@@ -19,7 +19,8 @@ interface Pager {
 
 const stageOf = ({ key }: Alert) => key.split("/")[3];
 const isOfJob = ({ key }: Alert) => key.endsWith("/");
-const isOfEdit = ({ summary }: Alert) => summary.includes("differs in") && !summary.includes("no longer healthy");
+const isOfEdit = ({ summary }: Alert) =>
+  /differs in|was changed outside git/.test(summary) && !summary.includes("no longer healthy");
 
 export function judgePager(healths: readonly TrueHealth[], { alerts, pagesForEdits, blocked = [] }: Pager): string[] {
   const ofApps = alerts.filter((it) => !isOfJob(it));

@@ -2,7 +2,7 @@ import { type Case, caseOf, isReplacedAfterFailure, listing } from "./case.ts";
 import type { Complaints, Rule } from "./complaints.ts";
 import { isBroken, pathIn } from "./files.ts";
 import { areSame, type GitRepoRecord, type Merged, type Rest, type Row } from "./record.ts";
-import { changeIn } from "./standing.ts";
+import { changeIn, hasCome } from "./standing.ts";
 import { sharedFolder } from "./story.ts";
 import type { Status } from "./team-host.ts";
 import { untold } from "./untold.ts";
@@ -187,11 +187,13 @@ function* uninvolved(it: Case): Complaints {
 }
 
 /** Any app could read a shared file. So nothing clears its pull request in a round in which the GitRepo changed or failed. */
-function mayMatter({ rests }: GitRepoRecord, { name, adds, removes }: Merged): boolean {
+function mayMatter(record: GitRepoRecord, request: Merged): boolean {
+  const [{ rests }, { adds, removes }] = [record, request];
   const hasSharedFile = [...adds, ...removes].some((it) => pathIn(it).startsWith(`${sharedFolder}/`));
   const isUnclear = ({ offered }: Rest, index: number) => {
-    const { markers, arrived } = rests[index]!.wanted;
-    const hasMoved = offered.some((it) => it.arrived.has(name) !== arrived.has(name));
+    const { wanted } = rests[index]!;
+    const { markers } = wanted;
+    const hasMoved = offered.some((it) => hasCome(record, request, it) !== hasCome(record, request, wanted));
     return hasMoved && (isBroken(markers) || offered.some((it) => !areSame(it.markers, markers)));
   };
   return hasSharedFile && rests.slice(1).some(isUnclear);

@@ -1,14 +1,13 @@
 import { bump, change, promote, revert, trunk } from "./acts.ts";
 import { type Case, caseOf } from "./case.ts";
-import { below } from "./files.ts";
 import { type Finding, headingOf } from "./judge.ts";
 import type { Played } from "./play.ts";
 import type { Merged } from "./record.ts";
 import { laterThan } from "./standing.ts";
-import { type Act, sharedFolder, type Story } from "./story.ts";
+import type { Act, Story } from "./story.ts";
 import { says } from "./words.ts";
 
-/** An open fault of Signalman, or of the judge. The guarantees say what a user can meet. */
+/** An open fault of Signalman. The guarantees say what a user can meet. */
 interface KnownFault {
   /** The shortest story that shows it. known-faults.test.ts fails once it has no finding. */
   readonly story: Story;
@@ -106,35 +105,6 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     finding: /^silence: .* no GitRepoReady has listed it$/,
     appliesTo: (it) => isUndoneLater(it) && says(it.rows, "deployed"),
   },
-  // A bump is reverted, the image is bumped again, and production gets all three at once. The judge is wrong to deny "Reverted":
-  // it counts the old image's absence as a part of the first bump. But the row names the promotion, and not the pushed revert.
-  "reverted-and-bumped-again": {
-    story: {
-      ...trunk,
-      flow: "promotion",
-      rounds: [
-        [bump("one", "pay", "squash")],
-        [revert("one", "hand", "push")],
-        [bump("two", "pay", "push"), promote("promotion")],
-      ],
-    },
-    finding: /^(revert: .* a part of it is left|silence: .* no GitRepoReady has listed it|false red: .*"Reverted by )/,
-    appliesTo: (it) => it.wanted === "part" && !hasAddedLine(it) && isUndoneLater(it) && says(it.rows, "reverted"),
-  },
-  // The judge is wrong here. Any app may read a shared file, but judge.ts allows that only where its commit has arrived.
-  "shared-file-in-a-squashed-promotion": {
-    story: {
-      ...trunk,
-      flow: "promotion",
-      rounds: [
-        [change("one", "pay", "merge")],
-        [revert("one", "hand", "merge"), revert("undo-one", "hand", "push")],
-        [change("shared", sharedFolder, "squash"), promote("promotion", "squash")],
-      ],
-    },
-    finding: /^bystander: .*(in one rollout with |GitRepoReady lists it)/,
-    appliesTo: (it) => below(sharedFolder, it.request.adds).length > 0 && isPromotedBySquash(it),
-  },
 };
 
 /** The name of the known fault that a finding shows; null if it is a new one. */
@@ -148,20 +118,10 @@ export function knownFaultOf({ rule, text }: Finding, { records }: Played): stri
   return Object.entries(knownFaults).find(([, it]) => isShown(it))?.[0] ?? null;
 }
 
-/** Whether the clusters run any line that it added. */
-function hasAddedLine({ request, now }: Case): boolean {
-  return request.adds.some((it) => now.running.markers.has(it));
-}
-
 function isUndoneLater({ record, request }: Case): boolean {
   const undoes = ({ adds, removes }: Merged) =>
     request.adds.every((it) => removes.includes(it)) && request.removes.every((it) => adds.includes(it));
   return laterThan(record, request).some(undoes);
-}
-
-/** A later promotion has arrived, but without its commit. */
-function isPromotedBySquash({ record, request, hasArrived, now }: Case): boolean {
-  return !hasArrived && laterThan(record, request).some((it) => it.kind === "promote" && now.wanted.arrived.has(it.name));
 }
 
 function isInStackWithDroppedPart({ record, request }: Case): boolean {

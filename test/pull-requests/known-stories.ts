@@ -1,5 +1,5 @@
 import { backportedFix, bump, change, mend, nextRelease, promote, release, revert, second, stack, trunk } from "./acts.ts";
-import type { Story } from "./story.ts";
+import { type Story, sharedFolder } from "./story.ts";
 
 /** Short stories that are played on every host, also on the real Gitea. Each has shown a fault. */
 export const knownStories: Readonly<Record<string, Story>> = {
@@ -168,6 +168,22 @@ export const furtherStories: Readonly<Record<string, Story>> = {
       [{ kind: "pin", tag: "v2.0.0" }],
       [{ kind: "pin", tag: "v1.0.0" }],
       [{ kind: "pin", tag: "v3.0.0" }],
+    ],
+  },
+  // The old image is missing for the second bump's sake, so nothing of the first is left.
+  "reverted-and-bumped-again": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [[bump("one", "pay", "squash")], [revert("one", "hand", "push")], [bump("two", "pay", "push"), promote("promotion")]],
+  },
+  // Any app may read a shared file, also if the file comes without its commit.
+  "shared-file-in-a-squashed-promotion": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [
+      [change("one", "pay", "merge")],
+      [revert("one", "hand", "merge"), revert("undo-one", "hand", "push")],
+      [change("shared", sharedFolder, "squash"), promote("promotion", "squash")],
     ],
   },
 };

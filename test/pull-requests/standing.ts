@@ -46,13 +46,17 @@ export function standingOf(record: GitRepoRecord, request: Merged): Standing {
   const touches = adds.length + removes.length > 0;
   const now = rests.at(-1)!;
   const copies = merged.filter((it) => it.original?.name === request.name);
-  // A later promotion brings its files, also if a squash leaves its commit behind.
-  const carriers = laterThan(record, request).filter((it) => it.kind === "promote");
-  const isIn = ({ arrived }: Tree) => [request, ...copies, ...carriers].some((it) => arrived.has(it.name));
+  const isIn = (tree: Tree) => hasCome(record, request, tree) || copies.some((it) => tree.arrived.has(it.name));
+  // A line that was restored, and then removed by another change, is missing for that change's sake.
+  const isOwnRemoval = (line: string, tree: Tree) => {
+    const removers = laterThan(record, request).filter((it) => it.kind !== "promote" && it.removes.includes(line));
+    const last = removers.findLast((it) => hasCome(record, it, tree));
+    return !tree.markers.has(line) && (last === undefined || adds.every((it) => last.adds.includes(it)));
+  };
   const isWhole = (markers: Markers) => adds.every((it) => markers.has(it)) && removes.every((it) => !markers.has(it));
   const contentIn = (tree: Tree): Content => {
     if (isWhole(tree.markers)) return "whole";
-    const hasAny = adds.some((it) => tree.markers.has(it)) || removes.some((it) => !tree.markers.has(it));
+    const hasAny = adds.some((it) => tree.markers.has(it)) || removes.some((it) => isOwnRemoval(it, tree));
     return hasAny && isIn(tree) ? "part" : "gone";
   };
   const offered = rests.flatMap((it) => it.offered);
@@ -101,6 +105,12 @@ export function standingOf(record: GitRepoRecord, request: Merged): Standing {
     isOwedAsCopy: since(copies.filter((it) => it.original?.isNamed)) !== null,
     isPlain: wanted === "whole" && isLeftAlone(record, request),
   };
+}
+
+/** A later promotion brings the files of a pull request, also if a squash leaves its commit behind. */
+export function hasCome(record: GitRepoRecord, request: Merged, { arrived }: Tree): boolean {
+  const carriers = laterThan(record, request).filter((it) => it.kind === "promote");
+  return [request, ...carriers].some((it) => arrived.has(it.name));
 }
 
 export function changeIn(app: string, { adds, removes }: Merged): Pick<Merged, "adds" | "removes"> {

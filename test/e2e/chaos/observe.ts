@@ -6,6 +6,7 @@ import { storyLine } from "../../../simulator/simulation/story-line.ts";
 import type { ReceivedRequest } from "../../../simulator/world/receiver.ts";
 import { limits } from "../../../src/core/limits.ts";
 import type { ChaosWorld } from "./chaos-world.ts";
+import { messageStartMs } from "./message-start.ts";
 
 /**
  * The total delay of API server, watch and request on a busy machine. When a message arrives, the product's view of the
@@ -101,39 +102,32 @@ function hookOf({ atMs, headers, body, status }: ReceivedRequest, receiver: stri
 
 /** All that was ever posted, oldest first. */
 function statuses({ stage, repositories, ended }: ChaosWorld): Status[] {
-  const posted = repositories.flatMap(({ name }) => {
+  const all = repositories.flatMap(({ name }) => {
     const hosted = stage.github.repository(`acme/${name}`);
-    return hosted.statuses.shas().flatMap((sha) => hosted.statuses.list(sha).map((it) => ({ ...it, repository: name })));
+    const heads = new Set(hosted.pullRequests().map((it) => it.headSha));
+    return hosted.statuses.shas().flatMap((sha) =>
+      hosted.statuses.list(sha).map((it) => {
+        const description = it.description ?? "";
+        return { ...it, repository: name, description, isFollowing: heads.has(sha) || namesAnotherCommit.test(description) };
+      }),
+    );
   });
-  const unanswered = stage.github.requests.filter((it) => it.method !== "GET" && !ended.has(it));
-  return posted
-    .toSorted((a, b) => a.id - b.id)
-    .map(({ repository, sha, context, state, description, createdMs }) => ({
-      kind: "status",
-      process: 0,
-      isLate: false,
-      ms: createdMs,
-      sinceMs: begunMs(unanswered, createdMs) - lateMs,
-      repository,
-      sha,
-      context,
-      state,
-      description: description ?? "",
-      place: 0,
-      page: "",
-    }));
+  const { requests } = stage.github;
+  const posted = all.toSorted((a, b) => a.id - b.id);
+  const writes = requests.filter((it) => it.method !== "GET").map(({ atMs }) => ({ atMs, holdsMs: lateMs }));
+  // A send also reads statuses, and waits for such a read as long as for a write.
+  const unanswered = requests
+    .filter((it) => !ended.has(it) && (it.method !== "GET" || /\/status(?:es)?\b/.test(it.path)))
+    .map(({ atMs }) => ({ atMs, holdsMs: limits.gitHubRequestMs + lateMs }));
+  return posted.map((it) => {
+    const { repository, sha, context, state, description, createdMs } = it;
+    const sinceMs = messageStartMs(it, { posted, writes, unanswered }) - lateMs;
+    const told = { repository, sha, context, state, description };
+    return { kind: "status", process: 0, isLate: false, ms: createdMs, sinceMs, ...told, place: 0, page: "" };
+  });
 }
 
-/**
- * When the product began to send a status's message. Writes for one owner go one at a time (hosts/github/paced-fetch.ts), so the status
- * may have waited for each unanswered write to time out.
- */
-function begunMs(unanswered: readonly { readonly atMs: number }[], createdMs: number): number {
-  return unanswered.reduceRight((sinceMs, { atMs }) => {
-    const isBehind = atMs < sinceMs && sinceMs <= atMs + limits.gitHubRequestMs + lateMs;
-    return isBehind ? atMs : sinceMs;
-  }, createdMs);
-}
+const namesAnotherCommit = /^(?:Deployed (?:with|before) |Replaced by |Rollout failed; |\w+, which contains )/;
 
 function latest(posted: readonly Status[]): readonly Status[] {
   return [...new Map(posted.map((it) => [`${it.repository} ${it.sha} ${it.context}`, it])).values()];

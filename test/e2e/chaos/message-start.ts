@@ -1,0 +1,41 @@
+// When did the product begin to send the message that a status belongs to? What it says had to be true then, and not on arrival.
+
+export interface PostedStatus {
+  readonly repository: string;
+  readonly context: string;
+  readonly createdMs: number;
+  /** True for a status on a pull request's head, and for one that names another commit. A message writes its own commit first. */
+  readonly isFollowing: boolean;
+}
+
+export interface HostRequest {
+  readonly atMs: number;
+  /** How long the next request may have waited for this one. */
+  readonly holdsMs: number;
+}
+
+/**
+ * Writes for one owner go one at a time (hosts/github/paced-fetch.ts). So a message's first status may have waited for each
+ * unanswered request to time out, and its further statuses for each request since the first. The lists are oldest first.
+ */
+export function messageStartMs(
+  status: PostedStatus,
+  {
+    posted,
+    writes,
+    unanswered,
+  }: { posted: readonly PostedStatus[]; writes: readonly HostRequest[]; unanswered: readonly HostRequest[] },
+): number {
+  const isOfStream = (it: PostedStatus) => it.repository === status.repository && it.context === status.context;
+  const first = posted.slice(0, posted.indexOf(status) + 1).findLast((it) => isOfStream(it) && !it.isFollowing) ?? status;
+  const busyMs = waitedSinceMs(
+    status.createdMs,
+    [...writes, ...unanswered].toSorted((a, b) => a.atMs - b.atMs),
+  );
+  // After a pause, the status is not of that first one's message, or the message was tried again.
+  return waitedSinceMs(busyMs <= first.createdMs ? first.createdMs : status.createdMs, unanswered);
+}
+
+function waitedSinceMs(ms: number, requests: readonly HostRequest[]): number {
+  return requests.reduceRight((sinceMs, { atMs, holdsMs }) => (atMs < sinceMs && sinceMs <= atMs + holdsMs ? atMs : sinceMs), ms);
+}
