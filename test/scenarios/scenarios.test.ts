@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { playScenario } from "./player.ts";
 import { parseScenario, receivedMark } from "./scenario.ts";
+import { howToAccept } from "../wording/accept.ts";
 
 const directory = new URL(".", import.meta.url);
 const files = readdirSync(directory).filter((name) => name.endsWith(".txt"));
@@ -10,7 +11,7 @@ const files = readdirSync(directory).filter((name) => name.endsWith(".txt"));
 test.each(files)("%s", async (file) => {
   const text = readFileSync(new URL(file, directory), "utf8");
   const played = await playScenario(parseScenario(text));
-  await expect(played).toMatchFileSnapshot(new URL(file, directory).pathname);
+  await expect(played, howToAccept).toMatchFileSnapshot(new URL(file, directory).pathname);
 });
 
 describe("some scenario shows", () => {
