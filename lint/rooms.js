@@ -5,11 +5,13 @@
  * - `rooms`: a folder ("room") imports only from the rooms before it.
  * - `stream-groups`: a stream changes only through named transitions.
  * - `one-door`: code asks a destination's traits and the port of git hosts, not a type or a host's client.
+ * - `one-answer`: an output reads what the judge says of an app.
  *
  * Every message ends with the remedy.
  */
 
 import { posix } from "node:path";
+import { checkOneAnswer } from "./one-answer.js";
 import { coreRooms, edgeRooms } from "./room-order.ts";
 import { checkStreamGroups } from "./stream-groups.js";
 
@@ -189,14 +191,20 @@ const rooms = {
   },
 };
 
-const streamGroups = {
+const outsideTests = (check) => ({
   create(context) {
     const path = pathInRepository(context.filename, context.cwd);
-    return isTest(path) ? {} : checkStreamGroups(context, path);
+    return isTest(path) ? {} : check(context, path);
   },
-};
+});
 
 export default {
   meta: { name: "house" },
-  rules: { "core-is-pure": coreIsPure, "stream-groups": streamGroups, rooms, "one-door": oneDoor },
+  rules: {
+    "core-is-pure": coreIsPure,
+    "stream-groups": outsideTests(checkStreamGroups),
+    rooms,
+    "one-door": oneDoor,
+    "one-answer": outsideTests(checkOneAnswer),
+  },
 };

@@ -47,6 +47,13 @@ const refused: readonly Sample[] = [
   ["src/core/delivery/sending", "export const f = (it: Queue) => changeStream(it, { queue: [] });", "call a transition"],
   ["src/core/delivery/sending", "export const f = (it: Queue) => Object.assign(it, { queue: [] });", "call a transition"],
   ["src/core/delivery/stream", "const change: Change<Queue> = changeStream;", "call a transition"],
+  // An output reads what the judge says.
+  ["src/core/message", "export const f = (it: Bundle) => it.alone;", "works out a bundle's verdict"],
+  ["src/core/message", "export const f = ({ alone }: Bundle) => alone;", "works out a bundle's verdict"],
+  ["src/core/message", "export const f = (bundle: Bundle) => bundle.failed;", "works out a bundle's verdict"],
+  ["src/commands", 'import { leadingVersionOf } from "../core/app/version.ts";', "works out an app's version"],
+  ["src/core/history", "export const stage = { isProduction: true };", "works out whether a stage is production"],
+  ["src/core/reports", importing("../workloads/causes.ts"), "only the wiring"],
   // A function has at most 70 lines and 3 parameters, and a file at most 300 lines.
   ["src/engine", `export function f() {\n${"  g();\n".repeat(71)}}\nfunction g() {}\n`, "max-lines-per-function"],
   ["src/engine", "export const f = (a: 1, b: 2, c: 3, d: 4) => [a, b, c, d];", "max-params"],
@@ -58,6 +65,7 @@ const refused: readonly Sample[] = [
 const allowed: readonly Sample[] = [
   ["src/engine", "export const now = () => Date.now();", "core is values"],
   ["src/destinations", importing("../http/client.ts"), "may not import"],
+  ["src/core/app", "export const f = (it: Bundle) => it.alone;", "works out"],
   ["src/engine", withComplexity(20), "complexity"],
   ["src/core/delivery/stream", "interface Queue { queue: [] }\nconst change: Change<Queue> = changeStream;", "call a transition"],
 ];
