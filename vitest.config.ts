@@ -11,22 +11,13 @@ const withNock = [
   "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
 ];
 
-/** Random inputs, worlds, replays and programs: minutes of computing, which `.ci/run` has and `npm test` has not. */
-const histories = [
-  "test/{apps,bundles,mishaps,stages}/*.test.ts",
-  "simulator/world/git-history.test.ts",
-  "src/core/template/handlebars-oracle.test.ts",
-  "src/core/delivery/storage/packing.test.ts",
-  "test/{notifications/smuggling,tidy/checks,tidy/lint}.test.ts",
-  "test/scenarios/{many-commits,written-bytes}.test.ts",
-  "test/{properties,pull-requests,replay,simulation,truth}/**/*.test.ts",
-  "simulator/{main,story/demo-story}.test.ts",
-  "src/{main,commands/render/render-trial,core/template/fuzz}.test.ts",
-  "src/hosts/{github/authorities,gitlab/git}.test.ts",
-  "test/contract/{git-host,recordings}.simulated.test.ts",
-];
+/** Whole stories under the virtual clock. They take minutes, so `npm run check` has them and `npm test` has not. */
+const stories = ["test/{apps,bundles,mishaps,pull-requests,simulation,stages,truth}/*.test.ts", "test/replay/recordings.test.ts"];
 
-/** As slow as `histories`. These wait for the product's dynamic imports, which only Vite can see. */
+/** Large sizes, sabotages, random inputs, and the replays of a recording for one subject. Only `.ci/run` has these. */
+const slow = ["{src,simulator,test}/**/*.slow.test.ts", "test/properties/*.test.ts", "test/replay/!(recordings).test.ts"];
+
+/** As slow as `slow`. These wait for the product's dynamic imports, which only Vite can see. */
 const faults = ["test/faults/**/*.test.ts", "test/docs/story.test.ts"];
 
 /** Suites that need more than Node. */
@@ -58,7 +49,7 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["{src,simulator,test,bench,lint}/**/*.test.ts"],
-          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...histories, ...faults],
+          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...stories, ...slow, ...faults],
           // The files of a process share their modules: to load them anew for each file takes half of the time.
           isolate: false,
           experimental,
@@ -73,7 +64,8 @@ export default defineConfig({
           setupFiles,
         },
       },
-      { test: { name: "histories", include: histories, isolate: false, experimental, setupFiles } },
+      { test: { name: "stories", include: stories, exclude: slow, isolate: false, experimental, setupFiles } },
+      { test: { name: "slow", include: slow, isolate: false, experimental, setupFiles } },
       { test: { name: "faults", include: faults, isolate: false } },
       // The real process on a real API server and a real Gitea.
       { test: { name: "main-job", include: ["test/main-job/**/*.test.ts"], experimental } },

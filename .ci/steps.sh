@@ -33,7 +33,7 @@ suite() {
   step "$@" --reporter=default --reporter="$PWD/test/summary-reporter.ts"
 }
 
-# side_by_side FIRST SECOND: runs two functions of checks, for one core each. The output of SECOND is shown at the end.
+# side_by_side FIRST SECOND: runs two functions of checks at the same time. The output of SECOND is shown at the end.
 side_by_side() {
   { "$2" && heading "$2 has ended"; } >"$work/second" 2>&1 &
   local second=$!

@@ -1,6 +1,5 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
-import { playBundles } from "../test/bundles/play-bundles.ts";
 import { RealGitea } from "../test/gitea/real-gitea.ts";
 import { drawStory } from "../test/pull-requests/draw-story.ts";
 import { firstFiles } from "../test/pull-requests/files.ts";
@@ -13,6 +12,8 @@ import { shrink } from "../test/pull-requests/shrink.ts";
 import type { Story } from "../test/pull-requests/story.ts";
 import { timedStories } from "../test/pull-requests/timed-stories.ts";
 import { type Counts, countsOf, countsText, traceLines } from "../test/pull-requests/trace.ts";
+import { type Kind, kinds } from "../test/random-stories/kinds.ts";
+import { knownStoryFaultOf } from "../test/random-stories/known-faults.ts";
 
 const faultStories = Object.fromEntries(Object.entries(knownFaults).map(([name, { story }]) => [name, story]));
 const stories = { ...knownStories, ...furtherStories, ...timedStories, ...faultStories };
@@ -24,9 +25,9 @@ Plays random git histories, and holds what pull requests are told against the fi
   --runs N      so many histories (default 20)
   --seed S      of the first one; the next have S+1, S+2, … (default: another one each time)
   --story NAME  plays a fixed story in their place; "all" plays each
-  --bundles     plays one GitRepo of several bundles in their place, with repeated lines and slow starts; some read Pods, or have statuses by app
+  --kind KIND   plays stories of one GitRepo with several apps in their place: ${Object.keys(kinds).join(", ")}
   --host NAME   github or gitlab, which are simulated, or gitea, which is real (default github)
-  --known       fails only for findings that show none of the faults in test/pull-requests/known-faults.ts
+  --known       fails only for findings that show no known fault
   --shrink      leaves out the acts that a finding does not need
   --trace       shows after each round what was said
   --help        says this`;
@@ -38,6 +39,7 @@ function readOptions() {
       seed: { type: "string", default: String(randomInt(1_000_000)) },
       host: { type: "string", default: "github" },
       story: { type: "string" },
+      kind: { type: "string" },
       bundles: { type: "boolean", default: false },
       known: { type: "boolean", default: false },
       trace: { type: "boolean", default: false },
@@ -52,7 +54,10 @@ function readOptions() {
   const names = ["all", ...Object.keys(stories)];
   if (values.story !== undefined && !names.includes(values.story))
     throw new Error(`--story is "${values.story}". Write one of: ${names.join(", ")}.`);
-  return { ...values, runs: Number(values.runs), seed: Number(values.seed) };
+  const kind = values.bundles ? "bundles" : values.kind;
+  if (kind !== undefined && !Object.hasOwn(kinds, kind))
+    throw new Error(`--kind is "${kind}". Write one of: ${Object.keys(kinds).join(", ")}.`);
+  return { ...values, kind: kind as Kind | undefined, runs: Number(values.runs), seed: Number(values.seed) };
 }
 
 type Options = ReturnType<typeof readOptions>;
@@ -100,18 +105,21 @@ async function judgeAll(options: Options, startHost: StartHost): Promise<number>
   return news.length;
 }
 
-async function judgeBundleStories({ seed: first, runs }: Options): Promise<number> {
-  let failed = 0;
+/** Returns the number of stories with a finding; with `--known`, with a new one. */
+async function judgeKind(kind: Kind, { seed: first, runs, known }: Options): Promise<number> {
+  let [failed, fresh] = [0, 0];
   for (let seed = first; seed < first + runs; seed += 1) {
-    const { story, findings } = await playBundles(seed);
+    const { story, findings } = await kinds[kind](seed);
     if (findings.length === 0) continue;
+    const faults = new Set(findings.map((it) => knownStoryFaultOf(it, { kind, story })));
     failed += 1;
-    console.log(
-      [`npm run judge -- --bundles --runs 1 --seed ${seed}`, ...story, ...findings.map((it) => `✗ ${it}`)].join("\n  "),
-    );
+    if (faults.has(null)) fresh += 1;
+    const named = [...faults].map((it) => (it === null ? "new" : `known fault: ${it}`));
+    const heading = `npm run judge -- --kind ${kind} --runs 1 --seed ${seed}`;
+    console.log([heading, ...story, ...findings.map((it) => `✗ ${it}`), ...named].join("\n  "));
   }
-  console.log(`${runs} histories from seed ${first}, ${failed} with a finding`);
-  return Math.min(1, failed);
+  console.log(`${runs} stories from seed ${first}, ${failed} with a finding, ${fresh} with a new one`);
+  return known ? fresh : failed;
 }
 
 async function main(): Promise<number> {
@@ -126,7 +134,7 @@ async function main(): Promise<number> {
     console.log(usage);
     return 0;
   }
-  if (options.bundles) return await judgeBundleStories(options);
+  if (options.kind !== undefined) return Math.min(1, await judgeKind(options.kind, options));
   const gitea = options.host === "gitea" ? await RealGitea.start() : null;
   const simulated = options.host === "gitlab" ? simulatedHosts.gitlab : simulatedHosts.github;
   try {

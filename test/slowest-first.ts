@@ -3,11 +3,16 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 /** The slowest files of each suite, longest first. */
 const slowest = [
   "test/scenarios/scenarios.test.ts",
-  "test/simulation/everyday-fleet.test.ts",
+  "test/replay/recordings.test.ts",
+  "test/simulation/owners.slow.test.ts",
   "test/faults/github-app.test.ts",
+  "test/random-stories/random.slow.test.ts",
+  "test/simulation/everyday-fleet.slow.test.ts",
   "test/pull-requests/histories.test.ts",
+  "test/pull-requests/requests.slow.test.ts",
+  "test/bundles/many.slow.test.ts",
+  "test/apps/sabotage.slow.test.ts",
   "test/faults/github-token.test.ts",
-  "test/simulation/busy-hour.test.ts",
   "test/contract/git-host.real.test.ts",
   "test/e2e/pull-requests.test.ts",
   "test/e2e/chaos.test.ts",

@@ -9,7 +9,8 @@ permissions:
   contents: read
 jobs:
   long:
-    uses: ./.github/workflows/long.yaml
+    uses: ./.github/workflows/on-debian.yaml
+    with: { script: .ci/long }
   simulation:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
@@ -21,7 +22,7 @@ jobs:
       - run: npm run simulate -- --known --runs 20000 --jobs 4 --seed "$((GITHUB_RUN_NUMBER * 100000))"
   properties:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -29,7 +30,7 @@ jobs:
       - run: npm ci
       - name: Draw a seed
         run: echo "PROPERTY_SEED=$((GITHUB_RUN_NUMBER * 100000))" | tee -a "$GITHUB_ENV"
-      - run: npx vitest run --project unit --project histories
+      - run: npm run night
   judge:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
@@ -43,12 +44,16 @@ jobs:
           persist-credentials: false
       - run: npm ci
       - run: npm run judge -- --known --host ${{ matrix.host }} --runs 200 --seed "$((GITHUB_RUN_NUMBER * 100000))"
-  bundles:
+  stories:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        kind: [alerts, apps, bundles, mishaps, promotions]
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - run: npm ci
-      - run: npm run judge -- --bundles --runs 300 --seed "$((GITHUB_RUN_NUMBER * 100000))"
+      - run: npm run judge -- --known --kind ${{ matrix.kind }} --runs 300 --seed "$((GITHUB_RUN_NUMBER * 100000))"

@@ -10,7 +10,8 @@ jobs:
   test:
     uses: ./.github/workflows/test.yaml
   long:
-    uses: ./.github/workflows/long.yaml
+    uses: ./.github/workflows/on-debian.yaml
+    with: { script: .ci/long }
   # This job may write, so it installs nothing. It publishes the files that were tested.
   publish:
     needs: [test, long]
@@ -23,7 +24,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           name: release
           path: release/

@@ -1,25 +1,28 @@
-# The checks of `.ci/run` that need neither Debian nor root.
+# What CONTRIBUTING.md asks of a pull request, of a landing, and of the files of a release.
 name: Test
 on:
   push:
     branches: [main]
   pull_request:
+  merge_group:
   workflow_call:
 permissions:
   contents: read
 jobs:
-  source:
+  check:
+    if: github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - run: npm ci
-      - run: npm test
-      - run: npm run types
-      - run: npx vitest run --project histories --project faults --project chart
-      - run: npm run simulate -- --runs 1000 --jobs 2 --seed 1000
+      - run: npm run check
+  landing:
+    if: github.event_name != 'pull_request'
+    uses: ./.github/workflows/on-debian.yaml
+    with: { script: .ci/run }
   release:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -38,7 +41,7 @@ jobs:
         with:
           files: deploy/example-notification.yaml
       - if: github.ref_type == 'tag'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: release
           path: release/

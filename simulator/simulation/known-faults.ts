@@ -3,6 +3,8 @@ import { repositoryWith } from "../checkers/repository-with.ts";
 import type { Violation } from "../checkers/violation.ts";
 import type { Status } from "./ledger.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
+import { outcomesOf } from "../world/fleet-content.ts";
+import type { TrueCommit } from "./repository-truth.ts";
 
 /** An open fault. Its story is the file of its name in test/scenarios/known-faults. The guarantees say what a user can meet. */
 interface KnownFault {
@@ -15,6 +17,7 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
   "blamed-behind-a-pause": { promise: "blame", appliesTo: aboutStatus(wasPushedInPause) },
   "fix-blamed-while-offline": { promise: "blame", appliesTo: aboutStatus(namesClusterOfflineAtTakeover) },
   "contained-in-an-older-commit": { promise: "containment", appliesTo: aboutStatus(namesFailedAncestor) },
+  "pending-behind-a-failed-job": { promise: "pendings", appliesTo: waitsForFailedJob },
   "replaced-after-a-shared-failure": { promise: "containment", appliesTo: isReplacedAfterSharedFailure },
 };
 
@@ -59,11 +62,26 @@ function namesFailedAncestor({ sha, description }: Status, { repositories }: Sim
   return ancestors.some((it) => description === `${it.slice(0, 7)}, which contains this commit, failed`);
 }
 
+/** The status waits for a commit that Fleet cannot apply, and a commit between the two is broken, or the waiting one is. */
+function waitsForFailedJob({ text }: Violation, { repositories }: SimulatedWorld): boolean {
+  const [, sha = "", awaited = ""] = / of (\w+) is left pending: "Replaced by (\w+); waiting for it"$/.exec(text) ?? [];
+  return repositories.some(({ commits }) => {
+    const last = [...commits.values()].find((it) => it.contains.has(sha) && it.sha.startsWith(awaited));
+    const between = [...commits.values()].filter((it) => it !== last && it.contains.has(sha) && last?.contains.has(it.sha));
+    return last !== undefined && failsJob(last) && between.some((it) => !it.isGood && !failsJob(it));
+  });
+}
+
+function failsJob({ tree }: TrueCommit): boolean {
+  return outcomesOf(tree).some((it) => it.kind === "jobFails");
+}
+
 /** The pull request had not been told a success when a broken commit came on top of it. */
 function isReplacedAfterSharedFailure({ text }: Violation, { ledger, repositories }: SimulatedWorld): boolean {
   const commits = repositories.flatMap((it) => [...it.commits]);
   const [sha = "", merge] =
     commits.find(([, it]) => text.includes(`${it.pullRequest?.headSha} says "Failed, and replaced by `)) ?? [];
-  const hasRun = ledger.of("status").some((it) => it.sha === merge?.pullRequest?.headSha && it.state === "success");
+  const isOfMark = (it: Status) => it.sha === merge?.pullRequest?.headSha && text.startsWith(`${it.context} `);
+  const hasRun = ledger.of("status").some((it) => isOfMark(it) && it.state === "success");
   return !hasRun && commits.some(([, it]) => !it.isGood && it.contains.has(sha));
 }

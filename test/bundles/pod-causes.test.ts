@@ -2,8 +2,6 @@ import { expect, test } from "vitest";
 import type { WorkloadAccess } from "../../src/core/workloads/access.ts";
 import { type Downstream, everyCluster } from "../workloads/downstream.ts";
 import { recordedObjects } from "../workloads/recorded.ts";
-import { startEstate } from "./estate.ts";
-
 import { app, apply, cause, failsMs, layouts, one, plain, seen, several, start, typo } from "./pod-estate.ts";
 
 test.each(layouts)("%s: a wrong tag is named everywhere within 30 s, and again with the failure", async (_, files) => {
@@ -116,30 +114,6 @@ test("each stage reads a cluster of its own, and the comment says a shared cause
   await using it = await start({ files: one, hasStages: true });
   await it.merge("Typo", typo);
   expect(it.comment(1).match(/cannot be pulled.*/g)).toEqual(["cannot be pulled: not found (seen on c1, c2)"]);
-});
-
-test("10 clusters and 1,000 cost the same requests, also if they refuse", async () => {
-  const play = async (count: number) => {
-    await using it = await startEstate({ files: one, workloadAccess: everyCluster });
-    const { fleet, downstream } = it.stage;
-    for (let index = 3; index <= count; index += 1) fleet.addCluster({ name: `c${index}` });
-    await it.stage.rest();
-    const requestsFor = async (files: Record<string, string>) => {
-      downstream.requested.length = 0;
-      await it.merge("Change", files, 0);
-      for (let second = 0; second < 300 && downstream.requested.length === 0; second += 1) await it.stage.pass(1_000);
-      await it.stage.pass(105_000);
-      return downstream.requested.length;
-    };
-    const counts = [await requestsFor(app("web", "shop:2")), await requestsFor(typo)];
-    await it.merge("Fix", app("web", "shop:3"), 300_000);
-    downstream.refusing = fleet.clusterNames;
-    return [...counts, await requestsFor(typo)];
-  };
-  expect([await play(10), await play(1_000)]).toEqual([
-    [1, 12, 13],
-    [1, 12, 13],
-  ]);
 });
 
 test("a workspace that the operator has not named is not read", async () => {

@@ -21,7 +21,7 @@ import { recipe } from "../samples/recipe.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
 
-// Each expected body has the type that the receiver's maker publishes, so `npm run types` holds the recipes to those types.
+// Each expected body has the type that the receiver's maker publishes, so `npm run lint` holds the recipes to those types.
 
 async function requestsOf(name: string, event: string): Promise<readonly unknown[]> {
   const { stdout } = await runCommand(render, [join(root, `docs/recipes/${name}.yaml`), "--event", event, "--output", "json"]);

@@ -55,7 +55,7 @@ test.each([
   const face = await startHttpFace(async ({ url = "" }, response) => {
     const isDiff = url.includes(sha);
     requests += Number(isDiff);
-    response.writeHead(200, { "content-type": "application/json" });
+    response.writeHead(200, { "content-type": "application/json", connection: "close" });
     response.end(isDiff ? body : JSON.stringify({ full_name: "acme/shop", default_branch: "main" }));
   }, {});
   onTestFinished(() => face.close());

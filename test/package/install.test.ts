@@ -2,12 +2,15 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeAll, test } from "vitest";
+import { beforeAll, type TestContext, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { emptyFolder, installNode, released } from "./files.ts";
 import { root, type, typeWell } from "./terminal.ts";
+import { SimulatedStage } from "../e2e/simulated-stage.ts";
+import { until } from "../e2e/until.ts";
+import { patienceMs } from "../patience.ts";
 
 const oldest = `${manifest.engines.node.replace(">=", "")}.0`;
 let oldestNode = "";
@@ -18,7 +21,8 @@ beforeAll(async () => {
 test.concurrent.for([
   ["the packed file", released("signalman-VERSION.tgz")],
   ["a git URL", `git+file://${root}`],
-] as const)("from %s, the oldest Node runs check, render, replay, the board and the demo", async ([, source], { expect }) => {
+] as const)("from %s, the oldest Node runs check, render, replay, the board, the demo and run", async ([, source], context) => {
+  const { expect } = context;
   const folder = emptyFolder();
   const surroundings = { folder, path: [oldestNode] };
   await typeWell(["npm", "install", "--prefer-offline", "--no-audit", "--no-fund", source], surroundings);
@@ -46,7 +50,23 @@ test.concurrent.for([
 
   const ending = expect.stringContaining("every promise was kept") as string;
   expect(await signalman("demo", "--once")).toEqual({ status: 0, stdout: ending, stderr: "" });
+
+  await reportsRollout(join(folder, "node_modules/.bin/signalman"), context);
 });
+
+/** `run` reports a rollout, and stops on SIGTERM. */
+async function reportsRollout(program: string, context: TestContext): Promise<void> {
+  const stage = await SimulatedStage.start({ program });
+  context.onTestFinished(async () => void (await stage.stop()));
+  await stage.product.ready(patienceMs);
+  stage.notify("shop", { destinations: [{ name: "status", github: { commitStatus: {} } }, stage.webhook("shop")] });
+  await until("the Notification is accepted", () => stage.condition("shop", "Ready").startsWith("True"));
+  const sha = await stage.commit("shop");
+  stage.addGitRepo("shop");
+  await until("the status is green", () => stage.status("shop", sha) === "success Deployed to 2/2 clusters");
+  await until("the receiver is told", () => stage.hooks("shop").some((it) => it.body.includes(sha)));
+  context.expect(await stage.product.stop()).toBe(0);
+}
 
 /** The page's script, as the installed board serves it. */
 async function servedScript(folder: string): Promise<string> {

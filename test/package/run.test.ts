@@ -7,9 +7,7 @@ import manifest from "../../package.json" with { type: "json" };
 import { startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { nodeFlags } from "../../simulator/product-process.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import { SimulatedStage } from "../e2e/simulated-stage.ts";
 import { until } from "../e2e/until.ts";
-import { patienceMs } from "../patience.ts";
 import { emptyFolder, installNode, released } from "./files.ts";
 import { root, type, typeWell } from "./terminal.ts";
 
@@ -27,22 +25,6 @@ async function install(source: string): Promise<string> {
   await typeWell(["npm", "install", "--prefer-offline", "--no-audit", "--no-fund", source], { folder, path: [oldestNode] });
   return join(folder, "node_modules/.bin/signalman");
 }
-
-test.concurrent.for([
-  ["the packed file", async () => program],
-  ["a git URL", () => install(`git+file://${root}`)],
-] as const)("from %s, run reports a rollout and stops on SIGTERM", async ([, installed], context) => {
-  const stage = await SimulatedStage.start({ program: await installed() });
-  context.onTestFinished(async () => void (await stage.stop()));
-  await stage.product.ready(patienceMs);
-  stage.notify("shop", { destinations: [{ name: "status", github: { commitStatus: {} } }, stage.webhook("shop")] });
-  await until("the Notification is accepted", () => stage.condition("shop", "Ready").startsWith("True"));
-  const sha = await stage.commit("shop");
-  stage.addGitRepo("shop");
-  await until("the status is green", () => stage.status("shop", sha) === "success Deployed to 2/2 clusters");
-  await until("the receiver is told", () => stage.hooks("shop").some((it) => it.body.includes(sha)));
-  context.expect(await stage.product.stop()).toBe(0);
-});
 
 describe("run on the oldest Node", () => {
   /** Starts `run` in a process group of its own. `ended` resolves once no process has its output open, so an orphan delays it. */

@@ -17,6 +17,9 @@ const exampleOf = (file: string) => examples.find((it) => it.file === file)?.tex
 const greenContexts = ({ requests }: Played) =>
   new Set(requests.map(bodyOf).flatMap((it) => (it.state === "success" ? (it.context ?? []) : [])));
 
+/** A recording ends, so a gate would look for a check-in for a whole day. */
+const withoutGate = (example: string) => example.replace(/ +destinations:\n +- name: gate\n.*\n.*\n/, "");
+
 /** What a reader who copied the example would not want. */
 function faultsOf({ requests, problems }: Played): readonly string[] {
   // A webhook may comment on an issue of its own as often as it likes.
@@ -90,7 +93,7 @@ test.each([
 ])("%s.md quotes what the guide's stages say in the recording %s: %s", async (page, name, words) => {
   const path = `test/recordings/stages/${name}`;
   const args = [`${path}.jsonl.gz`, "--commits", `${path}.commits.jsonl`, "--github-confirms", "--notification", "-"];
-  const { stdout } = await runCommand(replay, args, exampleOf("docs/guide/stages.md"));
+  const { stdout } = await runCommand(replay, args, withoutGate(exampleOf("docs/guide/stages.md")));
   expect(textOf(`docs/guide/${page}.md`)).toContain(words);
   expect(stdout.match(/"description":.*/g)?.join("\n")).toContain(words);
 });

@@ -3,9 +3,10 @@ import { describe, expect, test } from "vitest";
 import { seededRandom } from "../../simulator/world/seeded-random.ts";
 import { type Perturbation, perturbations } from "./perturb.ts";
 import { type Replayed, recordingsFolder, replayed, successes } from "./replayed.ts";
+import { isNight } from "../night.ts";
 
 const files = readdirSync(recordingsFolder).filter((it) => it.endsWith(".jsonl.gz"));
-const seeds = [1, 2];
+const seeds = isNight ? [1, 2] : [1];
 
 /** Finds false successes. Watches may lag, so a success is false only if it was never true in the `lagMsMax` before it. */
 function lies(told: Replayed, lagMsMax: number): readonly { readonly ms: number; readonly commit: string }[] {

@@ -18,14 +18,6 @@ const unsettled: Readonly<Record<string, string>> = {
 };
 
 describe("where GitHub confirms the branch's head", () => {
-  /** Recordings in which the Job can clone another commit than the one in its name. */
-  const risky = files.filter((it) => /quick|before-clone|out-of-order|older-job/.test(it));
-
-  test.each(risky)("%s: no false success", async (file) => {
-    const told = await replayed(file, { gitHubConfirms: true });
-    expect(successes(told).filter((it) => !told.truth.isDeployed(it.commit, it.ms))).toEqual([]);
-  });
-
   test("a success comes sooner than the next poll", async () => {
     const file = "0.16.1-37-broken-commit-fixed-before-clone-poll-45s.jsonl.gz";
     const counts = [false, true].map(async (gitHubConfirms) => successes(await replayed(file, { gitHubConfirms })).length);

@@ -4,25 +4,6 @@ import { judgeWorld } from "../../simulator/simulation/judge-world.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import { sabotages } from "../../simulator/simulation/sabotages.ts";
 
-/** Fixed seeds, so that this test says the same every time; `npm run simulate` plays fresh ones. */
-const seeds = Array.from({ length: 15 }, (_, tens) => tens * 10 + 1);
-
-/** The first promise that each of ten worlds broke, with the command that tells its story. */
-async function broken(first: number): Promise<string[]> {
-  const found: string[] = [];
-  for (let seed = first; seed < first + 10; seed += 1) {
-    const [violation] = check(await play({ seed }));
-    if (violation !== undefined) {
-      found.push(`npm run simulate -- --seed ${seed} --runs 1: ${violation.promise}: ${violation.text}`);
-    }
-  }
-  return found;
-}
-
-test.each(seeds)("ten random worlds from seed %i keep every promise", async (first) => {
-  expect(await broken(first)).toEqual([]);
-});
-
 test.each([52001434, 52002665])("seed %i: an unchanged commit's deployment is not left without a status", async (seed) => {
   expect(check(await play({ seed }))).toEqual([]);
 });

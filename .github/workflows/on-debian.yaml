@@ -1,12 +1,13 @@
-# `.ci/long`, for the nightly and the release workflow.
-name: Long checks
+# Runs `.ci/run` or `.ci/long` on the machine that they need.
+name: Checks on Debian
 on:
   workflow_call:
-  workflow_dispatch:
+    inputs:
+      script: { type: string, required: true }
 permissions:
   contents: read
 jobs:
-  long:
+  checks:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     # The node needs Debian 12, root, and the right to run containers. Their layers cannot lie on this container's own overlay.
@@ -22,9 +23,9 @@ jobs:
           persist-credentials: false
           # The images of earlier releases are built from their commits.
           fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/long
+      - run: ${{ inputs.script }}

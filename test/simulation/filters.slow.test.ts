@@ -10,9 +10,12 @@ import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.
 import { hostEvents } from "../../src/core/destination/event-types.ts";
 import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import type { WrittenDestination } from "../../src/core/notification/schema/written-destination.ts";
+import { isNight } from "../night.ts";
 
 /** Few worlds have a failure that lasts until it is reported and then ends. Only those put a filter to the test. */
-const seeds = Array.from({ length: 600 }, (_, index) => index + 1).filter((seed) => illnessStory(seed, 0).length > 0);
+const seeds = Array.from({ length: isNight ? 600 : 200 }, (_, index) => index + 1).filter(
+  (seed) => illnessStory(seed, 0).length > 0,
+);
 
 /** Plays a random world, faults included, with some fields of each destination replaced. */
 async function playWith(

@@ -7,12 +7,16 @@ import { readmeInstall } from "../samples/readme-install.ts";
 import { recipeSpec } from "../samples/recipe.ts";
 import { recordingsFolder } from "./replayed.ts";
 import { StatusTables } from "./status-tables.ts";
+import { RecordedTruth } from "./recorded-truth.ts";
+import { howToAccept } from "../wording/accept.ts";
 
-// Any change of wording shows in the diff of texts.txt. `npx vitest run --project histories test/replay/texts --update` writes it.
+// Each recording is replayed once here. Its successes are held against what ran, and its words against texts.txt.
 // "status" is a commit status for the whole GitRepo. "by-app" is one of the README's install, if the whole GitRepo has no such
 // text. "table" is what `signalman status` prints at the end, and "failing" is a row that it had when something began to fail.
 
-const files = readdirSync(recordingsFolder, { recursive: true, encoding: "utf8" }).filter((it) => /(?<!made-.*)\.gz$/.test(it));
+const files = readdirSync(recordingsFolder, { recursive: true, encoding: "utf8" })
+  .filter((it) => /(?<!made-.*)\.gz$/.test(it))
+  .toSorted();
 const gitea = { apiUrl: "https://gitea.example.com", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
 
 /** These were fed, which their recordings do not show. */
@@ -40,8 +44,8 @@ function destinationsByApp(onHost: (kind: object) => object): readonly object[] 
   ];
 }
 
-/** The statuses, comments, chat messages, App events and tables of a recording. Each text stands once, where it first came. */
-async function textsOf(file: string, { as = (it: Recording) => it, isByApp = true } = {}): Promise<readonly string[]> {
+/** The requests of a recording, and the texts of those and of its tables. Each text stands once, where it first came. */
+async function replay(file: string, { as = (it: Recording) => it, isByApp = true } = {}) {
   const path = resolve(recordingsFolder, file);
   const [recording, commitsPath] = [as(await readRecording(path)), path.replace(".jsonl.gz", ".commits.jsonl")];
   const isBesideGitea = file.startsWith("beside-gitea/");
@@ -58,15 +62,18 @@ async function textsOf(file: string, { as = (it: Recording) => it, isByApp = tru
     spec: { helmOps: {}, ...spec },
   }));
   const commits = existsSync(commitsPath) ? await readCommits(commitsPath) : recording.meta.git;
-  const [lines, tables] = [new Set<string>(), new StatusTables()];
-  const replay = { recording, commits, notifications, gitHubConfirms: true, histories: tables.store };
-  await replayRecording(replay, (it) => lines.add(lineOf(it)));
+  const [requests, tables] = [[] as ReplayedRequest[], new StatusTables()];
+  await replayRecording({ recording, commits, notifications, gitHubConfirms: true, histories: tables.store }, (it) =>
+    requests.push(it),
+  );
+  const lines = new Set(requests.map(lineOf));
   const repeatsStatus = (line: string) => line.startsWith("  by-app ") && lines.has(line.replace("by-app", "status"));
-  return [
+  const texts = [
     ...[...lines].filter((it) => !repeatsStatus(it)),
     ...tables.rowsAtFailures().map((it) => labelled("failing", it)),
     ...tables.table().map((it) => labelled("table", it)),
   ];
+  return { requests, texts };
 }
 
 function lineOf({ destination, request }: ReplayedRequest): string {
@@ -96,18 +103,34 @@ function labelled(label: string, text: string): string {
   return `  ${label.padEnd(7)} ${text.replaceAll(/\b[0-9a-f]{7}(?:[0-9a-f]{33})?\b/g, sha)}`.trimEnd();
 }
 
+/** A recording's part of texts.txt, and the requests of its replay. */
+async function toldOf(file: string) {
+  const { requests, texts: plain } = fedUnseen.test(file) ? { requests: [], texts: [] } : await replay(file);
+  // Only what goes wrong on a cluster reads differently if a Secret feeds the bundle.
+  const hasErrors =
+    fedUnseen.test(file) ||
+    (file.includes("/") && plain.some((it) => /^ {2}(?:status|comment|slack).*(?:not ready|clusters failed)/.test(it)));
+  // That replay leaves out the destinations by app, which double its time and withhold the same words.
+  const again = hasErrors ? (await replay(file, { as: fed, isByApp: fedUnseen.test(file) })).texts : [];
+  const ofFed = again.filter((it) => !plain.includes(it));
+  return { requests, lines: [file, ...plain, ...(ofFed.length > 0 ? ["  if a Secret feeds the bundles:", ...ofFed] : []), ""] };
+}
+
+const linesByFile = new Map<string, readonly string[]>();
+
+// Only the recordings in the top folder say what ran.
+test.each(files.filter((it) => !it.includes("/")))("%s: each success is true", async (file) => {
+  const { requests, lines } = await toldOf(file);
+  linesByFile.set(file, lines);
+  const truth = new RecordedTruth(resolve(recordingsFolder, file));
+  const statuses = requests.filter((it) => it.destination === "status");
+  const successes = statuses.filter((it) => (it.request.body as { state: string }).state === "success");
+  expect(statuses).not.toEqual([]);
+  expect(successes.filter(({ request, ms }) => !truth.isDeployed(request.url.split("/").at(-1)!, ms))).toEqual([]);
+});
+
 test("each real recording has the texts of texts.txt", async () => {
   const lines: string[] = [];
-  for (const file of files.toSorted()) {
-    const plain = fedUnseen.test(file) ? [] : await textsOf(file);
-    // Only what goes wrong on a cluster reads differently if a Secret feeds the bundle.
-    const hasErrors =
-      fedUnseen.test(file) ||
-      (file.includes("/") && plain.some((it) => /^ {2}(?:status|comment|slack).*(?:not ready|clusters failed)/.test(it)));
-    // A second replay leaves out the destinations by app, which double its time and withhold the same words.
-    const again = { as: fed, isByApp: fedUnseen.test(file) };
-    const ofFed = hasErrors ? (await textsOf(file, again)).filter((it) => !plain.includes(it)) : [];
-    lines.push(file, ...plain, ...(ofFed.length > 0 ? ["  if a Secret feeds the bundles:", ...ofFed] : []), "");
-  }
-  await expect(lines.join("\n")).toMatchFileSnapshot("texts.txt");
+  for (const file of files) lines.push(...(linesByFile.get(file) ?? (await toldOf(file)).lines));
+  await expect(lines.join("\n"), howToAccept).toMatchFileSnapshot("texts.txt");
 });

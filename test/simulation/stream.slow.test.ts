@@ -6,6 +6,7 @@ import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
 import { sampleRule } from "../samples/rollout.ts";
 import { type Fault, StreamWorld } from "./stream-world.ts";
 import { changeStream } from "../../src/core/delivery/stream/change.ts";
+import { isNight } from "../night.ts";
 
 /** mulberry32: small, seeded, good enough to draw faults. */
 function random(seed: number): () => number {
@@ -111,7 +112,7 @@ function sequenceViolations(world: StreamWorld): string[] {
 }
 
 const seeds = Array.from({ length: 3_000 }, (_, index) => index + 1);
-const allOf = (rule: Rule) => seeds.flatMap((seed) => play(seed, rule));
+const allOf = (rule: Rule) => seeds.slice(0, isNight ? Infinity : 300).flatMap((seed) => play(seed, rule));
 const breaksWith = (forget: (state: DeliveryState) => void) =>
   seeds.some((seed) => play(seed, sampleRule("webhook"), forget).length > 0);
 

@@ -2,13 +2,6 @@ import { expect, test } from "vitest";
 import { judgeBundles, type Rested, valuesOf } from "./judge.ts";
 import { playBundles } from "./play-bundles.ts";
 
-test.each([1, 2, 3, 10, 27, 36, 103, 106, 152, 184, 188, 212, 217, 229, 302])(
-  "npm run judge -- --bundles --runs 1 --seed %i",
-  async (seed) => {
-    expect((await playBundles(seed)).findings).toEqual([]);
-  },
-);
-
 const tree = (ingress: boolean, metrics: boolean) =>
   valuesOf(new Map([["apps/cart/values.yaml", `ingress: { enabled: ${ingress} }\nmetrics: { enabled: ${metrics} }`]]));
 

@@ -1,17 +1,10 @@
-import { expect, test } from "vitest";
+import { test } from "vitest";
 import type { GitRepoRecord } from "../../src/core/fleet/record.ts";
 import { broken } from "../../src/core/verdict/ready-rule/clause.ts";
 import { readyRule } from "../../src/core/verdict/ready-rule/ready-rule.ts";
 import { playMishaps } from "./play-mishaps.ts";
 import type { Shop } from "./world.ts";
-
-const first = Number(process.env["PROPERTY_SEED"] ?? 1);
-const seeds = Array.from({ length: 8 }, (_, index) => first + index);
-
-test.each(seeds)("mishaps %i: no author is blamed, nothing gone is green, and each alert has its trouble", async (seed) => {
-  const { story, findings } = await playMishaps(seed);
-  expect(findings, story.join("\n")).toEqual([]);
-});
+import { expectFound } from "../random-stories/sabotage.ts";
 
 /** Fleet's error names the folder of a changed app, and a cause that the change may have. */
 function misleadingError(it: Shop): void {
@@ -46,8 +39,5 @@ test.each([
   ["a deleted Bundle is taken as wanted", overlooking("bundles"), /^a deleted app is green/],
   ["a lost label goes unnoticed", overlooking("deployments"), /^a loss is unheard/],
 ])("sabotage: it is found if %s", async (_, sabotage, finding) => {
-  const findings: string[] = [];
-  for (let seed = 1; seed <= 12 && !findings.some((it) => finding.test(it)); seed += 1)
-    findings.push(...(await playMishaps(seed, sabotage)).findings);
-  expect(findings).toContainEqual(expect.stringMatching(finding));
+  await expectFound(finding, (seed) => playMishaps(seed, sabotage));
 });

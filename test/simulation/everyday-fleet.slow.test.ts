@@ -1,11 +1,15 @@
 import { expect, test } from "vitest";
 import { playScenario } from "../scenarios/player.ts";
 import { parseScenario, receivedMark } from "../scenarios/scenario.ts";
+import { isNight } from "../night.ts";
 
 const apps = Array.from({ length: 50 }, (_, index) => `app${index}`);
 const clusters = Array.from({ length: 100 }, (_, index) => `c${index}`);
 
-/** One pull request every two hours. app0 is broken all day, and the sixth pull request breaks a second app. */
+/** Half of the time between two pull requests. At night, the story takes a whole day. */
+const pause = isNight ? "1h" : "12m";
+
+/** app0 is broken all the time, and the sixth pull request breaks a second app. */
 const pullRequests = Array.from({ length: 12 }, (_, index) => ({
   number: index + 1,
   app: `app${1 + 4 * index}`,
@@ -28,11 +32,11 @@ const day = [
   "wait 10m",
   ...pullRequests.map(
     ({ number, app, outcome }) =>
-      `merge m${number} as ${number} at ${app} ${outcome}\nwait 1h\n${number === 8 ? "crash\n" : ""}wait 1h`,
+      `merge m${number} as ${number} at ${app} ${outcome}\nwait ${pause}\n${number === 8 ? "crash\n" : ""}wait ${pause}`,
   ),
 ];
 
-test("a day of 50 GitRepos on 100 clusters, 3 of them off: each author hears of their own change, and of no other", async () => {
+test("50 GitRepos on 100 clusters, 3 of them off: each author hears of their own change, and of no other", async () => {
   const afterMerges = (await playScenario(parseScenario(day.join("\n")))).split(/^merge m.*$/m).slice(1);
   expect(afterMerges).toHaveLength(pullRequests.length);
   for (const { number, app, outcome } of pullRequests) {

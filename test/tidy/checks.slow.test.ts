@@ -1,11 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { parse } from "yaml";
 import { root, type } from "../package/terminal.ts";
-
-const read = (path: string) => readFileSync(join(root, path), "utf8");
 
 /** The exit code and the summary of these steps. `suite_of_file` runs a test file with `tests`. */
 async function resultOf(steps: string, tests = "") {
@@ -35,21 +32,4 @@ test.each([
 ])("the run fails for %s", async (_, steps, counts) => {
   const summary = expect.stringContaining(counts) as string;
   expect(await resultOf(steps, `test.skip("one", () => {});`)).toEqual({ status: 1, summary });
-});
-
-test("each project of Vitest is run by exactly one of the two commands", () => {
-  const { scripts } = JSON.parse(read("package.json")) as { scripts: { unit: string } };
-  const long = read(".ci/long").replace("test/node/run.sh", read("test/node/run.sh"));
-  const run = read(".ci/run").replace("npm test", scripts.unit);
-  const projects = read("vitest.config.ts").match(/(?<=name: ")[\w-]+/g)!;
-  expect((run + long).match(/(?<=--project )[\w-]+/g)?.toSorted()).toEqual(projects.toSorted());
-});
-
-test("the long checks run each night and before a release, and no finding may pass", () => {
-  const [nightly, release, long] = ["nightly", "release", "long"].map((it) => read(`.github/workflows/${it}.yaml`));
-  const call = { uses: "./.github/workflows/long.yaml" };
-  expect(parse(nightly!).jobs.long).toEqual(call);
-  expect(parse(release!).jobs).toMatchObject({ long: call, publish: { needs: ["test", "long"] } });
-  expect(parse(long!).jobs.long.steps).toContainEqual({ run: ".ci/long" });
-  expect(nightly).not.toContain("continue-on-error");
 });

@@ -1,0 +1,127 @@
+import { expect, test } from "vitest";
+import { deploysMs, startStory } from "../apps/agreement-story.ts";
+import { withOutages } from "../apps/faults.ts";
+import { apps, failsMs } from "../apps/on-call.ts";
+import { bundles } from "../bundles/estate.ts";
+import { release, type Shop, startShop } from "../mishaps/world.ts";
+import { knownStoryFaultOf, knownStoryFaults } from "./known-faults.ts";
+
+interface Shown {
+  /** Plays the shortest story, and returns what people were told. */
+  readonly play: () => Promise<readonly string[]>;
+  readonly wrong: RegExp;
+  /** A finding, and the acts of a random story that it needs. */
+  readonly finding: string;
+  readonly acts: readonly string[];
+}
+
+async function setLabels(it: Shop, stages: Readonly<Record<string, string>>): Promise<void> {
+  for (const [cluster, stage] of Object.entries(stages)) it.fleet.setClusterLabels(cluster, stage === "" ? {} : { stage });
+  await it.pass(deploysMs);
+}
+
+async function block(it: Shop): Promise<void> {
+  it.setChartFault("serverDown");
+  await it.merge("Cart", release("cart"), deploysMs);
+}
+
+const noCluster = ["c1", "c2", "c3"].map((it) => `${it} loses its label;`);
+const blocked = ["the chart's server is down;", "#3 raises cart;"];
+
+const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
+  "two-fleet-yamls-in-one-poll": {
+    async play() {
+      await using it = await startStory({ files: apps("cart", "rules") });
+      await it.merge("Break", { "apps/rules/fleet.yaml": "a: [\n" }, 0);
+      await it.merge("Add", apps("wiki"), deploysMs);
+      return it.chat();
+    },
+    wrong: /rules and wiki failed/,
+    finding: "#9 changed another app: house: rules and wiki failed in prod: Fleet could not apply this commit",
+    acts: ["#6 remove wiki; 0 ms", "#9 fleet.yaml is a: [; 0 ms; ; 0 ms", "#10 bump wiki; 0 ms"],
+  },
+  "held-up-by-another-broken-change": {
+    async play() {
+      await using it = await startStory({ files: apps("cart"), hasStages: true });
+      withOutages(it).hostMs = it.now() + 300_000;
+      await it.merge("Typo", { ...bundles({ "apps/wiki": "nowhere/wiki:1" }), "apps/wiki/staging.yaml": "value: 1\n" });
+      await it.merge("Odd", { "apps/wiki/odd.yaml": "kind: Nothing\n" }, failsMs);
+      return await it.toldTo(2);
+    },
+    wrong: /Held up by #1/,
+    finding:
+      'cause: house-apps-wiki on c1: the status says "Held up by #4, which failed in the same rollout", but the app is refused',
+    acts: ["#4 wrongTag wiki; 0 ms", "#6 refuse wiki; 0 ms"],
+  },
+  "unconfirmed-without-any-cluster": {
+    async play() {
+      await using it = await startShop();
+      it.deleteBundle("pay");
+      await it.pass();
+      await setLabels(it, { c1: "", c2: "" });
+      await setLabels(it, { c1: "dev", c2: "prod" });
+      it.forceSync();
+      await it.pass();
+      return await it.toldTo(1);
+    },
+    wrong: /Not confirmed/,
+    finding: 'a change that runs is not green: #4 of cart has "failure: Not confirmed: 2f24e19 runs"',
+    acts: noCluster,
+  },
+  "unchanged-without-any-cluster": {
+    async play() {
+      await using it = await startShop();
+      await setLabels(it, { c1: "" });
+      for (const app of ["cart", "pay"]) it.deleteBundle(app);
+      await it.pass();
+      for (const stages of [{ c1: "dev" }, { c2: "" }, { c1: "" }]) await setLabels(it, stages);
+      await it.merge("Pay", release("pay", 3), failsMs);
+      return await it.toldTo(2);
+    },
+    wrong: /success: No changes/,
+    finding: 'a success for what never ran: #3 of pay has "success: No changes"',
+    acts: ["the Bundle of pay is deleted;", ...noCluster],
+  },
+  "blamed-in-a-stage-that-returned": {
+    async play() {
+      await using it = await startShop();
+      await setLabels(it, { c1: "" });
+      await it.merge("Pay", release("pay", 3), deploysMs);
+      await block(it);
+      await setLabels(it, { c1: "dev" });
+      it.deleteBundle("pay");
+      await it.pass();
+      return it.chat();
+    },
+    wrong: /❌ pay failed in dev .*by author2/,
+    finding: 'an author is blamed in the chat: {"text":"❌ pay failed in dev · c1: its Bundle was deleted',
+    acts: [...blocked, "c1 gets its label;", "the Bundle of pay is deleted;"],
+  },
+  "uninstalled-for-a-cluster-that-left": {
+    async play() {
+      await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });
+      it.deleteBundle("pay");
+      await it.pass();
+      await block(it);
+      await setLabels(it, { c2: "" });
+      it.setChartFault(null);
+      await it.merge("Pay", release("pay", 3), deploysMs);
+      return it.chat();
+    },
+    wrong: /🗑️ pay is uninstalled.* by author3/,
+    finding: 'an author is blamed in the chat: {"text":"🗑️ pay is uninstalled · Raise pay by author4"',
+    acts: ["the Bundle of pay is deleted;", ...blocked, "c2 loses its label;"],
+  },
+};
+
+test.each(Object.entries(shown))("the story %s is expected to fail", async (_, { play, wrong }) => {
+  const remedy = "It is fixed. Make its story a test, and take it out of known-faults.ts and guarantees-in-detail.md";
+  expect((await play()).join("\n"), remedy).toMatch(wrong);
+});
+
+test.each(Object.entries(shown))("%s is recognised only with all of its acts", (name, { finding, acts }) => {
+  const { kind } = knownStoryFaults[name as keyof typeof shown];
+  expect(knownStoryFaultOf(finding, { kind, story: acts })).toBe(name);
+  expect(knownStoryFaultOf("a loss is unheard: pay on c1", { kind, story: acts })).toBeNull();
+  for (const act of acts) expect(knownStoryFaultOf(finding, { kind, story: acts.filter((it) => it !== act) }), act).toBeNull();
+});

@@ -1,0 +1,68 @@
+import type { Kind } from "./kinds.ts";
+
+/** An open fault. known-faults.test.ts has its shortest story, and the guarantees say what a user can meet. */
+interface KnownFault {
+  readonly kind: Kind;
+  readonly finding: RegExp;
+  /** Whether the story has the fault's situation. It gets one line for each act, and what the finding's groups have matched. */
+  readonly appliesTo: (story: string, groups: readonly string[]) => boolean;
+}
+
+/** True if the GitRepo has had no cluster at some time. */
+function hadNoCluster(story: string): boolean {
+  let left = 3;
+  return [...story.matchAll(/ (loses|gets) its label/g)].some(([, verb]) => (left += verb === "gets" ? 1 : -1) === 0);
+}
+
+/** The parts of a story in which a Job fails for the chart: from the first Job after its server went down, to the next good one. */
+function whileBlocked(story: string): readonly string[] {
+  return (
+    story.match(
+      /(?<=server is down;(?:(?!server is back)[^])*)^(?:#\d+ raises|a forced sync)[^]*?(?:server is back[^]*?^(?:#\d|a forced)|$(?![^]))/gm,
+    ) ?? []
+  );
+}
+
+export const knownStoryFaults = {
+  "two-fleet-yamls-in-one-poll": {
+    kind: "apps",
+    finding: /^(?:#\d+ changed another app|change: .* cites #\d+): .* rules and ([\w-]+) failed .* could not apply this commit/,
+    appliesTo: (story, [app]) =>
+      new RegExp(`remove ${app};[^]*is a: \\[;.* (?:0|5000) ms\\n(?:.* 0 ms\\n)?#\\d+ \\w+ ${app};`).test(story),
+  },
+  "held-up-by-another-broken-change": {
+    kind: "apps",
+    finding: /^cause: house-apps-([\w-]+) .* "Held up by #(\d+), which failed in the same rollout", but the app is refused$/,
+    appliesTo: (story, [app, number]) => new RegExp(`#${number} wrongTag ${app};(?:(?!\\nrest)[^])* refuse ${app};`).test(story),
+  },
+  "unconfirmed-without-any-cluster": {
+    kind: "mishaps",
+    finding: /^a change that runs is not green: .* "failure: Not confirmed: /,
+    appliesTo: hadNoCluster,
+  },
+  "unchanged-without-any-cluster": {
+    kind: "mishaps",
+    finding: /^a success for what never ran: #\d+ of (\w+) has "success: No changes"$/,
+    appliesTo: (story, [app]) => hadNoCluster(story) && story.includes(`the Bundle of ${app} is deleted`),
+  },
+  "blamed-in-a-stage-that-returned": {
+    kind: "mishaps",
+    finding: /^an author is blamed in the chat: .*"❌ .* failed in .*: its Bundle was deleted/,
+    appliesTo: (story) => whileBlocked(story).some((it) => /gets its label[^]* is deleted/.test(it)),
+  },
+  "uninstalled-for-a-cluster-that-left": {
+    kind: "mishaps",
+    finding: /^an author is blamed in the chat: .*"🗑️ (\w+) is uninstalled(?:; the failure is over)? · Raise /,
+    appliesTo: (story, [app]) =>
+      whileBlocked(story).some((it) => it.includes("loses its label")) && story.includes(`the Bundle of ${app} is deleted`),
+  },
+} satisfies Record<string, KnownFault>;
+
+/** The name of the known fault that a finding shows; null if it is a new one. */
+export function knownStoryFaultOf(text: string, { kind, story }: { kind: Kind; story: readonly string[] }): string | null {
+  const isShown = (fault: KnownFault) => {
+    const groups = fault.kind === kind ? fault.finding.exec(text)?.slice(1) : undefined;
+    return groups !== undefined && fault.appliesTo(story.join("\n"), groups);
+  };
+  return Object.entries<KnownFault>(knownStoryFaults).find(([, it]) => isShown(it))?.[0] ?? null;
+}
