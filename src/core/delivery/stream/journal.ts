@@ -128,8 +128,8 @@ function changeShownBy(rollout: Rollout, turns: readonly SeenCommit[]): SeenComm
     return rollout.applied && rollout.waitingFor.every(({ code }) => code !== "BundleCommit" && code !== "BundleNotObserved")
       ? "none"
       : undefined;
-  // The author of a repair waits for its outcome, also where an unhealthy app keeps the rollout from succeeding (`turnAfter`).
-  if (rollout.changed || (rollout.isRepair === true && rollout.phase === "failed")) return "some";
+  // The author of a repair waits for its outcome in every target, also where an unhealthy app keeps the rollout from succeeding.
+  if (rollout.changed || rollout.isRepair === true) return "some";
   return rollout.phase === "ready" || rollout.failure?.kind === "cluster" || looksSettled(rollout) ? "none" : undefined;
 }
 

@@ -118,7 +118,7 @@ export function ownStatuses(draft: Draft): OwnStatuses | undefined {
   });
   // A commit that Fleet skipped needs a pending status only once a later commit has an outcome. Without a status, the `wait`
   // command would take that outcome for the skipped commit's.
-  const lastOutcome = all.findLastIndex((it) => it.state !== "pending" && it.over !== "pending");
+  const lastOutcome = all.findLastIndex((it) => it.state !== "pending" && it.over !== "pending" && it.over !== "unsuccessful");
   return { commits: all.filter((it, index) => due.has(it.commit) || index < lastOutcome), heads: headStatuses(news, draft) };
 }
 

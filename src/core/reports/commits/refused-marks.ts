@@ -8,8 +8,9 @@ import type { StreamState } from "../../delivery/stream/stream.ts";
 const refusals: ReadonlySet<string> = new Set<ParkCode>(["NotFound", "Gone", "NotInstalled", "NotOnGitHub", "Refused"]);
 
 /**
- * Forgets the marks that were only intended, if the repository refuses the stream: there is nothing to close. A repository
- * that has taken a mark before may also have taken one whose answer a crash has lost, so its marks all stay. Returns true if any was forgotten.
+ * Forgets the marks that were only intended, if the repository refuses the stream: there is nothing to close. A repository that
+ * has taken a mark before may also have taken one whose answer a crash has lost, so its marks all stay. Returns true if any was
+ * forgotten.
  */
 export function forgetRefusedMarks(stream: StreamState): boolean {
   const { front, journal, acknowledged } = stream;
