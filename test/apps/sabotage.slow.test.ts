@@ -19,11 +19,11 @@ function forgettingFailures(it: OnCall): void {
 test.each([
   ["a failure is not sent", dropping(/^\{"type":"AppFailed"/), /failure is unheard/],
   ["a success is not sent", dropping(/^\{"type":"AppDeployed"/), /change is unheard/],
-  ["an alert is not resolved", dropping(/"event_action": "resolve"/), /alert is left open/],
+  ["an alert is not resolved", dropping(/"event_action": "resolve"/), /alert is left open/, 2],
   ["a restart forgets the open failures", forgettingFailures, /told twice/],
   ["an event has another stage than the board", altering(/"stage":"prod"/, '"stage":"live"'), /^stage: .* has the stage "live"/],
-])("sabotage: it is found if %s", async (_, sabotage, finding) => {
-  await expectFound(finding, (seed) => playApps(seed, sabotage));
+])("sabotage: it is found if %s", async (_, sabotage, finding, first?: number) => {
+  await expectFound(finding, (seed) => playApps(seed, sabotage), first);
 });
 
 function withGauge(change: (series: readonly string[]) => string[]) {
@@ -35,11 +35,11 @@ function withGauge(change: (series: readonly string[]) => string[]) {
 
 test.each([
   ["an outage is not paged", dropping(/"trigger".*no longer healthy/s), /^no alert: .* is down/],
-  ["an alert is not resolved", dropping(/"event_action": "resolve"/), /^an alert is left open/],
+  ["an alert is not resolved", dropping(/"event_action": "resolve"/), /^an alert is left open/, 5],
   ["an outage goes under the key of an edit", altering(/\+down/, ""), /^copied: nobody was called/],
   ["a page counts too few clusters", altering(/\d\/4 clusters/, "1/4 clusters"), /^its growth is unheard/],
   ["the gauge lacks a series", withGauge((series) => series.slice(1)), /^a series is missing/],
   ["the gauge keeps a series", withGauge((series) => [...series, "prod wiki down"]), /^a series is left over/],
-])("sabotage at night: it is found if %s", async (_, sabotage, finding) => {
-  await expectFound(finding, (seed) => playAlerts(seed, sabotage));
+])("sabotage at night: it is found if %s", async (_, sabotage, finding, first?: number) => {
+  await expectFound(finding, (seed) => playAlerts(seed, sabotage), first);
 });

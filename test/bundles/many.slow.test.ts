@@ -4,6 +4,7 @@ import { columnsOf } from "../samples/ask-history.ts";
 import { bundles, startEstate } from "./estate.ts";
 import { app, one, typo } from "./pod-estate.ts";
 import { everyCluster } from "../workloads/downstream.ts";
+import { isNight } from "../night.ts";
 
 test("1,500 bundles are stored whole, and a change of the last one is told after a restart", async () => {
   const names = [...Array.from({ length: 1_499 }, (_, index) => `app${hash("sha1", String(index)).slice(0, 10)}`), "wiki"];
@@ -18,7 +19,7 @@ test("1,500 bundles are stored whole, and a change of the last one is told after
   expect(Math.max(...streams.map((text) => text.length))).toBeLessThan(131_072);
 });
 
-test("the Pods of 10 clusters and of 1,000 cost the same requests, also if they refuse", async () => {
+test("the Pods of 10 clusters and of many cost the same requests, also if they refuse", async () => {
   const play = async (count: number) => {
     await using it = await startEstate({ files: one, workloadAccess: everyCluster });
     const { fleet, downstream } = it.stage;
@@ -36,7 +37,7 @@ test("the Pods of 10 clusters and of 1,000 cost the same requests, also if they 
     downstream.refusing = fleet.clusterNames;
     return [...counts, await requestsFor(typo)];
   };
-  expect([await play(10), await play(1_000)]).toEqual([
+  expect([await play(10), await play(isNight ? 1_000 : 200)]).toEqual([
     [1, 12, 13],
     [1, 12, 13],
   ]);

@@ -34,10 +34,10 @@ const overlooking = (kind: "bundles" | "deployments") => (it: Shop) => {
 };
 
 test.each([
-  ["a chart's server is taken for a change's fault", misleadingError, /^an author is blamed/],
-  ["a forced sync waits for the field that Fleet has lost", awaitingOneField, /^an alert without trouble/],
+  ["a chart's server is taken for a change's fault", misleadingError, /^an author is blamed/, 6],
+  ["a forced sync waits for the field that Fleet has lost", awaitingOneField, /^an alert without trouble/, 3],
   ["a deleted Bundle is taken as wanted", overlooking("bundles"), /^a deleted app is green/],
   ["a lost label goes unnoticed", overlooking("deployments"), /^a loss is unheard/],
-])("sabotage: it is found if %s", async (_, sabotage, finding) => {
-  await expectFound(finding, (seed) => playMishaps(seed, sabotage));
+])("sabotage: it is found if %s", async (_, sabotage, finding, first?: number) => {
+  await expectFound(finding, (seed) => playMishaps(seed, sabotage), first);
 });

@@ -132,5 +132,5 @@ test.each(files.filter((it) => !it.includes("/")))("%s: each success is true", a
 test("each real recording has the texts of texts.txt", async () => {
   const lines: string[] = [];
   for (const file of files) lines.push(...(linesByFile.get(file) ?? (await toldOf(file)).lines));
-  await expect(lines.join("\n"), howToAccept).toMatchFileSnapshot("texts.txt");
+  await expect(lines.join("\n"), howToAccept("test/replay")).toMatchFileSnapshot("texts.txt");
 });

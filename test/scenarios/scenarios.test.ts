@@ -11,7 +11,7 @@ const files = readdirSync(directory).filter((name) => name.endsWith(".txt"));
 test.each(files)("%s", async (file) => {
   const text = readFileSync(new URL(file, directory), "utf8");
   const played = await playScenario(parseScenario(text));
-  await expect(played, howToAccept).toMatchFileSnapshot(new URL(file, directory).pathname);
+  await expect(played, howToAccept("test/scenarios")).toMatchFileSnapshot(new URL(file, directory).pathname);
 });
 
 describe("some scenario shows", () => {

@@ -7,7 +7,7 @@ const apps = Array.from({ length: 50 }, (_, index) => `app${index}`);
 const clusters = Array.from({ length: 100 }, (_, index) => `c${index}`);
 
 /** Half of the time between two pull requests. At night, the story takes a whole day. */
-const pause = isNight ? "1h" : "12m";
+const pause = isNight ? "1h" : "6m";
 
 /** app0 is broken all the time, and the sixth pull request breaks a second app. */
 const pullRequests = Array.from({ length: 12 }, (_, index) => ({

@@ -20,9 +20,9 @@ test.each([
 });
 
 test.each([
-  ["misses a spelling of production", 'stage == "prod"', /fails for \[\w.*, but \[\] page/],
+  ["misses a spelling of production", 'stage == "prod"', /fails for \[\w.*, but \[\] page/, 5],
   ["counts every stage", "true", /fails for \[\], but \[\w/],
-])("sabotage: it is found if the filter %s", async (_, when, finding) => {
+])("sabotage: it is found if the filter %s", async (_, when, finding, first?: number) => {
   const sabotage = (it: OnCall) => it.stage.notify("pagerduty", plain(shipped("pagerduty", { when })));
-  await expectFound(finding, (seed) => playPromotions(seed, { sabotage }));
+  await expectFound(finding, (seed) => playPromotions(seed, { sabotage }), first);
 });

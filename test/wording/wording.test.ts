@@ -11,5 +11,5 @@ test.each([
   ["messages", messageLines],
   ["own-statuses", ownStatusLines],
 ])("the words are those of %s.txt", async (name, linesOf) => {
-  await expect(`${linesOf().join("\n")}\n`, howToAccept).toMatchFileSnapshot(`${name}.txt`);
+  await expect(`${linesOf().join("\n")}\n`, howToAccept("test/wording")).toMatchFileSnapshot(`${name}.txt`);
 });
