@@ -53,9 +53,12 @@ test("a change that was held up, and undoes another one, still has the name of i
 });
 
 test("a change that ran while the git host was down has the name of its app, and no later version", async () => {
-  await using it = await startStory({ files });
+  await using it = await startStory({ files, hasLabels: true });
   withOutages(it).hostMs = it.now() + 150_000;
   await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }), 120_000);
   await it.merge("Wiki", bundles({ "apps/wiki": "acme/wiki:2" }), failsMs);
-  expect(await it.toldTo(1)).toEqual(["✅ cart is deployed to c1 and c2", "success: cart deployed to 2/2 clusters"]);
+  expect(await it.toldTo(1)).toEqual([
+    "✅ cart is deployed to staging and prod",
+    "success: cart is deployed to staging and prod",
+  ]);
 });

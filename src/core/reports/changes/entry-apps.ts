@@ -13,7 +13,7 @@ import type { Rollout } from "../../verdict/rollout.ts";
 import { withConfirmedImages } from "../../verdict/bundles/running-images.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import type { Draft } from "../pass.ts";
-import { failingBundles, namedAppsOf, placedAppsOf } from "./name-apps.ts";
+import { failingBundles, placedAppsOf } from "./name-apps.ts";
 import { troubledBundleOf } from "./own-cause.ts";
 import { rolloutChanges } from "./since-last-run.ts";
 import type { Concern } from "./place-apps.ts";
@@ -54,7 +54,7 @@ function namingLate(entry: Entry, sources: Sources): Entry {
   if (entry.details.apps !== undefined || entry.state.commit === rollout.key.commit) return entry;
   const bundles = ownBundles(entry, rollout);
   if (bundles.length === 0 || bundles.some((it) => rollout.targetBundles?.byName.has(it) !== true)) return entry;
-  const apps = namedAppsOf({ bundles, changes: undefined }, sources);
+  const apps = placedAppsOf({ bundles, changes: undefined, places: entry.places }, sources);
   return withDetails(entry, { apps: { ...apps, commit: entry.state.commit, listed: apps.listed.map(withoutVersion) } });
 }
 
