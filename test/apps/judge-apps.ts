@@ -87,7 +87,9 @@ function judgeEvent(
     ...(isTrue ? [] : [`untrue: ${event.data.summary}`]),
     ...(last !== undefined && ms < msOf(last) ? [`out of order: ${event.data.summary}`] : []),
     ...(isAgain ? [`told twice: ${event.data.summary}`] : []),
-    ...(event.type === "AppDeployed" && !isChangedSince(lastSuccessMs) ? [`no change: ${event.data.summary}`] : []),
+    ...(event.type === "AppDeployed" && !isChangedSince(lastSuccessMs) && !isOfOtherAlert
+      ? [`no change: ${event.data.summary}`]
+      : []),
   ];
 }
 

@@ -91,8 +91,8 @@ export async function playMishaps(seed: number, sabotage = (_it: Shop) => {}) {
   // The log begins with the next commit.
   story.push(await plot.act("merge"));
   sabotage(it);
-  const highest = new Map<string, number>();
   let before = liveTags(it);
+  const highest = new Map(before.map(({ app, tag }) => [app, tag]));
   for (let act = 1; act <= 14; act += 1) {
     const [text, pauseMs, fault] = [
       await plot.act(),

@@ -1,4 +1,4 @@
-import { bump, change, promote, revert, trunk } from "./acts.ts";
+import { bump, change, mend, nextRelease, promote, revert, trunk } from "./acts.ts";
 import { type Case, caseOf } from "./case.ts";
 import { type Finding, headingOf } from "./judge.ts";
 import type { Played } from "./play.ts";
@@ -104,6 +104,20 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     },
     finding: /^silence: .* no GitRepoReady has listed it$/,
     appliesTo: (it) => isUndoneLater(it) && says(it.rows, "deployed"),
+  },
+  // A broken change has run with its fix, and then the pin goes back to a release without the fix. Its success is taken back.
+  "failed-again-after-a-pin-back": {
+    story: {
+      ...trunk,
+      flow: "release",
+      rounds: [
+        [change("broken-cart", "cart", "squash"), ...nextRelease(2)],
+        [mend("broken-cart", "cart", "merge"), ...nextRelease(3)],
+        [{ kind: "pin", tag: "v2.0.0" }],
+      ],
+    },
+    finding: /^wrong word: .* its success was a past fact, but its row says "❌ Failed"$/,
+    appliesTo: (it) => it.breaks && it.record.branch === "" && !it.isHealthy,
   },
 };
 

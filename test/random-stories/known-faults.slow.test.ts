@@ -53,6 +53,18 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
       'cause: house-apps-wiki on c1: the status says "Held up by #4, which failed in the same rollout", but the app is refused',
     acts: ["#4 wrongTag wiki; 0 ms", "#6 refuse wiki; 0 ms"],
   },
+  "loss-forgotten-in-a-crash": {
+    async play() {
+      await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });
+      it.fleet.setClusterLabels("c3", {});
+      await it.pass(1_000);
+      await it.stage.restart(failsMs);
+      return it.chat();
+    },
+    wrong: /^$/,
+    finding: "a loss is unheard: pay on c3",
+    acts: ["c3 loses its label; 5000 ms; restart"],
+  },
   "unconfirmed-without-any-cluster": {
     async play() {
       await using it = await startShop();

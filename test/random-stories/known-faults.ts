@@ -35,6 +35,11 @@ export const knownStoryFaults = {
     finding: /^cause: house-apps-([\w-]+) .* "Held up by #(\d+), which failed in the same rollout", but the app is refused$/,
     appliesTo: (story, [app, number]) => new RegExp(`#${number} wrongTag ${app};(?:(?!\\nrest)[^])* refuse ${app};`).test(story),
   },
+  "loss-forgotten-in-a-crash": {
+    kind: "mishaps",
+    finding: /^a loss is unheard: \w+ on (\w+)$/,
+    appliesTo: (story, [cluster]) => story.includes(`${cluster} loses its label; 5000 ms; restart`),
+  },
   "unconfirmed-without-any-cluster": {
     kind: "mishaps",
     finding: /^a change that runs is not green: .* "failure: Not confirmed: /,

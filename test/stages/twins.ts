@@ -39,9 +39,14 @@ function stagesIn(text: string): readonly string[] {
   return text.match(/(?<![\w-])(?:dev|test|staging|prod|production)(?![\w-])/g) ?? [];
 }
 
-/** A first line with targets sums up several rows by the worst. So only a success has the very same words. */
+/**
+ * A first line with targets sums up several rows by the worst. So only a success has the very same words, apart from the name of
+ * a fix that only one stage has needed.
+ */
 function ofComments(withTargets: string, withLabels: string): readonly string[] {
-  const [one = "", other = ""] = [withTargets, withLabels].map((it) => (it === "" ? "" : verdictOf(it)));
+  const [one = "", other = ""] = [withTargets, withLabels].map((it) =>
+    it === "" ? "" : verdictOf(it).replace(/, after #\d+/, ""),
+  );
   const isAlike =
     one.startsWith("✅") || other.startsWith("✅")
       ? one === other
