@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import type { Landing } from "../git/landing.ts";
+import { type Ledger, emptyLedger, withEntries } from "./ledger.ts";
+import { moved } from "./move.ts";
+
+const push: Landing = { commit: "b", pullRequest: null, files: [{ path: "a", oldPath: "a", lines: { x: 1 } }], carries: [] };
+
+function to(commit: string, ledger: Ledger, { gained = [], lost = [] }: Partial<Record<"gained" | "lost", Landing[]>>): Ledger {
+  const move = { to: { commit, ms: 0, ready: 1, total: 1 }, gained, lost, isExact: true };
+  return moved(ledger, move, { place: () => "inside", numberPrefix: "#" });
+}
+
+test("a landing that returns keeps its impact, but not the group that it was judged in", () => {
+  const judged = withEntries(to("b", emptyLedger, { gained: [push] }), (it) => ({
+    ...it,
+    impact: "none",
+    isJudgedInGroup: true,
+  }));
+  const { entries } = to("b", to("a", judged, { lost: [push] }), { gained: [push] });
+  expect(entries.map((it) => [it.impact, it.isJudgedInGroup])).toEqual([["none", undefined]]);
+});
