@@ -3,6 +3,7 @@ import { bundles } from "../bundles/estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { withOutages } from "./faults.ts";
 import { apps, failsMs } from "./on-call.ts";
+import { columnsOf } from "../samples/ask-history.ts";
 
 // Each of these is what a random story has come down to.
 
@@ -61,4 +62,23 @@ test("a change that ran while the git host was down has the name of its app, and
     "✅ cart is deployed to staging and prod",
     "success: cart is deployed to staging and prod",
   ]);
+});
+
+test("a change that undoes another one of its poll has not failed with the app that broke beside it", async () => {
+  await using it = await startStory({ files: { ...files, "apps/cart/odd.yaml": "a: 1\n" } });
+  for (const text of ["a: 2\n", "a: 1\n"]) await it.merge("Cart", { "apps/cart/odd.yaml": text }, 0);
+  await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
+  const placesOf = (pullRequest: number) => columnsOf(it.status({ pullRequest }), "APP", "STATE");
+  expect([placesOf(2), placesOf(3)]).toEqual([["house | held up"], ["wiki | failed"]]);
+});
+
+test("a sick neighbour keeps its name in a comment that is edited after its removal", async () => {
+  await using it = await startStory({ files: { ...files, "apps/cart/odd.yaml": "a: 1\n" } });
+  await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
+  await it.merge("Cart", { "apps/cart/odd.yaml": "a: 2\n" }, deploysMs);
+  const removal = Object.fromEntries(Object.keys(files).flatMap((path) => (path.includes("wiki") ? [[path, null]] : [])));
+  await it.merge("Remove", removal, deploysMs);
+  await it.merge("Cart again", { "apps/cart/odd.yaml": "a: 3\n" }, deploysMs);
+  expect(it.rows(2).join()).toContain("changed since by #4");
+  expect(it.comment(2)).toContain("ℹ️ wiki, which this pull request did not change");
 });

@@ -13,7 +13,7 @@ const rested = (rows: readonly string[]): Rested => ({
   runs: [{ app: "cart", values: trees[3]!, isHealthy: true, fromMs: 1, untilMs: 2 }],
   modified: new Set(),
   readsPods: false,
-  hasSuccess: () => false,
+  successesOf: () => [],
   verdictOf: () => "",
   rowOf: (number) => rows[number - 1]!,
   placesOf: (number) => [number === 1 ? "cart | reverted" : "cart | runs"],
@@ -43,7 +43,13 @@ test("the judge objects to a success of a wrong tag that its Pods had shown", ()
   const merge = { number: 1, ms: 0, before: values("acme/cart:1"), after: values("nowhere/cart:2") };
   const runs = [{ app: "cart", values: merge.after, isHealthy: false, fromMs: 0, untilMs: 50_000 }];
   const findings = (readsPods: boolean) =>
-    judgeBundles({ ...rested(["❌ Failed"]), merges: [merge], runs, readsPods, hasSuccess: () => true }).join();
+    judgeBundles({
+      ...rested(["❌ Failed"]),
+      merges: [merge],
+      runs,
+      readsPods,
+      successesOf: () => ["success: No changes"],
+    }).join();
   expect(findings(true)).toContain("but has a success");
   expect(findings(false)).not.toContain("but has a success");
 });

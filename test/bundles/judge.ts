@@ -35,8 +35,8 @@ export interface Rested {
   /** The apps that somebody has changed by hand at some time. */
   readonly modified: ReadonlySet<string>;
   readonly readsPods: boolean;
-  /** True if its head, or its commit on the branch, has a success. */
-  readonly hasSuccess: (number: number) => boolean;
+  /** The successes on its head, and on its commit on the branch. */
+  readonly successesOf: (number: number) => readonly string[];
   /** "" if it has no comment. */
   readonly rowOf: (number: number) => string;
   /** The first line of its comment. */
@@ -101,12 +101,17 @@ export function caseOf(merge: Merge, rested: Rested) {
 
 export type Case = ReturnType<typeof caseOf>;
 
+/** True if the merge only takes back what the same poll would have brought, so that no cluster gets anything new. */
+function undoesItsPoll({ merges, number, ms, keys, after }: Case): boolean {
+  return merges.some((other) => other.number < number && ms - other.ms < 20_000 && agree(keys, other.before, after));
+}
+
 function* overclaimed(it: Case): Iterable<string> {
   const { row, hasRun, lost, isWell } = it;
   const claimsRun = row.startsWith("✅");
   if (claimsRun && !hasRun) yield "false green: it never ran";
-  if (it.hasSuccess(it.number) && !hasRun && it.wasInTrouble)
-    yield "false green: it was in trouble and never ran, but has a success";
+  const successes = it.successesOf(it.number).filter((text) => !(text.includes("No changes") && undoesItsPoll(it)));
+  if (successes.length > 0 && !hasRun && it.wasInTrouble) yield "false green: it was in trouble and never ran, but has a success";
   if (claimsRun && isWell && !row.includes("changed since") && lost.some((key) => !key.endsWith("/image")))
     yield "its values are gone";
   for (const [app = "", state] of it.placesOf(it.number).map((place) => place.split(" | "))) {

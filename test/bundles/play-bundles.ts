@@ -150,10 +150,10 @@ async function watch(
 }
 
 async function saidIn({ rows, comment, status, stateOn }: Estate, commits: ReadonlyMap<number, readonly string[]>) {
-  const green = new Set<number>();
-  for (const [number, shas] of commits) for (const sha of shas) if ((await stateOn(sha)).startsWith("success")) green.add(number);
+  const states = new Map<number, readonly string[]>();
+  for (const [number, shas] of commits) states.set(number, await Promise.all(shas.map(stateOn)));
   return {
-    hasSuccess: (number: number) => green.has(number),
+    successesOf: (number: number) => states.get(number)!.filter((it) => it.startsWith("success")),
     verdictOf: (number: number) => verdictOf(comment(number)),
     rowOf: (number: number) => rows(number).join(),
     placesOf: (pullRequest: number) => columnsOf(status({ pullRequest }), "APP", "STATE"),

@@ -53,6 +53,35 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
       'cause: house-apps-wiki on c1: the status says "Held up by #4, which failed in the same rollout", but the app is refused',
     acts: ["#4 wrongTag wiki; 0 ms", "#6 refuse wiki; 0 ms"],
   },
+  "cause-of-a-removed-app": {
+    async play() {
+      const names = ["a", "b", "c", "d", "e", "wiki"];
+      await using it = await startStory({ files: apps(...names) });
+      await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
+      await it.merge("All", Object.fromEntries(names.map((name) => [`apps/${name}/odd.yaml`, "a: 1\n"])), failsMs);
+      await it.merge(
+        "Remove",
+        { "apps/wiki/fleet.yaml": null, "apps/wiki/main.yaml": null, "apps/wiki/odd.yaml": null },
+        failsMs,
+      );
+      return [it.comment(2)];
+    },
+    wrong: /^> house-apps-wiki: /m,
+    finding: "name: house-apps-cart on c1: the comment has the Bundle's name house-apps-wiki",
+    acts: ["#2 shared ;", "#9 remove wiki;"],
+  },
+  "green-without-the-part-that-undoes": {
+    async play() {
+      await using it = await startStory({ files: { ...apps("cart", "wiki"), "apps/wiki/odd.yaml": "a: 1\n" } });
+      await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
+      await it.merge("On", { "apps/wiki/odd.yaml": "a: 2\n" }, 0);
+      await it.merge("Off", { "apps/wiki/odd.yaml": "a: 1\n", ...bundles({ "apps/cart": "acme/cart:2" }) }, failsMs);
+      return await it.toldTo(3);
+    },
+    wrong: /^✅ cart .* is deployed/,
+    finding: '#7 "✅ Deployed": false green: it never ran',
+    acts: ["#6 1e9f91c wiki cache.enabled=true; 3 s", "#7 ff57bf3 wiki cache.enabled=, cart ingress.enabled=true; 0 s"],
+  },
   "loss-forgotten-in-a-crash": {
     async play() {
       await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });

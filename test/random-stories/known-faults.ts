@@ -35,6 +35,17 @@ export const knownStoryFaults = {
     finding: /^cause: house-apps-([\w-]+) .* "Held up by #(\d+), which failed in the same rollout", but the app is refused$/,
     appliesTo: (story, [app, number]) => new RegExp(`#${number} wrongTag ${app};(?:(?!\\nrest)[^])* refuse ${app};`).test(story),
   },
+  "cause-of-a-removed-app": {
+    kind: "apps",
+    finding: /^name: .*: the comment has the Bundle's name house-apps-([\w-]+)$/,
+    appliesTo: (story, [app]) => new RegExp(`^#\\d+ shared[^]* remove ${app};`, "m").test(story),
+  },
+  "green-without-the-part-that-undoes": {
+    kind: "bundles",
+    finding: /^(?:(#\d+) "✅ Deployed": false green: it never ran|health: house-apps-([\w-]+) .* a change that does not run)$/,
+    appliesTo: (story, [number = "#\\d+", app = "[\\w-]+"]) =>
+      new RegExp(` (${app} [\\w.]+=).*; [03] s\\n${number} (?=.*, ).* \\1`).test(story),
+  },
   "loss-forgotten-in-a-crash": {
     kind: "mishaps",
     finding: /^a loss is unheard: \w+ on (\w+)$/,

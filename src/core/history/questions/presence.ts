@@ -2,6 +2,7 @@ import { idOf } from "../../pull-requests/ledger.ts";
 import { editOf } from "../edits.ts";
 import type { PastPullRequest, PastPush, PastRollout, RolloutHistory, TakenAway } from "../rollout-history.ts";
 import { type Change, changeOfPullRequest } from "./change.ts";
+import { historyOfBundle } from "../bundle-history.ts";
 
 /**
  * What became of a change on one stage.
@@ -75,7 +76,7 @@ export function presenceIn(history: RolloutHistory, change: Change): Presence | 
     return settled.state === "runs" ? withDegradation(settled, history) : settled;
   }
   if (settled !== null && !(underWay.includes(named) && filters.brings(named))) return settled;
-  return filters.brings(named) ? unfinishedPresence(history, named) : unfinishedRemoval(named, underWay);
+  return filters.brings(named) ? unfinishedPresence(history, named, change) : unfinishedRemoval(named, underWay);
 }
 
 /** A change that runs is "degraded" while its stage is degraded, or while the failure of its rollout lasts. */
@@ -187,7 +188,7 @@ function rollsBack(rollout: PastRollout, { brought, change, history: { rollouts 
 }
 
 /** What became of a change whose rollout never reached every cluster. */
-function unfinishedPresence(history: RolloutHistory, rollout: PastRollout): Presence {
+function unfinishedPresence(history: RolloutHistory, rollout: PastRollout, change: Change): Presence {
   const { rollouts, current } = history;
   const { outcome, failure, startedMs, endedMs } = rollout;
   const later = rollouts.slice(0, rollouts.indexOf(rollout));
@@ -195,8 +196,18 @@ function unfinishedPresence(history: RolloutHistory, rollout: PastRollout): Pres
   if (doubtful !== undefined) return { state: "unknown", doubt: "incompleteRollout", rollout: doubtful };
   const back = later.findLast((it) => it.rolledBackFrom !== undefined);
   if (outcome === "rolledBack") return { state: "rolledBack", sinceMs: back?.deployedMs, rollout: back };
-  if (outcome === "failed")
-    return { state: rollout.isHeldUp ? "heldUp" : "failed", sinceMs: failure?.sinceMs ?? endedMs, rollout };
+  if (outcome === "failed") {
+    const isHeldUp = rollout.isHeldUp === true || failsInOtherBundles(history, rollout, change);
+    return { state: isHeldUp ? "heldUp" : "failed", sinceMs: failure?.sinceMs ?? endedMs, rollout };
+  }
   if (outcome === "deploying" && current.state !== "deployed") return { state: "deploying", sinceMs: startedMs, rollout };
   return { state: "replaced", sinceMs: endedMs, rollout: later.at(-1) };
+}
+
+/** True if bundles have failed with a GitRepo's rollout, and the change is in none of them. */
+function failsInOtherBundles(whole: RolloutHistory, { commit }: PastRollout, change: Change): boolean {
+  const failed = (whole.bundles ?? [])
+    .filter(({ rollouts }) => rollouts.some((it) => it.commit === commit && it.failure !== undefined))
+    .map((it) => historyOfBundle(it, whole));
+  return failed.length > 0 && !failed.some((it) => it.rollouts.some(filtersOf(it, change).brings));
 }

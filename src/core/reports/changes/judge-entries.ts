@@ -104,7 +104,9 @@ function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Le
   const { phase, targetBundles } = rollout;
   const isByBundle = followsBundles(rule);
   const part =
-    phase !== "ready" && isByBundle && targetBundles?.isSettled === true ? runningPart(targetBundles, following) : undefined;
+    phase !== "ready" && isByBundle && targetBundles?.isSettled === true
+      ? runningPart(targetBundles, ledger, following)
+      : undefined;
   if (phase !== "ready" && part === undefined) return ledger;
   const departures = departuresTo(moment.commit, ledger, following);
   if (departures === null) return null;
@@ -115,17 +117,19 @@ function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Le
 
 function runningPart(
   { byName, leaving }: TargetBundles,
-  { rule, now }: Following,
+  ledger: Ledger,
+  { rule, rollout, now }: Following,
 ): Pick<Success, "hasSettled" | "failingBeside"> {
   const hasRunThere = (entry: Entry, name: string) => ownOkMs(entry, byName.get(name)) + rule.timing.settleMs <= now;
   const runs = (entry: Entry, name: string) =>
     !leaving.has(name) && ((byName.get(name)?.phase ?? "ready") === "ready" || hasRunThere(entry, name));
   const failing = [...byName].flatMap(([name, it]) => (it.phase === "failed" && !it.isSkipped ? name : [])).sort();
+  // The entry keeps the apps' names, because it may outlive their bundles.
+  const names = failing.slice(0, limits.namesInDescriptionMax).map((it) => appsOn(rollout, ledger).partOf(it).name);
   return {
     hasSettled: (entry) =>
       entry.impact === "own" && entry.matching === undefined && bundlesOf(entry)?.every((it) => runs(entry, it)) === true,
-    failingBeside:
-      failing.length === 0 ? undefined : { count: failing.length, names: failing.slice(0, limits.namesInDescriptionMax) },
+    failingBeside: failing.length === 0 ? undefined : { count: failing.length, names },
   };
 }
 
