@@ -7,7 +7,6 @@ const slowest = [
   "test/simulation/owners.slow.test.ts",
   "test/faults/github-app.test.ts",
   "test/random-stories/random.slow.test.ts",
-  "test/simulation/everyday-fleet.slow.test.ts",
   "test/pull-requests/histories.test.ts",
   "test/pull-requests/requests.slow.test.ts",
   "test/bundles/many.slow.test.ts",

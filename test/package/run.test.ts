@@ -16,15 +16,10 @@ let oldestNode = "";
 let program = "";
 beforeAll(async () => {
   oldestNode = await installNode(`${manifest.engines.node.replace(">=", "")}.0`);
-  program = await install(released("signalman-VERSION.tgz"));
-});
-
-/** Installs the package, and returns the path of its command. */
-async function install(source: string): Promise<string> {
-  const folder = emptyFolder();
+  const [folder, source] = [emptyFolder(), released("signalman-VERSION.tgz")];
   await typeWell(["npm", "install", "--prefer-offline", "--no-audit", "--no-fund", source], { folder, path: [oldestNode] });
-  return join(folder, "node_modules/.bin/signalman");
-}
+  program = join(folder, "node_modules/.bin/signalman");
+});
 
 describe("run on the oldest Node", () => {
   /** Starts `run` in a process group of its own. `ended` resolves once no process has its output open, so an orphan delays it. */

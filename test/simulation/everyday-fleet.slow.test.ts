@@ -4,7 +4,9 @@ import { parseScenario, receivedMark } from "../scenarios/scenario.ts";
 import { isNight } from "../night.ts";
 
 const apps = Array.from({ length: 50 }, (_, index) => `app${index}`);
-const clusters = Array.from({ length: 100 }, (_, index) => `c${index}`);
+const clusters = Array.from({ length: isNight ? 100 : 20 }, (_, index) => `c${index}`);
+const offline = clusters.slice(-3);
+const online = `${clusters.length - offline.length}/${clusters.length} clusters`;
 
 /** Half of the time between two pull requests. At night, the story takes a whole day. */
 const pause = isNight ? "1h" : "6m";
@@ -21,12 +23,12 @@ const day = [
   ...apps.map((it) => `gitrepo ${it} shop ${it}`),
   "destinations status pr chat",
   ...["status", "pr", "chat"].map((it) => `destination ${it} {"unchanged": "skip"}`),
-  "maxOffline 3%",
+  `maxOffline ${(100 * offline.length) / clusters.length}%`,
   `push first at ${apps.join(",")}`,
   ...apps.map((it) => `add ${it}`),
   "wait 5m",
   "start",
-  ...clusters.slice(-3).map((it) => `cluster ${it} offline`),
+  ...offline.map((it) => `cluster ${it} offline`),
   "wait 1h",
   "merge broken as 100 at app0 applyFails",
   "wait 10m",
@@ -36,7 +38,7 @@ const day = [
   ),
 ];
 
-test("50 GitRepos on 100 clusters, 3 of them off: each author hears of their own change, and of no other", async () => {
+test("50 GitRepos on many clusters, 3 of them off: each author hears of their own change, and of no other", async () => {
   const afterMerges = (await playScenario(parseScenario(day.join("\n")))).split(/^merge m.*$/m).slice(1);
   expect(afterMerges).toHaveLength(pullRequests.length);
   for (const { number, app, outcome } of pullRequests) {
@@ -49,8 +51,8 @@ test("50 GitRepos on 100 clusters, 3 of them off: each author hears of their own
     expect(new Set(text.match(/\bapp\d+|\bm\d+|#\d+|broken/g)), text).toEqual(new Set([app, `m${number}`, `#${number}`]));
     const [status, row, event] =
       outcome === "ok"
-        ? ['success "Deployed to 97/100 clusters; offline: c97, c98, c99"', "✅", "GitRepoReady"]
-        : ['failure "97/100 clusters failed', "❌", "GitRepoFailed"];
+        ? [`success "Deployed to ${online}; offline: ${offline.join(", ")}"`, "✅", "GitRepoReady"]
+        : [`failure "${online} failed`, "❌", "GitRepoFailed"];
     expect(lines.findLast((it) => it.includes(" status "))).toContain(status);
     expect(lines.findLast((it) => it.includes(" comment "))).toContain(row);
     expect(lines.filter((it) => it.includes(" webhook "))).toEqual([expect.stringContaining(event)]);
