@@ -82,3 +82,12 @@ test("a sick neighbour keeps its name in a comment that is edited after its remo
   expect(it.rows(2).join()).toContain("changed since by #4");
   expect(it.comment(2)).toContain("ℹ️ wiki, which this pull request did not change");
 });
+
+test("a change for staging is not blamed in prod for the app that was released in the same poll", async () => {
+  await using it = await startStory({ files, hasStages: true });
+  await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }), 0);
+  await it.merge("Staging", forStaging);
+  it.setHealthy("cart", "c2", false);
+  await it.pass(failsMs);
+  expect([it.rows(1), it.rows(2)]).toEqual([["staging ✅ Deployed", "prod ❌ Failed"], ["staging ✅ Deployed"]]);
+});

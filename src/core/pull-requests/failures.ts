@@ -141,13 +141,13 @@ export function presentIn({ entries }: Ledger, { onlyOf }: Trouble): readonly En
 export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
   const { bundle, commit, standingSinceMs } = trouble;
   const present = presentIn(ledger, trouble);
-  // Fleet also redeploys a bundle when only another variant's files have changed, and that deployment can fail too.
-  const isRedeployed = standingSinceMs === undefined && bundle?.isChanged === true;
   const isMatched = ({ bundles, state }: Entry) =>
     bundle === undefined || (bundles?.includes(bundle.name) ?? state.jobError === undefined);
-  const matched = present
-    .filter((it) => trouble.spares?.(it) !== true)
-    .filter((it) => isMatched(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
+  const exposed = present.filter((it) => trouble.spares?.(it) !== true);
+  // Fleet also redeploys a bundle when only another variant's files have changed, and that deployment can fail too.
+  const isExplained = exposed.some((it) => it.cameWith === commit && isMatched(it) && mayHaveChanged(it));
+  const isRedeployed = standingSinceMs === undefined && bundle?.isChanged === true && !isExplained;
+  const matched = exposed.filter((it) => isMatched(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
   const lastChange = matched.findLast((it) => it.impact === "own")?.cameWith ?? "";
   const isOfWhole = bundle === undefined && matched.length === present.length;
   const suspects = matched.filter(suspicion(isOfWhole ? ledger : { entries: matched, lastChange }, trouble));
