@@ -105,3 +105,15 @@ test("stays-red: a change that ran is deployed again when its app recovers", asy
     "success:",
   ]);
 });
+
+test("a forced sync beside a failing Job does not blame the last change for another app's deleted Bundle", async () => {
+  await using it = await startShop({ fleetVersion: "0.17" });
+  it.setChartFault("serverDown");
+  await it.merge("Pay", release("pay", 3), 700_000);
+  await it.merge("Pay again", release("pay", 4), 85_000);
+  it.deleteBundle("cart");
+  await it.pass(3_000_000);
+  it.forceSync();
+  await it.pass(300_000);
+  expect(it.comment(3)).not.toContain("@author");
+});

@@ -34,7 +34,7 @@ export interface Trouble extends Moment {
   /** If set, the trouble concerns only the changes that came with these commits. */
   readonly onlyOf: ReadonlySet<string> | undefined;
   readonly failedNames: readonly string[];
-  /** Returns true for an entry that has changed only clusters which do not have the trouble. */
+  /** Returns true for an entry that has changed only bundles or clusters which do not have the trouble. */
   readonly spares?: ((entry: Entry) => boolean) | undefined;
   /** Set if this is the failure of one bundle among several. `isChanged`: its ids have changed with the commit. */
   readonly bundle?: { readonly name: string; readonly isChanged: boolean; readonly failure?: OwnFailure | undefined };

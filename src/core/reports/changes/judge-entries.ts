@@ -150,7 +150,10 @@ function bundleTroubles(following: Following): readonly Trouble[] {
 
 function asTrouble(rollout: Rollout & { readonly failure: Failure }, { rule, rollout: whole, journal, now }: Following): Trouble {
   const { key, failure, former, clusters } = rollout;
-  const failing = [...new Set(failure.clusters.map((it) => it.bundle))].map((it) => whole.targetBundles?.byName.get(it));
+  const names = new Set(failure.clusters.map((it) => it.bundle));
+  const failing = [...names].map((it) => whole.targetBundles?.byName.get(it));
+  const hasRunInOthers = ({ ran, bundles = [] }: Entry) =>
+    ran !== undefined && bundles.length > 0 && !bundles.some((it) => names.has(it));
   const isOnClusters = followsBundles(rule) && failure.kind === "cluster" && failing.length > 0;
   const { standingSinceMs, causeCommit, hasOpenChange = false } = failure;
   return {
@@ -161,7 +164,7 @@ function asTrouble(rollout: Rollout & { readonly failure: Failure }, { rule, rol
     // If every cluster runs the previous commit, that commit may count as deployed in a moment.
     onlyOf: unappliedCommits(journal, rollout) ?? (former?.hasSettled === false ? new Set([key.commit]) : undefined),
     failedNames: clusters.failedNames,
-    spares: (entry) => isOnClusters && failing.every((it) => isWellOnOwnClusters(entry, it)),
+    spares: (entry) => isOnClusters && (hasRunInOthers(entry) || failing.every((it) => isWellOnOwnClusters(entry, it))),
   };
 }
 
