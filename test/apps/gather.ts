@@ -81,7 +81,8 @@ function truthsIn(deployed: Deployed, { stage, merges }: Estate): readonly TrueA
     .filter(hasHadBundle)
     .map((path) => {
       const applied = appliedOf(path, deployed);
-      const release = releasesOf(path, deployed)[applied];
+      const releases = releasesOf(path, deployed);
+      const release = releases[applied];
       const outcome = release?.outcome.kind;
       const lives = clusters.map((it) => [it, stage.fleet.runs(it, place.gitRepo).get(path)] as const);
       const troubles = lives.flatMap(([cluster, live]) => {
@@ -90,7 +91,11 @@ function truthsIn(deployed: Deployed, { stage, merges }: Estate): readonly TrueA
       });
       const index = changesOf(path, deployed).at(-1) ?? 0;
       const merge = merges[index - 1];
-      const isBroken = outcome === "applyFails" || outcome === "neverReady";
+      // A merge that only takes back what its poll would have brought gives the clusters nothing that could be broken.
+      const isUndoing = merges
+        .slice(0, Math.max(0, index - 1))
+        .some((it, before) => merge!.ms - it.ms < 20_000 && releases[before]?.manifest === releases[index]?.manifest);
+      const isBroken = (outcome === "applyFails" || outcome === "neverReady") && !isUndoing;
       return {
         ...place,
         bundle: bundleName({ name: place.gitRepo }, path),

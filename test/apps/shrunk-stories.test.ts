@@ -91,3 +91,12 @@ test("a change for staging is not blamed in prod for the app that was released i
   await it.pass(failsMs);
   expect([it.rows(1), it.rows(2)]).toEqual([["staging ✅ Deployed", "prod ❌ Failed"], ["staging ✅ Deployed"]]);
 });
+
+test("a change is not held up by a sick app in which it only undoes a change of its poll", async () => {
+  await using it = await startStory({ files: { ...files, "apps/wiki/odd.yaml": "a: 1\n" } });
+  await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
+  await it.merge("On", { "apps/wiki/odd.yaml": "a: 2\n" }, 0);
+  await it.merge("Off", { "apps/wiki/odd.yaml": "a: 1\n", ...bundles({ "apps/cart": "acme/cart:2" }) }, failsMs);
+  expect(it.headline(3)).toBe("✅ cart 2 is deployed to c1 and c2");
+  await it.agreed();
+});

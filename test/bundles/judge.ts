@@ -70,15 +70,14 @@ export function caseOf(merge: Merge, rested: Rested) {
   const { merges, runs, modified } = rested;
   const [keys, head] = [keysOf(merge), merges.at(-1)!.after];
   const apps = [...new Set(keys.map(appOf))];
-  const isIn = (run: Run) =>
-    agree(
-      keys.filter((it) => appOf(it) === run.app),
-      run.values,
-      merge.after,
-    );
+  const keysIn = (app: string) => keys.filter((it) => appOf(it) === app);
+  const isIn = (run: Run) => agree(keysIn(run.app), run.values, merge.after);
   const own = runs.filter((it) => apps.includes(it.app) && it.untilMs >= merge.ms && isIn(it));
   const later = merges.slice(merges.indexOf(merge) + 1);
   const ranIn = (app: string) => own.some((it) => it.app === app && it.isHealthy);
+  // A merge that only takes back what its poll would have brought gives that app nothing new.
+  const ofPoll = merges.filter((it) => it.number < merge.number && merge.ms - it.ms < 20_000);
+  const undoesIn = (app: string) => ofPoll.some((it) => agree(keysIn(app), it.before, merge.after));
   return {
     ...rested,
     ...merge,
@@ -89,7 +88,8 @@ export function caseOf(merge: Merge, rested: Rested) {
     ownRuns: own,
     row: rested.rowOf(merge.number),
     lost: keys.filter((it) => head.get(it) !== merge.after.get(it)),
-    hasRun: apps.every(ranIn),
+    hasRun: apps.some(ranIn) && apps.every((it) => ranIn(it) || undoesIn(it)),
+    isOnlyUndoing: apps.every(undoesIn),
     isWell: apps.every((it) => !isBroken(it, head) && !modified.has(it)),
     mayHaveFailed: apps.some((app) => modified.has(app) || [merge, ...later].some((it) => isBroken(app, it.after))),
     // Trouble counts after two minutes, or once a Pod shows its fault. The rest is for Fleet's report.
@@ -101,16 +101,11 @@ export function caseOf(merge: Merge, rested: Rested) {
 
 export type Case = ReturnType<typeof caseOf>;
 
-/** True if the merge only takes back what the same poll would have brought, so that no cluster gets anything new. */
-function undoesItsPoll({ merges, number, ms, keys, after }: Case): boolean {
-  return merges.some((other) => other.number < number && ms - other.ms < 20_000 && agree(keys, other.before, after));
-}
-
 function* overclaimed(it: Case): Iterable<string> {
   const { row, hasRun, lost, isWell } = it;
   const claimsRun = row.startsWith("✅");
   if (claimsRun && !hasRun) yield "false green: it never ran";
-  const successes = it.successesOf(it.number).filter((text) => !(text.includes("No changes") && undoesItsPoll(it)));
+  const successes = it.successesOf(it.number).filter((text) => !(text.includes("No changes") && it.isOnlyUndoing));
   if (successes.length > 0 && !hasRun && it.wasInTrouble) yield "false green: it was in trouble and never ran, but has a success";
   if (claimsRun && isWell && !row.includes("changed since") && lost.some((key) => !key.endsWith("/image")))
     yield "its values are gone";

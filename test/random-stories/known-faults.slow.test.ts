@@ -70,18 +70,6 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     finding: "name: house-apps-cart on c1: the comment has the Bundle's name house-apps-wiki",
     acts: ["#2 shared ;", "#9 remove wiki;"],
   },
-  "green-without-the-part-that-undoes": {
-    async play() {
-      await using it = await startStory({ files: { ...apps("cart", "wiki"), "apps/wiki/odd.yaml": "a: 1\n" } });
-      await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
-      await it.merge("On", { "apps/wiki/odd.yaml": "a: 2\n" }, 0);
-      await it.merge("Off", { "apps/wiki/odd.yaml": "a: 1\n", ...bundles({ "apps/cart": "acme/cart:2" }) }, failsMs);
-      return await it.toldTo(3);
-    },
-    wrong: /^✅ cart .* is deployed/,
-    finding: '#7 "✅ Deployed": false green: it never ran',
-    acts: ["#6 1e9f91c wiki cache.enabled=true; 3 s", "#7 ff57bf3 wiki cache.enabled=, cart ingress.enabled=true; 0 s"],
-  },
   "loss-forgotten-in-a-crash": {
     async play() {
       await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });

@@ -40,12 +40,6 @@ export const knownStoryFaults = {
     finding: /^name: .*: the comment has the Bundle's name house-apps-([\w-]+)$/,
     appliesTo: (story, [app]) => new RegExp(`^#\\d+ shared[^]* remove ${app};`, "m").test(story),
   },
-  "green-without-the-part-that-undoes": {
-    kind: "bundles",
-    finding: /^(?:(#\d+) "✅ Deployed": false green: it never ran|health: house-apps-([\w-]+) .* a change that does not run)$/,
-    appliesTo: (story, [number = "#\\d+", app = "[\\w-]+"]) =>
-      new RegExp(` (${app} [\\w.]+=).*; [03] s\\n${number} (?=.*, ).* \\1`).test(story),
-  },
   "loss-forgotten-in-a-crash": {
     kind: "mishaps",
     finding: /^a loss is unheard: \w+ on (\w+)$/,
