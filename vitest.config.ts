@@ -14,11 +14,12 @@ const withNock = [
 /** Whole stories under the virtual clock. They take minutes, so `npm run check` has them and `npm test` has not. */
 const stories = ["test/{apps,bundles,mishaps,pull-requests,simulation,stages,truth}/*.test.ts", "test/replay/recordings.test.ts"];
 
-/** Large sizes, sabotages, random inputs, and the replays of a recording for one subject. Only `.ci/run` has these. */
-const slow = ["{src,simulator,test}/**/*.slow.test.ts", "test/properties/*.test.ts", "test/replay/!(recordings).test.ts"];
-
-/** As slow as `slow`. These wait for the product's dynamic imports, which only Vite can see. */
-const faults = ["test/faults/**/*.test.ts", "test/docs/story.test.ts"];
+/** Large sizes, sabotages, random inputs, failing requests, and the replays of a recording for one subject. Only `.ci/run` has these. */
+const slow = [
+  "{src,simulator,test}/**/*.slow.test.ts",
+  "test/{faults,properties}/*.test.ts",
+  "test/replay/!(recordings).test.ts",
+];
 
 /** Suites that need more than Node. */
 const withPrograms = [
@@ -49,7 +50,7 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["{src,simulator,test,bench,lint}/**/*.test.ts"],
-          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...stories, ...slow, ...faults],
+          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...stories, ...slow],
           // The files of a process share their modules: to load them anew for each file takes half of the time.
           isolate: false,
           experimental,
@@ -66,7 +67,6 @@ export default defineConfig({
       },
       { test: { name: "stories", include: stories, exclude: slow, isolate: false, experimental, setupFiles } },
       { test: { name: "slow", include: slow, isolate: false, experimental, setupFiles } },
-      { test: { name: "faults", include: faults, isolate: false } },
       // The real process on a real API server and a real Gitea.
       { test: { name: "main-job", include: ["test/main-job/**/*.test.ts"], experimental } },
       {

@@ -20,6 +20,9 @@ import type { Metrics } from "../../src/telemetry/metrics.ts";
 import { sampleSettings } from "../samples/settings.ts";
 import type { FaultyNetwork } from "./faulty-network.ts";
 
+// The product loads these on their first use, and the clock would not wait for that.
+await Promise.all([import("probot"), import("@octokit/rest")]);
+
 const nothing = () => {};
 
 type Surroundings = Pick<DestinationIo, "http" | "secret">;
@@ -110,7 +113,6 @@ export class Reporting {
       await turn();
       const isIdle = await Promise.race([this.#engine.idle().then(() => true), turn(false)]);
       if (isIdle) return;
-      await vi.dynamicImportSettled();
       const work = [...this.#network.underWay, ...this.#sign.mock.results.map((it) => it.value as unknown)];
       if (work.length === 0) return;
       this.#sign.mockClear();
