@@ -107,3 +107,17 @@ test("a stage that returns while a Job fails does not show a deleted app as depl
   expect(text).toMatch(/^pay +dev /m);
   expect(text).not.toMatch(/^cart .* deployed\b/m);
 });
+
+test("a forced sync whose Job fails again does not end the alert for a deleted Bundle", async () => {
+  await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });
+  it.setChartFault("serverDown");
+  it.deleteBundle("cart");
+  await it.pass(failsMs);
+  it.forceSync();
+  await it.pass(65_000);
+  await it.stage.restart(60_000);
+  await it.pass(failsMs);
+  it.forceSync();
+  await it.pass(failsMs);
+  expect(it.openAlerts()).toEqual(["/", "/cart"]);
+});

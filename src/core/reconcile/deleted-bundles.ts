@@ -30,7 +30,8 @@ export function trackWithStandIns(tracked: Tracked, lost: Lost | undefined, now:
     all.flatMap((it) => whileMissing(it, view, left)),
   );
   track(memory, view, now);
-  const undecided = memory.absences.deleted.filter((it) => memory.appliedMs === Infinity || it.attempt === attemptOf(view));
+  const isJobDone = memory.appliedMs !== Infinity && !awaitsForcedSync(view);
+  const undecided = memory.absences.deleted.filter((it) => !isJobDone || it.attempt === attemptOf(view));
   if (undecided.length === memory.absences.deleted.length) return;
   keepStandIns(tracked, undecided);
   track(memory, view, now);
@@ -39,6 +40,13 @@ export function trackWithStandIns(tracked: Tracked, lost: Lost | undefined, now:
 /** Takes all stand-ins of a GitRepo that is gone out of the inventory. */
 export function dropStandIns(inventory: Inventory, memory: RolloutMemory | undefined): void {
   for (const it of memory?.absences.deleted ?? []) for (const uid of uidsOf(it)) remove(inventory, uid);
+}
+
+/** Fleet observes a forced sync before it makes the Job, so the commit can look applied for a moment. The Bundles show better. */
+function awaitsForcedSync({ gitRepo, bundles }: GitRepoView): boolean {
+  return [...bundles.values()].some(
+    (it) => it.isStandIn !== true && (it.forceSyncGeneration ?? 0) !== gitRepo.forceSyncGeneration,
+  );
 }
 
 function attemptOf({ gitRepo }: GitRepoView): string {
