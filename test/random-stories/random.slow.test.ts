@@ -9,7 +9,7 @@ const upTo = (last: number) => Array.from({ length: last }, (_, index) => index 
 const seeds: Readonly<Record<Kind, readonly number[]>> = {
   alerts: upTo(isNight ? 12 : 2),
   apps: upTo(isNight ? 12 : 3),
-  bundles: [1, 2, 3, 10, 27, 36, ...(isNight ? [103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
+  bundles: [1, 2, 3, 10, 27, 36, 7_100_249, ...(isNight ? [103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
   mishaps: upTo(isNight ? 8 : 3),
   promotions: upTo(isNight ? 6 : 1),
 };

@@ -124,11 +124,13 @@ function runningPart(
   const runs = (entry: Entry, name: string) =>
     !leaving.has(name) && ((byName.get(name)?.phase ?? "ready") === "ready" || hasRunThere(entry, name));
   const failing = [...byName].flatMap(([name, it]) => (it.phase === "failed" && !it.isSkipped ? name : [])).sort();
+  // A change that was reverted in its own poll has had no impact, but its revert is under way until its bundles run.
+  const awaitsBundles = ({ impact, state }: Entry) => impact === "own" || state.isUnderWay === true;
   // The entry keeps the apps' names, because it may outlive their bundles.
   const names = failing.slice(0, limits.namesInDescriptionMax).map((it) => appsOn(rollout, ledger).partOf(it).name);
   return {
     hasSettled: (entry) =>
-      entry.impact === "own" && entry.matching === undefined && bundlesOf(entry)?.every((it) => runs(entry, it)) === true,
+      awaitsBundles(entry) && entry.matching === undefined && bundlesOf(entry)?.every((it) => runs(entry, it)) === true,
     failingBeside: failing.length === 0 ? undefined : { count: failing.length, names },
   };
 }
