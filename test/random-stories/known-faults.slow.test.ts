@@ -5,6 +5,7 @@ import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
 import { release, type Shop, startShop } from "../mishaps/world.ts";
 import { knownStoryFaultOf, knownStoryFaults } from "./known-faults.ts";
+import { playApps } from "../apps/play-apps.ts";
 
 interface Shown {
   /** Plays the shortest story, and returns what people were told. */
@@ -70,6 +71,13 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     finding: "name: house-apps-cart on c1: the comment has the Bundle's name house-apps-wiki",
     acts: ["#2 shared ;", "#9 remove wiki;"],
   },
+  "deployed-with-the-next-change": {
+    // No shorter story is known: the next commit must come after Fleet has applied this one, and before a poll confirms it.
+    play: async () => (await playApps(7_100_094)).findings,
+    wrong: /This pull request is deployed to staging and prod/,
+    finding: 'change: house in prod: the comment of #3 says "✅ This pull request is deployed to staging and prod"',
+    acts: ["#3 staging wiki; 12205 ms; hostMs; 25000 ms"],
+  },
   "loss-forgotten-in-a-crash": {
     async play() {
       await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });
@@ -110,6 +118,20 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     wrong: /success: No changes/,
     finding: 'a success for what never ran: #3 of pay has "success: No changes"',
     acts: ["the Bundle of pay is deleted;", ...noCluster],
+  },
+  "credited-with-other-apps": {
+    async play() {
+      await using it = await startShop();
+      await setLabels(it, { c1: "", c2: "" });
+      await it.merge("Pay", release("pay", 3), failsMs);
+      it.deleteBundle("pay");
+      await it.pass();
+      await setLabels(it, { c2: "prod" });
+      return await it.toldTo(2);
+    },
+    wrong: /success: cache 1 and cart 1 are deployed/,
+    finding: 'a success for what never ran: #5 of pay has "success: cache and cart are deployed to prod"',
+    acts: [...noCluster, "the Bundle of pay is deleted;", "c3 gets its label;"],
   },
   "blamed-in-a-stage-that-returned": {
     async play() {

@@ -40,6 +40,11 @@ export const knownStoryFaults = {
     finding: /^name: .*: the comment has the Bundle's name house-apps-([\w-]+)$/,
     appliesTo: (story, [app]) => new RegExp(`^#\\d+ shared[^]* remove ${app};`, "m").test(story),
   },
+  "deployed-with-the-next-change": {
+    kind: "apps",
+    finding: /^change: house in prod: the comment of (#\d+) says "✅ This pull request is deployed to staging and prod"$/,
+    appliesTo: (story, [number]) => new RegExp(`^${number} staging .*; hostMs;`, "m").test(story),
+  },
   "loss-forgotten-in-a-crash": {
     kind: "mishaps",
     finding: /^a loss is unheard: \w+ on (\w+)$/,
@@ -52,8 +57,13 @@ export const knownStoryFaults = {
   },
   "unchanged-without-any-cluster": {
     kind: "mishaps",
-    finding: /^a success for what never ran: #\d+ of (\w+) has "success: No changes"$/,
-    appliesTo: (story, [app]) => hadNoCluster(story) && story.includes(`the Bundle of ${app} is deleted`),
+    finding: /^a success for what never ran: #\d+ of \w+ has "success: No changes"$/,
+    appliesTo: (story) => hadNoCluster(story) && /the Bundle of \w+ is deleted/.test(story),
+  },
+  "credited-with-other-apps": {
+    kind: "mishaps",
+    finding: /^a success for what never ran: #\d+ of (\w+) has "success: (?!.*\1).* deployed to /,
+    appliesTo: (story, [app]) => hadNoCluster(story) && new RegExp(`of ${app} is deleted[^]*gets its label`).test(story),
   },
   "blamed-in-a-stage-that-returned": {
     kind: "mishaps",

@@ -35,18 +35,23 @@ export function differences(withTargets: Twin, withLabels: Twin): readonly strin
   });
 }
 
+function withoutLater(verdict: string): string {
+  return verdict
+    .replaceAll(/, after #\d+|; changed since by #\d+/g, "")
+    .replace(" was deployed", " is deployed")
+    .replace(" were deployed", " are deployed");
+}
+
 function stagesIn(text: string): readonly string[] {
   return text.match(/(?<![\w-])(?:dev|test|staging|prod|production)(?![\w-])/g) ?? [];
 }
 
 /**
  * A first line with targets sums up several rows by the worst. So only a success has the very same words, apart from the name of
- * a fix that only one stage has needed.
+ * a fix that only one stage has needed, and of a later edit that only one stage has run.
  */
 function ofComments(withTargets: string, withLabels: string): readonly string[] {
-  const [one = "", other = ""] = [withTargets, withLabels].map((it) =>
-    it === "" ? "" : verdictOf(it).replace(/, after #\d+/, ""),
-  );
+  const [one = "", other = ""] = [withTargets, withLabels].map((it) => (it === "" ? "" : withoutLater(verdictOf(it))));
   const isAlike =
     one.startsWith("✅") || other.startsWith("✅")
       ? one === other
