@@ -1,4 +1,4 @@
-import { bump, change, mend, nextRelease, promote, revert, trunk } from "./acts.ts";
+import { backportedFix, bump, change, mend, nextRelease, promote, revert, trunk } from "./acts.ts";
 import { type Case, caseOf } from "./case.ts";
 import { type Finding, headingOf } from "./judge.ts";
 import type { Played } from "./play.ts";
@@ -104,6 +104,17 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     },
     finding: /^silence: .* no GitRepoReady has listed it$/,
     appliesTo: (it) => isUndoneLater(it) && says(it.rows, "deployed"),
+  },
+  // The pin goes from a backport to a release with the original, back before both, and forward again.
+  "listed-as-its-backport": {
+    story: {
+      ...trunk,
+      flow: "release",
+      rounds: [backportedFix, nextRelease(2), [{ kind: "pin", tag: "v1.0.0" }], nextRelease(3)],
+    },
+    finding: /^silence: .* it runs, but (?:no GitRepoReady has listed it|its head has no status)$/,
+    appliesTo: ({ record, request }) =>
+      record.branch === "" && record.merged.some((it) => it.kind === "pick" && it.adds.join() === request.adds.join()),
   },
   // A broken change has run with its fix, and then the pin goes back to a release without the fix. Its success is taken back.
   "failed-again-after-a-pin-back": {

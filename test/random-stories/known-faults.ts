@@ -28,7 +28,8 @@ export const knownStoryFaults = {
     kind: "apps",
     finding: /^(?:#\d+ changed another app|change: .* cites #\d+): .* rules and ([\w-]+) failed .* could not apply this commit/,
     appliesTo: (story, [app]) =>
-      new RegExp(`remove ${app};[^]*is a: \\[;.* (?:0|5000) ms\\n(?:.* 0 ms\\n)?#\\d+ \\w+ ${app};`).test(story),
+      story.includes(`remove ${app};`) &&
+      new RegExp(`is a: \\[;.* (?:0|5000) ms\\n(?:.* 0 ms\\n)?#\\d+ \\w+ ${app};`).test(story),
   },
   "held-up-by-another-broken-change": {
     kind: "apps",
