@@ -7,8 +7,8 @@ import { playVirtually, simulatedHosts } from "./play-virtually.ts";
 
 const plain = await playVirtually({ ...trunk, rounds: [[change("plain", "cart", "squash")]] }, 1, simulatedHosts.github);
 
-test.each(Object.entries(knownFaults))("the story %s is expected to fail, for its own fault alone", async (name, { story }) => {
-  const played = await playVirtually(story, 1, simulatedHosts.github);
+test.each(Object.entries(knownFaults))("the story %s is expected to fail, for its own fault alone", async (name, fault) => {
+  const played = await playVirtually(fault.story, 1, simulatedHosts[fault.host ?? "github"]);
   const { findings } = played;
   expect(findings, "It is fixed. Move its story to known-stories.ts, and take it out of guarantees-in-detail.md").not.toEqual([]);
   expect(new Set(findings.map((it) => knownFaultOf(it, played))), complaintLines(played).join("\n")).toEqual(new Set([name]));

@@ -11,6 +11,8 @@ import { says } from "./words.ts";
 interface KnownFault {
   /** The shortest story that shows it. known-faults.test.ts fails once it has no finding. */
   readonly story: Story;
+  /** Set if only GitLab shows it. */
+  readonly host?: "gitlab";
   /** Matches the "RULE: TEXT" of its findings. */
   readonly finding: RegExp;
   /** Whether a pull request is in the story's situation. The same finding in another situation is a new fault. */
@@ -25,6 +27,8 @@ const droppingForPay: Act = {
   method: "rebase",
   stacked: { name: "upper", folder: "pay", isDropped: true },
 };
+
+const stackForCart: Act = { ...droppingForPay, commits: 2, stacked: { name: "upper", folder: "cart", isDropped: false } };
 
 export const knownFaults: Readonly<Record<string, KnownFault>> = {
   // A broken change is reverted and restored before the revert has run. The one that restored it is not called "Failed".
@@ -91,6 +95,22 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     },
     finding: /^revert: .* which changed none of its lines$/,
     appliesTo: isInStackWithDroppedPart,
+  },
+  // Fast-forwards give the upper part of a stack, its lower part and a promotion one commit. The upper part is not found.
+  "top-of-a-stack-promoted-at-once": {
+    story: {
+      ...trunk,
+      flow: "promotion",
+      webhookMs: 3_000,
+      rounds: [
+        [change("one", "pay", "merge")],
+        [change("two", "pay", "squash"), stackForCart, promote("promotion", "fast-forward")],
+      ],
+    },
+    host: "gitlab",
+    finding: /^silence: /,
+    appliesTo: ({ record, request }) =>
+      request.kind === "stacked" && record.merged.filter((it) => it.commit === request.commit).length > 2,
   },
   // A pull request is undone in a rollout that fails, and then restored. It gets its row, but no webhook lists it.
   "restored-and-not-listed": {
