@@ -46,7 +46,7 @@ export interface EntryState extends Moment {
   readonly isSuperseded?: true | undefined;
   /** The landing that edited the change's lines after they ran. A status's ledger sets this only after a rollback. */
   readonly changedSince?: string | undefined;
-  /** Only in a comment: other apps that were failing when the change ran. Up to 0.3.0, these are the names of Bundles. */
+  /** Only in a comment: other apps that were failing when the change ran. An earlier release has stored the names of Bundles. */
   readonly failingBeside?: { readonly count: number; readonly names: readonly string[] } | undefined;
   /** Only in a comment, for a GitRepo of several bundles: the failure of the entry's own bundle. */
   readonly failure?: OwnFailure | undefined;
