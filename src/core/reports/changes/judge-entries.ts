@@ -26,7 +26,7 @@ import { changesOn } from "./on-cluster.ts";
 import { isWellOnOwnClusters, ownOkMs } from "../../pull-requests/own-clusters.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { tagsAfterSuccess } from "../../pull-requests/bundle-tags.ts";
-import { appsOn } from "../../app/apps-on.ts";
+import { type AppsOn, appsOn } from "../../app/apps-on.ts";
 
 export interface Following extends Pass {
   /** Includes the rollout. */
@@ -126,13 +126,16 @@ function runningPart(
   const failing = [...byName].flatMap(([name, it]) => (it.phase === "failed" && !it.isSkipped ? name : [])).sort();
   // A change that was reverted in its own poll has had no impact, but its revert is under way until its bundles run.
   const awaitsBundles = ({ impact, state }: Entry) => impact === "own" || state.isUnderWay === true;
-  // The entry keeps the apps' names, because it may outlive their bundles.
-  const names = failing.slice(0, limits.namesInDescriptionMax).map((it) => appsOn(rollout, ledger).partOf(it).name);
   return {
     hasSettled: (entry) =>
       awaitsBundles(entry) && entry.matching === undefined && bundlesOf(entry)?.every((it) => runs(entry, it)) === true,
-    failingBeside: failing.length === 0 ? undefined : { count: failing.length, names },
+    failingBeside: failing.length === 0 ? undefined : namedAsApps(failing, appsOn(rollout, ledger)),
   };
+}
+
+/** An entry keeps the names of the apps, because it may outlive their bundles. */
+function namedAsApps(bundles: readonly string[], { partOf }: AppsOn): Success["failingBeside"] {
+  return { count: bundles.length, names: bundles.slice(0, limits.namesInDescriptionMax).map((it) => partOf(it).name) };
 }
 
 /** The failure of each bundle by itself. Empty for a GitRepo of one bundle, and if a failed Job has written no Bundle. */
