@@ -1,5 +1,4 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { request as httpRequest } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -8,7 +7,7 @@ import { type GitHubUnderTest, gitHubUnderTest } from "../../simulator/faces/git
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import { followManifest, pageAt, startForm } from "../../test/samples/browser.ts";
+import { followManifest, pageAt, startForm, statusUnder, wayBack } from "../../test/samples/browser.ts";
 import { Terminal } from "../../test/samples/setup-terminal.ts";
 import { setup } from "./setup.ts";
 
@@ -31,13 +30,7 @@ afterEach(async () => {
   expect(github.world.violations).toEqual([]);
 });
 
-interface Running {
-  readonly terminal: Terminal;
-  readonly exitCode: Promise<number>;
-  readonly stop: AbortController;
-}
-
-function started(...flags: readonly string[]): Running {
+function started(...flags: readonly string[]) {
   const [terminal, stop] = [new Terminal(), new AbortController()];
   const args = ["--port=0", `--kubeconfig=${join(folder, "kubeconfig")}`, ...flags];
   const env = { GITHUB_API_URL: github.url };
@@ -249,16 +242,48 @@ test("Ctrl-C while GitHub hands over the App comes too late: it exists, and its 
   `);
 });
 
-test("if GitHub is down during the code exchange, nothing is stored and the code is not shown", async () => {
-  github.world.fault({ kind: "serverError", status: 502, match: { method: "POST", path: /conversions$/ } });
-  const { terminal, exitCode } = started();
-  const html = await followManifest(await terminal.page);
-  expect(await exitCode).toBe(1);
-  expect(terminal.text).toContain("GitHub did not return the GitHub App's keys: GitHub 502");
-  const [code] = github.world.requests.flatMap(({ path }) => /app-manifests\/([^/]+)\//.exec(path)?.[1] ?? []);
-  expect(code).toMatch(/^[0-9a-f]{40}$/);
-  expect(terminal.text + html).not.toContain(code);
-  expect(objects.find(kinds.secret, { namespace: "signalman", name: "signalman-github-app" })).toBeUndefined();
+describe("after an error that may pass", () => {
+  const secret = { namespace: "signalman", name: "signalman-github-app" };
+  const failGitHub = (times: number) =>
+    github.world.fault({ kind: "serverError", status: 502, times, match: { method: "POST", path: /conversions$/ } });
+
+  test("of GitHub, the page reloads itself, and the keys are stored", async () => {
+    failGitHub(2);
+    const { terminal, exitCode } = started();
+    const back = await wayBack(await terminal.page);
+    const failures = [await pageAt(back), await pageAt(back)];
+    for (const { html } of failures) expect(html).toContain('<meta http-equiv="refresh"');
+    expect(await pageAt(back.replace(/code=\w/, "code=_"))).toMatchObject({ status: 409 });
+    expect((await pageAt(back)).html).not.toContain("refresh");
+    expect(await exitCode).toBe(0);
+    expect(Object.keys(secretData())).toContain("PRIVATE_KEY");
+    expect(terminal.text.match(/GitHub 502.*Nothing is lost yet/g)).toHaveLength(1);
+  });
+
+  test("of the cluster, the keys are kept, and GitHub is not asked again", async () => {
+    const { terminal, exitCode } = started();
+    const back = await wayBack(await terminal.page);
+    kubernetes.refuse();
+    expect(await pageAt(back)).toMatchObject({ status: 503 });
+    kubernetes.accept();
+    expect(await pageAt(back)).toMatchObject({ status: 200 });
+    expect(await exitCode).toBe(0);
+    expect(secretData()).toHaveProperty("PRIVATE_KEY", github.world.installations.privateKey);
+    expect(github.world.requests.filter((it) => it.path.endsWith("/conversions"))).toHaveLength(1);
+  });
+
+  test("Ctrl-C gives up: nothing is stored, and the code is not shown", async () => {
+    failGitHub(1);
+    const { terminal, exitCode, stop } = started();
+    const html = await followManifest(await terminal.page);
+    stop.abort();
+    expect(await exitCode).toBe(1);
+    expect(terminal.text).toMatch(/GitHub did not return the GitHub App's keys: GitHub 502.*Run setup again/);
+    const [code] = github.world.requests.flatMap(({ path }) => /app-manifests\/([^/]+)\//.exec(path)?.[1] ?? []);
+    expect(code).toMatch(/^[0-9a-f]{40}$/);
+    expect(terminal.text + html).not.toContain(code);
+    expect(objects.find(kinds.secret, secret)).toBeUndefined();
+  });
 });
 
 test("keys that cannot be stored are kept nowhere, and it says what to do", async () => {
@@ -273,14 +298,3 @@ test("keys that cannot be stored are kept nowhere, and it says what to do", asyn
     "
   `);
 });
-
-/** The status that a request gets under another Host, which fetch does not let one choose. */
-async function statusUnder(host: string, url: string): Promise<number> {
-  const { promise, resolve, reject } = Promise.withResolvers<number>();
-  const asked = httpRequest(url, { headers: { host } }, (response) => {
-    response.resume();
-    resolve(response.statusCode ?? 0);
-  });
-  asked.on("error", reject).end();
-  return await promise;
-}

@@ -3,15 +3,16 @@ import { formatDuration } from "../core/fields/duration.ts";
 import { oneLine } from "../core/text/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { ownSite } from "../core/destination/hosts/github-site.ts";
-import { convertManifest, type RegisteredApp } from "../hosts/github/convert-manifest.ts";
+import { convertManifest, PassingError, type RegisteredApp } from "../hosts/github/convert-manifest.ts";
 import { type AnonymousAccess, reachGitHub } from "../hosts/github/reach-github.ts";
 import type { Settings } from "../settings/settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { appManifest } from "./setup/app-manifest.ts";
 import { AppSecret } from "./setup/app-secret.ts";
-import { donePage, type Page, refusalPage } from "./setup/pages.ts";
-import { registration } from "./setup/registration.ts";
+import { donePage, refusalPage, retryPage } from "./setup/pages.ts";
+import { type Completion, registration } from "./setup/registration.ts";
 import { type Call, command } from "./command.ts";
+import { hasStatus } from "../kubernetes/kubernetes-error.ts";
 
 /** The time for a user to read GitHub's page and press its button. GitHub's code is valid for an hour. */
 const setupMs = 900_000;
@@ -23,7 +24,6 @@ const setupMs = 900_000;
 export const setup = command("setup", register, (error) => oneLine(problemOf(error)));
 
 async function register({ settings, connections, signal, stdout, say }: Call): Promise<number> {
-  const until = AbortSignal.any([signal, AbortSignal.timeout(setupMs)]);
   const secret = new AppSecret(await connections.kubernetes(), settings.namespace || "signalman");
   await secret.check(signal);
   const { ownFetch: fetch } = await connections.http();
@@ -33,6 +33,8 @@ async function register({ settings, connections, signal, stdout, say }: Call): P
   const { organization, port } = settings;
   const owner = organization === "" ? "" : `/organizations/${encodeURIComponent(organization)}`;
   const appYaml = await readFile(new URL("../../app.yml", import.meta.url), "utf8");
+  const complete = completing({ settings, secret, gitHub });
+  let last: Completed | undefined;
   const isDone = await registration(
     {
       port,
@@ -41,15 +43,17 @@ async function register({ settings, connections, signal, stdout, say }: Call): P
       onReady: (url) =>
         stdout.write(`Open ${url} in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.\n`),
       complete: async (code) => {
-        const completed = await complete(code, { settings, secret, gitHub });
-        if (completed.isDone) stdout.write(completed.text);
-        else say(completed.text);
-        return completed;
+        const before = last;
+        last = await complete(code);
+        if (last.trouble !== undefined && last.trouble !== before?.trouble) say(oneLine(`${last.trouble} ${keepsAsking}`));
+        return last;
       },
       onTooLate: () => say(tooLate),
     },
-    until,
+    { cancelled: signal, expired: AbortSignal.timeout(setupMs) },
   );
+  if (isDone) stdout.write(last?.text ?? "");
+  else say(last?.text ?? "");
   return isDone ? 0 : 1;
 }
 
@@ -62,33 +66,51 @@ interface Registering {
   readonly gitHub: AnonymousAccess;
 }
 
-interface Completed {
-  readonly page: Page;
-  readonly isDone: boolean;
+/** How a try ended. After "again", the page asks once more, and `text` is what holds if the user gives up. */
+interface Completed extends Completion {
   readonly text: string;
+  /** With "again": what went wrong. */
+  readonly trouble?: string;
 }
 
-/** Exchanges the code and stores the keys. Cannot be cancelled: the App exists, and GitHub returns its keys only once. */
-async function complete(code: string, { settings, secret, gitHub }: Registering): Promise<Completed> {
-  const failed = (text: string): Completed => ({ page: refusalPage(502, text), isDone: false, text: oneLine(text) });
-  let app: RegisteredApp;
-  try {
-    app = await convertManifest(code, gitHub);
-  } catch (error) {
-    return failed(`GitHub did not return the GitHub App's keys: ${problemOf(error)}. ${again}`);
-  }
-  try {
-    await secret.store(app, variablesOf(settings));
-  } catch (error) {
-    return failed(
-      `${app.name} is registered (${app.url}), but its keys could not be stored in Secret ${secret.name}: ${problemOf(error)}. ` +
-        "The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/github.md#the-github-app), " +
-        "or delete the GitHub App and run setup again.",
-    );
-  }
-  const installUrl = `${app.url}/installations/new`;
-  return { page: donePage({ name: app.name, installUrl }), isDone: true, text: nextSteps(app, { settings, secret, installUrl }) };
+/**
+ * Makes the function that exchanges the code and stores the keys. It can be called again, and goes on where it stopped. A call
+ * cannot be cancelled: the App exists, and GitHub returns its keys only once.
+ */
+function completing({ settings, secret, gitHub }: Registering): (code: string) => Promise<Completed> {
+  let app: RegisteredApp | undefined;
+  return async (code) => {
+    try {
+      app ??= await convertManifest(code, gitHub);
+    } catch (error) {
+      const trouble = `GitHub did not return the GitHub App's keys: ${problemOf(error)}.`;
+      return failed({ trouble, remedy: again, mayPass: error instanceof PassingError });
+    }
+    try {
+      await secret.store(app, variablesOf(settings));
+    } catch (error) {
+      const trouble = `${app.name} is registered (${app.url}), but its keys could not be stored in Secret ${secret.name}: ${problemOf(error)}.`;
+      // Even a refusal can pass, because somebody can grant the right meanwhile. Only another Secret of that name stays.
+      return failed({ trouble, remedy: byHand, mayPass: !hasStatus(error, 409) });
+    }
+    const installUrl = `${app.url}/installations/new`;
+    const page = donePage({ name: app.name, installUrl });
+    return { page, outcome: "done", text: nextSteps(app, { settings, secret, installUrl }) };
+  };
 }
+
+function failed({ trouble, remedy, mayPass }: { trouble: string; remedy: string; mayPass: boolean }): Completed {
+  const text = oneLine(`${trouble} ${remedy}`);
+  return mayPass
+    ? { page: retryPage(trouble), outcome: "again", text, trouble }
+    : { page: refusalPage(502, text), outcome: "failed", text };
+}
+
+const byHand =
+  "The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/github.md#the-github-app), " +
+  "or delete the GitHub App and run setup again.";
+
+const keepsAsking = "Nothing is lost yet: the page in your browser asks again every few seconds. Press Ctrl-C to give up.";
 
 /** The Secret's other keys: `run` reads each as a variable. */
 function variablesOf({ gheHost, gitHubApiUrl }: Settings): Readonly<Record<string, string>> {

@@ -1,3 +1,5 @@
+import { request as httpRequest } from "node:http";
+
 /** As much of a browser as following GitHub's manifest flow takes. */
 
 export interface ShownPage {
@@ -20,10 +22,15 @@ export async function startForm(page: string): Promise<{ readonly action: string
 
 /** Presses the button, agrees on GitHub, and follows the way back; returns the last page's HTML. */
 export async function followManifest(page: string): Promise<string> {
+  return (await pageAt(await wayBack(page))).html;
+}
+
+/** Presses the button and agrees on GitHub; returns the address to which GitHub sends the browser. */
+export async function wayBack(page: string): Promise<string> {
   const { action, manifest } = await startForm(page);
   const agreed = await fetch(action, { method: "POST", body: new URLSearchParams({ manifest }), redirect: "manual" });
   await agreed.body?.cancel();
-  return (await pageAt(agreed.headers.get("location") ?? "")).html;
+  return agreed.headers.get("location") ?? "";
 }
 
 function unescaped(html: string): string {
@@ -37,4 +44,15 @@ function unescaped(html: string): string {
     "&amp;": "&",
   };
   return html.replaceAll(/&(?:quot|lt|gt|amp|#x\w\w);/g, (it) => known[it] ?? it);
+}
+
+/** The status that a request gets under another Host, which fetch does not let one choose. */
+export async function statusUnder(host: string, url: string): Promise<number> {
+  const { promise, resolve, reject } = Promise.withResolvers<number>();
+  const asked = httpRequest(url, { headers: { host } }, (response) => {
+    response.resume();
+    resolve(response.statusCode ?? 0);
+  });
+  asked.on("error", reject).end();
+  return await promise;
 }

@@ -1,11 +1,8 @@
 import type { RegisteredApp } from "../../hosts/github/convert-manifest.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
-import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
+import { KubernetesError, hasStatus } from "../../kubernetes/kubernetes-error.ts";
 import { resourcePath } from "../../kubernetes/resource-path.ts";
 import { resources } from "../../kubernetes/resources.ts";
-
-/** Tries to store the App's keys, which GitHub returns only once. */
-const setupStoreTries = 3;
 
 /** The Secret that deploy/signalman.yaml reads; its keys are variables of `run`. */
 export const secretName = "signalman-github-app";
@@ -16,6 +13,8 @@ export class AppSecret {
   readonly namespace: string;
   /** `signalman/signalman-github-app` */
   readonly name: string;
+  /** True once a try had no clear outcome. A conflict then means that this try succeeded. */
+  #mayBeStored = false;
 
   constructor(client: KubernetesClient, namespace: string) {
     this.#client = client;
@@ -33,21 +32,16 @@ export class AppSecret {
     }
   }
 
-  /**
-   * Creates the Secret. Cannot be aborted, because there is no other copy of the keys. Retries if the outcome is unknown; a
-   * conflict on a retry means that an earlier try succeeded. Throws KubernetesError.
-   */
+  /** Creates the Secret. Cannot be aborted, because there is no other copy of the keys. May be repeated. Throws KubernetesError. */
   async store(app: RegisteredApp, variables: Readonly<Record<string, string>>): Promise<void> {
     const { id, privateKey, webhookSecret } = app;
     const keys = { APP_ID: String(id), PRIVATE_KEY: privateKey, ...(webhookSecret !== "" && { WEBHOOK_SECRET: webhookSecret }) };
-    for (let tried = 1; ; tried += 1) {
-      try {
-        return await this.#create({ ...keys, ...variables }, { signal: new AbortController().signal, query: {} });
-      } catch (error) {
-        const failure = error instanceof KubernetesError ? error : null;
-        if (failure?.status === 409 && tried > 1) return;
-        if (failure?.isUnknown !== true || tried >= setupStoreTries) throw error;
-      }
+    try {
+      await this.#create({ ...keys, ...variables }, { signal: new AbortController().signal, query: {} });
+    } catch (error) {
+      if (hasStatus(error, 409) && this.#mayBeStored) return;
+      this.#mayBeStored ||= error instanceof KubernetesError && error.isUnknown;
+      throw error;
     }
   }
 

@@ -6,6 +6,8 @@ export interface Page {
   readonly title: string;
   /** HTML. */
   readonly body: string;
+  /** Set if the browser is to load the page again by itself. */
+  readonly reloads?: true;
 }
 
 /** The page with the form that posts the manifest to `registerUrl`. Only a browser that is logged in to GitHub can post it. */
@@ -37,7 +39,17 @@ export function refusalPage(status: number, text: string): Page {
   return { status, title: "This did not work", body: `<p>${escapeHtml(text)}</p>` };
 }
 
-export function htmlOf({ title, body }: Page): string {
-  const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title>`;
+/** The page after an error that may pass. */
+export function retryPage(trouble: string): Page {
+  const body = `<p>${escapeHtml(trouble)}</p><p>Keep this page open. It asks again every few seconds.</p>`;
+  return { status: 503, title: "This has not worked yet", body, reloads: true };
+}
+
+/** A reload may come while the last try still runs. If that try fails, only this page is left to ask again. */
+export const busyPage: Page = { ...refusalPage(409, "The code is in use. See the terminal for the result."), reloads: true };
+
+export function htmlOf({ title, body, reloads }: Page): string {
+  const refresh = reloads === true ? '<meta http-equiv="refresh" content="3">' : "";
+  const head = `<meta charset="utf-8">${refresh}<title>${escapeHtml(title)}</title>`;
   return `<!DOCTYPE html><html lang="en"><head>${head}</head><body><h1>${escapeHtml(title)}</h1>${body}</body></html>\n`;
 }

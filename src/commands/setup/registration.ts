@@ -1,7 +1,18 @@
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { closed, listen, urlOf } from "../../http/listening.ts";
-import { htmlOf, type Page, refusalPage, startPage } from "./pages.ts";
+import { busyPage, htmlOf, type Page, refusalPage, startPage } from "./pages.ts";
+
+export interface Completion {
+  readonly page: Page;
+  readonly outcome: "done" | "failed" | "again";
+}
+
+interface Signals {
+  readonly cancelled: AbortSignal;
+  /** Ends only the wait for the code. */
+  readonly expired: AbortSignal;
+}
 
 export interface RegistrationOptions {
   readonly port: number;
@@ -10,15 +21,15 @@ export interface RegistrationOptions {
   readonly manifestFor: (redirectUrl: string) => Readonly<Record<string, unknown>>;
   /** Called with the URL of the start page, once the server listens. */
   readonly onReady: (url: string) => void;
-  /** Called once, with GitHub's code. The returned page is shown; `isDone` is false on failure. */
-  readonly complete: (code: string) => Promise<{ readonly page: Page; readonly isDone: boolean }>;
-  /** Called if the signal is aborted after the code has arrived. `complete` still runs to its end. */
+  /** Called with GitHub's code, and after "again" once more for each reload. The returned page is shown. */
+  readonly complete: (code: string) => Promise<Completion>;
+  /** Called if the user cancels while `complete` runs. It still runs to its end. */
   readonly onTooLate: () => void;
 }
 
 /**
  * Serves the page from which the user posts the manifest to GitHub, and receives the code from GitHub's redirect. Resolves with
- * whether `complete` succeeded. Rejects if the port is unavailable, or with the signal's reason if it is aborted before the code
+ * whether `complete` succeeded. Rejects if the port is unavailable, or with a signal's reason if that is aborted before the code
  * arrives. After that, the App exists.
  *
  * - The page is on 127.0.0.1, at a path that only the terminal shows, so other local users cannot start the flow.
@@ -26,11 +37,11 @@ export interface RegistrationOptions {
  * - Requests with another host name are refused (DNS rebinding).
  * - Only one code is accepted.
  */
-export async function registration(options: RegistrationOptions, signal: AbortSignal): Promise<boolean> {
+export async function registration(options: RegistrationOptions, { cancelled, expired }: Signals): Promise<boolean> {
   const ended = Promise.withResolvers<boolean>();
   const [state, secretPath] = [randomBytes(32).toString("base64url"), `/${randomBytes(16).toString("base64url")}`];
   let base = "";
-  let isTaken = false;
+  let [taken, isCompleting] = ["", false];
   const pageFor = async (request: IncomingMessage): Promise<Page> => {
     const url = URL.parse(request.url ?? "", base);
     if (request.headers.host !== new URL(base).host) return refusalPage(421, `Wrong host name. Use ${base}.`);
@@ -47,10 +58,11 @@ export async function registration(options: RegistrationOptions, signal: AbortSi
     }
     if (!/^[\w-]{1,200}$/.test(code))
       return refusalPage(400, "GitHub sent no code. Begin again at the address that the terminal shows.");
-    if (isTaken) return refusalPage(409, "The code was used already. See the terminal for the result.");
-    isTaken = true;
-    const { page, isDone } = await options.complete(code);
-    ended.resolve(isDone);
+    if (isCompleting || (taken !== "" && taken !== code)) return busyPage;
+    [taken, isCompleting] = [code, true];
+    const { page, outcome } = await options.complete(code);
+    if (outcome === "again" && !cancelled.aborted) isCompleting = false;
+    else ended.resolve(outcome === "done");
     return page;
   };
   const server = createServer((request, response) => {
@@ -58,8 +70,10 @@ export async function registration(options: RegistrationOptions, signal: AbortSi
     pageFor(request).then((page) => answer(response, { page, gitHubPage: options.gitHubPage }), ended.reject);
   });
   const onAbort = () => {
-    if (isTaken) options.onTooLate();
-    else ended.reject(signal.reason instanceof Error ? signal.reason : new Error("ended"));
+    const { reason } = (cancelled.aborted ? cancelled : expired) as { reason: unknown };
+    if (taken === "") ended.reject(reason instanceof Error ? reason : new Error("ended"));
+    else if (cancelled.aborted && isCompleting) options.onTooLate();
+    else if (cancelled.aborted) ended.resolve(false);
   };
   await listen(server, { host: "127.0.0.1", port: options.port }).catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
@@ -68,13 +82,13 @@ export async function registration(options: RegistrationOptions, signal: AbortSi
     });
   });
   base = urlOf(server);
-  signal.addEventListener("abort", onAbort, { once: true });
+  for (const it of [cancelled, expired]) it.addEventListener("abort", onAbort, { once: true });
   try {
-    if (signal.aborted) onAbort();
+    if (cancelled.aborted) onAbort();
     else options.onReady(`${base}${secretPath}`);
     return await ended.promise;
   } finally {
-    signal.removeEventListener("abort", onAbort);
+    for (const it of [cancelled, expired]) it.removeEventListener("abort", onAbort);
     await closed(server);
   }
 }

@@ -16,6 +16,11 @@ export interface RegisteredApp {
   readonly webhookSecret: string;
 }
 
+/** GitHub gave no answer, or none about the code. The code may still be unused. */
+export class PassingError extends Error {
+  override readonly name = "PassingError";
+}
+
 /**
  * Exchanges a manifest code for the App (POST /app-manifests/{code}/conversions). This works only once, and GitHub never returns
  * the keys again. Error messages contain neither the code nor the keys. The caller cannot abort, because the App already exists.
@@ -29,7 +34,8 @@ export async function convertManifest(code: string, access: AnonymousAccess): Pr
   } catch (error) {
     if (statusOf(error) === 404)
       throw new Error("GitHub does not know the code: it was used, or is older than an hour", { cause: error });
-    throw new Error(gitHubFailure(error, access.now()).reason.replaceAll(code, "***"), { cause: error });
+    const { kind, reason } = gitHubFailure(error, access.now());
+    throw new (kind === "refused" ? Error : PassingError)(reason.replaceAll(code, "***"), { cause: error });
   }
   const { id, name, html_url: url, pem: privateKey, webhook_secret: webhookSecret } = data;
   const isApp = Number.isSafeInteger(id) && id > 0 && typeof privateKey === "string" && privateKey.includes("PRIVATE KEY-----");
