@@ -114,10 +114,8 @@ describe("the board, in a browser and below a prefix", () => {
       `${shop}:nth-child(2)`,
       /^staging shop: ?2\.13\.0 Deployed .* 1\/1 ready #414 Retry .* by octocat Gate opens in \d h/,
     );
-    await shows(
-      `${shop}:nth-child(3)`,
-      /^production shop: ?2\.12\.0 Failed .*field is immutable.* Lacks 4 changes of staging #414 /,
-    );
+    await shows(`${shop}:nth-child(3)`, /^production shop: ?2\.12\.0 Failed .* Lacks 4 changes of staging #414 /);
+    await shows("#lead", /^shop 2\.9\.0 → 2\.12\.0 Failed on production .*field is immutable/);
     await open("?app=search");
     await shows(".stages", /Bump search to 5.5.0 by renovate\[bot\].* Lacks 1 version of staging search:5.5.0 \(runs 5.4.0\)/);
   });
@@ -152,7 +150,8 @@ describe("the board, in a browser and below a prefix", () => {
     await page.goBack();
     await shows("#rollouts h2", "35 rollouts");
     await page.locator(".lane:last-of-type a").last().click();
-    await shows("#error pre", 'cannot patch "web" with kind Deployment');
+    await page.getByText("Fleet's whole message").click();
+    await shows("#lead pre", 'cannot patch "web" with kind Deployment');
     await shows("#pull-requests", /#411 Add gift cards.*#412.*#413/);
     await shows("#changes", "shop-web changed chart 1.412.0 → 1.413.0");
     expect(page.url()).toBe(base + views.rollout);

@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
+import type { BundleHistory, RolloutHistory } from "../../src/core/history/rollout-history.ts";
 import { startSampleBoard, writeHistories } from "../samples/board.ts";
 import { commonLayout } from "../samples/common-layout.ts";
 import { oneCluster, threeStages } from "../samples/large-layouts.ts";
@@ -11,6 +11,7 @@ import { startChromium } from "./chromium.ts";
 import { findCrampedTexts, findPoorContrast } from "./looks.ts";
 import { release, startShop } from "../mishaps/world.ts";
 import { deploysMs } from "../stages/world.ts";
+import { apps, startOnCall } from "../apps/on-call.ts";
 
 let browser: Awaited<ReturnType<typeof startChromium>>;
 let page: Page;
@@ -34,7 +35,7 @@ async function open(histories: readonly RolloutHistory[], query = ""): Promise<v
 }
 
 const textsOf = (place: string) => page.locator(`${place}:visible`).allTextContents();
-const edgesOf = (place: string, edge: "left" | "bottom" | "height") =>
+const edgesOf = (place: string, edge: "left" | "top" | "bottom" | "height") =>
   page
     .locator(`${place}:visible`)
     .evaluateAll((all, name) => all.map((it) => Math.round(it.getBoundingClientRect()[name])), edge);
@@ -65,6 +66,36 @@ test("among a hundred apps trouble comes first with its cause, and stages line u
   }
   await page.getByRole("link", { name: "1 deploying" }).click();
   await expect.poll(() => textsOf(".app h2")).toEqual(["payments"]);
+});
+
+test("a cause stands by its own cell, and is whole on a phone", async () => {
+  const cause = `3/3 clusters failed: berlin, lisbon, oslo: ${"MEMORY ".repeat(24)}the point`;
+  const withCause = (it: BundleHistory) => (it.current.state === "failed" ? { ...it, current: { ...it.current, cause } } : it);
+  await open(commonLayout(Date.now(), { healthyCount: 1 }).map((it) => ({ ...it, bundles: it.bundles?.map(withCause) })));
+  const [[cell], [why]] = await Promise.all([edgesOf(".cell.bad", "left"), edgesOf(".why.bad", "left")]);
+  expect(Math.abs(why! - cell!)).toBeLessThan(24);
+  await page.setViewportSize({ width: 390, height: 900 });
+  expect((await edgesOf(".why.bad", "bottom"))[0]).toBeLessThanOrEqual((await edgesOf(".cell.bad", "top"))[0]!);
+  const isCut = () => page.locator(".cause", { hasText: "the point" }).evaluate((it) => it.scrollHeight > it.clientHeight);
+  expect(await isCut()).toBe(false);
+  await page.getByRole("link", { name: "shop", exact: true }).click();
+  await page.locator("#lead").waitFor();
+  expect(await isCut()).toBe(false);
+});
+
+test("on a phone, the pages of an alert and of a status begin with the failing app, and give its cause once", async () => {
+  await using it = await startOnCall({ files: apps("cart", "pay", "wiki"), hasStages: false, hasLabels: true });
+  const { sha } = await it.merge("Accept gift cards", { "apps/pay/web.yaml": "selector: changed\n" }, deploysMs);
+  for (const query of ["&bundle=house-apps-pay", `&commit=${sha}`, ""]) {
+    await open(it.stage.histories.all, `?app=fleet-default/house${query}`);
+    await page.setViewportSize({ width: 390, height: 700 });
+    const text = await page.locator("main").innerText();
+    expect(text.match(/field is immutable/g), query).toHaveLength(1);
+    expect(text.split("field is immutable")[0]).toMatch(/pay\s+1\s+Failed on prod/);
+    expect(text.split("field is immutable")[0]).not.toMatch(/cart|wiki/);
+    expect(text).not.toContain("house-apps-pay");
+    expect((await edgesOf("#lead", "bottom"))[0]).toBeLessThan(700);
+  }
 });
 
 async function expectToFit(): Promise<void> {
@@ -113,7 +144,9 @@ test("a failing bundle names its own commit and leads to its error, though a nei
   await open(threeStages(Date.now()));
   expect(await textsOf(`${lineOf("pihole")} .change .sha`)).toEqual([sampleCommit(7).slice(0, 7)]);
   await page.locator(".cell.bad").click();
-  await expect.poll(() => textsOf("#error pre")).toEqual([expect.stringContaining("cannot patch")]);
+  await expect.poll(() => textsOf("#lead .cause")).toHaveLength(1);
+  await page.getByText("Fleet's whole message").click();
+  expect(await textsOf("#lead pre")).toEqual([expect.stringContaining("cannot patch")]);
   expect(page.url()).toContain(sampleCommit(7));
 });
 

@@ -18,8 +18,11 @@ export function appsAt(address: Address, apps: readonly App[]): readonly Address
   const having = (fits: (stage: Stage, app: App) => boolean) =>
     apps.map((app) => ({ app, stages: app.stages.filter((it) => fits(it, app)) })).filter((it) => it.stages.length > 0);
   const { namespace, name } = parseSourceName(address.app ?? "") ?? {};
+  const isOfGitRepo = ({ history }: Stage) => gitRepoOf(history) === `${namespace}/${name}`;
   const [exact] = [
-    ...having(({ history: it }) => gitRepoOf(it) === `${namespace}/${name}` && appAddressOf(it).bundle === address.bundle),
+    ...having((it) => isOfGitRepo(it) && appAddressOf(it.history).bundle === address.bundle),
+    // An alert always names its Bundle. That may be the GitRepo's only one, or have no history of its own.
+    ...having((it) => isOfGitRepo(it) && it.history.whole === undefined),
     ...having((_, it) => address.commit === undefined && it.namespace === namespace && it.name === name),
   ];
   if (exact !== undefined) return [exact];

@@ -31,7 +31,7 @@ export async function loadPageFiles(): Promise<PageFiles> {
   const texts = {
     "index.html": await read("index.html"),
     "icon.svg": await read("icon.svg"),
-    "board.css": await read("frame.css", "tables.css", "views.css", "app-lines.css", "timeline.css"),
+    "board.css": await read("frame.css", "tables.css", "views.css", "lead.css", "app-lines.css", "timeline.css"),
     "board.js": output[0].code,
   };
   return { texts, sources: output[0].moduleIds };

@@ -1,21 +1,25 @@
 import { shortSha } from "../../core/message/sentences/names.ts";
-import type { App, Stage } from "../../core/history/questions/apps.ts";
 import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import type { Address } from "./address.ts";
 import { addressOf, appAddressOf, stageNow } from "./stages-now.ts";
 import type { NothingView, RolloutView } from "./views.ts";
+import { type Outcome, type Subject, rolloutLead } from "./lead.ts";
+import { objectNameOf } from "../../core/fleet/helm-op.ts";
 
-/** Statuses link here from every commit, also from one that has no rollout of its own. */
-export function rolloutView({ app, stage }: { app: App; stage: Stage }, address: Address): RolloutView | NothingView {
+/**
+ * Statuses link here from every commit, also from one that has no rollout of its own. `led` are the stages that the lead is about.
+ */
+export function rolloutView(subject: Subject, address: Address, led: readonly Subject[]): RolloutView | NothingView {
+  const { name, stage } = subject;
   const { history } = stage;
-  const { rollouts, current } = history;
+  const { rollouts } = history;
   const found = rolloutOf(history, address);
   if (found === null) {
     return {
       kind: "nothing",
       title: `No rollout of ${shortSha(address.commit ?? "")} is known`,
       text: "The commit changed nothing here, went out with a later one, has not reached Fleet yet, or lies before the history.",
-      link: { text: `All rollouts of ${app.name}`, address: appAddressOf(history) },
+      link: { text: `All rollouts of ${name}`, address: appAddressOf(history) },
     };
   }
   const { commit, rollout } = found;
@@ -25,15 +29,38 @@ export function rolloutView({ app, stage }: { app: App; stage: Stage }, address:
   const known = ends.filter((it) => it !== undefined);
   return {
     kind: "rollout",
-    appName: app.name,
+    appName: name,
     stage: stageNow(stage),
+    lead: rolloutLead(led.flatMap((it) => outcomeIn(it, address))),
+    appNames: appNamesIn(subject, rollout),
     commit,
     rollout,
     ranUntilMs: rollout?.deployedMs === undefined || known.length === 0 ? undefined : Math.min(...known),
-    isCurrent: index <= 0 && current.state !== "removed",
+    isCurrent: isCurrentIn(history, rollout),
     older: older && addressOf(history, older),
     newer: newer && addressOf(history, newer),
   };
+}
+
+function outcomeIn(subject: Subject, address: Address): Outcome | [] {
+  const { history } = subject.stage;
+  const rollout = rolloutOf(history, address)?.rollout;
+  return rollout === undefined ? [] : { subject, rollout, isCurrent: isCurrentIn(history, rollout) };
+}
+
+function isCurrentIn({ rollouts, current }: RolloutHistory, rollout: PastRollout | null): boolean {
+  return (rollout === null || rollout === rollouts[0]) && current.state !== "removed";
+}
+
+/** A GitRepo may have thousands of apps, and the page mentions only those that changed or are not deployed. */
+function appNamesIn({ members }: Subject, rollout: PastRollout | null): RolloutView["appNames"] {
+  const { added = [], changed = [], removed = [] } = rollout?.changes ?? {};
+  const bundles = new Set([...added, ...changed, ...removed].map((it) => it.name));
+  const named = members.flatMap(({ name, stage: { state, history } }) => {
+    const bundle = history.bundle?.name;
+    return bundle !== undefined && (bundles.has(bundle) || state !== "deployed") ? [[bundle, objectNameOf(name)] as const] : [];
+  });
+  return Object.fromEntries(named);
 }
 
 /** The commit's own rollout, or else the one that brought it as a pull request. */

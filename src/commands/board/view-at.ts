@@ -11,6 +11,7 @@ import { appsAt, choiceAmong, noApp } from "./named-app.ts";
 import { rolloutOf, rolloutView } from "./rollout-view.ts";
 import { addressOf, stagesNow } from "./stages-now.ts";
 import type { AppView, ListedRollout, View } from "./views.ts";
+import { presentLead, subjectOf } from "./lead.ts";
 
 /** An app's view lists this many of the changes that a stage lacks. */
 const lackingListed = 20;
@@ -35,7 +36,7 @@ export function viewAt(address: Address, known: Known): View {
   if (found[0] === undefined) return noApp(address.app, apps);
   if (found.length > 1) return choiceAmong(found, address);
   const { app, stages } = found[0];
-  if (address.commit === undefined) return appView(app, { period: address.period ?? "", now });
+  if (address.commit === undefined) return appView(app, { period: address.period ?? "", now, shown });
   const onTarget = stages.filter((it) => it.history.target === (address.target ?? ""));
   if (onTarget.length > 1)
     return choiceAmong(
@@ -43,7 +44,12 @@ export function viewAt(address: Address, known: Known): View {
       address,
     );
   const stage = address.target === undefined ? stageOfCommit(address, { stages, former: known.former ?? [] }) : onTarget[0];
-  if (stage !== undefined) return rolloutView({ app, stage }, address);
+  if (stage !== undefined) {
+    const subjectIn = (it: Stage) => subjectOf({ name: app.name, stage: it }, shown);
+    // A status without a target is about all stages, and so is the lead of its page.
+    const led = address.target === undefined && stages.includes(stage) ? stages : [stage];
+    return rolloutView(subjectIn(stage), address, led.map(subjectIn));
+  }
   const target = address.target === undefined ? "the clusters outside of its targets" : `a target named ${address.target}`;
   const link = { text: `All rollouts of ${app.name}`, address: { app: address.app, bundle: address.bundle } };
   return { kind: "nothing", title: "This target is not known", text: `${address.app} has no history of ${target}.`, link };
@@ -70,7 +76,7 @@ function stageOfCommit(
   return (best ?? changed[0])?.stage ?? unnamed ?? knowing[0]?.stage ?? all[0];
 }
 
-function appView(app: App, { period, now }: { period: string; now: number }): AppView {
+function appView(app: App, { period, now, shown }: { period: string; now: number; shown: readonly App[] }): AppView {
   const histories = app.stages.map((it) => it.history);
   const fromMs = Object.hasOwn(periods, period)
     ? now - periods[period as keyof typeof periods]
@@ -90,7 +96,8 @@ function appView(app: App, { period, now }: { period: string; now: number }): Ap
     };
   });
   const repos = [...new Map(histories.map((it) => [repositoryKeyOf(it.repo), it.repo])).values()];
-  return { kind: "app", namespace: app.namespace, name: app.name, repos, fromMs, stages };
+  const lead = presentLead(app.stages.map((stage) => subjectOf({ name: app.name, stage }, shown)));
+  return { kind: "app", namespace: app.namespace, name: app.name, repos, fromMs, lead, stages };
 }
 
 function listed(rollout: PastRollout, history: RolloutHistory): ListedRollout {

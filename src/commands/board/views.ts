@@ -89,6 +89,40 @@ export interface StageNow
   readonly lacks?: Omit<Lacking, "from" | "to"> & { readonly from: string; readonly count: number };
 }
 
+/** What a page begins with: apps, grouped by their cause. */
+export interface Lead {
+  readonly groups: readonly LeadGroup[];
+  /** The apps of further groups. */
+  readonly moreCount: number;
+}
+
+export interface LeadGroup {
+  /** The first few of `count`. */
+  readonly apps: readonly LeadApp[];
+  readonly count: number;
+  /** "" for the apps that have none. */
+  readonly cause: string;
+  /** Fleet's whole messages; "" if they are not known. */
+  readonly error: string;
+}
+
+/** An app in the stages in which it looks the same. */
+export interface LeadApp {
+  readonly name: string;
+  readonly address: Address;
+  readonly state: StageState | ListedRollout["outcome"];
+  /** Without those that have no name. */
+  readonly stages: readonly string[];
+  /** Set if the state is the present one. */
+  readonly sinceMs?: number | undefined;
+  readonly before?: AppVersion | undefined;
+  readonly version?: AppVersion | undefined;
+  /** The start of its cause, if the others of its group share only the end. */
+  readonly detail: string;
+  /** Set on a rollout's page for an app that the rollout did not change. */
+  readonly isUnchanged?: true;
+}
+
 export interface AppView {
   readonly kind: "app";
   readonly namespace: string;
@@ -97,6 +131,8 @@ export interface AppView {
   readonly repos: readonly string[];
   /** Where the timeline begins. It ends now. */
   readonly fromMs: number;
+  /** What is in trouble now. */
+  readonly lead: Lead;
   readonly stages: readonly AppStage[];
 }
 
@@ -130,6 +166,10 @@ export interface RolloutView {
   readonly kind: "rollout";
   readonly appName: string;
   readonly stage: StageNow;
+  /** The apps that the rollout changed, and then those that are in trouble beside it. */
+  readonly lead: Lead;
+  /** The names of the apps that the page may mention, by their Bundles. */
+  readonly appNames: Readonly<Record<string, string>>;
   /** The commit that was asked for. It differs from the rollout's if it came with a later commit. */
   readonly commit: string;
   /** null for Fleet's current commit if that has changed nothing. */

@@ -26,8 +26,12 @@ export function explanationByCluster(
   const { failure, gitRepo, key, waitingFor } = rollout;
   const { now } = known;
   const textOf = (reason: Reason) => reasonLine(reason, gitRepo, now).replace(/^\S+ +/, "");
+  // The page says since when an app fails. Without that time, the clusters that fail alike have the same line.
+  const lineOf = (reason: Reason) => textOf({ ...reason, cluster: "", ...(hasFailed(reason) && { sinceMs: now }) });
+  const hasFailed = ({ bundle, message }: Reason) =>
+    message !== "" && failure?.clusters.some((it) => it.bundle === bundle) === true;
   const clusters = eachCluster()
-    .map(({ name, status, reasons }) => ({ name, status, waitsFor: reasons.map((it) => textOf({ ...it, cluster: "" })) }))
+    .map(({ name, status, reasons }) => ({ name, status, waitsFor: reasons.map(lineOf) }))
     .sort(
       (one, other) =>
         troubleFirst.indexOf(one.status) - troubleFirst.indexOf(other.status) ||

@@ -88,6 +88,7 @@ function Line({ app, columns, place }: { app: ListedApp; columns: readonly Colum
   const isExplained = (it: StageNow) => needsAttention(it.state) || (it.state === "deploying" && causeOf(it) !== "");
   const causes = grouped(stages.filter(isExplained), (it) => `${it.state} ${causeOf(it)}`);
   causes.sort(([one], [other]) => Number(toneOf(other.state) === "bad") - Number(toneOf(one.state) === "bad"));
+  const startOf = (same: Alike) => cells.findIndex((cell) => cell.some((it) => same.includes(it))) / cells.length;
   return (
     <li class="app">
       <div class="app-name" title={`${namespace}/${name}`}>
@@ -103,7 +104,7 @@ function Line({ app, columns, place }: { app: ListedApp; columns: readonly Colum
       </div>
       <Change stages={stages} troubled={causes[0]?.[0]} />
       {causes.slice(0, causesShown).map((same) => (
-        <Cause key={same[0].name} stages={same} />
+        <Cause key={same[0].name} stages={same} start={startOf(same)} />
       ))}
       {causes.length > causesShown && (
         <p class="why soft">and {counted(causes.slice(causesShown).flat().length, "more stage")}</p>
@@ -145,12 +146,13 @@ function causeOf({ state, current, trouble }: StageNow): string {
   return known || (state === "unready" ? "It was deployed, but Fleet does not count every cluster as ready now" : "");
 }
 
-function Cause({ stages }: { stages: Alike }) {
+/** `start` is where the first of its cells begins, as a share of all cells. Below another cell it would be taken for that one's. */
+function Cause({ stages, start }: { stages: Alike; start: number }) {
   const [stage] = stages;
   const { app, bundle, target, current, troubledCommit = current.commit } = stage;
   const names = stages.map((it) => it.name).filter((it) => it !== "" && it !== "all clusters");
   return (
-    <div class={`why ${toneOf(stage.state)}`}>
+    <div class={`why ${toneOf(stage.state)}`} style={{ "--start": start }}>
       <div class="row">
         <strong>
           {wordOf(stage.state)}
@@ -164,9 +166,7 @@ function Cause({ stages }: { stages: Alike }) {
           </>
         )}
       </div>
-      <p class="cause" title={causeOf(stage)}>
-        {causeOf(stage)}
-      </p>
+      <p class="cause">{causeOf(stage)}</p>
       {causeOf(stage).includes(" differs in ") && (
         <a href={linkTo({ app, bundle, target, commit: troubledCommit })}>How to let Fleet ignore these fields</a>
       )}

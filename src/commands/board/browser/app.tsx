@@ -1,13 +1,15 @@
 import { duration } from "../../explain/duration.ts";
 import { type Address, linkTo, periods } from "../address.ts";
-import type { AppStage, AppView } from "../views.ts";
+import type { AppStage, AppView, ListedRollout } from "../views.ts";
 import { Mark } from "./marks.tsx";
 import { Stages } from "./stage.tsx";
 import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
 import { Timeline } from "./timeline.tsx";
+import { Lead } from "./lead.tsx";
+import { endingInLead } from "../shared-ending.ts";
 
 export function App({ view, address }: { view: AppView; address: Address }) {
-  const { name, namespace, repos, stages } = view;
+  const { name, namespace, repos, lead, stages } = view;
   const choices = (
     <nav class="periods" aria-label="Period">
       {[...Object.keys(periods), ""].map((period) => (
@@ -35,8 +37,9 @@ export function App({ view, address }: { view: AppView; address: Address }) {
           </p>
         </div>
       </div>
+      <Lead lead={lead} />
       <div class="card app">
-        <Stages stages={stages} />
+        <Stages stages={stages} lead={lead} />
       </div>
       <Section id="timeline" title="Timeline" aside={choices}>
         <Timeline view={view} />
@@ -57,7 +60,7 @@ export function App({ view, address }: { view: AppView; address: Address }) {
           </tbody>
         </table>
       </Section>
-      <Rollouts stages={stages} />
+      <Rollouts view={view} />
     </>
   );
 }
@@ -96,7 +99,9 @@ function rate(perDay: number): string {
   return perDay >= 1 ? `${Number(perDay.toFixed(1))} a day` : `${Number((perDay * 7).toFixed(1))} a week`;
 }
 
-function Rollouts({ stages }: { stages: readonly AppStage[] }) {
+function Rollouts({ view: { stages, lead } }: { view: AppView }) {
+  const isInLead = ({ untilMs, cause }: NonNullable<ListedRollout["failure"]>) =>
+    untilMs === undefined && endingInLead(cause, lead) !== "";
   const rows = stages
     .flatMap(({ name, rollouts }) => rollouts.map((rollout) => ({ name, ...rollout })))
     .toSorted((one, other) => other.startedMs - one.startedMs);
@@ -129,7 +134,7 @@ function Rollouts({ stages }: { stages: readonly AppStage[] }) {
                   <bdi>{it.title}</bdi>
                 </a>
                 <Versions versions={it.versions} />
-                {it.failure && <p class="cause bad">{it.failure.cause}</p>}
+                {it.failure && !isInLead(it.failure) && <p class="cause bad">{it.failure.cause}</p>}
               </td>
               <td class="soft author">{it.author}</td>
               <td class="tight soft">

@@ -1,12 +1,14 @@
 import type { ExplanationByCluster } from "../../explain/explanation-by-cluster.ts";
 import { linkTo, queryOf } from "../address.ts";
-import type { ClustersAnswer, StageNow } from "../views.ts";
+import type { ClustersAnswer, RolloutView } from "../views.ts";
 import { Mark } from "./marks.tsx";
 import { Section, Sha } from "./texts.tsx";
 import { useAnswer } from "./use-answer.ts";
+import { furtherNotes, waitingClusters } from "../waiting-clusters.ts";
 
 /** Every cluster of the stage. It is asked for separately, because it needs other rights and more time than the history. */
-export function Clusters({ stage: { app, target, bundle }, commit }: { stage: StageNow; commit: string }) {
+export function Clusters({ view, commit }: { view: RolloutView; commit: string }) {
+  const { app, target, bundle } = view.stage;
   const { answer, failure } = useAnswer<ClustersAnswer>(`clusters.json${queryOf({ app, target })}`);
   const shown = failure === "" ? (answer ?? { problem: "Reading Fleet's objects…" }) : { problem: failure };
   const remedies = "problem" in shown ? [] : shown.remedies.filter((it) => it.bundle === (bundle ?? it.bundle));
@@ -14,7 +16,7 @@ export function Clusters({ stage: { app, target, bundle }, commit }: { stage: St
     <>
       {remedies.length > 0 && <Remedies remedies={remedies} />}
       <Section id="clusters" title="Clusters now" aside={<code class="soft">signalman explain {app}</code>}>
-        {"problem" in shown ? <p class="soft">{shown.problem}</p> : <Verdict view={shown} commit={commit} />}
+        {"problem" in shown ? <p class="soft">{shown.problem}</p> : <Verdict view={shown} page={view} commit={commit} />}
       </Section>
     </>
   );
@@ -36,8 +38,8 @@ function Remedies({ remedies }: Pick<ExplanationByCluster, "remedies">) {
   );
 }
 
-function Verdict({ view, commit }: { view: ExplanationByCluster; commit: string }) {
-  const waiting = view.clusters.filter((it) => it.status !== "ready");
+function Verdict({ view, page, commit }: { view: ExplanationByCluster; page: RolloutView; commit: string }) {
+  const waiting = waitingClusters(view, page);
   const ready = view.clusters.filter((it) => it.status === "ready");
   return (
     <div class="list">
@@ -45,7 +47,7 @@ function Verdict({ view, commit }: { view: ExplanationByCluster; commit: string 
         {view.commit !== commit && "Fleet is at another commit. "}
         <Sha commit={view.commit} /> <strong>{view.verdict}</strong>
       </p>
-      {view.notes.map((it) => (
+      {furtherNotes(view, page).map((it) => (
         <p key={it}>{it}</p>
       ))}
       {waiting.length > 0 && (
@@ -58,13 +60,17 @@ function Verdict({ view, commit }: { view: ExplanationByCluster; commit: string 
             </tr>
           </thead>
           <tbody>
-            {waiting.map(({ name, status, waitsFor }) => (
-              <tr key={name}>
+            {waiting.map(({ names, status, waitsFor }) => (
+              <tr key={names[0]}>
                 <td class="tight">
                   <Mark state={status} />
                 </td>
-                <th scope="row" class="tight">
-                  <a href={linkTo({ cluster: name })}>{name}</a>
+                <th scope="row" class="names">
+                  {names.map((name) => (
+                    <a key={name} href={linkTo({ cluster: name })}>
+                      {name}
+                    </a>
+                  ))}
                 </th>
                 <td class="wide">
                   {waitsFor.map((it) => (

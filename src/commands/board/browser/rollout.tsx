@@ -9,39 +9,43 @@ import type { RolloutView } from "../views.ts";
 import { Clusters } from "./clusters.tsx";
 import { Mark } from "./marks.tsx";
 import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
+import { Lead } from "./lead.tsx";
+import { endingInLead } from "../shared-ending.ts";
 
 export function Rollout({ view }: { view: RolloutView }) {
-  const { stage, rollout } = view;
-  const { commit } = rollout ?? stage.current;
+  const { stage, rollout, lead, appNames } = view;
+  const { commit, versions } = rollout ?? stage.current;
+  const { trouble = "" } = stage;
   return (
     <>
       <Heading view={view} />
+      <Lead lead={lead} />
       <Remarks view={view} />
-      {view.isCurrent && stage.trouble && <p class="trouble">{stage.trouble}</p>}
+      {view.isCurrent && trouble !== "" && endingInLead(trouble, lead) === "" && <p class="trouble">{trouble}</p>}
       {rollout && <Times rollout={rollout} ranUntilMs={view.ranUntilMs} />}
-      {rollout?.failure && (
-        <Section id="error" title="Error">
-          <p>{rollout.failure.cause}</p>
-          {rollout.failure.error !== "" && <pre>{rollout.failure.error}</pre>}
-        </Section>
-      )}
       {rollout && (
         <div class="halves">
           {helmOpNameOf(parseSourceName(stage.app)?.name ?? "") === null && <PullRequests rollout={rollout} />}
           <Section id="changes" title="Changes">
-            {rollout.changes ? <Bundles changes={rollout.changes} /> : <p class="soft">Not known.</p>}
+            {rollout.changes ? <Bundles changes={rollout.changes} appNames={appNames} /> : <p class="soft">Not known.</p>}
           </Section>
         </div>
       )}
-      {view.isCurrent && <Clusters key={`${stage.app} ${stage.target}`} stage={stage} commit={commit} />}
+      {view.isCurrent && <Clusters key={`${stage.app} ${stage.target}`} view={view} commit={commit} />}
+      {versions !== undefined && versions.length > 0 && (
+        <Section id="versions" title="Versions with this commit">
+          <Versions versions={versions} listedMax={Infinity} />
+        </Section>
+      )}
     </>
   );
 }
 
 function Heading({ view }: { view: RolloutView }) {
-  const { appName, stage, rollout, older, newer } = view;
-  const { commit, title: own, lastChange, versions } = rollout ?? stage.current;
+  const { appName, stage, rollout, lead, older, newer } = view;
+  const { commit, title: own, lastChange } = rollout ?? stage.current;
   const title = plainTitle(lastChange ?? { title: own }) || own;
+  const isLedByOwnApps = lead.groups.some((group) => group.apps.some((it) => !it.isUnchanged));
   const author = lastChange?.author ?? rollout?.author;
   return (
     <div class="heading">
@@ -51,9 +55,8 @@ function Heading({ view }: { view: RolloutView }) {
           {stage.name}
         </nav>
         <h1>{title || <Sha commit={commit} />}</h1>
-        <Versions versions={versions} listedMax={Infinity} />
         <p class="row" id="outcome">
-          <Mark state={rollout ? shownOutcome(rollout) : stage.state} />
+          {!isLedByOwnApps && <Mark state={rollout ? shownOutcome(rollout) : stage.state} />}
           <Outside url={rollout?.commitUrl ?? ""}>
             <Sha commit={commit} />
           </Outside>
@@ -70,7 +73,7 @@ function Heading({ view }: { view: RolloutView }) {
   );
 }
 
-function Remarks({ view: { rollout, stage, commit, newer, older } }: { view: RolloutView }) {
+function Remarks({ view: { rollout, stage, lead, commit, newer, older } }: { view: RolloutView }) {
   const { state, cause, sinceMs } = stage.current;
   const left = rollout?.rolledBackFrom;
   const remarks = [
@@ -100,7 +103,7 @@ function Remarks({ view: { rollout, stage, commit, newer, older } }: { view: Rol
       </>
     ),
     rollout?.wasFound === true && "It was running already when the history began, so its times are those of that first look.",
-    newer === undefined && rollout?.failure === undefined && cause,
+    newer === undefined && rollout?.failure === undefined && lead.groups.every((it) => it.cause === "") && cause,
     newer === undefined && state === "unknown" && (
       <>
         No Notification keeps this history any more. Nothing is known after <Time ms={sinceMs} />.
@@ -122,7 +125,7 @@ function Times({ rollout, ranUntilMs }: { rollout: PastRollout; ranUntilMs: numb
   const steps = [
     ["Began", startedMs],
     ["Deployed", deployedMs],
-    ["Failed", failure?.sinceMs],
+    [rollout.isHeldUp === true ? "Held up" : "Failed", failure?.sinceMs],
     ["Ran well again", failure?.untilMs],
     ["Replaced", outcome === "replaced" ? endedMs : undefined],
     ["Ran until", ranUntilMs],
@@ -177,7 +180,7 @@ function PullRequests({ rollout }: { rollout: PastRollout }) {
   );
 }
 
-function Bundles({ changes }: { changes: Changes }) {
+function Bundles({ changes, appNames }: { changes: Changes; appNames: RolloutView["appNames"] }) {
   const kinds = ["added", "changed", "removed"] as const;
   const rows = kinds.flatMap((kind) => changes[kind].map((it) => ({ kind, ...it })));
   const moreCount = changes.addedCount + changes.changedCount + changes.removedCount - rows.length;
@@ -186,7 +189,8 @@ function Bundles({ changes }: { changes: Changes }) {
       {rows.map(({ kind, name, chartVersion, images = [], sources = [], keepsResources }) => (
         <li key={name} class="row">
           <span>
-            <strong>{name}</strong> {keepsResources === true ? "is no longer managed, and keeps its resources" : kind}
+            <strong title={name}>{Object.hasOwn(appNames, name) ? appNames[name] : name}</strong>{" "}
+            {keepsResources === true ? "is no longer managed, and keeps its resources" : kind}
           </span>
           {chartVersion && <Values name="chart" {...chartVersion} />}
           {[...images, ...sources].map((it) => (

@@ -3,24 +3,26 @@ import { numberText, plainTitle, versionText } from "../../../core/history/recog
 import type { Recognised } from "../../../core/history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
-import type { StageNow } from "../views.ts";
+import type { Lead, StageNow } from "../views.ts";
 import { Mark, toneOf } from "./marks.tsx";
 import { counted, fullText, Outside, Sha, Since, Time, Versions } from "./texts.tsx";
+import { endingInLead } from "../shared-ending.ts";
 
 /** The stages of an app side by side, in the order in which a change passes them. */
-export function Stages({ stages }: { stages: readonly StageNow[] }) {
+export function Stages({ stages, lead }: { stages: readonly StageNow[]; lead: Lead }) {
   return (
     <ol class="stages">
       {stages.map((it) => (
-        <Stage key={it.name} stage={it} />
+        <Stage key={it.name} stage={it} lead={lead} />
       ))}
     </ol>
   );
 }
 
-function Stage({ stage }: { stage: StageNow }) {
+/** The cause of a stage is in the lead. */
+function Stage({ stage, lead }: { stage: StageNow; lead: Lead }) {
   const { name, state, trouble, unseenSinceMs, current, gate, lacks, remark } = stage;
-  const { commit, cause } = current;
+  const { commit } = current;
   const hasEnded = state === "removed" || state === "unknown";
   return (
     <li class={`stage ${toneOf(state)} ${unseenSinceMs === undefined ? "" : "unseen"}`}>
@@ -31,12 +33,7 @@ function Stage({ stage }: { stage: StageNow }) {
         <Standing stage={stage} />
       </p>
       <LastChange stage={stage} />
-      {cause !== "" && <p class="cause">{cause}</p>}
-      {trouble && (
-        <p class="cause trouble" title={trouble}>
-          {trouble}
-        </p>
-      )}
+      {trouble && endingInLead(trouble, lead) === "" && <p class="cause trouble">{trouble}</p>}
       {remark && <p class="soft">{remark}</p>}
       <LastDeployed stage={stage} />
       {gate !== undefined && state !== "unknown" && <Gate gate={gate} commit={commit} />}
