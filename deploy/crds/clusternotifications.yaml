@@ -413,7 +413,7 @@ spec:
                           destination's secrets, beside those that say when it is sent. Default: none without a grant, all with
                           one."
                         type: array
-                        maxItems: 65
+                        maxItems: 67
                         items:
                           type: string
                           enum:
@@ -421,6 +421,7 @@ spec:
                             - webhook.channel
                             - webhook.url
                             - webhook.urlSecretRef
+                            - webhook.query
                             - webhook.method
                             - webhook.headers
                             - webhook.format
@@ -433,6 +434,7 @@ spec:
                             - webhook.remember
                             - webhook.followUp
                             - webhook.mentions
+                            - webhook.mentionGroup
                             - webhook.perCommit
                             - webhook.timeout
                             - github.commitStatus.context
@@ -1263,6 +1265,16 @@ spec:
                                 pattern: ^[-._a-zA-Z0-9]+$
                                 minLength: 1
                                 maxLength: 253
+                          query:
+                            description: 'Parameters to set in the URL, also in one from a Secret, like wait: "true". Its other parameters stay. They are no
+                              templates. Default: none.'
+                            type: object
+                            maxProperties: 10
+                            additionalProperties:
+                              type: string
+                              pattern: ^[A-Za-z0-9_.~-]+$
+                              minLength: 1
+                              maxLength: 100
                           method:
                             description: The request's method. Default POST. GET and HEAD send no body.
                             type: string
@@ -1689,6 +1701,13 @@ spec:
                               pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                               minLength: 1
                               maxLength: 128
+                          mentionGroup:
+                            description: "The group that each failure mentions, such as whoever is on call: the id of a Slack user group or a Discord role, or
+                              the name of a Mattermost group. Templates read it as mentionGroup. Default: none."
+                            type: string
+                            pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
+                            minLength: 1
+                            maxLength: 128
                           perCommit:
                             description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
                               commit as `commit`, and body reads status.state and status.description. Default false.
@@ -2048,7 +2067,7 @@ spec:
                                 destination's secrets, beside those that say when it is sent. Default: none without a grant, all
                                 with one."
                               type: array
-                              maxItems: 65
+                              maxItems: 67
                               items:
                                 type: string
                                 enum:
@@ -2056,6 +2075,7 @@ spec:
                                   - webhook.channel
                                   - webhook.url
                                   - webhook.urlSecretRef
+                                  - webhook.query
                                   - webhook.method
                                   - webhook.headers
                                   - webhook.format
@@ -2068,6 +2088,7 @@ spec:
                                   - webhook.remember
                                   - webhook.followUp
                                   - webhook.mentions
+                                  - webhook.mentionGroup
                                   - webhook.perCommit
                                   - webhook.timeout
                                   - github.commitStatus.context
@@ -2902,6 +2923,16 @@ spec:
                                       pattern: ^[-._a-zA-Z0-9]+$
                                       minLength: 1
                                       maxLength: 253
+                                query:
+                                  description: 'Parameters to set in the URL, also in one from a Secret, like wait: "true". Its other parameters stay. They are no
+                                    templates. Default: none.'
+                                  type: object
+                                  maxProperties: 10
+                                  additionalProperties:
+                                    type: string
+                                    pattern: ^[A-Za-z0-9_.~-]+$
+                                    minLength: 1
+                                    maxLength: 100
                                 method:
                                   description: The request's method. Default POST. GET and HEAD send no body.
                                   type: string
@@ -3328,6 +3359,13 @@ spec:
                                     pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                                     minLength: 1
                                     maxLength: 128
+                                mentionGroup:
+                                  description: "The group that each failure mentions, such as whoever is on call: the id of a Slack user group or a Discord role, or
+                                    the name of a Mattermost group. Templates read it as mentionGroup. Default: none."
+                                  type: string
+                                  pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
+                                  minLength: 1
+                                  maxLength: 128
                                 perCommit:
                                   description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
                                     commit as `commit`, and body reads status.state and status.description. Default false.

@@ -1,5 +1,4 @@
 # The Secret "discord" has the URL of a channel's webhook under the key "url".
-# Append ?wait=true to that URL, or Discord does not give the id that an edit needs.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: discord-one-message, namespace: fleet-default }

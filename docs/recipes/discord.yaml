@@ -1,5 +1,4 @@
 # The Secret "discord" has the URL of a channel's webhook under the key "url".
-# Append ?wait=true to that URL, or Discord reports no error if it loses a message.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: discord, namespace: fleet-default }

@@ -1,6 +1,6 @@
 import { checkSource, type Finding } from "./check/check-source.ts";
 import { checkTenancy } from "./check/check-tenancy.ts";
-import { checkTargetNames, checkTogether } from "./check/check-together.ts";
+import { checkDoubts, checkTogether } from "./check/check-together.ts";
 import { formatFindings } from "./check/format-findings.ts";
 import { readSources, type Unreadable } from "./check/source.ts";
 import { command } from "./command.ts";
@@ -18,7 +18,7 @@ export const check = command("check", async ({ settings, operands, stdin, stdout
   const notifications = checked.flatMap((it) => it.notifications);
   const tenancy = checkTenancy(notifications);
   const findings = [...checked.flatMap((it) => it.findings), ...checkTogether(notifications), ...tenancy.findings];
-  const suggestions = [...checked.flatMap((it) => it.suggestions), ...tenancy.suggestions, ...checkTargetNames(notifications)];
+  const suggestions = [...checked.flatMap((it) => it.suggestions), ...tenancy.suggestions, ...checkDoubts(notifications)];
   const order = new Map(sources.map((it, index) => [it.file, index]));
   const placeOf = ({ file }: Finding) => order.get(file) ?? 0;
   findings.sort((one, other) => placeOf(one) - placeOf(other) || one.line - other.line || one.column - other.column);

@@ -25,7 +25,7 @@ async function replayFiles(call: Call): Promise<number> {
   let exitCode = 0;
   for (const file of operands) {
     const recording = withAssumedSecrets(await readRecording(file));
-    const placed = written.map(({ object }) => withNamespace(object, recording.meta.namespace));
+    const placed = written.notifications.map(({ object }) => withNamespace(object, recording.meta.namespace));
     const withheld = new Set<string>();
     const { gitHubConfirms, name } = settings;
     const commits = given ?? recording.meta.git;

@@ -12,6 +12,7 @@ import { apart } from "./send/apart.ts";
 import { type SentTrial, sendTrial } from "./send/send-trial.ts";
 import { isOnHost, isWebhook } from "../core/destination/kinds.ts";
 import { hostTitleOf } from "../core/destination/account.ts";
+import { printable } from "../core/fields/found.ts";
 
 /**
  * `send FILE… --event E`: sends each request that `render` shows, once, and prints the result. This tests a receiver, its Secrets
@@ -22,6 +23,9 @@ export const send = withTrials("send", async (call) => {
   const { trials, settings, signal, stdout, say, misuse } = call;
   const refused = sampleOnHost(trials, settings);
   if (refused !== "") return misuse(refused);
+  // A Secret in a file is often encrypted, or only a placeholder.
+  for (const name of new Set(call.secretsInFiles))
+    say(`the Secret ${printable(name)} in the files is not used: Secrets are read from the cluster. Apply it there first.`);
   const options = { ...call, instance: { ...call.instance, name: trialInstance } };
   let exitCode = 0;
   for (const it of trials) {

@@ -5,7 +5,7 @@ import { streamName } from "../core/message/stream-name.ts";
 import { type WebhookBody, withField } from "../core/message/webhook/webhook-body.ts";
 import { withPath } from "../core/message/webhook/webhook-follow-up.ts";
 import { headerText, webhookHeaders } from "../core/message/webhook/webhook-headers.ts";
-import { webhookUrl } from "../core/message/webhook/webhook-url.ts";
+import { webhookUrl, withQuery } from "../core/message/webhook/webhook-url.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
 import { TemplateError } from "../core/template/template-problem.ts";
 import { EgressRefusedError } from "../http/egress.ts";
@@ -82,14 +82,14 @@ async function webhookRequest(
   const body = await withBodyAuth(content, config, secrets);
   const timestamp = String(Math.floor(now / 1_000));
   const [url, authorization, signature, tls] = await Promise.all([
-    config.urlSecret === null ? written : secrets.read(config.urlSecret, usableUrl),
+    config.urlSecret === null ? written : secrets.read(config.urlSecret, usableUrl, { isTrimmed: true }),
     authHeaders(config.auth, secrets),
     config.signing === null ? null : webhookSignature(config.signing, secrets, { id, timestamp, body }),
     config.tls === null ? null : tlsIdentity(config.tls, secrets),
   ]);
   return {
     method,
-    url: withPath(url, path),
+    url: withPath(withQuery(url, config), path),
     receiver: receiverOf(config),
     headers: {
       "user-agent": "signalman",
@@ -128,6 +128,7 @@ export function receiverOf({ url, urlSecret }: WebhookConfig): string {
 }
 
 function usableUrl(value: string, refuse: (why: string) => never): string {
+  if (/^["'“‘]/.test(value)) return refuse("a quotation mark before its URL");
   const url = URL.parse(value);
   if (url === null || !/^https?:\/\/[^/?#]/.test(value) || value.length > limits.urlMax) return refuse("no http or https URL");
   if (url.username !== "" || url.password !== "")

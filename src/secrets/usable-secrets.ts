@@ -27,17 +27,19 @@ export class UsableSecrets {
   async read<Made>(
     reference: SecretReference,
     make: (value: string, refuse: (why: string) => never) => Made,
+    options?: { readonly isTrimmed: boolean },
   ): Promise<Made | typeof maskedSecret> {
-    const value = await this.text(reference);
+    const value = await this.text(reference, options);
     if (value === maskedSecret) return maskedSecret;
     return make(value, (why) => {
       throw new UnusableSecretError(reference, why);
     });
   }
 
-  /** The value without trailing newlines. */
-  async text(reference: SecretReference): Promise<string> {
-    const value = withoutLastLineEnd(await this.#io.secret(reference, this.#signal));
+  /** The value without what editors add: a byte order mark, and trailing newlines. Spaces may be part of a password. */
+  async text(reference: SecretReference, { isTrimmed } = { isTrimmed: false }): Promise<string> {
+    const stored = await this.#io.secret(reference, this.#signal);
+    const value = isTrimmed ? stored.trim() : withoutLastLineEnd(stored.replace(/^\ufeff/, ""));
     this.values.add(value);
     return value;
   }

@@ -13,8 +13,9 @@ export const historySettings = {
     variable: "SIGNALMAN_BOARD_URL",
     placeholder: "URL",
     parse: parseUrl,
-    usedBy: ["run"],
-    description: "Address at which people open the board. Statuses, check runs and comments then link to their rollout there.",
+    usedBy: ["run", "render", "send"],
+    description:
+      "Address at which people open the board. Statuses, check runs, comments and the presets' failures then link to it.",
   },
   kubeContext: {
     flag: "context",

@@ -67,9 +67,9 @@ test("Discord: a post, an edit, and for a failure another post", async () => {
     allowed_mentions: { parse: [] },
   } satisfies Both;
   expect(await requestsOf("discord-one-message", "AppFailed")).toEqual([
-    ["POST ***", body],
-    ["PATCH ***/messages/remembered-id", body],
-    ["POST ***", body],
+    ["POST ***?wait=true", body],
+    ["PATCH ***/messages/remembered-id?wait=true", body],
+    ["POST ***?wait=true", body],
   ]);
   expect(await requestsOf("discord-one-message", "AppDeployed")).toHaveLength(2);
   expect(withPreset(recipe("discord-one-message").webhook).remember).toEqual(fieldsOf(["id"] satisfies (keyof APIMessage)[]));

@@ -63,11 +63,11 @@ test("each recipe's messages for a failure and for the recovery", async () => {
   }
   expect(told.join("\n\n")).toMatchInlineSnapshot(`
     "docs/recipes/discord.yaml AppFailed
-    POST ***
+    POST ***?wait=true
     {"content":"**❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters**\\n2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable\\nRaise the memory limit by ada · [open](<https://github.com/acme/shop/pull/12>)","allowed_mentions":{"parse":[]}}
 
     docs/recipes/discord.yaml AppRecovered
-    POST ***
+    POST ***?wait=true
     {"content":"**✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters**\\nRaise the memory limit by ada · [open](<https://github.com/acme/shop/pull/12>)","allowed_mentions":{"parse":[]}}
 
     docs/recipes/github-actions.yaml GitRepoFailed

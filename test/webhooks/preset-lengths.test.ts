@@ -77,6 +77,7 @@ const messages = fc
     const clusters = { ...rollout.clusters, offline: 3, offlineNames: [owner, owner, owner] };
     return {
       ...sample,
+      boardUrl: url,
       gitRepo: { ...gitRepo, namespace: owner, name: owner },
       apps: { commit, listed: named, ...(count > 3 && { more: count - 3 }) },
       appNews: { ...sample.appNews!, alertKey, listed, count },
@@ -94,7 +95,7 @@ function lengthAt(body: string, path: string): number {
 }
 
 test.each(presetNames)("whatever the names, each request of %s fits its receiver", (preset) => {
-  const config = makeWebhookConfig({ ...recipe(preset).webhook, mentions }, "");
+  const config = makeWebhookConfig({ ...recipe(preset).webhook, mentions, mentionGroup: "9".repeat(20) }, "");
   const remembered = { id: "1", ts: "1", channel: "C1", number: "1" };
   const fits = (message: Message) => {
     const first = webhookBody(config, { message, stream: "" });

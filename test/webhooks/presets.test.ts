@@ -7,7 +7,7 @@ import { preset } from "../../src/commands/preset.ts";
 import { renderTrial } from "../../src/commands/render/render-trial.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
-import { presetNames } from "../../src/core/notification/presets/presets.ts";
+import { type PresetName, presetNames, presets } from "../../src/core/notification/presets/presets.ts";
 import { resolveRules } from "../../src/core/notification/resolving/resolve.ts";
 import type { Rule, WebhookConfig } from "../../src/core/notification/rule.ts";
 import { eventTypes } from "../../src/core/event-schema/event-types.ts";
@@ -64,7 +64,14 @@ const metadataIn = (folder: string, name: string) =>
   (parse(readFileSync(join(root, folder, `${name}.yaml`), "utf8")) as { metadata: object }).metadata;
 
 test.each(copiedNames)("the preset %s gives the same requests as the recipe with its own template", async (name) => {
-  const expected = await behaviourOf(copiedSpec(name));
+  const copy = copiedSpec(name);
+  // A copy's user had to add `wait=true` to the URL, and to put an address into the header.
+  const { query, headers } = presets[name as PresetName].webhook;
+  const [destination] = copy.destinations;
+  const expected = await behaviourOf({
+    ...copy,
+    destinations: [{ ...destination, webhook: { ...destination.webhook, query, headers } }],
+  });
   expect(expected.sent.flat().length).toBeGreaterThan(5);
   expect(await behaviourOf(recipeSpec(name))).toEqual(expected);
   expect(metadataIn("docs/recipes", name)).toEqual(metadataIn("test/upgrade/recipes", name));

@@ -15,6 +15,7 @@ import { type PlacedDocument, type Position, positionAt, positionOf } from "./po
 import type { Source } from "./source.ts";
 import { unreadableCharacter, type YamlError, yamlErrors } from "./yaml-errors.ts";
 import { objectOf } from "../../core/fleet/raw-value.ts";
+import { lostValues } from "./lost-values.ts";
 
 /** One line of what `check` prints. */
 export interface Finding extends Position {
@@ -38,6 +39,8 @@ export interface CheckedSource {
   /** Syntax that works but has a better alternative. */
   readonly suggestions: readonly Finding[];
   readonly notifications: readonly CheckedNotification[];
+  /** The names of the Secrets beside them. */
+  readonly secrets: readonly string[];
 }
 
 /** Checks the Notifications in one source. Objects of other kinds are ignored. */
@@ -47,7 +50,7 @@ export function checkSource(source: Source): CheckedSource {
   const unreadable = unreadableCharacter(text);
   if (unreadable !== null) {
     lines.lineStarts.push(...lineStartsOf(text.slice(0, unreadable.offset)));
-    return { findings: [yamlFinding(unreadable, { lines, file })], suggestions: [], notifications: [] };
+    return { findings: [yamlFinding(unreadable, { lines, file })], suggestions: [], notifications: [], secrets: [] };
   }
   // Report each error once, with its position. By default the parser prints some itself.
   const documents = parseAllDocuments(text, {
@@ -60,21 +63,37 @@ export function checkSource(source: Source): CheckedSource {
   const findings: Finding[] = [];
   const suggestions: Finding[] = [];
   const notifications: CheckedNotification[] = [];
+  const secrets: string[] = [];
   for (const document of documents) {
     const placed = { document, lines, text };
     const errors = yamlErrors(document, text).map((it) => yamlFinding(it, { lines, file }));
-    findings.push(...errors);
-    if (errors.length > 0) continue;
-    for (const found of objectsOf(document)) {
-      if (!isOurs(found.value)) continue;
+    const objects = errors.length > 0 ? [] : objectsOf(document);
+    const ours = objects.filter((it) => isOurs(it.value));
+    secrets.push(...objects.flatMap((it) => secretIn(it.value)));
+    for (const found of ours) {
       const checked = checkObject(found, { placed, file });
-      findings.push(...checked.findings, ...repeated(checked.notification, notifications));
+      errors.push(...checked.findings, ...repeated(checked.notification, notifications));
       suggestions.push(...newNames(checked.notification));
       notifications.push(checked.notification);
     }
+    if (errors.length + ours.length === 0) continue;
+    const lost = lostValues(document, text).map((it): Finding => ({
+      ...yamlFinding(it, { lines, file }),
+      code: "AmbiguousYaml",
+    }));
+    // A lost value is the cause of the errors on its line. Without such an error, the rest of it is valid by chance.
+    const [lostLines, errorLines] = [new Set(lost.map((it) => it.line)), new Set(errors.map((it) => it.line))];
+    findings.push(...errors.filter((it) => !lostLines.has(it.line)), ...lost.filter((it) => errorLines.has(it.line)));
+    suggestions.push(...lost.filter((it) => !errorLines.has(it.line)));
   }
   if (findings.length === 0) findings.push(...withoutObjects(source, documents));
-  return { findings, suggestions, notifications };
+  return { findings, suggestions, notifications, secrets };
+}
+
+function secretIn(value: unknown): readonly string[] {
+  const { kind, metadata } = objectOf(value);
+  const { name } = objectOf(metadata);
+  return kind === "Secret" && typeof name === "string" ? [name] : [];
 }
 
 function newNames({ object, place }: CheckedNotification): readonly Finding[] {

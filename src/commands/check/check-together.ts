@@ -1,7 +1,7 @@
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import type { Problem } from "../../core/notification/rule.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
-import { unknownTargetsOf } from "../../core/notification/resolving/unknown-targets.ts";
+import { doubtsOf } from "../../core/notification/resolving/doubts.ts";
 import { type CheckedNotification, type Finding, validOf } from "./check-source.ts";
 import { tryTemplates } from "./try-templates.ts";
 import { anyGitRepo, unknownNamespace, withNamespace, withoutSelection } from "./placed-anywhere.ts";
@@ -38,16 +38,16 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
   });
 }
 
-/** Finds the names of targets and stages that a `when` waits for in vain. They are no errors. */
-export function checkTargetNames(checked: readonly CheckedNotification[]): readonly Finding[] {
+/** Finds likely mistakes, such as a name that a `when` waits for in vain. They are no errors. */
+export function checkDoubts(checked: readonly CheckedNotification[]): readonly Finding[] {
   const valid = checked.flatMap((it) => validOf(it) ?? []);
   const invalid = checked.flatMap(({ parsed }) => (parsed.kind === "invalid" ? parsed.identity : []));
   const stages = stagesInFiles(valid);
   return checked.flatMap((one) => {
     const notification = validOf(one);
     if (notification === null) return [];
-    const ofTargets = unknownTargetsOf(notification, { valid, invalid, isComplete: false });
-    return [...ofTargets, ...unknownStagesOf(notification, stages)].map(one.place);
+    const doubts = doubtsOf(notification, { valid, invalid, isComplete: false });
+    return [...doubts, ...unknownStagesOf(notification, stages)].map(one.place);
   });
 }
 

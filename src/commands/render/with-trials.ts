@@ -15,13 +15,17 @@ import { isLiveEvent, liveEvents } from "./live-events.ts";
 import { sampleTrials } from "./sample-trials.ts";
 import type { Trial, Trials } from "./trial.ts";
 import { type Call, command } from "../command.ts";
-import type { EventType } from "../../core/notification/rule.ts";
+import type { EventType, Problem } from "../../core/notification/rule.ts";
+import { withBoardOf } from "../../core/message/links/board-link.ts";
+import { doubtsOf } from "../../core/notification/resolving/doubts.ts";
 
 export interface TrialCall extends Call {
   /** The rules that were asked for, each with the message that it would get. */
   readonly trials: readonly Trial[];
   /** The Signalman instance that would send the messages. */
   readonly instance: Instance;
+  /** The names of the Secrets that stand in the files. */
+  readonly secretsInFiles: readonly string[];
 }
 
 /**
@@ -40,18 +44,23 @@ export function withTrials(subcommand: Subcommand, use: (call: TrialCall) => Pro
     if (conflict !== "") return misuse(conflict);
     const written = await readNotifications(operands, call);
     if (typeof written === "number") return written;
-    const notifications = written.map(validOf).filter((it) => it !== null);
+    const notifications = written.notifications.map(validOf).filter((it) => it !== null);
+    for (const { message, code } of doubtsAmong(notifications)) say(`${oneLine(message)} [${code}]`);
     const { trials, problems, remarks, clusterUid } = await trialsOf(notifications, event, call);
     for (const { problem } of problems) say(`${oneLine(problem.message)} [${problem.code}]`);
     for (const remark of remarks) say(oneLine(remark));
     const chosen = chooseTrials(trials, settings);
     if (typeof chosen === "string") return misuse(oneLine(chosen));
     const instance = { name: settings.name, cluster: clusterUid, shard: "" };
-    const asked = chosen.map((it) => unlessGate(named(it, settings.name)));
-    const exitCode = await use({ ...call, trials: asked, instance });
+    const asked = chosen.map((it) => unlessGate(linked(named(it, settings.name), settings.boardUrl)));
+    const exitCode = await use({ ...call, trials: asked, instance, secretsInFiles: written.secrets });
     return exitCode === 0 && problems.length > 0 ? 1 : exitCode;
   };
   return command(subcommand, perform, clusterProblem);
+}
+
+function doubtsAmong(valid: readonly Notification[]): readonly Problem[] {
+  return valid.flatMap((it) => doubtsOf(it, { valid, invalid: [], isComplete: false }));
 }
 
 /** The error if the flags do not fit the event, or each other; otherwise "". */
@@ -70,6 +79,13 @@ function named(trial: Trial, installation: string): Trial {
   if (installation === "") return trial;
   const rule = { ...trial.rule, installation };
   return { ...trial, rule, message: withWebhookId({ ...trial.message, installation }, trial.stream, rule) };
+}
+
+/** Gives the trial the board's address. The files seldom show the history that `run` would ask for. */
+function linked(trial: Trial, boardUrl: string): Trial {
+  if (boardUrl === "") return trial;
+  const rule = { ...trial.rule, boardUrl };
+  return { ...trial, rule, message: withBoardOf(rule, trial.message) };
 }
 
 function unlessGate(trial: Trial): Trial {

@@ -19,7 +19,7 @@ export const briefSchema = z
         }),
       )
       .describe(
-        "The first 3 pull requests and a link to the others, or else the commit; then rollout.workloadUrl. Without those whose page is not known",
+        "The first 3 pull requests and a link to the others, or else the commit; then rollout.workloadUrl, and boardUrl for a failure or a warning. Without those whose page is not known",
       ),
     text: z
       .string()
@@ -42,6 +42,6 @@ export const briefSchema = z
       .describe('The stage for people: `prod`, `dev and prod`, or `prod (eu)` on a target that divides it; "" if there is none'),
   })
   .describe(
-    "The message as people read it, in plain and untrusted text. Its headline, cause, names and links together have at most 1,750 characters, also when they are escaped",
+    "The message as people read it, in plain and untrusted text. Its headline, cause, names and links together have at most 1,725 characters, also when they are escaped",
   );
 export type Brief = z.infer<typeof briefSchema>;

@@ -224,6 +224,11 @@ export const templateContextSchema = seenDataSchema.extend({
   stream: z.string().describe("The stream's name, also sent in the header signalman-stream"),
   sequence: z.number().int().describe("Grows by one with each message of a stream; also sent in the header signalman-sequence"),
   brief: briefSchema,
+  boardUrl: z
+    .string()
+    .describe(
+      'The app\'s page on the board; for several apps or none, that of the GitRepo. "" if the board has no address or no history of it',
+    ),
   channel: z.string().describe('The result of webhook.channel; "" if that is not set'),
   mentions: z
     .array(
@@ -235,6 +240,7 @@ export const templateContextSchema = seenDataSchema.extend({
     .describe(
       "The authors of pullRequests that webhook.mentions lists, each once, and for an unlisted bot whoever merged; at most 10. Empty if the failure is older than their changes, or is a change by hand",
     ),
+  mentionGroup: z.string().describe('webhook.mentionGroup, for a failure that is no change by hand; else ""'),
 });
 export type TemplateContext = z.infer<typeof templateContextSchema>;
 

@@ -5,7 +5,7 @@ import type { TemplateProblemCode } from "../template/template-problem.ts";
  * docs/reference/troubleshooting.md explains exactly these codes.
  */
 export const problemCodes = {
-  AmbiguousYaml: "A word without quotes that kubectl reads as true or false",
+  AmbiguousYaml: "A value without quotes that kubectl reads as true or false, as a tag, or as a comment",
   ConditionPattern: "A pattern in when is not a quoted string, or is too large",
   ConditionSyntax: "The when expression is not valid CEL",
   ConditionTooDeep: "The when expression nests one macro (exists, all, map, filter) in another",
@@ -20,6 +20,7 @@ export const problemCodes = {
   DurationOutOfRange: "A duration is shorter or longer than allowed",
   EventNotTheirs: "A destination on a git host cannot report this event",
   FinalDestination: "A Notification tries to change a destination that the ClusterNotification has made final",
+  IdleFilter: "The when expression asks for a value, an app or an event that its destination never gets",
   InvalidAuth: "auth names no kind of credentials, or more than one",
   InvalidDuration: "A string is not a duration",
   InvalidHeaderName: "A header's name is not one that HTTP allows",

@@ -7,11 +7,12 @@ import { appData } from "./app-news.ts";
 import { briefOf } from "./chat/brief.ts";
 import type { Message, MessageGitRepo, MessageRollout } from "./message.ts";
 import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
-import { mentionsIn } from "./chat/mentions.ts";
+import { groupIn, mentionsIn } from "./chat/mentions.ts";
 import { streamName } from "./stream-name.ts";
 import { summary } from "./sentences/summary.ts";
 import { commitUrls } from "./links/commit-urls.ts";
 import { stageData, stageDataOf } from "./stage-data.ts";
+import { appLink } from "./links/board-link.ts";
 
 /** The data that templates and CEL read (core/event-schema/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
 export function eventDocument(message: Message, installation = message.installation ?? ""): SeenData {
@@ -175,7 +176,7 @@ export function eventBody(message: Message, stream: string): string {
 export function templateContext(
   message: Message,
   stream: string,
-  config: Pick<WebhookConfig, "mentions" | "channel"> = {},
+  config: Pick<WebhookConfig, "mentions" | "mentionGroup" | "channel"> = {},
 ): TemplateContext {
   const context = {
     ...eventDocument(message),
@@ -183,7 +184,9 @@ export function templateContext(
     stream: streamName(message, stream),
     sequence: message.sequence,
     brief: briefOf(message),
+    boardUrl: appLink(message),
     mentions: mentionsIn(message, config.mentions),
+    mentionGroup: groupIn(message, config.mentionGroup),
     channel: "",
   };
   if (config.channel === undefined) return context;

@@ -9,7 +9,9 @@ import {
 
 /** The static type of a value, with enough detail to check the field names that follow it. */
 export type ValueShape =
-  | { readonly kind: "text" | "number" | "boolean" | "nothing" }
+  /** `values`: all that the text can be, if that is a closed list. */
+  | { readonly kind: "text"; readonly values?: readonly string[] }
+  | { readonly kind: "number" | "boolean" | "nothing" }
   | { readonly kind: "list"; readonly item: ValueShape }
   /** `others`: the shape of every key that is not in `fields`, as for labels. */
   | { readonly kind: "object"; readonly fields: ReadonlyMap<string, ValueShape>; readonly others?: ValueShape };
@@ -17,6 +19,7 @@ export type ValueShape =
 /** The part of JSON Schema that our own schemas become. */
 interface JsonSchema {
   readonly type?: string;
+  readonly enum?: readonly string[];
   readonly properties?: Readonly<Record<string, JsonSchema>>;
   readonly additionalProperties?: JsonSchema | boolean;
   readonly items?: JsonSchema;
@@ -94,6 +97,6 @@ function shapeOf(schema: JsonSchema): ValueShape {
       return { kind: "boolean" };
     case undefined:
     default:
-      return { kind: "text" };
+      return { kind: "text", ...(schema.enum !== undefined && { values: schema.enum }) };
   }
 }

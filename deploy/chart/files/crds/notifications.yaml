@@ -1071,6 +1071,16 @@ spec:
                                 pattern: ^[-._a-zA-Z0-9]+$
                                 minLength: 1
                                 maxLength: 253
+                          query:
+                            description: 'Parameters to set in the URL, also in one from a Secret, like wait: "true". Its other parameters stay. They are no
+                              templates. Default: none.'
+                            type: object
+                            maxProperties: 10
+                            additionalProperties:
+                              type: string
+                              pattern: ^[A-Za-z0-9_.~-]+$
+                              minLength: 1
+                              maxLength: 100
                           method:
                             description: The request's method. Default POST. GET and HEAD send no body.
                             type: string
@@ -1434,6 +1444,13 @@ spec:
                               pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                               minLength: 1
                               maxLength: 128
+                          mentionGroup:
+                            description: "The group that each failure mentions, such as whoever is on call: the id of a Slack user group or a Discord role, or
+                              the name of a Mattermost group. Templates read it as mentionGroup. Default: none."
+                            type: string
+                            pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
+                            minLength: 1
+                            maxLength: 128
                           perCommit:
                             description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
                               commit as `commit`, and body reads status.state and status.description. Default false.
@@ -2512,6 +2529,16 @@ spec:
                                       pattern: ^[-._a-zA-Z0-9]+$
                                       minLength: 1
                                       maxLength: 253
+                                query:
+                                  description: 'Parameters to set in the URL, also in one from a Secret, like wait: "true". Its other parameters stay. They are no
+                                    templates. Default: none.'
+                                  type: object
+                                  maxProperties: 10
+                                  additionalProperties:
+                                    type: string
+                                    pattern: ^[A-Za-z0-9_.~-]+$
+                                    minLength: 1
+                                    maxLength: 100
                                 method:
                                   description: The request's method. Default POST. GET and HEAD send no body.
                                   type: string
@@ -2875,6 +2902,13 @@ spec:
                                     pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                                     minLength: 1
                                     maxLength: 128
+                                mentionGroup:
+                                  description: "The group that each failure mentions, such as whoever is on call: the id of a Slack user group or a Discord role, or
+                                    the name of a Mattermost group. Templates read it as mentionGroup. Default: none."
+                                  type: string
+                                  pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
+                                  minLength: 1
+                                  maxLength: 128
                                 perCommit:
                                   description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
                                     commit as `commit`, and body reads status.state and status.description. Default false.

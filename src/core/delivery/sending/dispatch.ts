@@ -15,6 +15,7 @@ import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
 import { awaitSettlingStages } from "./settling-stages.ts";
 import { SideLanes } from "./side-lanes.ts";
 import { withWebhookId } from "../stream/webhook-id.ts";
+import { withBoardOf } from "../../message/links/board-link.ts";
 
 /**
  * Advances the first message of every due stream (see `FrontPhase`). Returns the due sends by `urgency`, as many as each endpoint
@@ -140,7 +141,8 @@ function send(state: DeliveryState, { stream, rule, message, address }: Due, now
   becomeSending(stream, now);
   // The destination chooses the write budget by `isUnchanged`, so the flag is dropped if a real change waits behind the message.
   const { isUnchanged: _, ...urgent } = message;
-  const sent = { stream: stream.key, rule, message: hasOnlyUnchanged(stream) ? message : urgent, verify: front.verify };
+  const linked = withBoardOf(rule, hasOnlyUnchanged(stream) ? message : urgent);
+  const sent = { stream: stream.key, rule, message: linked, verify: front.verify };
   return [{ kind: "send", send: { ...sent, ...leftAtReceiver(stream, rule) } }];
 }
 

@@ -247,7 +247,9 @@ export const storedMessage = z.looseObject({
   mayHaveOutcome: z.literal(true).optional(),
   isUnchanged: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
-} satisfies Shape<Omit<Message, "isTrial" | "runningUnreported" | "gate" | "own" | "sharedWith"> & { unheard: string }>);
+} satisfies Shape<
+  Omit<Message, "isTrial" | "runningUnreported" | "gate" | "own" | "sharedWith" | "boardUrl"> & { unheard: string }
+>);
 
 /** `storeMessage` and `restoreMessage` translate the fields that the stored format, v1alpha1, names differently. */
 export function storeMessage({ runningUnreported, rollout: { confirming, ...rollout }, ...message }: Message): unknown {

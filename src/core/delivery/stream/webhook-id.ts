@@ -19,13 +19,14 @@ export function withWebhookId(message: Message, stream: string, rule: Rule | nul
 function bodyKey(rule: Rule | null): string {
   if (rule === null || !traitsOf(rule.config.type).repeatsMessage) return "";
   if (!isWebhook(rule.config)) return JSON.stringify(rule.config);
-  const { url, urlSecret, format, contentType, body, followUp, mentions } = rule.config;
+  const { url, urlSecret, format, contentType, body, followUp, mentions, mentionGroup } = rule.config;
   return JSON.stringify([
     urlSecret ?? url,
     format,
     contentType,
     body,
     ...(followUp?.requests ?? []),
-    ...(mentions ? [mentions] : []),
+    // Each of these counts only where it can change the body, so the messages of other webhooks keep their ids.
+    ...[mentions, mentionGroup, format === "template" && rule.boardUrl].filter(Boolean),
   ]);
 }

@@ -57,6 +57,8 @@ export interface WebhookConfig {
   readonly url: string;
   /** Set if the URL is in a Secret. Such a URL is not a template. */
   readonly urlSecret: SecretReference | null;
+  /** Parameters to set in either URL. Absent if there are none. */
+  readonly query?: Readonly<Record<string, string>>;
   readonly method: WebhookMethod;
   /** Values are templates. */
   readonly headers: Readonly<Record<string, string>>;
@@ -75,6 +77,8 @@ export interface WebhookConfig {
   readonly channel?: string;
   /** Ids in the receiver's chat, by logins on the git host in lower case. Absent if there are none. */
   readonly mentions?: Readonly<Record<string, string>>;
+  /** The id or name of a group in the receiver's chat. */
+  readonly mentionGroup?: string;
   /** Set if a message sends one request for each commit whose status it changes. */
   readonly perCommit?: true;
   readonly timeoutMs: number;

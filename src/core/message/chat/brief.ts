@@ -15,6 +15,7 @@ import { asReason, summary, trialMark } from "../sentences/summary.ts";
 import { appsOf, statementOf, verdictIn } from "../sentences/verdict.ts";
 import { workloadLinkTitle } from "../links/workload-link.ts";
 import { retryAdvice } from "../sentences/failure-sentence.ts";
+import { appLink } from "../links/board-link.ts";
 
 /** Builds `brief`, from which chat templates take their text: a headline, a cause, the apps and the links. */
 export function briefOf(message: Message): Brief {
@@ -27,22 +28,26 @@ export function briefOf(message: Message): Brief {
       : `${trialMark(message)}${verdict.icon} ${statementOf(message, { ...verdict, ...named })}${commitAfter(message, named)}${verdict.rest ?? ""}`;
   const wholeCause = verdict?.cause === undefined ? "" : asReason(message, verdict.cause).reason;
   const workload = linkOf({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
+  const isTrouble = message.rollout.failure !== null || message.event === "AppWarning";
+  const board = linkOf({ title: "See it on the board", url: isTrouble ? appLink(message) : "" });
   const { headline, cause, names, links } = fitBrief({
     headline: installation === "" ? line : `${installation}: ${line}`,
     cause: withAdvice(wholeCause, message),
+    // The board's link is fitted first, because its page has all the others. It is shown last.
     links: [
+      ...(board.url === "" ? [] : [board]),
       ...(verdict === undefined ? [] : changesOf(message)),
       ...(wholeCause === "" || workload.url === "" ? [] : [workload]),
     ],
     names: namesOf(message),
     nameCount: message.appNews?.count ?? 0,
   });
-  const changes = links.filter((it) => it !== workload);
+  const changes = links.filter((it) => it !== workload && it !== board);
   return {
     headline,
     cause,
     names,
-    links: links.filter((it) => it.url !== ""),
+    links: [...changes, ...[workload, board].filter((it) => links.includes(it))].filter((it) => it.url !== ""),
     text: [headline, cause, names, ...changes.map((it) => `${it.title} ${it.byline}`.trim())].filter(Boolean).join(" · "),
     apps: (gitRepo.name === "" ? [] : named.apps).map(({ before = "", ...app }) => ({
       name: app.name,

@@ -13,8 +13,20 @@ export function mentionsIn(message: Message, ids: Readonly<Record<string, string
   const found = new Map<string, string>();
   for (const { author = "", mergedBy = "" } of ownPullRequests(message)) {
     // The author comes first, even a bot: if `ids` lists a bot, it names the person who is responsible for the bot.
-    const login = [author, mergedBy].find((it) => Object.hasOwn(ids, it.toLowerCase()));
-    if (login !== undefined) found.set(ids[login.toLowerCase()] ?? "", login);
+    const login = [author, mergedBy].find((it) => idOf(it, ids) !== undefined);
+    if (login !== undefined) found.set(idOf(login, ids) ?? "", login);
   }
   return [...found].slice(0, mentionsMax).map(([id, login]) => ({ login, id }));
+}
+
+/** GitHub's pages call an App `renovate[bot]`, and its GraphQL API calls it `renovate`. Users may write either. */
+function idOf(login: string, ids: Readonly<Record<string, string>>): string | undefined {
+  const key = [login.toLowerCase(), `${login.toLowerCase()}[bot]`].find((it) => Object.hasOwn(ids, it));
+  return key === undefined ? undefined : ids[key];
+}
+
+/** The group that a message mentions; "" if it has no failure. An edit by hand calls nobody. */
+export function groupIn({ rollout: { failure }, appNews }: Message, group = ""): string {
+  const isEdit = appNews === undefined ? failure?.isDrift === true : appNews.harm === "edited";
+  return failure === null || isEdit ? "" : group;
 }

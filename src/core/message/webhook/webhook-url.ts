@@ -11,3 +11,12 @@ import { renderUrl } from "./render-url.ts";
 export function webhookUrl(config: WebhookConfig, { message, stream }: { message: Message; stream: string }): string {
   return renderUrl(config, { source: config.url, context: () => templateContext(message, stream, config) });
 }
+
+/** Sets the parameters of `webhook.query`. The rest of the URL keeps its bytes, because it may hold a signature. */
+export function withQuery(url: string, { query }: Pick<WebhookConfig, "query">): string {
+  if (query === undefined) return url;
+  const [, place = "", own = ""] = /^([^?#]*)\??([^#]*)/.exec(url) ?? [];
+  const kept = own.split("&").filter((it) => it !== "" && !Object.hasOwn(query, it.split("=", 1)[0] ?? ""));
+  const all = [...kept, ...Object.entries(query).map(([name, value]) => `${name}=${value}`)];
+  return all.length === 0 ? place : `${place}?${all.join("&")}`;
+}

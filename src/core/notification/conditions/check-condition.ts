@@ -7,6 +7,7 @@ import { type Parsed, partsOf } from "./metered-environment.ts";
 import { isPattern, patternSize } from "./pattern-size.ts";
 import { type WantedResult, wantedResults } from "./wanted-results.ts";
 import type { ProblemCode } from "../../fields/problem-codes.ts";
+import { slipIn } from "./slips.ts";
 
 /** The limit for the compiled size of all patterns in one `when`, in RE2's steps. A typical pattern has 50. */
 const patternSizeMax = 500;
@@ -43,6 +44,8 @@ export function checkCondition(
   try {
     parsed = parseCondition(source);
   } catch (error) {
+    const slip = slipIn(source);
+    if (slip !== null) return [{ code: "ConditionSyntax", ...slip, message: `This is not CEL. ${slip.message}` }];
     return [syntaxProblem(error instanceof Error ? error.message : "", example)];
   }
   const checker = new Checker(parsed, { source, root });

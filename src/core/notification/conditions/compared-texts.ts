@@ -50,3 +50,16 @@ function textOf({ exprKind }: Expression): string | undefined {
   const constant = exprKind.case === "constExpr" ? exprKind.value.constantKind : undefined;
   return constant?.case === "stringValue" ? constant.value : undefined;
 }
+
+/** True if a valid expression reads one of these top-level fields. */
+export function readsAny(source: string, names: readonly string[]): boolean {
+  const reads = (expression: Expression, free: readonly string[]): boolean => {
+    const { exprKind } = expression;
+    if (exprKind.case === "identExpr") return free.includes(exprKind.value.name);
+    if (exprKind.case !== "comprehensionExpr") return partsOf(expression).some((it) => reads(it, free));
+    const { iterVar, iterRange } = exprKind.value;
+    const inBody = free.filter((it) => it !== iterVar);
+    return partsOf(expression).some((it) => reads(it, it === iterRange ? free : inBody));
+  };
+  return reads(parseCondition(source).expr, names);
+}

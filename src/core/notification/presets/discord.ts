@@ -1,15 +1,17 @@
 import { needsAttention, outcomeEvents, type Preset, progressEvents } from "./preset.ts";
 
 // A title is written outside its link, because Discord escapes nothing in a link's label and shows the backslashes.
-// allowed_mentions disables all mentions but those of the authors.
+// allowed_mentions disables all mentions but those of the authors and of the group.
 const body = String.raw`{
   "content": "**{{discord brief.headline}}**
     {{~#if brief.cause}}\n{{discord brief.cause}}{{/if}}
     {{~#if brief.names}}\n{{discord brief.names}}{{/if}}
     {{~#each brief.links}}\n{{discord title}}{{#if byline}} {{discord byline}}{{/if}} · [open](<{{url}}>){{/each}}
-    {{~#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
+    {{~#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}
+    {{~#if mentionGroup}} <@&{{mentionGroup}}>{{/if}}",
   "allowed_mentions": { "parse": []
-    {{~#if mentions}}, "users": [{{#each mentions}}{{json id}}{{#unless @last}}, {{/unless}}{{/each}}]{{/if}} }
+    {{~#if mentions}}, "users": [{{#each mentions}}{{json id}}{{#unless @last}}, {{/unless}}{{/each}}]{{/if}}
+    {{~#if mentionGroup}}, "roles": [{{json mentionGroup}}]{{/if}} }
 }
 `;
 
@@ -17,8 +19,14 @@ export const discord: Preset = {
   service: "discord",
   description: "a message in a Discord channel",
   events: outcomeEvents,
-  // Discord requires a User-Agent of this form.
-  webhook: { headers: { "User-Agent": "DiscordBot (https://github.com/YOUR-ORG/signalman, 1)" }, body },
+  group: { pattern: /^\d{1,20}$/, wanted: 'the id of a role in quotes, like "123456789012345678"' },
+  webhook: {
+    // Without this, Discord answers before it has saved the message. It then reports no error, and gives no id for an edit.
+    query: { wait: "true" },
+    // Discord requires a User-Agent of this form.
+    headers: { "User-Agent": "DiscordBot (https://signalman.dev, 1)" },
+    body,
+  },
   example: { urlSecretRef: { name: "discord", key: "url" } },
 };
 

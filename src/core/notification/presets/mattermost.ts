@@ -5,12 +5,14 @@ const message = String.raw`"**{{md brief.headline}}**
     {{~#if brief.cause}}\n{{md brief.cause}}{{/if}}
     {{~#if brief.names}}\n{{md brief.names}}{{/if}}
     {{~#each brief.links}}\n[{{md title}}]({{url}}) {{md byline}}{{/each}}
-    {{~#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}"`;
+    {{~#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}
+    {{~#if mentionGroup}} @{{mentionGroup}}{{/if}}"`;
 
 export const mattermost: Preset = {
   service: "mattermost",
   description: "a message in a Mattermost channel, by an incoming webhook",
   events: outcomeEvents,
+  group: { pattern: /^[\w.-]+$/, wanted: "the name of a group, like on-call" },
   // The user name applies only if the System Console lets integrations override it.
   webhook: { body: `{ "username": "Fleet", "text": ${message} }\n` },
   example: { urlSecretRef: { name: "mattermost", key: "url" } },

@@ -4,6 +4,7 @@ import { alertEvents, type Preset } from "./preset.ts";
 const body = `{
   "event_action": "{{#if rollout.failure}}trigger{{else}}resolve{{/if}}",
   "dedup_key": "{{#if installation}}{{installation}}/{{/if}}fleet/{{alertKey}}",
+  {{#if boardUrl}}"links": [{ "href": "{{boardUrl}}", "text": "See it on the board" }],{{/if}}
   "payload": {
     "summary": "{{#if installation}}{{installation}}: {{/if}}{{summary}}",
     "severity": "error",

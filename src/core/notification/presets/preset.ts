@@ -18,6 +18,14 @@ export interface Preset {
   readonly when?: string;
   /** The default timing for this destination. It does not change the Notification's other destinations. */
   readonly timing?: { readonly maxHold: string };
+  /** How the chat names a group. Absent if the preset cannot mention one. */
+  readonly group?: {
+    readonly pattern: RegExp;
+    /** The end of the message "Write …". */
+    readonly wanted: string;
+    /** Set if no person's id has this form. */
+    readonly isDistinct?: true;
+  };
   readonly webhook: SuppliedFields;
   /** The fields that the user must write, with sample values. */
   readonly example: UsersFields;
@@ -25,6 +33,7 @@ export interface Preset {
 
 interface SuppliedFields {
   readonly url?: string;
+  readonly query?: Readonly<Record<string, string>>;
   readonly headers?: Readonly<Record<string, string>>;
   readonly deliveredWhen?: string;
   /** A template of JSON. */

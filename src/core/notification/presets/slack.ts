@@ -11,7 +11,9 @@ const blocks = String.raw`"blocks": [{"type": "rich_text", "elements": [{"type":
     {{#each brief.links}}, {"type": "text", "text": "\n"}, {"type": "link", "url": "{{url}}", "text": "{{title}}"}, {"type": "text", "text": " {{byline}}"}{{/each}}
   ]}]}{{#if rollout.failure}}{{#if mentions}},
     {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
-  {{/if}}{{/if}}]`;
+  {{/if}}{{/if}}{{#if mentionGroup}},
+    {"type": "section", "text": {"type": "mrkdwn", "text": "<!subteam^{{mentionGroup}}>"}}
+  {{/if}}]`;
 
 const newMessage = `${text}, "mrkdwn": false, "unfurl_links": false,
   ${blocks}`;
@@ -20,6 +22,7 @@ export const slack: Preset = {
   service: "slack",
   description: "a message in a Slack channel, by an incoming webhook",
   events: outcomeEvents,
+  group: { pattern: /^S[A-Z0-9]+$/, wanted: "the id of a user group, like S0123456789", isDistinct: true },
   webhook: {
     body: `{
   ${newMessage}

@@ -60,6 +60,8 @@ const changes: Readonly<Record<string, object>> = {
   preset: { preset: "slack" },
   channel: { channel: "#other" },
   mentions: { mentions: { ada: "U1" } },
+  mentionGroup: { mentionGroup: "S1" },
+  query: { query: { channel: "other" } },
   perCommit: { perCommit: true },
   timeout: { timeout: "30s" },
 };

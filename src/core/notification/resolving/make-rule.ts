@@ -1,11 +1,10 @@
-import { defaultEvents } from "../schema/destination-events.ts";
+import { eventsOf } from "../schema/destination-events.ts";
 import { presetOf } from "../schema/with-preset.ts";
 import { makeWebhookConfig } from "./make-webhook-config.ts";
 import type { Notification } from "../schema/notification.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenTiming } from "../schema/written-target.ts";
 import { accountOf } from "../../destination/account.ts";
-import { hostKinds, isOnHost } from "../../destination/kinds.ts";
 import { type Condition, allOf } from "../conditions/condition.ts";
 import { parseDuration } from "../../fields/duration.ts";
 import { timingDefaults } from "./defaults.ts";
@@ -30,8 +29,7 @@ export interface RuleFrame {
 /** A complete destination (see `incompletenessOf`) with every default filled in. */
 export function makeRule(owner: Notification, frame: RuleFrame, destination: WrittenDestination): Rule {
   const config = configOf(destination, frame.namespace);
-  const { events, order = traitsOf(config.type).keepsRollouts ? "every" : "latest", suspend = false } = destination;
-  const byDefault = isOnHost(config) ? hostKinds[config.type].onByDefault : defaultEvents[config.type];
+  const { order = traitsOf(config.type).keepsRollouts ? "every" : "latest", suspend = false } = destination;
   const preset = presetOf(destination);
   const conditions = [preset?.when, destination.when].filter((it) => it !== undefined);
   return {
@@ -41,7 +39,7 @@ export function makeRule(owner: Notification, frame: RuleFrame, destination: Wri
     destination: destination.name,
     target: frame.target.name,
     targets: frame.targets,
-    events: new Set(events ?? preset?.events ?? byDefault),
+    events: new Set(eventsOf(destination)),
     when: allOf(conditions.map((it) => frame.conditionOf(it))),
     ...(preset !== undefined && { alwaysEndsAlerts: true }),
     unchanged: destination.unchanged ?? (traitsOf(config.type).skipsUnchanged ? "skip" : "report"),

@@ -14,6 +14,7 @@ export function makeWebhookConfig(written: WrittenWebhook, namespace: string): W
     type: "webhook",
     url: webhook.url ?? "",
     urlSecret: urlSecretRef === undefined ? null : secretOf(urlSecretRef, namespace),
+    ...(webhook.query !== undefined && { query: webhook.query }),
     method: webhook.method ?? "POST",
     headers: webhook.headers ?? {},
     format,
@@ -26,6 +27,7 @@ export function makeWebhookConfig(written: WrittenWebhook, namespace: string): W
     followUp: followUpOf(webhook),
     ...(webhook.channel !== undefined && { channel: webhook.channel }),
     ...(mentions.length > 0 && { mentions: Object.fromEntries(mentions) }),
+    ...(webhook.mentionGroup !== undefined && { mentionGroup: webhook.mentionGroup }),
     ...(webhook.perCommit === true && { perCommit: true }),
     timeoutMs: (timeout === undefined ? null : parseDuration(timeout)) ?? webhookTimeoutDefaultMs,
   };

@@ -1,7 +1,7 @@
 import { unreportedHelmOps } from "./helm-ops.ts";
 import { type RepositoryPolicy, trustOf } from "./repository-policy.ts";
 import type { Completed } from "./targets-from.ts";
-import { unknownTargetsOf } from "./unknown-targets.ts";
+import { doubtsOf } from "./doubts.ts";
 import { withheldSecrets } from "./withheld-secrets.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
@@ -33,7 +33,7 @@ export function warningsOf(
   invalid: readonly NotificationIdentity[],
 ): readonly NotificationProblem[] {
   return valid.flatMap((it) =>
-    unknownTargetsOf(it, { valid, invalid, isComplete: true }).map((problem) => ({ notification: it.identity, problem })),
+    doubtsOf(it, { valid, invalid, isComplete: true }).map((problem) => ({ notification: it.identity, problem })),
   );
 }
 

@@ -6,7 +6,7 @@ test("the error for every bad destination says where, what was found, what is al
   const reported = Object.entries(badDestinations).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# when is empty
-    MissingField spec.destinations[0].when: An empty string is not an expression. Write what must be true of the event.
+    MissingField spec.destinations[0].when: An empty string is not an expression. Write what must be true of the event, in quotes if it begins with "!".
 
     # when is no CEL
     ConditionSyntax spec.destinations[0].when: Line 1, column 24: This is not CEL: found > but expecting end of input. Write a comparison, like rollout.clusters.total > 1.
@@ -63,10 +63,10 @@ test("the error for every bad destination says where, what was found, what is al
     ConditionType spec.destinations[0].when: Line 1, column 1: This is a list or an object, not true or false. Compare it with something.
 
     # when with one = too few
-    ConditionSyntax spec.destinations[0].when: Line 1, column 14: This is not CEL: found = but expecting end of input. Write a comparison, like rollout.clusters.total > 1.
+    ConditionSyntax spec.destinations[0].when: Line 1, column 14: This is not CEL. Write == for "=".
 
     # when with and
-    ConditionSyntax spec.destinations[0].when: Line 1, column 21: This is not CEL: found a but expecting end of input. Write a comparison, like rollout.clusters.total > 1.
+    ConditionSyntax spec.destinations[0].when: Line 1, column 21: This is not CEL. Write && for "and".
 
     # a destination's name with a dot
     InvalidName spec.destinations[0].name: "a.b" is not a valid name. Use lowercase letters, digits and "-", with a letter or digit at both ends.

@@ -172,7 +172,7 @@ test("the error for every bad webhook says where, what was found, what is allowe
     ConditionUnknownField spec.destinations[0].webhook.deliveredWhen: Line 1, column 1: There is no "ok" here. Write answer.ok for a field of the answer.
 
     # an answer that is compared by one = too few
-    ConditionSyntax spec.destinations[0].webhook.deliveredWhen: Line 1, column 11: This is not CEL: found = but expecting end of input. Write a comparison, like rollout.clusters.total > 1.
+    ConditionSyntax spec.destinations[0].webhook.deliveredWhen: Line 1, column 11: This is not CEL. Write == for "=".
 
     # an answer that is a text
     ConditionType spec.destinations[0].webhook.deliveredWhen: Line 1, column 1: This is a string, not true or false. Compare it with something.

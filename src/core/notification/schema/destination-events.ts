@@ -4,7 +4,9 @@ import type { WrittenDestination } from "./written-destination.ts";
 import type { EventType } from "../rule.ts";
 import { hostEvents } from "../../destination/event-types.ts";
 import { historyEvents } from "../../destination/kinds/history-config.ts";
-import { chosenHost } from "../../destination/written-host.ts";
+import { chosenHost, hostConfig } from "../../destination/written-host.ts";
+import { hostKinds } from "../../destination/kinds.ts";
+import { presetOf } from "./with-preset.ts";
 
 /** Events about one bundle on one cluster, and about one cluster. They have their own streams. */
 export const bundleEvents = [
@@ -26,6 +28,15 @@ export const defaultEvents = {
   webhook: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"] as const satisfies readonly EventType[],
   history: historyEvents,
 };
+
+/** The events that a destination gets: its own, or else its preset's, or else those of its type. Empty if it has no type. */
+export function eventsOf(destination: WrittenDestination): readonly EventType[] {
+  const given = destination.events ?? presetOf(destination)?.events;
+  if (given !== undefined) return given;
+  if (destination.history !== undefined) return defaultEvents.history;
+  if (destination.webhook !== undefined) return defaultEvents.webhook;
+  return chosenHost(destination) === null ? [] : hostKinds[hostConfig(destination).type].onByDefault;
+}
 
 /** The entries of `events` that the destination cannot report. */
 export function foreignEvents(destination: WrittenDestination): readonly Complaint[] {

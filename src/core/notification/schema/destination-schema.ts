@@ -30,7 +30,7 @@ const common = {
   when: text({
     max: limits.conditionMax,
     code: "MissingField",
-    allowed: "an expression. Write what must be true of the event",
+    allowed: 'an expression. Write what must be true of the event, in quotes if it begins with "!"',
     complain: conditionComplaint,
   })
     .optional()

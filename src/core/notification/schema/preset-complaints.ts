@@ -1,4 +1,4 @@
-import { oneOf } from "../../fields/found.ts";
+import { oneOf, printable } from "../../fields/found.ts";
 import type { Complaint } from "../../fields/shared-schemas.ts";
 import { isAppEvent } from "../../event-schema/event-types.ts";
 import type { Preset } from "../presets/preset.ts";
@@ -12,14 +12,58 @@ export function presetComplaints(destination: WrittenDestination): readonly Comp
   const { webhook } = destination;
   const preset = presetOf(destination);
   if (webhook === undefined || preset === undefined) return [];
-  const ofBody =
-    webhook.body === undefined ? [...complainOfChannel(webhook, preset), ...complainOfEvents(destination, preset)] : [];
-  return [...complainOfAuth(webhook, preset), ...ofBody];
+  // Another URL may lead to a relay that adds the credentials.
+  const hasOwnUrl = webhook.url !== undefined || webhook.urlSecretRef !== undefined;
+  const ofAuth = hasOwnUrl ? [] : complainOfAuth(webhook, preset);
+  if (webhook.body !== undefined) return ofAuth;
+  return [
+    ...ofAuth,
+    ...complainOfChannel(webhook, preset),
+    ...complainOfGroup(webhook, preset),
+    ...complainOfEvents(destination, preset),
+  ];
 }
 
-/** Complains of missing `auth`, but only with the preset's own URL. Another URL may lead to a relay that adds the credentials. */
-function complainOfAuth({ preset: name, url, urlSecretRef, auth = {} }: WrittenWebhook, preset: Preset): readonly Complaint[] {
-  if (preset.webhook.url === undefined || url !== undefined || urlSecretRef !== undefined) return [];
+/** Finds what a preset takes, but what will hardly do what was meant. These are warnings. */
+export function presetDoubts(destination: WrittenDestination): readonly Complaint[] {
+  const { webhook } = destination;
+  const preset = presetOf(destination);
+  if (webhook === undefined || preset === undefined) return [];
+  return [...doubtAuth(webhook, preset), ...doubtMentions(webhook, preset)];
+}
+
+/** A URL in a Secret may be the credential by mistake. A written one may be the service's own, as for another region. */
+function doubtAuth(webhook: WrittenWebhook, preset: Preset): readonly Complaint[] {
+  const domainOf = (url = "") => URL.parse(url)?.hostname.split(".").slice(-2).join(".");
+  const isOfService = webhook.url !== undefined && domainOf(webhook.url) === domainOf(preset.webhook.url);
+  if (isOfService) return complainOfAuth(webhook, preset);
+  if (webhook.urlSecretRef === undefined || webhook.auth !== undefined) return [];
+  const remedy = "Remove urlSecretRef, unless its Secret has the URL of a relay that adds the credentials.";
+  return complainOfAuth(webhook, preset).map((it) => ({ ...it, message: `${it.message} ${remedy}` }));
+}
+
+function doubtMentions({ mentions = {} }: WrittenWebhook, { group }: Preset): readonly Complaint[] {
+  if (group === undefined) return [];
+  return Object.entries(mentions).flatMap(([login, id]): Complaint[] => {
+    const isGroup = /^on[-_]?call$/i.test(login) || (group.isDistinct === true && group.pattern.test(id));
+    const message = `mentions is for the authors of pull requests, and cannot mention a group. Write mentionGroup: ${printable(id)} beside preset.`;
+    return isGroup ? [{ code: "UnusedField", path: ["webhook", "mentions", login], message }] : [];
+  });
+}
+
+function complainOfGroup({ preset: name, mentionGroup }: WrittenWebhook, { group }: Preset): readonly Complaint[] {
+  const path = ["webhook", "mentionGroup"];
+  if (mentionGroup === undefined || group?.pattern.test(mentionGroup) === true) return [];
+  if (group === undefined)
+    return [{ code: "UnusedField", path, message: `Preset ${name} cannot mention a group. Remove mentionGroup.` }];
+  return [
+    { code: "InvalidName", path, message: `Preset ${name} cannot mention ${printable(mentionGroup)}. Write ${group.wanted}.` },
+  ];
+}
+
+/** Complains of missing `auth`, if the preset has the URL of its service. */
+function complainOfAuth({ preset: name, auth = {} }: WrittenWebhook, preset: Preset): readonly Complaint[] {
+  if (preset.webhook.url === undefined) return [];
   return Object.entries(preset.example.auth ?? {}).flatMap(([kind, { secretRef }]): Complaint[] => {
     if (kind in auth) return [];
     const example = `auth: { ${kind}: { secretRef: { name: ${secretRef.name}, key: ${secretRef.key} } } }`;

@@ -149,6 +149,7 @@ function wrongType(place: Place, expected: string): Problem {
   if (expected === "array" && value !== null) remedy = ' Begin each entry with "- ".';
   else if (expected === "string" && typeof value === "number" && isDuration) remedy = ` Add a unit, for instance "${value}s".`;
   else if (expected === "string" && value !== null && typeof value !== "object") remedy = " Put it in quotes.";
+  else if (isSecretAsUrl(place)) remedy = " For a URL in a Secret, write urlSecretRef in place of url.";
   else if (path.at(-1) === "webhook" && typeof value === "string") remedy = " Write the address under it, as url.";
   else if (wanted === "an object" && !Array.isArray(value)) remedy = ` ${fillObject(place)}`;
   else if (value === null) remedy = ` Write a value${orRemove(place)}.`;
@@ -156,8 +157,12 @@ function wrongType(place: Place, expected: string): Problem {
   return { code: "WrongType", path, message: `Found ${shown(path, value)}; expected ${wanted}.${remedy}` };
 }
 
+function isSecretAsUrl({ path, value }: Place): boolean {
+  return path.at(-1) === "url" && typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
 /** Fields that may hold secrets. Error messages do not show their values. */
-const secretFields = new Set<string | number>(["headers", "url", "urlSecretRef", "auth", "signing", "tls", "body"]);
+const secretFields = new Set<string | number>(["headers", "url", "urlSecretRef", "query", "auth", "signing", "tls", "body"]);
 
 function shown(path: Path, value: unknown): string {
   // A string in place of a webhook is probably its URL.

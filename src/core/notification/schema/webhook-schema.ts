@@ -18,11 +18,12 @@ import {
   rememberSchema,
   unsentBodyCel,
 } from "./webhook-follow-up-schema.ts";
-import { mentionsSchema } from "./webhook-mentions-schema.ts";
+import { mentionGroupSchema, mentionsSchema } from "./webhook-mentions-schema.ts";
 import type { ContentType } from "../../template/escaping.ts";
 import { followUpShape, statusShape } from "../../template/shape.ts";
 import { webhookUrlSchema } from "../../fields/url-schema.ts";
 import { durationText } from "../../fields/duration-schema.ts";
+import { querySchema } from "./query-schema.ts";
 
 /** The timeout of one webhook attempt: a shorter one is useless, and a longer one would outlive the Lease. */
 export const webhookTimeoutMinMs = 1_000;
@@ -54,6 +55,7 @@ const fields = (secret: SecretSchema) => ({
     "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded.",
   ),
   urlSecretRef: secret.describe("The receiver's URL from a Secret, instead of url. It cannot be a template."),
+  query: querySchema,
   method: z.enum(webhookMethods).describe("The request's method. Default POST. GET and HEAD send no body."),
   headers: headersSchema,
   format: z
@@ -81,6 +83,7 @@ const fields = (secret: SecretSchema) => ({
   remember: rememberSchema,
   followUp: followUpSchema,
   mentions: mentionsSchema,
+  mentionGroup: mentionGroupSchema,
   perCommit: z
     .boolean()
     .describe(

@@ -13,14 +13,15 @@ export function presetOf({ webhook }: Pick<WrittenDestination, "webhook">): Pres
 export function withPreset(webhook: WrittenWebhook): WrittenWebhook {
   const preset = presetOf({ webhook });
   if (preset === undefined) return webhook;
-  const { url, headers, ...supplied } = preset.webhook;
+  const { url, query, headers, ...supplied } = preset.webhook;
   const bodyAuth = webhook.auth?.body;
   return {
     ...(url !== undefined && webhook.urlSecretRef === undefined && { url }),
     format: "template",
     ...supplied,
     ...webhook,
-    // The service needs the preset's headers even if the user sets other headers.
+    // The service needs the preset's parameters and headers even if the user sets others.
+    ...(query !== undefined && { query: { ...query, ...webhook.query } }),
     ...(headers !== undefined && { headers: { ...headers, ...webhook.headers } }),
     ...(bodyAuth !== undefined && { auth: { body: { field: preset.example.auth?.body?.field, ...bodyAuth } } }),
   };
