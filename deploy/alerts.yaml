@@ -10,17 +10,19 @@ metadata:
   namespace: signalman
   labels:
     app.kubernetes.io/name: signalman
+    release: kube-prometheus-stack
 spec:
   # Signalman's alerts, as a plain Prometheus rule file. test/alerts/ checks with promtool when each alert fires and when not.
   groups:
     - name: signalman
       rules:
         # Every shard seen in the last day must have a Lease holder. The range is needed: a shard without replicas has no series.
+        # Without any series the alert would have no namespace, and no AlertmanagerConfig would get it. The chart sets its own.
         - alert: SignalmanNobodyWorks
           expr: |
             group by (cluster, namespace, shard) (present_over_time(signalman_lease_held[1d]))
               unless max by (cluster, namespace, shard) (signalman_lease_held) == 1
-            or on () absent(signalman_lease_held)
+            or on () label_replace(absent(signalman_lease_held), "namespace", "signalman", "", "")
           for: 2m
           labels:
             severity: critical

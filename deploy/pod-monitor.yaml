@@ -8,6 +8,7 @@ metadata:
   namespace: signalman
   labels:
     app.kubernetes.io/name: signalman
+    release: kube-prometheus-stack
 spec:
   selector:
     matchExpressions:

@@ -65,7 +65,7 @@ questions:
   - variable: board.url
     group: Board
     label: Address of the board
-    description: Statuses and comments then link to their rollout.
+    description: Statuses, comments, chat messages and alerts then link to it.
     type: string
   - variable: rancherBackup.enabled
     group: Backup and monitoring
@@ -87,3 +87,18 @@ questions:
     label: Create an alert for each app that fails
     description: Needs Rancher Monitoring, and includes the two above. All who can read the metrics see the names of those apps.
     type: boolean
+  - variable: alerts.labels.release
+    group: Backup and monitoring
+    label: Helm release of kube-prometheus-stack
+    description: Its Prometheus loads only the alerts that have this name as a label. Rancher's older monitoring chart takes any name.
+    type: string
+  - variable: dashboard.enabled
+    group: Backup and monitoring
+    label: Create a dashboard for Grafana
+    description: Needs the metrics.
+    type: boolean
+  - variable: dashboard.namespace
+    group: Backup and monitoring
+    label: Namespace of the dashboard
+    description: Write cattle-dashboards, where Rancher's Grafana looks. If this is empty, it is Signalman's own namespace.
+    type: string

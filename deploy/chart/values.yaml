@@ -132,7 +132,7 @@ leaseReaderGroups: auto
 board:
   # Runs the board as a Deployment of its own, for all namespaces. It has no login and no Ingress: docs/guide/security.md.
   enabled: false
-  # The address at which people open the board. Statuses, check runs and comments then link to their rollout. Through Rancher:
+  # The address at which people open the board. Statuses, comments, chat messages and alerts then link to it. Through Rancher:
   # https://rancher.example.com/k8s/clusters/local/api/v1/namespaces/signalman/services/http:signalman-board:80/proxy/
   url: ""
   # The only sources that may reach it, as a NetworkPolicy's `from`: the API servers, or your proxy. Empty: it is closed.
@@ -152,21 +152,29 @@ networkPolicy:
   # The sources that may scrape metrics, as a NetworkPolicy's `from`. Empty: all sources.
   metricsFrom: []
 
-# These need the Prometheus operator. Its Prometheus may select by labels, like release: kube-prometheus-stack.
+# These need the Prometheus operator. A kube-prometheus-stack ignores objects that lack the name of its Helm release.
+# The default is the name that it has from Rancher 2.15 on. Rancher's older chart takes objects with any labels.
 podMonitor:
   enabled: false
-  labels: {}
+  labels:
+    release: kube-prometheus-stack
 alerts:
   enabled: false
-  labels: {}
+  labels:
+    release: kube-prometheus-stack
 appAlerts:
   # An alert for each app that fails. It turns on the two above, with their labels. All who can read the metrics see the apps' names.
   enabled: false
+  trial:
+    # true: FleetAppFailing fires for a made-up app in production, until you set this to false again.
+    enabled: false
+    # Labels that your routes ask for, such as app_namespace: payments.
+    labels: {}
 
 dashboard:
   # A ConfigMap that Grafana's sidecar finds by its labels.
   enabled: false
-  # Default: the release's namespace. Rancher's monitoring looks in cattle-dashboards.
+  # Default: the release's namespace. Rancher's older monitoring chart looks only in cattle-dashboards.
   namespace: ""
   labels:
     grafana_dashboard: "1"

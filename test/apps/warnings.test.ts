@@ -1,8 +1,11 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { downstreamObjects } from "../../simulator/world/downstream-objects.ts";
 import { app, plain } from "../bundles/pod-estate.ts";
 import { everyCluster } from "../workloads/downstream.ts";
 import { copied, failsMs, type OnCall, shipped, startOnCall } from "./on-call.ts";
+import { root } from "../docs/markdown.ts";
 
 const one = app("cart", "acme/cart:1.0.0");
 const several = { ...one, ...app("wiki", "acme/wiki:1.0.0") };
@@ -92,6 +95,17 @@ test.each([
     before,
     [],
   ]);
+});
+
+test("the guide's filter for failures keeps the warning of a crash and its end, and no success", async () => {
+  const guide = readFileSync(join(root, "docs/guide/chat-and-paging.md"), "utf8");
+  const when = /^\| failures.* \| `(.*)` \|$/m.exec(guide)![1]!.replaceAll(String.raw`\|`, "|");
+  await using it = await withCartDeployed(several, { slack: shipped("slack", { when }) });
+  await it.merge("Wiki 1.1.0", app("wiki", "acme/wiki:1.1.0"), 120_000);
+  await crash(it, { restartCount: 2, downMs: 30_000 });
+  expect(ofProd(it)).toEqual([expect.stringMatching(/^⚠️ cart 1.1.0 crashes in prod/)]);
+  await it.pass(failsMs);
+  expect(ofProd(it)).toEqual([expect.stringMatching(/^✅ cart /)]);
 });
 
 test("a crash loop beside a sick app is told too", async () => {

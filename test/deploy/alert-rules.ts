@@ -22,5 +22,5 @@ export const ruleFile = (parse(readFileSync(join(import.meta.dirname, "../../dep
 
 export const alertRules = ruleFile.groups.flatMap(({ rules }) => rules);
 
-/** The chart installs this file as it is. */
+/** The chart adds only the links to the board, and the trial. */
 export const appRulesPath = join(import.meta.dirname, "../../deploy/chart/files/app-alerts.yaml");

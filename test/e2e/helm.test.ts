@@ -124,3 +124,48 @@ test("a list that null has emptied stays empty in an upgrade with --reuse-values
   const bindings = await shell("kubectl get rolebindings,clusterrolebindings --all-namespaces --output=name");
   expect(bindings).not.toMatch(/signalman-(secrets|lease-reader)/);
 });
+
+test("after an install it says if no Prometheus would load the rules, and its remedy ends that", async () => {
+  const apply = (object: object) => shell(`echo '${JSON.stringify(object)}' | kubectl apply --filename=-`);
+  const [group, schema] = [
+    "monitoring.coreos.com",
+    { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } },
+  ];
+  for (const [kind, plural] of Object.entries({
+    Prometheus: "prometheuses",
+    PrometheusRule: "prometheusrules",
+    PodMonitor: "podmonitors",
+  })) {
+    const spec = {
+      group,
+      scope: "Namespaced",
+      names: { kind, plural },
+      versions: [{ name: "v1", served: true, storage: true, schema }],
+    };
+    await apply({
+      apiVersion: "apiextensions.k8s.io/v1",
+      kind: "CustomResourceDefinition",
+      metadata: { name: `${plural}.${group}` },
+      spec,
+    });
+    await shell(`kubectl wait --for=condition=Established crd/${plural}.${group}`);
+  }
+  const select = (matchLabels: object) =>
+    apply({
+      apiVersion: `${group}/v1`,
+      kind: "Prometheus",
+      metadata: { name: "main" },
+      spec: { ruleSelector: { matchLabels }, podMonitorSelector: {} },
+    });
+  const withAlerts = `${install} --set appAlerts.enabled=true`;
+  await select({ release: "kube-prometheus-stack" });
+  expect(await shell(withAlerts)).not.toContain("Prometheus");
+  await select({ release: "watch", "example.com/team": "1" });
+  const [, remedy] =
+    /No Prometheus loads Signalman's rules.* For default\/main, upgrade with: (.*)/.exec(await shell(withAlerts)) ?? [];
+  expect(remedy).toContain("alerts.labels.release=watch");
+  expect(await shell(`${install} ${remedy}`)).not.toContain("Prometheus");
+  expect(
+    await shell("kubectl get prometheusrules --namespace=signalman --selector=release=watch,example.com/team=1 --output=name"),
+  ).toContain("signalman-apps");
+});

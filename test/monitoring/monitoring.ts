@@ -26,8 +26,24 @@ async function end(child: ChildProcess): Promise<void> {
   if (child.exitCode === null && child.kill("SIGTERM")) await once(child, "exit");
 }
 
-/** A real Prometheus with the chart's rules for apps, and a real Alertmanager that notifies a receiver. All listen on loopback. */
-export async function startMonitoring() {
+function allTo(port: number): object {
+  return {
+    route: { receiver: "pager", group_by: ["..."], group_wait: "1s", group_interval: "2s" },
+    receivers: [{ name: "pager", webhook_configs: [{ url: `http://127.0.0.1:${port}` }] }],
+  };
+}
+
+/** The groups of Prometheus' rule file, and Alertmanager's file. */
+export interface Configuration {
+  readonly groups: readonly object[];
+  readonly alertmanager: object;
+}
+
+/**
+ * A real Prometheus and a real Alertmanager. By default they have the chart's rules for apps, and notify a receiver of every alert.
+ * All listen on loopback.
+ */
+export async function startMonitoring(own?: Configuration) {
   const programs = execFileSync(join(import.meta.dirname, "install.sh"), { encoding: "utf8" }).trim();
   const folder = mkdtempSync(join(tmpdir(), "signalman-monitoring-"));
   /** Each as "firing pay", in order. */
@@ -46,14 +62,11 @@ export async function startMonitoring() {
   );
   const prometheusFile = write("prometheus.json", {
     global: { scrape_interval: "1s", evaluation_interval: "1s" },
-    rule_files: [appRulesPath],
+    rule_files: [own === undefined ? appRulesPath : write("rules.json", { groups: own.groups })],
     alerting: { alertmanagers: [{ static_configs: [{ targets: [ofAlertmanager] }] }] },
     scrape_configs: [{ job_name: "signalman", file_sd_configs: [{ files: [write("pods.json", [])], refresh_interval: "1s" }] }],
   });
-  const alertmanagerFile = write("alertmanager.json", {
-    route: { receiver: "pager", group_by: ["..."], group_wait: "1s", group_interval: "2s" },
-    receivers: [{ name: "pager", webhook_configs: [{ url: `http://127.0.0.1:${(receiver.address() as AddressInfo).port}` }] }],
-  });
+  const alertmanagerFile = write("alertmanager.json", own?.alertmanager ?? allTo((receiver.address() as AddressInfo).port));
   const ofBoth = (file: string, address: string) => [`--config.file=${file}`, `--web.listen-address=${address}`];
   const prometheus = spawn(
     join(programs, "usr/bin/prometheus"),

@@ -31,7 +31,8 @@ groups:
             )
           )
         labels:
-          severity: info
+          # Rancher's Alertmanager holds back the severity info, until some other app fails.
+          severity: warning
         annotations:
           summary: '{{ $labels.app }} was changed outside git{{ with $labels.stage }} in {{ . }}{{ end }}.'
           description: '`signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` and the board show the clusters and the cause.'

@@ -39,6 +39,9 @@ Checks that values.schema.json cannot express, such as values that contradict ea
     {{- fail "workloads.workspaces needs a way to its clusters. Set workloads.rancherUrl or workloads.kubeconfigSecretName." -}}
   {{- end -}}
 {{- end -}}
+{{- if and (($values.appAlerts).trial).enabled (not $values.appAlerts.enabled) -}}
+  {{- fail "appAlerts.trial.enabled is set, but there are no alerts of apps to try. Set appAlerts.enabled=true." -}}
+{{- end -}}
 {{- range list "PORT" "OPS_PORT" "HOST" "POD_UID" "SIGNALMAN_NAMESPACE" "SIGNALMAN_SHARD_ID" -}}
   {{- if hasKey $values.env . -}}
     {{- fail (printf "env.%s cannot be changed: the chart manages this variable. Remove it (to configure shards, use the value shards)." .) -}}

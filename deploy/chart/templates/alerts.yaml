@@ -10,5 +10,5 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  {{- .Files.Get "files/alerts.yaml" | nindent 2 }}
+  {{- .Files.Get "files/alerts.yaml" | replace `"namespace", "signalman"` (printf `"namespace", %q` .Release.Namespace) | nindent 2 }}
 {{- end }}

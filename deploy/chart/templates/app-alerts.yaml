@@ -1,4 +1,22 @@
 {{- if (.Values.appAlerts).enabled }}
+{{- $file := .Files.Get "files/app-alerts.yaml" | fromYaml -}}
+{{- $group := first $file.groups -}}
+{{- $board := (include "signalman.variables" (dict "root" . "shard" "") | fromJson).SIGNALMAN_BOARD_URL | default "" | trimSuffix "/" -}}
+{{- if $board -}}
+  {{- /* Prometheus fills in the labels. The address is the one of `boardLink`, and ends the text so that no mail program adds to it. */ -}}
+  {{- $query := `?app={{ $labels.gitrepo_namespace }}%2F{{ $labels.gitrepo | urlquery }}{{ with $labels.bundle }}&bundle={{ . | urlquery }}{{ end }}` -}}
+  {{- range $group.rules -}}
+    {{- $_ := set .annotations "description" (printf "The clusters and the cause: %s/%s" $board $query) -}}
+  {{- end -}}
+{{- end -}}
+{{- if (.Values.appAlerts.trial).enabled -}}
+  {{- /* The trial asks for a series of Signalman, so it fires only if the scrape works too. */ -}}
+  {{- $labels := dict "severity" "critical" "app" "trial" "stage" "prod" "production" "true" "harm" "down" -}}
+  {{- $annotations := dict "summary" "This is a trial. No app fails." "description" "To end it, set the chart's value appAlerts.trial.enabled to false." -}}
+  {{- $trial := dict "alert" "FleetAppFailing" "expr" "max by (cluster, namespace) (signalman_apps_known)" "annotations" $annotations -}}
+  {{- $_ := set $trial "labels" (merge (dict) (.Values.appAlerts.trial.labels | default dict) $labels) -}}
+  {{- $_ := set $group "rules" (append $group.rules $trial) -}}
+{{- end }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -10,5 +28,5 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  {{- .Files.Get "files/app-alerts.yaml" | nindent 2 }}
+  {{- toYaml $file | nindent 2 }}
 {{- end }}
