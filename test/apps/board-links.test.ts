@@ -62,11 +62,11 @@ test("a status' page leads with the commit's own app, and then has the sick neig
   await using it = await start();
   const red = await it.merge("Accept gift cards", broken("pay"), deploysMs);
   const green = await it.merge("Round the totals", bundles({ "apps/cart": "acme/cart:2" }), deploysMs);
-  const pay = ["pay 1 2 failed staging", "pay 1 2 failed prod"];
-  expect(it.leadAt(it.statusLink(red.sha))).toEqual([...pay, immutable]);
+  expect(it.leadAt(it.statusLink(red.sha))).toEqual(["pay 1 2 failed staging", "pay 1 2 failed prod", immutable]);
   expect(it.leadAt(it.statusLink(green.sha))).toEqual([
     "cart 1 2 deployed staging,prod",
-    ...pay.map((row) => `${row} (unchanged)`),
+    "pay 2 failed staging (unchanged)",
+    "pay 2 failed prod (unchanged)",
     immutable,
   ]);
   await it.merge("Mend pay", { "apps/pay/web.yaml": "selector: {}\n" }, deploysMs);

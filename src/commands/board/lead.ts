@@ -69,7 +69,7 @@ function rowsOf({ subject, rollout, isCurrent }: Outcome): readonly Row[] {
     const own = rollout && partOf(rollout, member, subject);
     if (own) return rolloutRow(member, own);
     const present = isCurrent && isTroubled(member) ? presentRow(member) : undefined;
-    return present?.cause ? { ...present, isUnchanged: true } : [];
+    return present?.cause ? { ...present, before: undefined, isUnchanged: true } : [];
   });
   if (!isDivided(subject) || rollout === null) return rows;
   const isBlocked = isCurrent && subject.stage.history.blocked !== undefined && rollout.failure !== undefined;

@@ -26,7 +26,7 @@ export function Rollout({ view }: { view: RolloutView }) {
       {rollout && (
         <div class="halves">
           {helmOpNameOf(parseSourceName(stage.app)?.name ?? "") === null && <PullRequests rollout={rollout} />}
-          <Section id="changes" title="Changes">
+          <Section id="changes" title="Changes since the last success">
             {rollout.changes ? <Bundles changes={rollout.changes} appNames={appNames} /> : <p class="soft">Not known.</p>}
           </Section>
         </div>
