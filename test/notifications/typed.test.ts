@@ -104,6 +104,10 @@ test("in the cluster, a filter is judged by the events that it inherits, and sta
   const resolution = resolveRules([above, own]);
   expect(resolution.warnings).toMatchObject([{ notification: own.identity, problem: { code: "IdleFilter" } }]);
   expect(resolution.rulesOf(gitRepo()).rules).toHaveLength(1);
+  const mended = clusterNotification(
+    "destinations: [{ name: chat, events: [AppFailed], webhook: { url: https://example.com } }]",
+  );
+  expect(resolveRules([mended, own]).warnings).toEqual([]);
 });
 
 describe("`send` with a URL in a Secret", () => {

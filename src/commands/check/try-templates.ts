@@ -5,7 +5,7 @@ import { webhookBody } from "../../core/message/webhook/webhook-body.ts";
 import { followUpBody } from "../../core/message/webhook/webhook-follow-up.ts";
 import { webhookStatuses } from "../../core/message/webhook/webhook-statuses.ts";
 import { compileCondition } from "../../core/notification/conditions/condition.ts";
-import { defaultEvents } from "../../core/notification/schema/destination-events.ts";
+import { eventsOf } from "../../core/notification/schema/destination-events.ts";
 import { incompletenessOf } from "../../core/notification/schema/incomplete.ts";
 import { makeWebhookConfig } from "../../core/notification/resolving/make-webhook-config.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
@@ -16,6 +16,7 @@ import type { WrittenDestination } from "../../core/notification/schema/written-
 import type { WrittenSpec } from "../../core/notification/schema/written-target.ts";
 import type { WrittenWebhook } from "../../core/notification/schema/webhook-schema.ts";
 import { TemplateError } from "../../core/template/template-problem.ts";
+import { placedDestinations } from "../../core/notification/schema/placed-destinations.ts";
 
 /**
  * Finds bodies that do not render for one of their destination's events. A template may produce valid JSON for most events, but
@@ -40,15 +41,10 @@ interface PlacedWebhook {
   readonly written: WrittenWebhook;
 }
 
-function webhooksIn({ destinations = [], targets = [] }: WrittenSpec): readonly PlacedWebhook[] {
-  const webhooks = (all: readonly WrittenDestination[], place: Pick<PlacedWebhook, "target" | "path">) =>
-    all.flatMap(({ name, webhook: written }, index) =>
-      written === undefined ? [] : [{ ...place, written, destination: name, path: [...place.path, "destinations", index] }],
-    );
-  return [
-    ...webhooks(destinations, { target: "", path: ["spec"] }),
-    ...targets.flatMap((it, index) => webhooks(it.destinations ?? [], { target: it.name, path: ["spec", "targets", index] })),
-  ];
+function webhooksIn(spec: WrittenSpec): readonly PlacedWebhook[] {
+  return placedDestinations(spec).flatMap(({ written: { name, webhook }, ...place }) =>
+    webhook === undefined ? [] : { ...place, written: webhook, destination: name },
+  );
 }
 
 interface Body {
@@ -79,9 +75,9 @@ function bodiesOf(written: WrittenWebhook, config: WebhookConfig): readonly Body
 
 function firstProblem(destination: WrittenDestination, body: Body): Omit<Problem, "path"> | null {
   const preset = presetOf(destination);
-  const { events = preset?.events ?? defaultEvents.webhook, when = "" } = destination;
+  const { when = "" } = destination;
   const conditions = [preset?.when ?? "", when, body.when].filter((it) => it !== "").map(compileCondition);
-  for (const event of events) {
+  for (const event of eventsOf(destination)) {
     for (const { words, message } of samplesOf(event)) {
       if (conditions.some((it) => it.ask(eventDocument(message)).kind !== "yes")) continue;
       try {

@@ -77,7 +77,7 @@ export function unfitEvents(when: string, { events, isWebhook }: Filtered): read
   const wanted = events.filter((type) => !refuses({ type }));
   if (wanted.length === 0) {
     const message = `This is false for each event of the destination: ${events.join(", ")}. Add the event that you mean to events.`;
-    return events.length === 0 ? [] : [{ code: "IdleFilter", message }];
+    return [{ code: "IdleFilter", message }];
   }
   if (!readsAny(when, Object.keys(withoutApp))) return [];
   const others = wanted.filter((it) => !isAppEvent(it));

@@ -7,34 +7,36 @@ import type { Notification } from "../schema/notification.ts";
 import { presetDoubts } from "../schema/preset-complaints.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import { wholeDestination } from "./target-set.ts";
-import { conditionsOf, type Surroundings, unknownTargetsOf } from "./unknown-targets.ts";
+import { type Surroundings, conditionsOf, unknownTargetsOf } from "./unknown-targets.ts";
+import type { WrittenSpec } from "../schema/written-target.ts";
+import { placedDestinations } from "../schema/placed-destinations.ts";
 
 /** The likely mistakes of a Notification that the Notifications alone show. They are warnings, and change no rule. */
 export function doubtsOf(own: Notification, around: Surroundings): readonly Problem[] {
-  const ofValues = conditionsOf(own).flatMap(({ when, path }) => below(path, impossibleValues(when)));
-  return [...unknownTargetsOf(own, around), ...ofValues, ...ofDestinations(own, around)];
+  const { kind, name } = own.identity;
+  const isAbove = ({ identity }: Notification) => identity.kind === "ClusterNotification" && identity.name === name;
+  const above = (kind === "Notification" && around.valid.find(isAbove)?.spec) || null;
+  const known = judged.get(own);
+  const problems = known?.above === above ? known.problems : [...ofValues(own), ...ofDestinations(own, above)];
+  judged.set(own, { above, problems });
+  return [...unknownTargetsOf(own, around), ...problems];
+}
+
+/** A cache, because a change of any Notification asks again about all, and each filter is compiled and tried. */
+const judged = new WeakMap<Notification, { readonly above: WrittenSpec | null; readonly problems: readonly Problem[] }>();
+
+function ofValues(own: Notification): readonly Problem[] {
+  return conditionsOf(own).flatMap(({ when, path }) => below(path, impossibleValues(when)));
 }
 
 /** Each written destination is judged as it is after the merge of the levels. */
-function ofDestinations({ identity, spec }: Notification, { valid }: Surroundings): readonly Problem[] {
-  const isAbove = (it: Notification) => it.identity.kind === "ClusterNotification" && it.identity.name === identity.name;
-  const above = (identity.kind === "Notification" && valid.find(isAbove)?.spec) || null;
-  const owners = [
-    { target: "", destinations: spec.destinations, path: ["spec"] },
-    ...(spec.targets ?? []).map((it, index) => ({
-      target: it.name,
-      destinations: it.destinations,
-      path: ["spec", "targets", index],
-    })),
-  ];
-  return owners.flatMap(({ target, destinations = [], path }) =>
-    destinations.flatMap((written, index) => {
-      const whole = wholeDestination({ spec, above }, { target, destination: written.name });
-      // Another level may complete it, and then give it other events too.
-      if (whole === null || incompletenessOf(whole).length > 0) return [];
-      return below([...path, "destinations", index], [...ofFilter(written, whole), ...ofPreset(written, whole)]);
-    }),
-  );
+function ofDestinations(own: Notification, above: WrittenSpec | null): readonly Problem[] {
+  return placedDestinations(own.spec).flatMap(({ written, target, path }) => {
+    const whole = wholeDestination({ spec: own.spec, above }, { target, destination: written.name });
+    // Another level may complete it, and then give it other events too.
+    if (whole === null || incompletenessOf(whole).length > 0) return [];
+    return below(path, [...ofFilter(written, whole), ...ofPreset(written, whole)]);
+  });
 }
 
 function ofFilter(written: WrittenDestination, whole: WrittenDestination): readonly Complaint[] {

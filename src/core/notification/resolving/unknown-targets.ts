@@ -5,6 +5,7 @@ import type { NotificationIdentity, Problem } from "../rule.ts";
 import type { Notification } from "../schema/notification.ts";
 import { finalNamesOf } from "./final-destinations.ts";
 import { withTargetsFrom } from "./targets-from.ts";
+import { placedDestinations } from "../schema/placed-destinations.ts";
 
 /** The Notifications from which a Notification can get further targets. */
 export interface Surroundings {
@@ -64,22 +65,14 @@ function targetNamesOf(levels: readonly Notification[], { valid, invalid }: Surr
 }
 
 /** Every `when` of the destinations and of their follow-ups, with its path. */
-export function conditionsOf({ spec }: Notification): readonly { when: string; path: Problem["path"]; destination: string }[] {
-  const owners = [
-    { destinations: spec.destinations, path: ["spec"] },
-    ...(spec.targets ?? []).map(({ destinations }, index) => ({ destinations, path: ["spec", "targets", index] })),
-  ];
-  return owners.flatMap(({ destinations = [], path }) =>
-    destinations.flatMap(({ name, when, webhook }, index) => {
-      const requests = (webhook?.followUp?.requests ?? []).map((it, place) => ({
-        when: it.when,
-        below: ["webhook", "followUp", "requests", place],
-      }));
-      return [{ when, below: [] }, ...requests].flatMap((it) =>
-        it.when === undefined
-          ? []
-          : { when: it.when, path: [...path, "destinations", index, ...it.below, "when"], destination: name },
-      );
-    }),
-  );
+export function conditionsOf(own: Notification): readonly { when: string; path: Problem["path"]; destination: string }[] {
+  return placedDestinations(own.spec).flatMap(({ written: { name, when, webhook }, path }) => {
+    const requests = (webhook?.followUp?.requests ?? []).map((it, place) => ({
+      when: it.when,
+      below: ["webhook", "followUp", "requests", place],
+    }));
+    return [{ when, below: [] }, ...requests].flatMap((it) =>
+      it.when === undefined ? [] : { when: it.when, path: [...path, ...it.below, "when"], destination: name },
+    );
+  });
 }

@@ -29,13 +29,13 @@ export const defaultEvents = {
   history: historyEvents,
 };
 
-/** The events that a destination gets: its own, or else its preset's, or else those of its type. Empty if it has no type. */
+/** The events that a destination with a type gets: its own, or else its preset's, or else those of that type. */
 export function eventsOf(destination: WrittenDestination): readonly EventType[] {
   const given = destination.events ?? presetOf(destination)?.events;
   if (given !== undefined) return given;
   if (destination.history !== undefined) return defaultEvents.history;
   if (destination.webhook !== undefined) return defaultEvents.webhook;
-  return chosenHost(destination) === null ? [] : hostKinds[hostConfig(destination).type].onByDefault;
+  return hostKinds[hostConfig(destination).type].onByDefault;
 }
 
 /** The entries of `events` that the destination cannot report. */
