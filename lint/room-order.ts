@@ -2,6 +2,7 @@
 const coreFolders = [
   "limits.ts",
   "fleet",
+  "released",
   "verdict",
   "git",
   "pull-requests",
@@ -13,6 +14,7 @@ const coreFolders = [
   "destination",
   "notification",
   "message",
+  "former",
   "gate",
   "history",
   "delivery",

@@ -184,7 +184,9 @@ const rooms = {
     return {
       ImportDeclaration(node) {
         const target = resolveImport(path, node.source.value);
-        const reason = target === null ? null : forbidden(path, target);
+        // A reader of a former release fills in the types of the room that calls it.
+        const isReadersType = path.startsWith("src/core/former/") && node.importKind === "type";
+        const reason = target === null || isReadersType ? null : forbidden(path, target);
         if (reason !== null) context.report({ node, message: `${path} may not import ${target}: ${reason}.` });
       },
     };

@@ -5,7 +5,7 @@ import type { Repository } from "../core/git/relation.ts";
 import { announcementBody } from "../core/message/comment/announcement.ts";
 import { commentMarker, hasCommentMarker } from "../core/message/comment/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
-import { isFormerLayoutOf } from "../core/message/comment/former-comment.ts";
+import { isFormerLayoutOf } from "../core/former/comment-layout.ts";
 import type { NamedPullRequest } from "../core/message/message.ts";
 import { concernedBy } from "../core/message/pull-request-view.ts";
 import { renderComment } from "../core/message/comment/comment-template.ts";

@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { isSameValue } from "../core/fleet/same-record.ts";
 import { type Version, versionKinds } from "../core/fleet/version.ts";
-import { rereadSentence, rereadWholeError } from "../core/message/errors/former-errors.ts";
+import { rereadSentence, rereadWholeError } from "../core/former/error-texts.ts";
 import {
   type LastChange,
   type PastPullRequest,

@@ -1,4 +1,4 @@
-import { rereadSentence } from "../core/message/errors/former-errors.ts";
+import { rereadSentence } from "../core/former/error-texts.ts";
 import { shortSha } from "../core/message/sentences/names.ts";
 import { type KeptHistory, historyName, shownHistory } from "../core/history/kept-history.ts";
 import { type KubernetesObject, isoSecond } from "./kubernetes-object.ts";

@@ -2,10 +2,11 @@ import { globSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { cutToCause } from "../../src/core/message/errors/cut-to-cause.ts";
-import { bundleErrorLine, errorLine, shortenError } from "../../src/core/message/errors/error-text.ts";
+import { errorLine, shortenError } from "../../src/core/message/errors/error-text.ts";
 import { lengthOf } from "../../src/core/text/cut.ts";
 import { recordingsFolder } from "./replayed.ts";
 import { errorOf } from "../samples/fleet-errors.ts";
+import { bundleCause, causeText } from "../../src/core/message/sentences/cause-text.ts";
 
 /** Every text that a recorded object has under the name `message`. */
 const texts = new Set(
@@ -22,7 +23,7 @@ const rooms = [80, 90, 102, 120, 200, 260];
 
 /** As in a status: the error is shortened for the message, gets its bundle's name, and is cut to the room that is left. */
 const shown = (text: string, room: number) =>
-  cutToCause(bundleErrorLine({ bundle: "mono-infra-infra-logs", message: shortenError(text, 200) }), room);
+  cutToCause(causeText(bundleCause({ bundle: "mono-infra-infra-logs", message: shortenError(text, 200) })!), room);
 
 test("every recorded error fits, and keeps the name of its bundle", () => {
   expect(texts.size).toBeGreaterThan(300);

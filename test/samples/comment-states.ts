@@ -1,6 +1,7 @@
-import type { CommentRow } from "../../src/core/message/comment/comment-row.ts";
+import { type CommentRow, waitingDetail } from "../../src/core/message/comment/comment-row.ts";
 import type { NamedApp } from "../../src/core/verdict/bundles/named-apps.ts";
 import { sampleRow } from "./comment-row.ts";
+import type { StandingFailure } from "../../src/core/message/sentences/standing-failure.ts";
 
 const { commit } = sampleRow();
 const other = "1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d";
@@ -36,7 +37,10 @@ const ofGitRepo = (name: string, fields: Partial<CommentRow> = {}) => sampleRow(
 const cartDev = ofGitRepo("cart-dev", { whole: { name: "cart", stage: "dev" } });
 const prod = (fields: Partial<CommentRow>) => [stageRow("prod", { changes: undefined, ...fields })];
 const [dev, test] = [stageRow("dev"), stageRow("test")];
-const waiting = { state: "inProgress", ready: 0, headline: "Waiting: 0/3 clusters ready, 3 paused" } as const;
+const waiting = { state: "inProgress", ready: 0, detail: waitingDetail({ opening: "0/3 clusters ready, 3 paused" }) } as const;
+/** A failure that began at 12:03, and not with the row's commit. */
+export const standing = (change: StandingFailure["change"]) =>
+  ({ kind: "standing", change, sinceMs: Date.UTC(2026, 10, 22, 12, 3), beganLater: true }) as const;
 const drift = { state: "failed", isDrift: true, ready: 2, failed: 1, failedNames: ["oslo"] } as const;
 const yaml =
   "diff:\n  comparePatches:\n    - apiVersion: apps/v1\n      kind: Deployment\n      name: web\n      jsonPointers:\n        - /spec/replicas";
@@ -63,7 +67,7 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   ],
   "✅ shop 2.4.1 is deployed to 3 clusters": [stageRow("")],
   "✅ shop 2.4.1 is deployed to 2 of 3 clusters; offline: oslo": [
-    stageRow("", { ready: 2, offline: 1, headline: "Deployed; offline: oslo" }),
+    stageRow("", { ready: 2, offline: 1, detail: { kind: "offline", names: ["oslo"] } }),
   ],
   "✅ shop 2.4.1 is deployed to dev": [dev, ...prod({ changed: false }), ofGitRepo("infra", { changed: false })],
   "➖ infra has no changes on 3 clusters": [ofGitRepo("infra", { changed: false })],
@@ -96,7 +100,7 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "⚠️ shop 2.4.1 crashes in prod": [dev, ...prod({ ...waiting, podFault: "crash" })],
   "⚠️ shop 2.4.1 cannot pull its image in prod": prod({ ...waiting, podFault: "image" }),
   "✅ web is deployed to 3 clusters": [
-    ofGitRepo("pay", { state: "failed", changed: false, headline: "No changes; failing since 12:03 UTC" }),
+    ofGitRepo("pay", { state: "failed", changed: false, detail: standing("none") }),
     ofGitRepo("web"),
   ],
   "⏳ shop 2.4.1 is not yet deployed to prod": prod(waiting),

@@ -1,13 +1,14 @@
 import { announcementBody } from "../../src/core/message/comment/announcement.ts";
-import type { CommentRow } from "../../src/core/message/comment/comment-row.ts";
+import { type CommentRow, waitingDetail } from "../../src/core/message/comment/comment-row.ts";
 import { commentBody } from "../../src/core/message/comment/comment.ts";
 import { podFaults } from "../../src/core/verdict/rollout.ts";
 import { sampleRow } from "../samples/comment-row.ts";
-import { commentStates, failedRow, stageRow } from "../samples/comment-states.ts";
+import { commentStates, failedRow, stageRow, standing } from "../samples/comment-states.ts";
 
 const { commit } = sampleRow();
 const named = (...names: readonly string[]) => names.map((name) => ({ name }));
-const waiting = { state: "inProgress", ready: 0, headline: "Waiting: 0/3 clusters ready: web crashes: exit code 1" } as const;
+const crashing = waitingDetail({ opening: "0/3 clusters ready", cause: { text: "web crashes: exit code 1" } });
+const waiting = { state: "inProgress", ready: 0, detail: crashing } as const;
 const counts = { addedCount: 3, changedCount: 2, removedCount: 4 };
 const changed = [{ name: "pay", chartVersion: { before: "1.0.0", after: "1.1.0" } }];
 
@@ -15,12 +16,12 @@ const furtherRows: readonly Partial<CommentRow>[] = [
   { state: "inProgress", ready: 0 },
   ...podFaults.map((podFault) => ({ ...waiting, podFault })),
   { state: "failed", failureMessage: "failed to clone: dial tcp: connection refused" },
-  { state: "failed", headline: "Failing since 12:03 UTC", failed: 1 },
+  { state: "failed", detail: standing("open"), failed: 1 },
   { ...failedRow("prod"), apps: { commit, listed: named("cart", "mail", "pay", "web", "wiki") } },
   { ...failedRow("prod"), workloadUrl: "https://rancher.example.com/web" },
   { state: "reverted", by: "#2", isUnderWay: true, formerCause: "web crashes: exit code 1" },
   { state: "rewritten", rolledBackTo: commit, isSwitched: true },
-  { state: "removed", headline: "Uninstalled", moves: [{ from: "apps/shop", to: "attic/shop" }] },
+  { state: "removed", moves: [{ from: "apps/shop", to: "attic/shop" }] },
   { state: "failed", failed: 1, failureMessage: 'Deployment.apps "web" is invalid: spec.selector: field is immutable' },
   { changed: false },
   { deployedAs: "#9", sharedWith: "#3" },

@@ -7,6 +7,7 @@ import { fateDescription, statusDescription } from "../../src/core/message/statu
 import { type ReasonCode, reasonCodes } from "../../src/core/verdict/reasons/reason-codes.ts";
 import { overdueSentence } from "../../src/core/verdict/reasons/reason-sentence.ts";
 import type { Failure, Reason } from "../../src/core/verdict/rollout.ts";
+import { verdictWords } from "../../src/core/message/sentences/verdict-words.ts";
 
 const failure = sampleMessage("GitRepoFailed").rollout.failure!;
 const appNews = sampleMessage("AppFailed").appNews!;
@@ -82,7 +83,9 @@ function linesOf(message: Message): readonly string[] {
   return [
     `summary ${summary(message)}`,
     ...(verdict
-      ? [`chat    ${verdict.icon} ${statementOf(message, { ...verdict, ...appsOf(message) })}${verdict.rest ?? ""}`]
+      ? [
+          `chat    ${verdictWords[verdict.kind].icon} ${statementOf(message, { ...verdict, ...appsOf(message) })}${verdict.rest ?? ""}`,
+        ]
       : []),
     ...(hasStatus.test(message.event) ? [statusLine(statusDescription(message))] : []),
   ];

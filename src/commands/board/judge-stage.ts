@@ -22,9 +22,10 @@ export interface JudgeOptions {
 
 /** The verdict of `explain` on a stage, cluster by cluster. Throws KubernetesError or MissingGitRepoError. */
 export async function judgeStage(
-  { namespace, gitRepo: name, target }: RolloutHistory,
+  history: RolloutHistory,
   { client, clock, checkinIntervalMs, signal }: JudgeOptions,
 ): Promise<ClustersAnswer> {
+  const { namespace, gitRepo: name, target } = history;
   const cluster = await LiveCluster.look(client, { checkinIntervalMs, signal, only: { namespace, name } });
   const now = clock.now();
   const live = withLiveNames(cluster.gitRepo({ namespace, name }, now), cluster, knownPolicy([]));
@@ -40,7 +41,9 @@ export async function judgeStage(
       problem: ["Not shown: no Notification that can be read says which clusters this target has.", ...remarks].join(" "),
     };
   const verdict = worstOf(verdictsOf(own, snapshot));
-  const explained = explanationByCluster(verdict, { now, isRemembered: live.isRemembered });
+  const bundles = [history.bundle, ...(history.bundles ?? []).map((it) => it.bundle)];
+  const appNames = new Map(bundles.map((it) => [it?.name, it?.app?.name ?? it?.shortName]));
+  const explained = explanationByCluster(verdict, { now, isRemembered: live.isRemembered }, (it) => appNames.get(it));
   return { ...explained, notes: [...explained.notes, ...remarks] };
 }
 

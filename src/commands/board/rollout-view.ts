@@ -52,13 +52,13 @@ function isCurrentIn({ rollouts, current }: RolloutHistory, rollout: PastRollout
   return (rollout === null || rollout === rollouts[0]) && current.state !== "removed";
 }
 
-/** A GitRepo may have thousands of apps, and the page mentions only those that changed or are not deployed. */
+/** A GitRepo may have thousands of apps, and the page mentions only those that changed. */
 function appNamesIn({ members }: Subject, rollout: PastRollout | null): RolloutView["appNames"] {
   const { added = [], changed = [], removed = [] } = rollout?.changes ?? {};
   const bundles = new Set([...added, ...changed, ...removed].map((it) => it.name));
-  const named = members.flatMap(({ name, stage: { state, history } }) => {
+  const named = members.flatMap(({ name, stage: { history } }) => {
     const bundle = history.bundle?.name;
-    return bundle !== undefined && (bundles.has(bundle) || state !== "deployed") ? [[bundle, objectNameOf(name)] as const] : [];
+    return bundle !== undefined && bundles.has(bundle) ? [[bundle, objectNameOf(name)] as const] : [];
   });
   return Object.fromEntries(named);
 }

@@ -7,6 +7,7 @@ import type { PastRollout, RolloutHistory } from "../../core/history/rollout-his
 import type { Address } from "./address.ts";
 import { troubledCommitOf } from "./own-changes.ts";
 import type { StageNow } from "./views.ts";
+import { namesEditedFields } from "../../core/released/cause.ts";
 
 /** The stages of an app, each with at most `listedMax` of the changes or versions that it lacks. */
 export function stagesNow(app: App, listedMax: number): readonly StageNow[] {
@@ -37,6 +38,8 @@ export function stageNow(stage: Stage): StageNow {
   return {
     name: name || clusters || "all clusters",
     isCluster: (name === "" && clusters !== "") || stage.isCluster,
+    isUnnamed: (name === "" && clusters === "") || undefined,
+    hasRemedy: [current.cause, trouble ?? ""].some(namesEditedFields) || undefined,
     troubledCommit: troubledCommitOf(history),
     ...appAddressOf(history),
     target,

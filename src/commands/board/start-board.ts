@@ -11,6 +11,7 @@ import { LivePresent } from "./live-present.ts";
 import { loadPageFiles } from "./page-files.ts";
 import { viewAt } from "./view-at.ts";
 import type { Answer, ClustersAnswer, View } from "./views.ts";
+import { capitalised } from "../../core/text/letter-case.ts";
 
 export interface Board extends BoardServer {
   /** What it reads, in words. */
@@ -33,7 +34,7 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
     await histories.stop();
     await connections.close();
   };
-  const empty: View = { kind: "nothing", title: "No rollouts yet", text: asSentence(noHistory(namespace)) };
+  const empty: View = { kind: "nothing", title: "No rollouts yet", text: capitalised(noHistory(namespace)) };
   const questions = {
     "view.json": async (query: URLSearchParams): Promise<Answer> => {
       const [{ histories: all, problem, lastHeardMs }, counts] = await Promise.all([histories.read(), live.counts()]);
@@ -41,7 +42,7 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
       const present = live.withSettling({ counts, silent: writers?.silent ?? [] }, all ?? []);
       const known = { apps: presentAppsOf(all ?? [], present), former: formerAmong(all ?? []), present, now: systemClock.now() };
       const view = all && (all.length === 0 ? empty : viewAt(readAddress(query), known));
-      return { scope, view, problem: asSentence(problem), ...(writers && { writers }), ...(problem !== "" && { lastHeardMs }) };
+      return { scope, view, problem: capitalised(problem), ...(writers && { writers }), ...(problem !== "" && { lastHeardMs }) };
     },
     "clusters.json": async (query: URLSearchParams): Promise<ClustersAnswer> => {
       const { app, target = "" } = readAddress(query);
@@ -60,9 +61,4 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
     await stop();
     throw error;
   }
-}
-
-/** Messages for the terminal follow the command's name, so they begin in lower case. */
-function asSentence(text: string): string {
-  return text.replace(/^the /, "The ");
 }

@@ -77,6 +77,10 @@ export interface StageNow
   readonly troubledCommit?: string | undefined;
   /** Set if `name` is that of the stage's only cluster. */
   readonly isCluster?: true | undefined;
+  /** Set if `name` only says that the stage has all the app's clusters. */
+  readonly isUnnamed?: true | undefined;
+  /** Set if the cause names fields that differ from git, for which the rollout's page has a remedy. */
+  readonly hasRemedy?: true | undefined;
   /** One line on clusters that differ from the rest. */
   readonly remark?: string | undefined;
   /** The clusters that a success did not wait for. Absent if there are none. */

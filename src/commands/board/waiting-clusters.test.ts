@@ -4,20 +4,20 @@ import { furtherNotes, waitingClusters } from "./waiting-clusters.ts";
 
 const error = 'Deployment.apps "web": spec.selector: field is immutable';
 const lead = { groups: [{ apps: [], count: 1, cause: `2/3 clusters failed: berlin, oslo: ${error}`, error: "" }], moreCount: 0 };
-const page = { lead, appNames: { "house-apps-pay": "pay" } };
+const page = { lead };
 
-test("clusters that wait for the same share a row, which names the app and repeats no cause", () => {
+test("clusters that wait for the same share a row, which repeats no cause", () => {
   const failing = (name: string, text: string) => ({
     name,
     status: "failed" as const,
-    waitsFor: [`house-apps-pay: cannot apply: ${text}`],
+    waitsFor: [`pay: cannot apply: ${text}`],
   });
   const clusters = [failing("berlin", error), failing("lisbon", "the quota is used up"), failing("oslo", error)];
   expect(waitingClusters({ clusters }, page)).toEqual([
     { names: ["berlin", "oslo"], status: "failed", waitsFor: ["pay: cannot apply (see above)"] },
     { names: ["lisbon"], status: "failed", waitsFor: ["pay: cannot apply: the quota is used up"] },
   ]);
-  expect(furtherNotes({ notes: [`Because: ${error}`, "Waits: house-apps-pay: paused"] }, page)).toEqual(["Waits: pay: paused"]);
+  expect(furtherNotes({ notes: [`Because: ${error}`, "Waits: pay: paused"] }, page)).toEqual(["Waits: pay: paused"]);
 });
 
 test("two errors that end in a few equal words are two causes", () => {

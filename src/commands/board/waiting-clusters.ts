@@ -1,9 +1,8 @@
-import { causeAbout } from "../../core/message/sentences/app-cause.ts";
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
 import { endingInLead, withoutEnding } from "./shared-ending.ts";
 import type { RolloutView } from "./views.ts";
 
-type Page = Pick<RolloutView, "lead" | "appNames">;
+type Page = Pick<RolloutView, "lead">;
 type Cluster = ExplanationByCluster["clusters"][number];
 
 /** Clusters that wait for the same. */
@@ -26,15 +25,10 @@ export function waitingClusters({ clusters }: Pick<ExplanationByCluster, "cluste
 
 /** The notes that do not repeat a cause of the lead. */
 export function furtherNotes({ notes }: Pick<ExplanationByCluster, "notes">, page: Page): readonly string[] {
-  return notes.map((it) => withAppNames(it, page)).filter((it) => endingInLead(it, page.lead) === "");
-}
-
-function withAppNames(line: string, { appNames }: Page): string {
-  return causeAbout(line, undefined, (bundle) => (Object.hasOwn(appNames, bundle) ? appNames[bundle] : undefined));
+  return notes.filter((it) => endingInLead(it, page.lead) === "");
 }
 
 function besideLead(line: string, page: Page): string {
-  const named = withAppNames(line, page);
-  const ending = endingInLead(named, page.lead);
-  return ending === "" ? named : `${withoutEnding(named, ending)} (see above)`.trim();
+  const ending = endingInLead(line, page.lead);
+  return ending === "" ? line : `${withoutEnding(line, ending)} (see above)`.trim();
 }

@@ -4,6 +4,8 @@ import { remedyAdvice, remedyPlace } from "../../core/verdict/failures/remedies.
 import type { Reason, Remedy } from "../../core/verdict/rollout.ts";
 import { countsOf, type Explained, isInFailure, reasonLine, unreadable, verdict } from "./explanation.ts";
 import type { Verdict } from "./verdicts.ts";
+import { causeAbout, causeText } from "../../core/message/sentences/cause-text.ts";
+import { readCause } from "../../core/released/cause.ts";
 
 export interface ExplanationByCluster {
   readonly commit: string;
@@ -18,14 +20,16 @@ export interface ExplanationByCluster {
 
 const troubleFirst: readonly ClusterVerdict["status"][] = ["failed", "offline", "updating", "paused", "ready"];
 
-/** What `explain` prints, for a page: with every cluster, and without the letters of the rule's parts. */
+/** What `explain` prints, for a page: with every cluster, with the names of apps, and without the letters of the rule's parts. */
 export function explanationByCluster(
   { rollout, hasRun, eachCluster }: Verdict,
   known: Omit<Explained, "hasRun">,
+  appNameOf: (bundle: string) => string | undefined,
 ): ExplanationByCluster {
   const { failure, gitRepo, key, waitingFor } = rollout;
   const { now } = known;
-  const textOf = (reason: Reason) => reasonLine(reason, gitRepo, now).replace(/^\S+ +/, "");
+  const textOf = (reason: Reason) => reasonLine({ ...reason, bundle: appNameOf(reason.bundle) ?? reason.bundle }, gitRepo, now);
+  const because = failure && causeText(causeAbout(readCause(errorLine(failure.message)), undefined, appNameOf));
   // The page says since when an app fails. Without that time, the clusters that fail alike have the same line.
   const lineOf = (reason: Reason) => textOf({ ...reason, cluster: "", ...(hasFailed(reason) && { sinceMs: now }) });
   const hasFailed = ({ bundle, message }: Reason) =>
@@ -41,7 +45,7 @@ export function explanationByCluster(
   const others = waitingFor.filter((it) => !names.has(it.cluster) && !isInFailure(it, failure));
   const notes = [
     ...unreadable(rollout, now).map((it) => it.trim()),
-    ...(failure?.clusters.length === 0 ? [`Because: ${errorLine(failure.message)}`] : []),
+    ...(failure?.clusters.length === 0 ? [`Because: ${because}`] : []),
     ...others.map((it) => `Waits: ${textOf(it)}`),
   ];
   return {

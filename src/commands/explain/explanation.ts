@@ -1,12 +1,12 @@
-import { rewordForHelmOp } from "../../core/fleet/helm-op.ts";
 import { errorLine } from "../../core/message/errors/error-text.ts";
 import { isoTime } from "../../core/message/event-document.ts";
 import { reasonCodes } from "../../core/verdict/reasons/reason-codes.ts";
 import { reasonSentence } from "../../core/verdict/reasons/reason-sentence.ts";
-import { remedyAdvice, remedyPlace } from "../../core/verdict/failures/remedies.ts";
+import { remedyPlace, remedySentences } from "../../core/verdict/failures/remedies.ts";
 import type { Reason, Rollout } from "../../core/verdict/rollout.ts";
 import { duration } from "./duration.ts";
 import type { Verdict } from "./verdicts.ts";
+import { termsOf } from "../../core/fleet/helm-op.ts";
 
 /** Facts about the rollout that the judgement does not hold. */
 export interface Explained {
@@ -38,7 +38,7 @@ export function explanation(rollout: Rollout, explained: Explained): string {
   const since = startedMs < now ? `; since ${duration(now - startedMs)}` : "";
   const subject = `${gitRepo.namespace}/${gitRepo.name}${target === "" ? "" : ` (${target})`}`;
   const lines = [
-    `${subject}  ${key.commit === "" ? rewordForHelmOp(gitRepo.name, "(no commit yet)") : key.commit}`,
+    `${subject}  ${key.commit === "" ? `(no ${termsOf(gitRepo.name).commit} yet)` : key.commit}`,
     ...unreadable(rollout, now),
     `  ${verdict(rollout, explained)}; clusters: ${countsOf(rollout)}${since}`,
   ];
@@ -47,7 +47,7 @@ export function explanation(rollout: Rollout, explained: Explained): string {
   for (const it of failed) lines.push(`    ${it.bundle} on ${it.cluster}: ${errorLine(it.message)}`);
   const others = waitingFor.filter((it) => !isInFailure(it, failure));
   if (others.length > 0) lines.push("  waits for (A applied, B every bundle, C every cluster):");
-  for (const reason of others) lines.push(`    ${reasonLine(reason, gitRepo, now)}`);
+  for (const reason of others) lines.push(`    ${reasonCodes[reason.code].part}  ${reasonLine(reason, gitRepo, now)}`);
   if (rollout.workloadUrl !== undefined) lines.push(`  in Rancher: ${rollout.workloadUrl}`);
   if (!isRemembered && waitingFor.length > 0 && waitingFor.every((it) => reasonCodes[it.code].work === "proof")) {
     lines.push(
@@ -60,7 +60,7 @@ export function explanation(rollout: Rollout, explained: Explained): string {
 /** The YAML is not indented, so that it can be pasted. */
 function remedyLines({ remedies, gitRepo }: Rollout): readonly string[] {
   if (remedies === undefined) return [];
-  const advice = remedyAdvice.split(/(?<=\.) /).map((it) => `  ${it}`);
+  const advice = remedySentences.map((it) => `  ${it}`);
   return [...advice, ...remedies.map((it) => `  ${remedyPlace(it, gitRepo.name)}\n\n${it.yaml}\n`)];
 }
 
@@ -68,7 +68,7 @@ function remedyLines({ remedies, gitRepo }: Rollout): readonly string[] {
 export function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Rollout, now: number): readonly string[] {
   if (gitPolling?.status !== "False") return [];
   const since = gitPollingMs === 0 ? "" : ` (for ${duration(now - gitPollingMs)})`;
-  const detail = rewordForHelmOp(name, "Fleet cannot read the repository, and sees no new commits");
+  const detail = `Fleet cannot read the repository, and sees no new ${termsOf(name).commit}s`;
   return [`  ${detail}: ${errorLine(gitPolling.message)}${since}`];
 }
 
@@ -93,7 +93,7 @@ export function isInFailure({ bundle, cluster, message }: Reason, failure: Rollo
 
 export function reasonLine(reason: Reason, { name }: { readonly name: string }, now: number): string {
   const { code, message, sinceMs } = reason;
-  const sentence = rewordForHelmOp(name, reasonSentence(reason));
+  const sentence = reasonSentence(reason, termsOf(name));
   const ago = duration(now - sinceMs);
   if (code === "Offline") return `${sentence}; ${sinceMs === 0 ? "it has never checked in" : `its last check-in was ${ago} ago`}`;
   const detail = code === "AwaitingAgent" ? `last error, from before this commit: ${errorLine(message)}` : errorLine(message);
@@ -113,7 +113,7 @@ export function rolloutJson({ key, phase, clusters, failure, remedies, workloadU
     workloadUrl,
     waitingFor: waitingFor.map(({ sinceMs, ...reason }) => ({
       ...reason,
-      text: reasonSentence({ ...reason, sinceMs }),
+      text: `${reasonCodes[reason.code].part}  ${reasonSentence({ ...reason, sinceMs })}`,
       sinceTime: isoTime(sinceMs),
     })),
   };

@@ -1,4 +1,4 @@
-import { isPassedText } from "../../core/gate/passed-text.ts";
+import { deployedWithIn, isPassedText } from "../../core/released/status-words.ts";
 import { oneLine } from "../../core/text/one-line.ts";
 import { shortSha } from "../../core/message/sentences/names.ts";
 import { SuccessorReader, type Successors } from "./successors.ts";
@@ -155,7 +155,7 @@ export class StatusReader {
 
 /** A success that reads "Deployed with 1d0c3e2" is that commit's, which may have less of the change. */
 function runningFor({ description }: Shown, commits: readonly Successor[]): Successor | undefined {
-  const [, named] = /^Deployed with ([0-9a-f]{7})\b/.exec(description) ?? [];
+  const named = deployedWithIn(description);
   return named === undefined ? undefined : (commits.find((it) => it.commit.startsWith(named)) ?? commits.at(-1));
 }
 

@@ -10,20 +10,16 @@ const prefix = "helmop/";
 const versionMax = 64;
 const listedVersionsMax = 4;
 
-/** Rewords a sentence about a GitRepo ("commit" becomes "version") if the record is a HelmOp. */
-export function rewordForHelmOp(recordName: string, sentence: string): string {
-  if (helmOpNameOf(recordName) === null) return sentence;
-  return sentence
-    .replace(
-      /(?:the GitRepo's b|B)undles stay in another shard.*sync/,
-      "the Bundle is not seen: it was deleted, or is in another shard",
-    )
-    .replace(
-      /Fleet has made no Job for the commit|the Job that applies the commit was not seen to end/,
-      "Fleet has made no Bundle with the version",
-    )
-    .replace(/\b(a|an|the|this|no|new|another|earlier) commit(s?)\b/g, "$1 version$2")
-    .replace(/\b(the|this) GitRepo\b/g, "$1 HelmOp");
+/** What sentences call a source and its commits. */
+export interface Terms {
+  readonly source: "GitRepo" | "HelmOp";
+  readonly commit: "commit" | "version";
+}
+
+export const gitTerms: Terms = { source: "GitRepo", commit: "commit" };
+
+export function termsOf(recordName: string): Terms {
+  return helmOpNameOf(recordName) === null ? gitTerms : { source: "HelmOp", commit: "version" };
 }
 
 /**
@@ -55,8 +51,8 @@ export function objectNameOf(recordName: string): string {
 }
 
 /** "HelmOp" or "GitRepo", for texts that name the kind. */
-export function sourceKindOf(recordName: string): "GitRepo" | "HelmOp" {
-  return helmOpNameOf(recordName) === null ? "GitRepo" : "HelmOp";
+export function sourceKindOf(recordName: string): Terms["source"] {
+  return termsOf(recordName).source;
 }
 
 /** The record name of the GitRepo or HelmOp that owns a Bundle or BundleDeployment; "" if neither does. */

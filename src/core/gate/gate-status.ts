@@ -5,7 +5,8 @@ import { type CommitState, commitState } from "../message/status/status-descript
 import { formatDuration } from "../fields/duration.ts";
 import { healthyForMsOf, unreadyGraceMsOf } from "./gate-times.ts";
 import { type Gate, type GateLook, announcedSlackMs, causeOf } from "./gate.ts";
-import { passedText } from "./passed-text.ts";
+import { passedText } from "../released/status-words.ts";
+import { verdictWords } from "../message/sentences/verdict-words.ts";
 
 const blindTexts = {
   paused: "No time counts while Fleet's agent does not look, in a pause",
@@ -46,9 +47,14 @@ function minuteAfter(ms: number): string {
 export function replacedStatus(sha: string, { passed }: Gate, { rollout }: GateLook): GateStatus & Pick<Fate, "fate"> {
   const current = shortSha(rollout.key.commit);
   const takenBack = (opening: string) => ({ sha, over: "anything", ...commitState("failure", { opening }) }) as const;
-  if (passed[sha] === "rolledBack") return { ...takenBack(`Rolled back to ${current}`), fate: "rolledBack" };
+  if (passed[sha] === "rolledBack") return { ...takenBack(`${verdictWords.rolledBack.label} to ${current}`), fate: "rolledBack" };
   if (passed[sha] === "ill") return { ...takenBack(`Became unhealthy after it passed; replaced by ${current}`), fate: "failed" };
   // A commit that has passed keeps its success, if the git host has received it. Only a pending status is overwritten then.
   const over = sha in passed ? "pending" : "anything";
-  return { sha, over, fate: "leftBehind", ...commitState("error", { opening: `Replaced by ${current} before it passed` }) };
+  return {
+    sha,
+    over,
+    fate: "leftBehind",
+    ...commitState("error", { opening: `${verdictWords.replaced.label} by ${current} before it passed` }),
+  };
 }

@@ -1,6 +1,6 @@
-import { bundleErrorLine } from "../message/errors/error-text.ts";
 import { commitState } from "../message/status/status-description.ts";
 import type { Sight } from "./sight.ts";
+import { bundleCause } from "../message/sentences/cause-text.ts";
 
 const kinds: Readonly<Record<string, string>> = { NotReady: "not ready", Modified: "modified" };
 
@@ -9,6 +9,6 @@ export function troubleText(opening: string, { troubles }: Sight): string {
   const [first] = troubles;
   if (first === undefined) return `${opening}: a bundle may have been unhealthy while it was not watched`;
   const names = [...new Set(troubles.map((it) => it.cluster))];
-  const sentence = { opening: `${opening}, ${kinds[first.code] ?? "unhealthy"}`, names, reason: bundleErrorLine(first) };
+  const sentence = { opening: `${opening}, ${kinds[first.code] ?? "unhealthy"}`, names, cause: bundleCause(first) };
   return commitState("pending", sentence).description;
 }

@@ -1,7 +1,6 @@
 import type { BundleNames, BundleReport, BundlesReport, Content } from "../message/history/bundles-report.ts";
 import type { ForHistory } from "../message/history/for-history.ts";
 import type { Message } from "../message/message.ts";
-import { progress } from "../message/sentences/progress.ts";
 import { differenceOfStamps } from "../verdict/bundles/bundle-difference.ts";
 import { readStamp } from "../verdict/bundles/stamp.ts";
 import { boundedBundles } from "./bounded.ts";
@@ -10,7 +9,7 @@ import { messageAbout } from "./bundle-message.ts";
 import { hasOwnFailure, isRepeat } from "./content-after.ts";
 import { withLateMoves } from "./late-moves.ts";
 import { movesIn } from "./moves.ts";
-import { causeText, withHealthMeanwhile } from "./present-health.ts";
+import { waitText, withHealthMeanwhile } from "./present-health.ts";
 import type { BundleHistory, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf } from "./rollouts-after.ts";
 import { type Told, stateAfter } from "./state-after.ts";
@@ -88,7 +87,7 @@ function reportedAfter(
   const isOpen = own === undefined ? rollout.clusters.total > 0 : ["deploying", "waiting"].includes(own.current.state);
   // Every commit makes every bundle wait for Fleet. That wait is no rollout of a bundle which the commit does not change.
   const isLeftAlone = rollout.phase === "deploying" && change !== "some" && !isOpen;
-  const unreadyCause = isUnready ? causeText(progress(message.rollout), message.apps) : undefined;
+  const unreadyCause = isUnready ? waitText(message.rollout, message.apps) : undefined;
   if (isLeftAlone) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause, isSkipped: undefined }];
   const found = own === undefined && change !== "some" ? withFormerChange(message, names.name, whole.before) : message;
   return bundleAfter(own, { whole, told: { ...told, message: found }, names }, report).map((it) => ({

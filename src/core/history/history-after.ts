@@ -1,13 +1,13 @@
 import { bounded } from "./bounded.ts";
 import { bundlesAfter } from "./bundles-after.ts";
 import { withoutIdleChange } from "./content-after.ts";
-import { withLastChanges } from "./former-changes.ts";
 import type { KeptHistory } from "./kept-history.ts";
 import { subjectOf, withFailureOfOnlyBundle } from "./present-health.ts";
 import type { RolloutHistory } from "./rollout-history.ts";
 import { withLateMoves } from "./late-moves.ts";
 import { type Told, stateAfter } from "./state-after.ts";
 import { blockedAfter } from "./blocked-after.ts";
+import { withLastChanges } from "../former/last-changes.ts";
 
 /** The history after a message; null if the message changes nothing. So a message that comes twice costs no write. */
 export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory | null {

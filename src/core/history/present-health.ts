@@ -1,12 +1,12 @@
 import { limits } from "../limits.ts";
-import { sentenceAbout } from "../message/sentences/app-cause.ts";
 import type { BundleNames, BundleReport, FailureVerdict } from "../message/history/bundles-report.ts";
 import { degradedSentence, failureSentence } from "../message/sentences/failure-sentence.ts";
 import type { Message, MessageRollout } from "../message/message.ts";
-import { type Sentence, writeSentence } from "../message/sentences/sentence.ts";
+import { sentenceAbout, writeSentence } from "../message/sentences/sentence.ts";
 import type { NamedApps } from "../verdict/bundles/named-apps.ts";
 import { readStamp } from "../verdict/bundles/stamp.ts";
 import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";
+import { progress } from "../message/sentences/progress.ts";
 
 // An app's health can change without a rollout: its failure gets another cause, or it fails while Fleet cannot apply a commit.
 
@@ -17,13 +17,14 @@ export function subjectOf({ name: bundle, shortName, app }: BundleNames, { commi
   return { commit, listed: [{ name: app?.name ?? shortName, bundle }] };
 }
 
-export function causeText(sentence: Sentence, apps: NamedApps | undefined): string {
-  return writeSentence(sentenceAbout(sentence, apps), limits.summaryMax);
+/** One line on what a rollout waits for. */
+export function waitText(rollout: MessageRollout, apps: NamedApps | undefined): string {
+  return writeSentence(sentenceAbout(progress(rollout), apps), limits.summaryMax);
 }
 
-/** One line on a failure of `rollout`. */
-export function causeOf(rollout: Pick<PastRollout, "deployedMs">, verdict: MessageRollout, apps: NamedApps | undefined): string {
-  return causeText(rollout.deployedMs === undefined ? failureSentence(verdict) : degradedSentence(verdict), apps);
+/** One line on a failure. `hasRun`: the failing content was deployed before. */
+export function failureText(verdict: MessageRollout, { apps, hasRun }: { apps: NamedApps | undefined; hasRun: boolean }): string {
+  return writeSentence((hasRun ? degradedSentence : failureSentence)(verdict, { apps }), limits.summaryMax);
 }
 
 /** Updates only the health in a bundle's history, while Fleet has not written the Bundle for its new commit. */
@@ -54,7 +55,7 @@ function failing(own: BundleHistory, { verdict, error }: NonNullable<BundleRepor
 
 /** One line on a bundle's failure. `applied` is true because the failing content was applied, although Fleet's commit is not. */
 function ownCause({ failure, clusters }: FailureVerdict, names: BundleNames, message: Message): string {
-  return causeText(degradedSentence({ ...message.rollout, failure, clusters, applied: true }), subjectOf(names, message));
+  return failureText({ ...message.rollout, failure, clusters, applied: true }, { apps: subjectOf(names, message), hasRun: true });
 }
 
 function recovered({ current, rollouts }: Kept, nowMs: number): Kept {

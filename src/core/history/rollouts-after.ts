@@ -3,9 +3,9 @@ import { type ForHistory, wholeError } from "../message/history/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { withEdits } from "./edits.ts";
 import { type Moves, namesEveryLanding, joinMoves, lastChangeOf, listsOf, movesIn, movesOf, names } from "./moves.ts";
-import { causeOf } from "./present-health.ts";
 import type { PastRollout, Recognised, RolloutHistory, RunningCommit } from "./rollout-history.ts";
 import { withCause } from "./with-cause.ts";
+import { failureText } from "./present-health.ts";
 
 type Before = Pick<RolloutHistory, "rollouts" | "running">;
 
@@ -138,7 +138,7 @@ function withOutcome(rollout: PastRollout, message: Message): PastRollout {
     return { ...rollout, outcome: failure ? "recovered" : "deployed", endedMs, deployedMs: deployedMs ?? atMs };
   if (judged.phase !== "failed") return rollout;
   const sinceMs = failure !== undefined && failure.untilMs === undefined ? failure.sinceMs : createdMs;
-  const cause = causeOf(rollout, judged, message.apps);
+  const cause = failureText(judged, { apps: message.apps, hasRun: deployedMs !== undefined });
   const outcome = deployedMs === undefined ? "failed" : "degraded";
   return { ...rollout, outcome, endedMs, failure: { sinceMs, cause, error: detailsOf(message).error } };
 }

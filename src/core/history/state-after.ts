@@ -3,14 +3,13 @@ import { followedBranch } from "../fleet/followed-branch.ts";
 import type { Content } from "../message/history/bundles-report.ts";
 import { isRemoval } from "../message/is-removal.ts";
 import type { Message } from "../message/message.ts";
-import { progress } from "../message/sentences/progress.ts";
 import { timingDefaults } from "../notification/resolving/defaults.ts";
 import type { Rule } from "../notification/rule.ts";
 import { withContent, withOtherContent } from "./content-after.ts";
 import { withMovedFirst } from "./moved-first.ts";
-import { causeText } from "./present-health.ts";
 import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf, rolloutsAfter, runningAs, versionsIn, withNewestEnded } from "./rollouts-after.ts";
+import { waitText } from "./present-health.ts";
 
 export interface Told {
   readonly message: Message;
@@ -127,7 +126,7 @@ function currentOf(message: Message, { before, rollouts }: CurrentSources): Curr
   if (before !== undefined && isStaleProgress(message, before)) return before;
   const isWaiting = event === "GitRepoWaiting";
   const sinceMs = outcome === "deploying" ? startedMs : Math.min(rollout.startedMs, createdMs);
-  const cause = isWaiting ? causeText(progress(rollout), message.apps) : "";
+  const cause = isWaiting ? waitText(rollout, message.apps) : "";
   return { ...known, state: isWaiting ? "waiting" : "deploying", sinceMs, cause };
 }
 

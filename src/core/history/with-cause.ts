@@ -2,6 +2,7 @@ import type { Message } from "../message/message.ts";
 import { shortSha } from "../message/sentences/names.ts";
 import { numberText } from "./recognised.ts";
 import type { PastRollout } from "./rollout-history.ts";
+import { verdictWords } from "../message/sentences/verdict-words.ts";
 
 /**
  * Records a failure that began before the newest rollout on the rollout that caused it, as pull request comments do. The newest
@@ -27,6 +28,6 @@ export function withCause(
           failure: { ...failure, sinceMs: Math.max(sinceMs, it.deployedMs ?? 0) },
         };
   const name = culprit && ((culprit.lastChange && numberText(culprit.lastChange)) || shortSha(culprit.commit));
-  const cause = name === undefined ? failure.cause : `Held up by ${name}: ${failure.cause}`;
+  const cause = name === undefined ? failure.cause : `${verdictWords.heldUp.label} by ${name}: ${failure.cause}`;
   return [{ ...newest, isHeldUp: true, failure: { ...failure, cause } }, ...older.map(failed)];
 }

@@ -2,8 +2,9 @@ import type { EntryState } from "../pull-requests/entry-state.ts";
 import { isGreen } from "../pull-requests/ledger.ts";
 import type { Fate, Message, MessageRollout, NamedPullRequest } from "./message.ts";
 import { listNames } from "./sentences/names.ts";
-import type { Sentence } from "./sentences/sentence.ts";
+import { type Sentence, causeIn } from "./sentences/sentence.ts";
 import { asOwnFailure } from "./sentences/standing-failure.ts";
+import { verdictWords } from "./sentences/verdict-words.ts";
 
 /** Every pull request that the message reports on. */
 export function concernedBy({ pullRequests, alsoConcerned = [] }: Message): readonly NamedPullRequest[] {
@@ -33,9 +34,10 @@ export function fateOfState(
 
 /** The status of a change that the landings or apps in `by` hold up, or else a failed Job. */
 export function heldUpSentence({ by, jobError }: Pick<EntryState, "by" | "jobError">): Sentence {
-  if (by === undefined) return { opening: "Held up, because Fleet cannot apply commits", reason: jobError ?? "" };
+  const { label } = verdictWords.heldUp;
+  if (by === undefined) return { opening: `${label}, because Fleet cannot apply commits`, cause: causeIn(jobError) };
   const why = jobError === undefined ? "failed in the same rollout" : "Fleet cannot apply";
-  return { opening: `Held up by ${namesText(by)}, which ${why}`, reason: jobError ?? "" };
+  return { opening: `${label} by ${namesText(by)}, which ${why}`, cause: causeIn(jobError) };
 }
 
 /** Lists landings: `#6, 4f2a91c`. The names are plain, so they need no escaping. */

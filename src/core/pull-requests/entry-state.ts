@@ -64,6 +64,7 @@ export interface OwnWait {
   readonly opening: string;
   readonly names: readonly string[];
   readonly count: number;
+  /** See `storeCause`. */
   readonly reason: string;
 }
 

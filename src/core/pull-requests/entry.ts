@@ -92,7 +92,7 @@ export interface EntryDetails {
 }
 
 export interface OwnCause {
-  /** One line of untrusted text. */
+  /** One line of untrusted text: see `storeCause`. */
   readonly text: string;
   /** Set while Pods show this fault. */
   readonly podFault?: PodFault | undefined;

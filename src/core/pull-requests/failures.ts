@@ -1,4 +1,4 @@
-import { withoutCounts } from "../verdict/reasons/pod-cause-text.ts";
+import { withoutCounts } from "../released/pod-cause.ts";
 import type { Entry } from "./entry.ts";
 import type { Moment, OwnFailure } from "./entry-state.ts";
 import {
@@ -15,6 +15,7 @@ import {
 } from "./ledger.ts";
 import { isOverwritten } from "./trace.ts";
 import { namesBeside, said } from "./words.ts";
+import { readFailureMessage } from "../released/cause.ts";
 
 /** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
 export const unhealthyAfterSuccessMs = 3_600_000;
@@ -78,7 +79,8 @@ export function sharingFailure(entry: Entry, culprits: readonly Entry[], numberP
  * because the new cause then belongs to that landing.
  */
 function hasOtherCause({ state, cameWith }: Entry, { entries }: Ledger, { bundle }: Trouble): boolean {
-  if (bundle?.failure === undefined || state.failure?.failureMessage.startsWith(`${bundle.name}: `) !== true) return false;
+  if (bundle?.failure === undefined || state.failure === undefined) return false;
+  if (readFailureMessage(state.failure.failureMessage).bundle !== bundle.name) return false;
   const lastChange = entries.findLast((it) => it.bundles?.includes(bundle.name) === true && !hasLeft(it));
   return (
     lastChange?.cameWith === cameWith &&

@@ -3,7 +3,7 @@ import { withheldMark } from "../fleet/errors/known-forms.ts";
 import { type ErrorText, readResourceError, safeText } from "../fleet/errors/read-error.ts";
 import { nameOf, objectOf, textOf } from "../fleet/raw-value.ts";
 import { limits } from "../limits.ts";
-import { addsDetail, writeCause } from "../verdict/reasons/pod-cause-text.ts";
+import { addsDetail, writePodCause } from "../released/pod-cause.ts";
 import { conditionOf, containerFindings } from "./container-cause.ts";
 import { type Finding, type Phrasing, causeKinds, quoteMax, rawMessage } from "./finding.ts";
 import { schedulingFinding } from "./scheduling-cause.ts";
@@ -36,7 +36,7 @@ export function podCauseOf(
   // One Pod may only back off from a pull, while another says why.
   const found = all.find((it) => it.text.startsWith(`${first.text}: `)) ?? first;
   const source = sourceOf(workloadKinds[workload.kind].plural, { metadata: workload }, isFed);
-  const text = readResourceError({ kind: workload.kind, about: writeCause({ cause: found.text, seenOn: cluster }) }, source);
+  const text = readResourceError({ kind: workload.kind, about: writePodCause({ cause: found.text, seenOn: cluster }) }, source);
   return { workload, kind: found.kind, text, ...(found.isCrashLoop && { isCrashLoop: true }) };
 }
 

@@ -150,7 +150,7 @@ function causeOf({ state, current, trouble }: StageNow): string {
 function Cause({ stages, start }: { stages: Alike; start: number }) {
   const [stage] = stages;
   const { app, bundle, target, current, troubledCommit = current.commit } = stage;
-  const names = stages.map((it) => it.name).filter((it) => it !== "" && it !== "all clusters");
+  const names = stages.filter((it) => it.name !== "" && !it.isUnnamed).map((it) => it.name);
   return (
     <div class={`why ${toneOf(stage.state)}`} style={{ "--start": start }}>
       <div class="row">
@@ -167,7 +167,7 @@ function Cause({ stages, start }: { stages: Alike; start: number }) {
         )}
       </div>
       <p class="cause">{causeOf(stage)}</p>
-      {causeOf(stage).includes(" differs in ") && (
+      {stage.hasRemedy && (
         <a href={linkTo({ app, bundle, target, commit: troubledCommit })}>How to let Fleet ignore these fields</a>
       )}
     </div>

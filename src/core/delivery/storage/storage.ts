@@ -12,7 +12,7 @@ import {
   putDelivery,
   removeDelivery,
 } from "../stream/state.ts";
-import { hasUnreadError } from "./stored-errors.ts";
+import { hasUnreadError } from "../../former/stream-errors.ts";
 import { restoreStream } from "./stored-stream.ts";
 import { isLater } from "../stream/stream.ts";
 

@@ -3,9 +3,22 @@ import type { CommentRow } from "../../message/comment/comment-row.ts";
 import { namedPullRequest, storedChanges, storedRemedies } from "./stored-message.ts";
 import { storedApps } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
+import { detailIn, headlineOf } from "../../former/row-headline.ts";
 
 const [text, number] = [z.string(), z.number()];
 const texts = z.array(text);
+
+/** A detail of a later version's kind is dropped, and its headline is read instead. */
+const storedDetail = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("offline"), names: texts }),
+  z.object({ kind: z.literal("waiting"), opening: text, names: texts, count: number, reason: text }),
+  z.object({
+    kind: z.literal("standing"),
+    sinceMs: number,
+    beganLater: z.literal(true).optional(),
+    change: z.enum(["none", "open", "heldBack", "deployed"]),
+  }),
+]);
 
 export const storedRow = z.looseObject({
   gitRepo: text,
@@ -13,6 +26,7 @@ export const storedRow = z.looseObject({
   state: z.enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten"]),
   commit: text,
   rolledBackTo: text,
+  detail: storedDetail.optional().catch(undefined),
   headline: text.optional(),
   isDrift: z.literal(true).optional(),
   isSwitched: z.literal(true).optional(),
@@ -32,7 +46,7 @@ export const storedRow = z.looseObject({
   updatedMs: number,
 } satisfies Shape<
   Omit<
-    CommentRow,
+    CommentRow & { headline: string },
     | "deployedAs"
     | "sharedWith"
     | "by"
@@ -48,3 +62,13 @@ export const storedRow = z.looseObject({
     | "appNameOf"
   >
 >);
+
+export function storeRow(row: CommentRow | null): unknown {
+  return row && { ...row, headline: headlineOf(row) };
+}
+
+export function restoreRow(stored: z.infer<typeof storedRow> | null): CommentRow | null {
+  if (stored === null) return null;
+  const { headline = "", detail = detailIn(headline, stored), ...row } = stored;
+  return { ...row, ...(detail && { detail }) } as CommentRow;
+}

@@ -11,7 +11,7 @@ import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { restoreApps, storeApps, storedToldApps } from "./stored-apps.ts";
 import { journalOf, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
-import { rereadErrors } from "./stored-errors.ts";
+import { rereadErrors } from "../../former/stream-errors.ts";
 import { restoreMessage, storeMessage, storedMessage } from "./stored-message.ts";
 import { untoldPullRequests } from "./intent.ts";
 import { ledgerOf, restoreLedger, storeLedger, storedLedger } from "./stored-ledger.ts";
@@ -20,7 +20,7 @@ import { type StreamState, newStream } from "../stream/stream.ts";
 import { parseJson } from "../../fleet/raw-value.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { storedAppName } from "./stored-named-apps.ts";
-import { storedRow } from "./stored-row.ts";
+import { restoreRow, storeRow, storedRow } from "./stored-row.ts";
 
 const storedPosition = z.object({
   epoch: z.number(),
@@ -134,10 +134,10 @@ export function storeStream(stream: StreamState): string {
     shownCluster: stream.shownCluster,
     apps: stream.apps && storeApps(stream.apps, stream.journal.lastRun?.bundles),
     // The stored format has no state "removed". That row is no longer needed anyway.
-    row: stream.row?.state === "removed" ? null : stream.row,
+    row: stream.row?.state === "removed" ? null : storeRow(stream.row),
     ledger: isAboutRollouts(stream.identity) ? storeLedger(stream.ledger, stream.journal.lastRun?.bundles) : undefined,
     told: stream.toldVersion || undefined,
-    deployedRow: stream.deployedRow,
+    deployedRow: storeRow(stream.deployedRow),
     thread: stream.thread ?? undefined,
     heldBack: stream.stuck,
     dropped: stream.dropped,
@@ -172,12 +172,14 @@ export function restoreStream(text: string): StreamState | null {
   const parsed = parseStored(text);
   if (parsed === null) return null;
   const { deployed, missed, touched, ledger, told, apps, heldBack, ...rest } = parsed;
-  const { unheard, rollout, queue, unanswered, errorsRead, history, ...stored } = rest;
+  const { unheard, rollout, queue, unanswered, errorsRead, history, row, deployedRow, ...stored } = rest;
   const journal = history === undefined ? journalOf(JSON.parse(text)) : restoreJournal(history);
   const stream: StreamState = {
     ...newStream(stored.identity),
     ...({ ...stored, journal } as Pick<StreamState, keyof typeof stored | "journal">),
     stuck: heldBack,
+    row: restoreRow(row),
+    deployedRow: restoreRow(deployedRow),
     ...(apps && { apps: restoreApps(apps, journal.lastRun?.bundles) }),
     deployedCommit: deployed,
     toldVersion: told,

@@ -5,7 +5,7 @@ import { placementTexts } from "../../message/history/placement.ts";
 import { statusDescription } from "../../message/status/status-description.ts";
 import type { DestinationConfig } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { withoutRestarts } from "../../verdict/reasons/pod-cause-text.ts";
+import { withoutRestarts } from "../../released/pod-cause.ts";
 
 /** The `shownText` of a webhook that got a success without its list of pull requests. */
 export const pendingListText = "pull requests pending";

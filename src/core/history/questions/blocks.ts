@@ -35,6 +35,6 @@ function presentBlockOf(stages: readonly Stage[]): Omit<Blocked, "sinceMs"> | un
 }
 
 /** The stage's trouble, unless that only repeats the cause of a block. */
-export function troubleBesideBlock({ history: { whole }, trouble }: Stage): string | undefined {
-  return whole?.blocked !== undefined && trouble?.endsWith(whole.current.cause) === true ? undefined : trouble;
+export function troubleBesideBlock({ history: { whole }, trouble, isTroubleOfWhole }: Stage): string | undefined {
+  return whole?.blocked !== undefined && isTroubleOfWhole === true ? undefined : trouble;
 }

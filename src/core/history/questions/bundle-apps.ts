@@ -104,11 +104,12 @@ function presentOfBundle(history: RolloutHistory, stage: Stage): StagePresent {
   if (unreadyCause !== undefined) return { unseenSinceMs, state: "unready", trouble: unreadyCause };
   const isBehindFleet = trouble !== undefined && (state === "behind" || state === "unready");
   if (isBehindFleet && !hasUnwellBundle(whole)) return { ...known, state: "behind", trouble };
-  const failure = `${whole.gitRepo} fails at ${shortSha(whole.current.commit)}: ${whole.current.cause}`;
-  if (state === "failed" && history.isSkipped === true) return { ...known, state: "behind", trouble: failure };
+  const text = `${whole.gitRepo} fails at ${shortSha(whole.current.commit)}: ${whole.current.cause}`;
+  const failure = { trouble: text, isTroubleOfWhole: true } as const;
+  if (state === "failed" && history.isSkipped === true) return { ...known, state: "behind", ...failure };
   // No bundle's history has the error of a Job that has written no Bundle, or that fails for a new folder.
   if (state === "failed" && !hasUnwellBundle(whole))
-    return { ...known, ...(current.commit !== whole.current.commit && { state: "behind" }), trouble: failure };
+    return { ...known, ...(current.commit !== whole.current.commit && { state: "behind" }), ...failure };
   const isUnexplained = state === "unready" && !hasUnwellBundle(whole);
   return { ...known, trouble: isUnexplained ? `Some bundle of ${whole.gitRepo} is not ready now` : trouble };
 }

@@ -13,6 +13,8 @@ export interface StageInFleet {
   readonly present?: PresentCounts | undefined;
   /** One line on what Fleet shows and the history lacks. */
   readonly trouble?: string | undefined;
+  /** Set for a bundle whose `trouble` is the failure of its GitRepo. */
+  readonly isTroubleOfWhole?: true;
   /** Why Fleet cannot apply its commit now. */
   readonly applyError?: string | undefined;
 }

@@ -1,16 +1,12 @@
 import { verdictsApart } from "../../app/health.ts";
 import { splitHint } from "../../fleet/errors/read-error.ts";
-import { limits } from "../../limits.ts";
 import type { Reason, Rollout } from "../../verdict/rollout.ts";
-import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
-import type { CommentRow } from "./comment-row.ts";
-import { waitingOpening } from "./comment-words.ts";
+import { isPodCause } from "../../released/pod-cause.ts";
+import { type CommentRow, waitingDetail } from "./comment-row.ts";
 import { reportedRollout } from "../compose.ts";
-import type { MessageRollout } from "../message.ts";
 import { progress } from "../sentences/progress.ts";
-import { writeSentence } from "../sentences/sentence.ts";
 
-export interface BundleWait extends Pick<CommentRow, "headline" | "workloadUrl"> {
+export interface BundleWait extends Pick<CommentRow, "detail" | "workloadUrl"> {
   readonly bundle: string;
 }
 
@@ -25,7 +21,7 @@ export function bundleWaits(rollout: Rollout): readonly BundleWait[] | undefined
     .sort((one, other) => Number(hasPodCause(other.verdict.waitingFor)) - Number(hasPodCause(one.verdict.waitingFor)))
     .map(({ bundle, verdict }) => ({
       bundle: bundle.facts.name,
-      headline: waitingHeadline(reportedRollout(verdict)),
+      detail: waitingDetail(progress(reportedRollout(verdict))),
       workloadUrl: verdict.workloadUrl,
     }));
 }
@@ -34,10 +30,6 @@ export function bundleWaits(rollout: Rollout): readonly BundleWait[] | undefined
  * The wait of a change whose lines were overwritten. The rollout's cause is not shown, because it belongs to the later change.
  */
 export const overwrittenText = "A later change has replaced this one, and is on its way";
-
-export function waitingHeadline(rollout: MessageRollout): string {
-  return waitingOpening + writeSentence(progress(rollout), limits.summaryMax);
-}
 
 function hasPodCause(reasons: readonly Reason[]): boolean {
   return reasons.some((it) => it.code === "NotReady" && isPodCause(splitHint(it.message)[0]));

@@ -1,16 +1,17 @@
 import { limits } from "../../limits.ts";
 import { remedyAdvice, remedyPlace } from "../../verdict/failures/remedies.ts";
 import { escapeMarkdown, fencedBlock } from "../../text/escape-markdown.ts";
-import { readCause, writeCause } from "../../verdict/reasons/pod-cause-text.ts";
-import { causeAbout } from "../sentences/app-cause.ts";
 import { clustersText, enumerated, movedOutText } from "../sentences/app-words.ts";
-import type { CommentRow } from "./comment-row.ts";
-import { appsOfRow, gitRepoName, type RowNaming, waitOf } from "./comment-words.ts";
+import { type CommentRow, waitOf } from "./comment-row.ts";
+import { appsOfRow, gitRepoName, type RowNaming } from "./comment-words.ts";
 import { cutToCause } from "../errors/cut-to-cause.ts";
-import { bundleErrorLine, errorBlock } from "../errors/error-text.ts";
+import { errorBlock, errorLine } from "../errors/error-text.ts";
 import { listNames } from "../sentences/names.ts";
 import { workloadLink } from "../links/workload-link.ts";
 import { retryAdvice } from "../sentences/failure-sentence.ts";
+import { bundleCause, causeAbout, causeText, withoutTime } from "../sentences/cause-text.ts";
+import { type Sentence, causeIn, writeSentence } from "../sentences/sentence.ts";
+import { readFailureMessage } from "../../released/cause.ts";
 
 /** About three lines of a comment. */
 const causeMax = 240;
@@ -26,8 +27,10 @@ interface Above {
 
 /** The notes on why rows fail or wait, in Markdown. Rows with the same cause share a note. A note about all rows names no row. */
 export function causeNotes(rows: readonly CommentRow[], { nameOf, verdict }: Above): string[] {
-  const troubled = rows.filter((it) => causeOf(it) !== undefined);
-  const alike = Map.groupBy(troubled, (it) => JSON.stringify([it.state, it.isDrift, it.failed > 0, causeForms(it).at(-1)]));
+  const troubled = rows.filter((it) => whyOf(it) !== undefined);
+  const alike = Map.groupBy(troubled, (it) =>
+    JSON.stringify([it.state, it.isDrift, it.failed > 0, generalForms(it).map(formText).at(-1)]),
+  );
   return [...alike.values()].map((same) => causeNote(same as Rows, same.length < rows.length ? nameOf : undefined, verdict));
 }
 
@@ -35,10 +38,11 @@ export function causeNotes(rows: readonly CommentRow[], { nameOf, verdict }: Abo
 function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): string {
   const [first] = rows;
   const title = titleOf(sumOf(rows), nameOf === undefined ? "" : ` in ${enumerated(rows.map(nameOf))}`);
-  const forms = rows.map(causeForms);
-  const shared = aboutApps(forms[0]?.find((text, index) => forms.every((it) => it[index] === text)) ?? "", first);
-  const seenOn = [...new Set(rows.flatMap((it) => readCause(causeOf(it) ?? "").seenOn ?? []))];
-  const cause = seenOn.length === 0 ? shared : podCauseText(shared, { seenOn, rows, verdict, title });
+  const forms = rows.map((it) => generalForms(it).map(formText));
+  const form = generalForms(first).find((_, index) => forms.every((it) => it[index] === forms[0]?.[index]));
+  const shared = aboutApps(form ?? { opening: "" }, first);
+  const seenOn = [...new Set(rows.flatMap((it) => whyOf(it)?.cause?.seenOn ?? []))];
+  const cause = formText(seenOn.length === 0 ? shared : withoutSaid(shared, { seenOn, rows, verdict, title }));
   const whole = first.state === "failed" ? errorBlock(first.failureMessage) : "";
   const said = cutToCause(causeOf(first) ?? "", causeMax);
   const advice = first.state === "failed" && first.failed === 0 ? retryAdvice(first.failureMessage) : "";
@@ -66,16 +70,18 @@ interface Said {
 }
 
 /** A Pod's cause without the names and the verb that the lines above it have said. */
-function podCauseText(cause: string, { seenOn, rows, verdict, title = "" }: Said): string {
+function withoutSaid(sentence: Sentence, { seenOn, rows, verdict, title = "" }: Said): Sentence {
+  const { opening, cause } = sentence;
   // A first line with several clusters does not say on which of them the Pods were read.
   const clusters = new Set(rows.flatMap((it) => it.apps?.clusters ?? []).map((it) => escapeMarkdown(it)));
   const wordsOf = (text: string) => text.split(/[\s,;:]+/);
   const words = new Set([...wordsOf(verdict).filter((it) => !clusters.has(it)), ...wordsOf(escapeMarkdown(title))]);
   const isSaid = (word: string) => words.has(escapeMarkdown(word));
-  const [start = "", workload = "", verb] = /^(\S+)(?: (crashes))?: /.exec(cause) ?? [];
-  const isOwn = isSaid(workload) && rows.every((row) => appsOfRow(row).apps.every((it) => it.name === workload));
-  const rest = isOwn ? (verb === undefined || isSaid(verb) ? "" : `${verb}: `) + cause.slice(start.length) : cause;
-  return seenOn.every(isSaid) ? rest : writeCause({ cause: rest, seenOn: listNames(seenOn, seenOn.length) });
+  const { name = "", isCrashing = false } = (opening === "" && cause?.app === undefined && cause?.workload) || {};
+  const isOwn = name !== "" && isSaid(name) && rows.every((row) => appsOfRow(row).apps.every((it) => it.name === name));
+  const rest = isCrashing && !isSaid("crashes") ? { name: "", isCrashing } : undefined;
+  const places = seenOn.every(isSaid) ? undefined : listNames(seenOn, seenOn.length);
+  return { ...sentence, cause: cause && { ...cause, ...(isOwn && { workload: rest }), seenOn: places } };
 }
 
 /** Names the failed apps that the first line only counts. */
@@ -96,10 +102,11 @@ export function moveNotes(rows: readonly CommentRow[]): string[] {
 
 /** The notes on what was wrong with a change that is no longer there, such as a change that failed and was reverted. */
 export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): string[] {
-  const causes = rows.flatMap((it) => (it.formerCause === undefined ? [] : aboutApps(it.formerCause, it))).map(readCause);
-  return [...Map.groupBy(causes, (it) => it.cause)].map(([cause, same]) => {
-    const seenOn = [...new Set(same.flatMap((it) => it.seenOn ?? []))];
-    return `**What was wrong**\n${quoted(seenOn.length === 0 ? cause : podCauseText(cause, { seenOn, rows, verdict }))}\n`;
+  const causes = rows.flatMap((it) => (it.formerCause ? aboutApps({ opening: "", cause: causeIn(it.formerCause) }, it) : []));
+  return [...Map.groupBy(causes, (it) => formText(unseen(it)))].map(([text, same]) => {
+    const seenOn = [...new Set(same.flatMap((it) => it.cause?.seenOn ?? []))];
+    const shown = seenOn.length === 0 ? text : formText(withoutSaid(same[0] as Sentence, { seenOn, rows, verdict }));
+    return `**What was wrong**\n${quoted(shown)}\n`;
   });
 }
 
@@ -153,38 +160,49 @@ export function neighbourNotes(rows: readonly CommentRow[], nameOf: RowNaming): 
 
 /** Why the row fails or waits, as plain text; undefined if the row neither fails nor says what it waits for. */
 export function causeOf(row: CommentRow): string | undefined {
-  const cause = bundleCauseOf(row);
-  return cause && aboutApps(cause, row);
+  const why = whyOf(row);
+  return why && formText(aboutApps(why, row));
 }
 
-/** As `causeOf`, but the Bundle's name stays. That name shows where the list of clusters ends and the cause begins. */
-function bundleCauseOf(row: CommentRow): string | undefined {
-  return row.state === "failed" ? bundleErrorLine(errorOf(row)) || "Fleet gave no reason." : waitOf(row);
+function whyOf(row: CommentRow): Sentence | undefined {
+  if (row.state !== "failed") return waitOf(row);
+  const { bundle, message } = errorOf(row);
+  const cause = bundle === "" ? causeIn(errorLine(message)) : bundleCause({ bundle, message });
+  return { opening: "", cause: cause ?? { text: "Fleet gave no reason." } };
 }
 
-function aboutApps(cause: string, row: CommentRow): string {
+function aboutApps(sentence: Sentence, row: CommentRow): Sentence {
   const { apps: listed, more } = appsOfRow(row);
-  return causeAbout(cause, { listed, more: more || undefined }, row.appNameOf);
+  return { ...sentence, cause: sentence.cause && causeAbout(sentence.cause, { listed, more: more || undefined }, row.appNameOf) };
 }
+
+function formText(sentence: Sentence): string {
+  return sentence.opening === "" && sentence.cause ? causeText(sentence.cause) : writeSentence(sentence, limits.summaryMax);
+}
+
+function unseen(sentence: Sentence): Sentence {
+  return { ...sentence, cause: sentence.cause && { ...sentence.cause, seenOn: undefined } };
+}
+
+/** The namespace in Kubernetes' name of a resource, `Deployment shop/web`. */
+const resourceNamespace = /(?<=(?:^|: )[A-Z]\w{1,62} )[-a-z0-9]{1,63}\//;
 
 /**
  * Four forms of the row's cause, from the exact one to the most general. Stages with the same trouble can then share a note,
- * although their texts differ in counts and clusters, in the start time, in a resource's namespace, and in the bundle's name.
+ * although they differ in counts and clusters, in the start time, in a resource's namespace, and in the bundle's name.
  */
-function causeForms(row: CommentRow): readonly string[] {
-  const [{ cause }, gitRepo] = [readCause(bundleCauseOf(row) ?? ""), gitRepoName(row)];
-  const bundleStart = row.state === "failed" ? -1 : cause.lastIndexOf(`: ${gitRepo}-`);
-  const timeless = (bundleStart === -1 ? cause : cause.slice(bundleStart + 2)).replace(
-    / since \d\d:\d\d UTC|, \d+ restarts?$/,
-    "",
-  );
-  const anywhere = timeless.replace(/(?<=: [A-Z]\w{1,62} )[-a-z0-9]{1,63}\//, "");
-  const hasBundle = anywhere.startsWith(`${gitRepo}-`) || anywhere.startsWith(`${gitRepo}: `);
-  return [cause, timeless, anywhere, hasBundle ? anywhere.slice(anywhere.indexOf(": ") + 1).trimStart() : anywhere];
+function generalForms(row: CommentRow): readonly Sentence[] {
+  const exact = unseen(whyOf(row) ?? { opening: "" });
+  if (exact.cause === undefined) return [exact, exact, exact, exact];
+  const { bundle = "", cluster, text } = exact.cause;
+  const isOwnBundle = cluster === undefined && `${bundle}-`.startsWith(`${gitRepoName(row)}-`);
+  const timeless = { ...withoutTime(exact.cause), restarts: undefined };
+  const anywhere = { ...timeless, text: text.replace(resourceNamespace, "") };
+  const causes = [timeless, anywhere, isOwnBundle ? { ...anywhere, bundle: undefined } : anywhere];
+  return [exact, ...causes.map((cause) => ({ ...(isOwnBundle ? { opening: "" } : exact), cause }))];
 }
 
 /** Splits the row's error into bundle and message. Only an error from a cluster begins with the name of its bundle. */
 function errorOf({ failed, failureMessage }: CommentRow): { bundle: string; message: string } {
-  const [start = "", bundle = ""] = (failed > 0 && /^([a-z0-9][-a-z0-9.]{0,252}): /.exec(failureMessage)) || [];
-  return { bundle, message: failureMessage.slice(start.length) };
+  return failed > 0 ? readFailureMessage(failureMessage) : { bundle: "", message: failureMessage };
 }

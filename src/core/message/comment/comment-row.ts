@@ -1,14 +1,17 @@
 import type { AppName } from "../../fleet/record.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import type { MovedFolder } from "../../pull-requests/folders.ts";
-import type { EntryState, OwnFailure } from "../../pull-requests/entry-state.ts";
+import type { EntryState, OwnFailure, OwnWait } from "../../pull-requests/entry-state.ts";
 import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import type { Failure, Remedy, PodFault } from "../../verdict/rollout.ts";
 import type { CommentData } from "../../event-schema/event-data.ts";
 import { withoutFormerVersion, withoutVersion } from "../sentences/app-words.ts";
 import type { MessageRollout } from "../message.ts";
-import { listNames } from "../sentences/names.ts";
+import type { StandingFailure } from "../sentences/standing-failure.ts";
+import { type Sentence, storedWaitOf, waitSentenceOf } from "../sentences/sentence.ts";
+import { limits } from "../../limits.ts";
+import { storeCause } from "../../released/cause.ts";
 
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
 export interface CommentRow {
@@ -17,8 +20,7 @@ export interface CommentRow {
   /** "" for the unnamed target. */
   readonly target: string;
   readonly state: CommentData["rows"][number]["state"];
-  /** Plain text that replaces the words for `state`, such as what the rollout waits for. Untrusted. */
-  readonly headline?: string | undefined;
+  readonly detail?: RowDetail | undefined;
   /** Set if the commit was deployed, and its live resources were changed afterwards. It chooses the label of a "failed" row. */
   readonly isDrift?: true | undefined;
   /** The commit that Fleet deployed, or tries to deploy. It contains this pull request. */
@@ -38,7 +40,7 @@ export interface CommentRow {
   readonly isUnderWay?: true | undefined;
 
   readonly remarks?: Pick<EntryState, "isSuperseded" | "changedSince" | "failingBeside">;
-  /** Set in the row of one pull request whose own Pods show a fault. `headline` has their cause. Never stored. */
+  /** Set in the row of one pull request whose own Pods show a fault. `detail` has their cause. Never stored. */
   readonly podFault?: PodFault;
   /** Set with `podFault` if the change was deployed before its Pods began to crash. Never stored. */
   readonly hasRun?: true;
@@ -76,6 +78,30 @@ export interface CommentRow {
   readonly updatedMs: number;
 }
 
+/** What a row says beyond its `state`. All texts are untrusted. */
+export type RowDetail =
+  /** With "deployed": the first few clusters that the success left out. */
+  | { readonly kind: "offline"; readonly names: readonly string[] }
+  /** With "inProgress". */
+  | ({ readonly kind: "waiting" } & Omit<OwnWait, "ms">)
+  /** With "inProgress": this commit failed, and Fleet has another one now. Never stored. */
+  | { readonly kind: "overtaken"; readonly commit: string }
+  /** With "failed". */
+  | ({ readonly kind: "standing" } & StandingFailure)
+  /** With "failed": the change is not at fault, and `by` cannot name what is. Never stored. */
+  | { readonly kind: "heldUp"; readonly isByChange: boolean }
+  /** With "removed": the resources stay. `names` is absent if those of all apps do. Never stored. */
+  | { readonly kind: "kept"; readonly names?: readonly string[] };
+
+export function waitingDetail(sentence: Sentence): RowDetail {
+  return { kind: "waiting", ...storedWaitOf(sentence) };
+}
+
+/** What the row waits for; undefined if it does not say. */
+export function waitOf({ state, detail }: CommentRow): Sentence | undefined {
+  return state === "inProgress" && detail?.kind === "waiting" ? waitSentenceOf(detail) : undefined;
+}
+
 /** The row's apps. They have a version only if the row's state is about that version. */
 export function shownApps({ apps, commit, state, changed, previewOf }: CommentRow): NamedApps | undefined {
   const runs = changed || previewOf !== undefined;
@@ -105,7 +131,10 @@ export function failureCells({
 
 /** Fleet's whole message, after the bundle that it is about, or the bundles that a failed Job has uninstalled. */
 function failureText({ clusters: [first], message, uninstalled }: Failure): string {
-  if (uninstalled !== undefined) return `Fleet uninstalled ${listNames(uninstalled, 0)} before this error:\n${message}`;
+  if (uninstalled !== undefined) {
+    const names = uninstalled.slice(0, limits.namesInDescriptionMax);
+    return `${storeCause({ uninstalled: { names, more: uninstalled.length - names.length }, text: "" }).trimEnd()}\n${message}`;
+  }
   if (first === undefined) return message;
-  return first.bundle === "" || first.message === "" ? first.message : `${first.bundle}: ${first.message}`;
+  return first.bundle === "" || first.message === "" ? first.message : storeCause({ bundle: first.bundle, text: first.message });
 }

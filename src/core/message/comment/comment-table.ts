@@ -1,7 +1,8 @@
 import { valuesRemark } from "../../fleet/values-remark.ts";
 import { appText, versionText } from "../sentences/app-words.ts";
 import { type CommentRow, shownApps } from "./comment-row.ts";
-import { codeText, commitText, nameText, namespaceOf, rowNaming, shortLabel } from "./comment-words.ts";
+import { codeText, commitText, nameText, namespaceOf, rowNaming } from "./comment-words.ts";
+import { shortLabel } from "./row-verdict.ts";
 
 type Column = readonly [title: string, cell: (row: CommentRow) => string];
 

@@ -5,8 +5,8 @@ import type { CommentData } from "../../event-schema/event-data.ts";
 import { renderField } from "../../template/render-field.ts";
 import { type Comment, commentBody, inOrder } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { stateLabel } from "./comment-words.ts";
 import { isoTime, sentChanges } from "../event-document.ts";
+import { stateLabel } from "./row-verdict.ts";
 
 const cutNote = "\n\n(cut)";
 

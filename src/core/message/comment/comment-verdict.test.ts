@@ -4,7 +4,7 @@ import { tableRows, verdictOf } from "../../../../simulator/world/comment-table.
 import { commentStates, failedRow, stageRow } from "../../../../test/samples/comment-states.ts";
 import { commentBody } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { shortLabel } from "./comment-words.ts";
+import { shortLabel } from "./row-verdict.ts";
 
 const bodyOf = (rows: readonly CommentRow[]) => commentBody({ marker: "<!-- m -->", rows, targets: ["dev", "test", "prod"] });
 

@@ -1,6 +1,5 @@
 import { limits } from "../../limits.ts";
 import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
-import { podFaults } from "../../verdict/rollout.ts";
 import { cut } from "../../text/cut.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
 import {
@@ -11,48 +10,27 @@ import {
   enumerated,
   namedClusters,
   placeNames,
-  podFaultVerb,
-  podFaultWords,
   statementText,
   withoutVersion,
 } from "../sentences/app-words.ts";
-import { type CommentRow, shownApps } from "./comment-row.ts";
-import { appsOfRow, hasOneOwner, rowNaming, shortLabel, waitOf } from "./comment-words.ts";
-
-/**
- * Turns the start of a row's label into the verb of the first line. The rest of the label is put after the stages or clusters.
- */
-const verbs: readonly (readonly [opening: RegExp, verb: string])[] = [
-  [/^Deployed(?=, then changed|.*; changed since)/, "was deployed to"],
-  [/^Deployed/, "is deployed to"],
-  [/^Failed/, "failed in"],
-  [/^Failing/, "has been failing in"],
-  [/^In progress/, "is on the way to"],
-  [/^Waiting/, "is not yet deployed to"],
-  [/^No changes(?!; failing)/, "has no changes in"],
-  [/^Held up/, "is held up in"],
-  [/^Not confirmed/, "is not confirmed in"],
-  [/^Reverted/, "was reverted in"],
-  [/^Replaced/, "was replaced in"],
-  [/^Rolled back/, "was rolled back in"],
-  [/^Removed/, "was removed from"],
-  [/^Uninstalled/, "was uninstalled from"],
-  ...podFaults.map((it) => [new RegExp(`^${podFaultWords[it]}`), podFaultVerb(it)] as const),
-];
+import { type CommentRow, shownApps, waitOf } from "./comment-row.ts";
+import { appsOfRow, hasOneOwner, rowNaming } from "./comment-words.ts";
+import { type VerdictKind, labelOf, verdictWords } from "../sentences/verdict-words.ts";
+import { lowered } from "../../text/letter-case.ts";
+import { companyText, rowVerdict, urgencyOf } from "./row-verdict.ts";
 
 /** What one row would say in the first line. */
 interface Clause extends AppsInStage {
   readonly row: CommentRow;
   /** See `rowNaming`. */
   readonly name: string;
-  readonly icon: string;
-  readonly verb: string;
-  /** What the row's label says after the words that `verb` replaces, in Markdown. */
+  readonly kind: VerdictKind;
+  /** What follows the statement, in Markdown. */
   readonly rest: string;
 }
 
 /**
- * The first line of a comment, in Markdown: `✅ shop 2.4.1 is deployed to dev and test`. The line is made from the labels of the
+ * The first line of a comment, in Markdown: `✅ shop 2.4.1 is deployed to dev and test`. The line is made from the verdicts of the
  * most urgent rows, so it never says more than those rows do. It is green only if no change of the pull request is in trouble or
  * under way. `about` limits the line to some of the rows.
  */
@@ -67,11 +45,13 @@ export function verdictLine(rows: readonly CommentRow[], about = rows): string {
   const rest = leading.every((it) => it.rest === leading[0]?.rest) ? (leading[0]?.rest ?? "") : "";
   const statement = { ...statementOf(leading, clauses), ...(leading.every(isStageInDoubt) && { places: [] }) };
   const line = `${escapeMarkdown(statementText(statement))}${rest}`;
-  if (first.row.state !== "deployed") return `${first.icon} ${line}`;
+  const { icon } = verdictWords[first.kind];
+  if (first.row.state !== "deployed") return `${icon} ${line}`;
   const open = clauses.filter((it) => it.row.state === "inProgress");
-  if (open.length > 0) return `⏳ ${line}; ${escapeMarkdown(openText(open, clauses))}`;
-  const lacksOffline = !rest.includes("; offline") && rows.some((it) => it.changed && it.offline > 0);
-  return `${first.icon} ${line}${lacksOffline ? "; some clusters are offline" : ""}`;
+  if (open.length > 0) return `${verdictWords.underWay.icon} ${line}; ${escapeMarkdown(openText(open, clauses))}`;
+  const namesOffline = rest !== "" && leading[0]?.row.detail?.kind === "offline";
+  const lacksOffline = !namesOffline && rows.some((it) => it.changed && it.offline > 0);
+  return `${icon} ${line}${lacksOffline ? "; some clusters are offline" : ""}`;
 }
 
 /** True if the stage runs the pull request's commit, but what has changed there may be another pull request's alone. */
@@ -79,30 +59,24 @@ function isStageInDoubt({ row, stage }: Clause): boolean {
   return row.state === "deployed" && row.sharedWith !== undefined && stage !== "";
 }
 
-/** Ranks a row for the first line. A lower value is more urgent. */
-export function urgencyOf({ state, changed, previewOf, headline, by, isDrift, podFault }: CommentRow): number {
-  // An older failure of a GitRepo that the pull request did not change is only a remark, and not the pull request's outcome.
-  if (state === "failed" && by === undefined && headline?.startsWith("No changes") === true) return 5;
-  if (state === "failed") return (headline ?? by ?? isDrift) === undefined ? 0 : 1;
-  if (state === "deployed") return changed || previewOf !== undefined ? 3 : 6;
-  if (podFault !== undefined) return 1;
-  return state === "inProgress" ? 4 : 2;
-}
-
 function clausesOf(rows: readonly CommentRow[]): readonly Clause[] {
   const nameOf = rowNaming(rows);
   return rows.map((row) => {
-    const [, icon = "", words = ""] = /^(\S+) (.*)$/s.exec(shortLabel(row)) ?? [];
-    const [opening, verb = "in"] = verbs.find(([pattern]) => pattern.test(words)) ?? [];
-    const rest = opening === undefined ? `: ${words}` : words.replace(opening, "");
-    return { ...appsOfRow(row, shownApps(row)), row, name: nameOf(row), icon, verb, rest };
+    const verdict = rowVerdict(row);
+    const { kind, start = "", rest = "" } = verdict;
+    const said = verdictWords[kind].verb === undefined ? `: ${start}${labelOf(verdict)}` : rest;
+    return { ...appsOfRow(row, shownApps(row)), row, name: nameOf(row), kind, rest: said + companyText(row) };
   });
+}
+
+function isSuccess({ kind }: Clause): boolean {
+  return kind === "deployed" || kind === "deployedEarlier";
 }
 
 function isAlike(one: Clause, other: Clause): boolean {
   // A later edit in one stage does not take the other stages out of the first line.
-  if (one.icon === "✅") return other.icon === "✅";
-  return one.icon === other.icon && one.verb === other.verb && (one.verb !== "in" || one.rest === other.rest);
+  if (isSuccess(one)) return isSuccess(other);
+  return one.kind === other.kind && (verdictWords[one.kind].verb !== undefined || one.rest === other.rest);
 }
 
 interface Placing {
@@ -116,17 +90,18 @@ interface Placing {
  */
 function statementOf(leading: readonly Clause[], all: readonly Clause[]): Statement {
   const [first] = leading as [Clause];
-  const { verb, row, more } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
+  const { kind, row, more } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
   const prefix = row.previewOf !== undefined ? "The preview of " : isOfChange(row) ? "This change of " : "";
-  for (const textOf of [appText, (app: NamedApp) => appText(withoutVersion(app))])
+  for (const shown of [(app: NamedApp) => app, withoutVersion])
     for (const { placesOf, isOnClusters } of placings(leading, all)) {
-      const subjects = [...new Set(leading.flatMap((it) => it.apps.map(textOf)))];
+      const textOf = (app: NamedApp) => appText(shown(app));
+      const apps = [...new Map(leading.flatMap((it) => it.apps.map((app) => [textOf(app), shown(app)] as const))).values()];
       const places = [...new Set(leading.flatMap(placesOf))];
       const pairs = leading.flatMap((it) => it.apps.flatMap((app) => placesOf(it).map((one) => `${textOf(app)}\n${one}`)));
-      if (new Set(pairs).size === subjects.length * places.length && leading.every((it) => it.more === more))
-        return { prefix, subjects, more, verb, places: places.filter(Boolean), isOnClusters };
+      if (new Set(pairs).size === apps.length * places.length && leading.every((it) => it.more === more))
+        return { prefix, apps, more, kind, places: places.filter(Boolean), isOnClusters };
     }
-  return { subjects: ["This pull request"], more: 0, verb, places: leading.map((it) => it.name), isOnClusters: false };
+  return { apps: [{ name: "This pull request" }], more: 0, kind, places: leading.map((it) => it.name), isOnClusters: false };
 }
 
 /** The ways to say where the rows are, the best first: by stage, or if there is none, by the names or the number of clusters. */
@@ -186,6 +161,6 @@ function clustersOf(row: CommentRow): string {
 function openText(open: readonly Clause[], all: readonly Clause[]): string {
   const isByStage = new Set(all.map((it) => it.stage)).size === all.length;
   const subjects = open.map((it) => (isByStage && cut(it.stage, limits.nameInTextMax)) || it.name);
-  const state = open.every((it) => waitOf(it.row) !== undefined) ? "waiting" : "in progress";
+  const state = lowered(verdictWords[open.every((it) => waitOf(it.row) !== undefined) ? "waiting" : "underWay"].label);
   return `${enumerated(subjects)} ${subjects.length === 1 ? "is" : "are"} ${state}`;
 }

@@ -1,98 +1,12 @@
 import { appOfGitRepo } from "../../app/name.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
-import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
 import { cut } from "../../text/cut.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
-import {
-  type AppsInStage,
-  appText,
-  appsInStage,
-  clustersText,
-  enumerated,
-  podFaultWords,
-  withoutFormerVersion,
-} from "../sentences/app-words.ts";
+import { type AppsInStage, appsInStage } from "../sentences/app-words.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { sharedWithText } from "../pull-request-view.ts";
 
 /** The longest name in a comment. `namespace/name` fits easily, with Kubernetes' usual 63 characters each. */
 const nameMax = 160;
-
-/** `✅ Deployed`, in Markdown. */
-export function stateLabel(row: CommentRow): string {
-  const { deployedAs } = row;
-  return `${stateWords(row)}${deployedAs === undefined ? "" : ` (as ${deployedAs})`}${sharedWithText(row.sharedWith)}`;
-}
-
-/** The label in the default comment. It leaves out what the row waits for, because that sentence is shown in a note. */
-export function shortLabel(row: CommentRow): string {
-  return stateLabel(waitOf(row) === undefined ? row : { ...row, headline: "Waiting" });
-}
-
-function stateWords(row: CommentRow): string {
-  const headline = escapeMarkdown(row.headline ?? "");
-  switch (row.state) {
-    case "reverted":
-      return `↩️ Reverted${byText(row)}${row.isUnderWay === true ? ", which does not run everywhere yet" : ""}`;
-    case "replaced":
-      return `↪️ Replaced${byText(row)}; ${deployedInstead(row)}`;
-    case "unconfirmed":
-      return "⚠️ Not confirmed";
-    case "deployed":
-      return (headline || "Deployed").replace(/^Deployed/, deployedWords(row)) + changedSinceText(row);
-    case "inProgress":
-      if (row.podFault !== undefined) return `⚠️ ${headline.replace(/^Waiting/, podFaultWords[row.podFault])}`;
-      return `⏳ ${headline || "In progress"}`;
-    case "failed":
-      return failedWords(row, headline);
-    case "rolledBack":
-      return `↩️ Rolled back to ${commitText(row.rolledBackTo)}`;
-    case "rewritten":
-      if (row.isSwitched === true) return `⚠️ No longer deployed: Fleet switched to ${commitText(row.rolledBackTo)}`;
-      return `⚠️ History was rewritten: now ${commitText(row.rolledBackTo)}`;
-    case "removed":
-      return headline === "" ? "🗑️ Removed" : `⚠️ ${headline}`;
-  }
-}
-
-/** ` by #2`, or "". The text is not escaped, because escaping would keep "#2" from becoming a link. */
-function byText({ by }: CommentRow): string {
-  return by === undefined ? "" : ` by ${by}`;
-}
-
-function changedSinceText({ remarks }: CommentRow): string {
-  return remarks?.changedSince === undefined ? "" : `; changed since by ${remarks.changedSince}`;
-}
-
-function failedWords(row: CommentRow, escapedHeadline: string): string {
-  if (row.isDrift === true) return `⚠️ Deployed, then changed on ${clustersText(row.failed)}`;
-  if (row.by !== undefined) return `⚠️ Held up${byText(row)}`;
-  return escapedHeadline === "" ? "❌ Failed" : `⚠️ ${escapedHeadline}`;
-}
-
-function deployedWords({ changed, previewOf, by }: CommentRow): string {
-  // A preview runs its pull request, also if the last push changed nothing.
-  if (!changed && previewOf === undefined) return "➖ No changes";
-
-  return by === undefined ? "✅ Deployed" : `✅ Deployed, after ${by}`;
-}
-
-/** What runs in place of a replaced change: `cart 2.0.0 is deployed`. If a version is not known, the commit is named instead. */
-function deployedInstead(row: CommentRow): string {
-  const { apps, more } = appsOfRow(row);
-  const isKnown = (it: NamedApp) => it.isRemoved === true || (it.version ?? it.byStage) !== undefined;
-  if (row.apps?.commit !== row.commit || !apps.every(isKnown)) return `${commitText(row.commit)} is deployed`;
-  const subjects = apps.map((it) => appText(withoutFormerVersion(it)));
-  return escapeMarkdown(`${enumerated(subjects, more)} ${subjects.length + more > 1 ? "are" : "is"} deployed`);
-}
-
-/** The start of the headline of a row that waits. Stored rows have it too. */
-export const waitingOpening = "Waiting: ";
-
-/** What the row waits for, as plain text; undefined if it does not say. */
-export function waitOf({ state, headline = "" }: CommentRow): string | undefined {
-  return state === "inProgress" && headline.startsWith(waitingOpening) ? headline.slice(waitingOpening.length) : undefined;
-}
 
 export type RowNaming = (row: CommentRow) => string;
 

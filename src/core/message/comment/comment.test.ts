@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sampleRow as row } from "../../../../test/samples/comment-row.ts";
 import { commentBody } from "./comment.ts";
-import type { CommentRow } from "./comment-row.ts";
+import { type CommentRow, waitingDetail } from "./comment-row.ts";
 
 const marker = "<!-- signalman:v1 uid//fleet-default:deployments/pr -->";
 const older = "1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d";
@@ -98,7 +98,7 @@ describe("the default comment", () => {
   test("what a row waits for stands below the first line", () => {
     const body = commentBody({
       marker,
-      rows: [row({ state: "inProgress", ready: 0, headline: "Waiting: 0/3 clusters ready, 3 offline" })],
+      rows: [row({ state: "inProgress", ready: 0, detail: waitingDetail({ opening: "0/3 clusters ready, 3 offline" }) })],
     });
     expect(body).toContain("is not yet deployed to 3 clusters\n\n> 0/3 clusters ready, 3 offline\n");
   });

@@ -4,9 +4,11 @@ import { causeNotes, failedAppsNotes, folded, formerCauseNotes, moveNotes, neigh
 import { changeLists } from "./comment-changes.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { rowsText, wholeLine } from "./comment-table.ts";
-import { urgencyOf, verdictLine } from "./comment-verdict.ts";
-import { appsOfRow, gitRepoName, nameText, shortLabel, stageNaming } from "./comment-words.ts";
+import { verdictLine } from "./comment-verdict.ts";
+import { appsOfRow, gitRepoName, nameText, stageNaming } from "./comment-words.ts";
 import { moreNotShown } from "../sentences/names.ts";
+import { shortLabel, urgencyOf } from "./row-verdict.ts";
+import { capitalised } from "../../text/letter-case.ts";
 
 export interface Comment {
   /** From `commentMarker`; the first line of the body. */
@@ -75,7 +77,7 @@ function splitRows(rows: readonly CommentRow[]): Record<"quiet" | "concerned", r
 }
 
 function smallPrint(facts: readonly string[]): string {
-  return `<sub>${facts.join(" · ").replace(/^./, (it) => it.toUpperCase())}</sub>`;
+  return `<sub>${capitalised(facts.join(" · "))}</sub>`;
 }
 
 const unconfirmedNote = "Signalman cannot show that this change runs. A later change may have removed it, or switched it off.\n";

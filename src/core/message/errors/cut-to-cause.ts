@@ -1,5 +1,5 @@
 import { cut, ellipsis, lengthOf } from "../../text/cut.ts";
-import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
+import { isPodCause } from "../../released/pod-cause.ts";
 import { betweenErrors } from "../../fleet/errors/joined-errors.ts";
 
 /** `spec.template.spec.containers[0].resources.requests:`, with its last two parts as a group. */

@@ -2,7 +2,6 @@ import { splitHint } from "../../fleet/errors/read-error.ts";
 import { limits } from "../../limits.ts";
 import { cut } from "../../text/cut.ts";
 import { oneLine, printable } from "../../text/one-line.ts";
-import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { betweenErrors, joinedErrors } from "../../fleet/errors/joined-errors.ts";
 import { listedErrors } from "./listed-errors.ts";
@@ -45,14 +44,6 @@ function causeOf(error: string): string {
   return listedErrors(withoutAdvice(error))
     .map((it) => rephrase(unwrap(it)))
     .join(betweenErrors);
-}
-
-/** `shop-web: the cause`; "" for an empty message. */
-export function bundleErrorLine({ bundle, message }: { bundle: string; message: string }): string {
-  const line = errorLine(message);
-  // A Pod's cause begins with its workload, which often has the name of the app.
-  const isNamed = isPodCause(line) && `-${bundle}`.endsWith(`-${/^[^\s:]+/.exec(line)?.[0]}`);
-  return line === "" || bundle === "" || isNamed ? line : `${cut(oneLine(bundle), limits.nameInTextMax)}: ${line}`;
 }
 
 /**

@@ -4,9 +4,10 @@ import { valuesRemark } from "../../fleet/values-remark.ts";
 import { limits } from "../../limits.ts";
 import type { MovedFolder } from "../../pull-requests/folders.ts";
 import type { NamedApp, NamedApps, NamedPlaces, StageVersion } from "../../verdict/bundles/named-apps.ts";
-import type { PodFault } from "../../verdict/rollout.ts";
 import { cut } from "../../text/cut.ts";
 import { oneLine } from "../../text/one-line.ts";
+import { type VerdictKind, verdictWords } from "./verdict-words.ts";
+import { capitalised } from "../../text/letter-case.ts";
 
 // The words for apps and stages that the first lines of a comment and of a chat message share. All are plain text.
 
@@ -113,40 +114,29 @@ export function clustersText(count: number, total = count): string {
   return `${count === total ? "" : `${count} of `}${total} ${total === 1 ? "cluster" : "clusters"}`;
 }
 
-export const podFaultWords: Readonly<Record<PodFault, string>> = {
-  image: "Cannot pull its image",
-  configuration: "Cannot start",
-  memory: "Runs out of memory",
-  crash: "Crashes",
-  scheduling: "Cannot be scheduled",
-};
-
-/** `crashes in`, as a `Statement.verb`. */
-export function podFaultVerb(fault: PodFault): string {
-  return `${podFaultWords[fault].toLowerCase()} in`;
-}
-
 export interface Statement {
-  /** Words before the subjects, such as `The preview of `. With a prefix, the verb stays in the singular. */
+  /** Words before the apps, such as `The preview of `. With a prefix, the verb stays in the singular. */
   readonly prefix?: string;
-  readonly subjects: readonly string[];
+  readonly apps: readonly NamedApp[];
   readonly more: number;
-  /** In the singular, with the word that comes before a stage: `is deployed to`. */
-  readonly verb: string;
+  readonly kind: VerdictKind;
   readonly places: readonly string[];
   /** True if the places are clusters, and not stages. */
   readonly isOnClusters: boolean;
 }
 
-const plurals: Readonly<Record<string, string>> = { is: "are", was: "were", has: "have", crashes: "crash", runs: "run" };
-
 /** `shop 2.4.1 is deployed to dev and test`. */
-export function statementText({ prefix = "", subjects, more, verb, places, isOnClusters }: Statement): string {
-  const plural = verb.replace(/^\w+/, (it) => plurals[it] ?? it);
-  const subject = (prefix + enumerated(subjects, more)).replace(/^the /, "The ");
-  const said = `${subject} ${prefix === "" && subjects.length + more > 1 ? plural : verb}`;
-  if (places.length === 0) return said.replace(/ \w+$/, "");
-  return `${isOnClusters ? said.replace(/ in$/, " on") : said} ${enumerated(places.map(shortText))}`;
+export function statementText({ prefix = "", apps, more, kind, places, isOnClusters }: Statement): string {
+  const { one = "", many = "", preposition = "in" } = verdictWords[kind].verb ?? {};
+  const subject = prefix === "" ? subjectText(apps, more) : prefix + enumerated(apps.map(appText), more);
+  const where = `${isOnClusters && preposition === "in" ? "on" : preposition} ${enumerated(places.map(shortText))}`;
+  return [subject, prefix === "" && apps.length + more > 1 ? many : one, places.length > 0 && where].filter(Boolean).join(" ");
+}
+
+/** The apps at the start of a sentence. An app's name keeps its small first letter. */
+export function subjectText(apps: readonly NamedApp[], more: number): string {
+  const text = enumerated(apps.map(appText), more);
+  return apps[0]?.isRemoved === true ? capitalised(text) : text;
 }
 
 /** Explains why an app was uninstalled. A move out of the GitRepo's `paths` looks harmless in a diff. */

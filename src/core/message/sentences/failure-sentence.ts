@@ -1,40 +1,52 @@
-import { bundleErrorLine, errorLine } from "../errors/error-text.ts";
+import { errorLine } from "../errors/error-text.ts";
 import type { MessageRollout } from "../message.ts";
 import { listNames } from "./names.ts";
 import { countReady, progress } from "./progress.ts";
-import type { Sentence } from "./sentence.ts";
+import { type Sentence, causeIn, sentenceAbout } from "./sentence.ts";
 import { mayPass } from "../../fleet/errors/job-error.ts";
+import { type SaidApps, appNaming, bundleCause, causeAbout } from "./cause-text.ts";
+import type { Failure } from "../../verdict/rollout.ts";
+import { type Terms, gitTerms } from "../../fleet/helm-op.ts";
+import type { Cause } from "../../released/cause.ts";
+
+/** How a sentence names things. By default it speaks of a GitRepo's commits, and names Bundles. */
+export interface Naming {
+  readonly terms?: Terms;
+  readonly apps?: SaidApps;
+}
 
 /** Explains why a rollout failed: the clusters or the step, and the cause from Fleet's message. */
-export function failureSentence(rollout: MessageRollout): Sentence {
+export function failureSentence(rollout: MessageRollout, { terms = gitTerms, apps }: Naming = {}): Sentence {
   const { failure, clusters } = rollout;
   if (failure === null) return { opening: `Failed; ${countReady(rollout)}` };
-  const reason = errorLine(failure.message);
+  const found = failureCause(failure);
+  const cause = found && apps ? causeAbout(found, apps) : found;
+  const unapplied = `could not apply this ${terms.commit}`;
   switch (failure.kind) {
     case "cluster": {
       const named = failure.clusters.map((it) => it.cluster);
       const names = [...new Set(named.length > 0 ? named : clusters.failedNames)];
-      const own = failure.clusters.map(bundleErrorLine).find((it) => it !== "");
-      return {
-        opening:
-          failure.isDrift === true ? `Deployed, ${driftText(rollout)}` : `${clusters.failed}/${clusters.total} clusters failed`,
-        names,
-        count: clusters.failed,
-        reason: own ?? reason,
-      };
+      const opening =
+        failure.isDrift === true ? `Deployed, ${driftText(rollout)}` : `${clusters.failed}/${clusters.total} clusters failed`;
+      return { opening, names, count: clusters.failed, cause };
     }
     case "deadline":
       return rollout.applied
-        ? { opening: `Not deployed in time, ${countReady(rollout)}`, reason }
-        : { opening: "Fleet did not apply this commit in time", reason };
+        ? { opening: `Not deployed in time, ${countReady(rollout)}`, cause }
+        : { opening: `Fleet did not apply this ${terms.commit} in time`, cause };
     case "job":
-      if (failure.uninstalled === undefined) return { opening: "Fleet could not apply this commit", reason };
-      return { opening: `Fleet uninstalled ${listNames(failure.uninstalled, 0)}, then could not apply this commit`, reason };
+      if (failure.uninstalled === undefined) return { opening: `Fleet ${unapplied}`, cause };
+      return { opening: `Fleet uninstalled ${listNames(failure.uninstalled.map(appNaming(apps)), 0)}, then ${unapplied}`, cause };
     case "accepted":
     case "bundle":
     case "repository":
-      return { opening: "Fleet could not apply this commit", reason };
+      return { opening: `Fleet ${unapplied}`, cause };
   }
+}
+
+/** The cause on the first cluster that gives one, or else that of the whole failure. */
+export function failureCause({ kind, clusters, message }: Failure): Cause | undefined {
+  return (kind === "cluster" ? clusters : []).map(bundleCause).find((it) => it !== undefined) ?? causeIn(errorLine(message));
 }
 
 /** `then changed on 1/40 clusters`. */
@@ -43,10 +55,10 @@ export function driftText({ clusters }: MessageRollout): string {
 }
 
 /** Describes the problem of a commit that was deployed before: the failure, or the clusters that are no longer ready. */
-export function degradedSentence(rollout: MessageRollout): Sentence {
-  if (rollout.failure?.kind === "bundle")
-    return { opening: "Fleet cannot update a bundle", reason: errorLine(rollout.failure.message) };
-  return rollout.failure === null ? progress(rollout) : failureSentence(rollout);
+export function degradedSentence(rollout: MessageRollout, naming: Naming = {}): Sentence {
+  if (rollout.failure === null) return sentenceAbout(progress(rollout, naming.terms), naming.apps);
+  const sentence = failureSentence(rollout, naming);
+  return rollout.failure.kind === "bundle" ? { ...sentence, opening: "Fleet cannot update a bundle" } : sentence;
 }
 
 /** What to do about a failed Job whose cause may pass; "" for any other error. `message` is Fleet's. */

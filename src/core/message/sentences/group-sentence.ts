@@ -1,7 +1,7 @@
 import type { GitRepoCounts } from "../../verdict/rollout.ts";
-import { bundleErrorLine, errorLine } from "../errors/error-text.ts";
 import type { MessageRollout } from "../message.ts";
 import type { Sentence } from "./sentence.ts";
+import { failureCause } from "./failure-sentence.ts";
 
 /** `198/200 GitRepos deployed, 2 waiting: pay, shop`. Shows names only if all fit, because each change costs a new status. */
 export function groupProgress({ total, ready, failed, waitingNames }: GitRepoCounts): Sentence {
@@ -13,7 +13,6 @@ export function groupProgress({ total, ready, failed, waitingNames }: GitRepoCou
 
 /** `2/200 GitRepos failed: pay, shop: image not found`. */
 export function groupFailure({ total, failed, failedNames }: GitRepoCounts, { failure }: MessageRollout): Sentence {
-  const own = failure?.clusters.map(bundleErrorLine).find((it) => it !== "");
-  const reason = own ?? errorLine(failure?.message ?? "");
-  return { opening: `${failed}/${total} GitRepos failed`, names: failedNames, count: failed, reason };
+  const cause = failure === null ? undefined : failureCause(failure);
+  return { opening: `${failed}/${total} GitRepos failed`, names: failedNames, count: failed, cause };
 }

@@ -1,40 +1,53 @@
 import { type ReasonCode, isConfirmation, isMissingDependency } from "../../verdict/reasons/reason-codes.ts";
 import type { ClusterCounts, Reason } from "../../verdict/rollout.ts";
-import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
 import type { MessageRollout } from "../message.ts";
 import { limits } from "../../limits.ts";
 import { oneLine } from "../../text/one-line.ts";
-import { bundleErrorLine, dependenciesIn, errorLine } from "../errors/error-text.ts";
+import { dependenciesIn, errorLine } from "../errors/error-text.ts";
 import { dayMinute, listNames } from "./names.ts";
-import type { Sentence } from "./sentence.ts";
+import { type Sentence, causeIn } from "./sentence.ts";
+import { bundleCause } from "./cause-text.ts";
+import type { Cause } from "../../released/cause.ts";
+import { gitTerms } from "../../fleet/helm-op.ts";
 
 export function isConfirming({ confirming, waitingFor }: Pick<MessageRollout, "confirming" | "waitingFor">): boolean {
   return confirming || waitingFor.every(isConfirmation);
 }
 
 /** Describes how far an unfinished rollout is and why it waits. */
-export function progress(rollout: MessageRollout): Sentence {
+export function progress(rollout: MessageRollout, { source, commit } = gitTerms): Sentence {
   const { clusters, waitingFor } = rollout;
   const has = (code: ReasonCode) => waitingFor.some((it) => it.code === code);
-  const cause = waitingFor.find((it) => causeOf(it) !== "");
-  const why = cause === undefined ? {} : { reason: causeOf(cause) };
+  const reason = waitingFor.find((it) => causeOf(it) !== undefined);
+  const why = reason && { cause: causeOf(reason) };
   if (isAllReady(clusters) && isConfirming(rollout)) return { opening: `${countReady(rollout)}, confirming` };
   if (has("BranchAndRevision"))
     return { opening: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
   if (has("AwaitingVersion")) return { opening: "Waiting for Fleet's next poll to choose a version of the chart" };
-  if (has("BundlesElsewhere")) return { opening: "Bundles stay in another shard until the next commit or forced sync" };
-  if (awaitsApply(rollout)) return { opening: "Waiting for Fleet to apply this commit", ...(has("NotAccepted") && why) };
-  if (has("NoBundles")) return { opening: "No bundles in the paths of this GitRepo" };
+  if (has("BundlesElsewhere")) return { opening: elsewhereTexts[source] };
+  if (awaitsApply(rollout)) return { opening: `Waiting for Fleet to apply this ${commit}`, ...(has("NotAccepted") && why) };
+  if (has("NoBundles")) return { opening: `No bundles in the paths of this ${source}` };
   if (has("BundleError")) return { opening: "Fleet cannot update a bundle", ...why };
-  if (clusters.total === 0) return { opening: "No clusters match this GitRepo" };
+  if (clusters.total === 0) return { opening: `No clusters match this ${source}` };
   if (isAllReady(clusters)) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
   if (awaitsOnlyPaused(clusters)) return { opening: paused(clusters.paused) };
-  // A Pod's cause already names the cluster on which it was seen, so no clusters are listed.
-  if (isPodCause(why.reason ?? "")) return { opening: countReady(rollout), ...why };
-  if (cause !== undefined && needsClusterName(cause, clusters))
-    return { ...clusterGroups(rollout), reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` };
-  return { ...clusterGroups(rollout), ...why };
+  return countedSentence(rollout, reason);
 }
+
+/** The counts of the clusters, and the cause that `reason` gives. */
+function countedSentence(rollout: MessageRollout, reason: Reason | undefined): Sentence {
+  const cause = reason && causeOf(reason);
+  if (reason === undefined || cause === undefined) return clusterGroups(rollout);
+  // A Pod's cause already names the cluster on which it was seen, so no clusters are listed.
+  if (cause.seenOn !== undefined) return { opening: countReady(rollout), cause };
+  const cluster = needsClusterName(reason, rollout.clusters) ? oneLine(reason.cluster) : undefined;
+  return { ...clusterGroups(rollout), cause: { ...cause, cluster } };
+}
+
+const elsewhereTexts = {
+  GitRepo: "Bundles stay in another shard until the next commit or forced sync",
+  HelmOp: "the Bundle is not seen: it was deleted, or is in another shard",
+} as const;
 
 function isAllReady({ ready, total }: ClusterCounts): boolean {
   return total > 0 && ready === total;
@@ -83,53 +96,55 @@ function paused(count: number): string {
 function clusterGroups(rollout: MessageRollout): Sentence {
   const { clusters } = rollout;
   const groups = [
-    { count: clusters.updating, word: "updating", names: clusters.updatingNames },
+    { count: clusters.updating, word: "updating", isUpdating: true, names: clusters.updatingNames },
     { count: clusters.paused, word: "paused", names: clusters.pausedNames },
     { count: clusters.failed, word: "failing", names: clusters.failedNames },
     { count: clusters.offline, word: "offline", names: clusters.offlineNames },
   ].filter((group) => group.count > 0);
   const opening = [countReady(rollout), ...groups.map((group) => `${group.count} ${group.word}`)].join(", ");
   const last = groups.at(-1);
-  if (last === undefined || (last.word === "updating" && last.count > limits.namesInDescriptionMax)) return { opening };
+  if (last === undefined || (last.isUpdating === true && last.count > limits.namesInDescriptionMax)) return { opening };
   return { opening, names: last.names, count: last.count };
 }
 
-/** Tells a reader without access to the clusters what a pending commit waits for; "" if the counts say it all. */
-function causeOf(reason: Reason): string {
+/** Tells a reader without access to the clusters what a pending commit waits for; undefined if the counts say it all. */
+function causeOf(reason: Reason): Cause | undefined {
   const { code, checkinMs } = reason;
   if (checkinMs !== undefined)
-    return checkinMs === 0 ? "its agent has never checked in" : `last check-in at ${dayMinute(checkinMs)}`;
-  return causeTexts[code]?.(reason) ?? "";
+    return { text: checkinMs === 0 ? "its agent has never checked in" : `last check-in at ${dayMinute(checkinMs)}` };
+  return causes[code]?.(reason);
 }
 
-/** The text for each reason that says more than the counts of clusters do. */
-const causeTexts: Readonly<Partial<Record<ReasonCode, (reason: Reason) => string>>> = {
-  NotAccepted: bundleErrorLine,
-  BundleError: bundleErrorLine,
-  ErrApplied: bundleErrorLine,
-  NotInstalled: bundleErrorLine,
-  NotMonitored: bundleErrorLine,
-  WaitApplied: bundleErrorLine,
+/** The cause for each reason that says more than the counts of clusters do. */
+const causes: Readonly<Partial<Record<ReasonCode, (reason: Reason) => Cause | undefined>>> = {
+  NotAccepted: bundleCause,
+  BundleError: bundleCause,
+  ErrApplied: bundleCause,
+  NotInstalled: bundleCause,
+  NotMonitored: bundleCause,
+  WaitApplied: bundleCause,
   // The counts of Pods change all the time, and each change would be another status.
-  NotReady: ({ bundle, message }) => bundleErrorLine({ bundle, message: message.replace(podCounts, ": Pods are not ready") }),
-  Modified: (reason) => bundleErrorLine(reason) || "live resources differ",
-  AwaitingAgent: ({ message }) => (message === "" ? "" : `last error, from before this commit: ${errorLine(message)}`),
-  DependencyWait: ({ message }) => oneLine(dependencyOf(message)),
-  OffSchedule: () => "outside of the schedule",
-  WaitingForValues: () => "waiting for Helm values",
-  OutOfSync: heldBackText,
-  ContentNotCurrent: heldBackText,
-  ClusterMissing: ({ message }) => errorLine(message),
-  BundlePartitions: ({ message }) => `may be ${errorLine(message)}`,
+  NotReady: ({ bundle, message }) => bundleCause({ bundle, message: message.replace(podCounts, ": Pods are not ready") }),
+  Modified: (reason) => bundleCause(reason) ?? { text: "live resources differ" },
+  AwaitingAgent: ({ message }) =>
+    message === "" ? undefined : { text: `last error, from before this commit: ${errorLine(message)}` },
+  DependencyWait: dependencyOf,
+  OffSchedule: () => ({ text: "outside of the schedule" }),
+  WaitingForValues: () => ({ text: "waiting for Helm values" }),
+  OutOfSync: heldBackCause,
+  ContentNotCurrent: heldBackCause,
+  ClusterMissing: ({ message }) => causeIn(errorLine(message)),
+  BundlePartitions: ({ message }) => ({ text: `may be ${errorLine(message)}` }),
 };
 
-function heldBackText({ message }: Reason): string {
-  return errorLine(message) || "held back by the rolloutStrategy";
+function heldBackCause({ message }: Reason): Cause {
+  return { text: errorLine(message) || "held back by the rolloutStrategy" };
 }
 
 const podCounts = /: (?:Deployment does not have minimum availability, )?(?:Replicas|Available|Ready|Current): \d+\/\d+$/;
 
-function dependencyOf(message: string): string {
-  if (isMissingDependency({ code: "DependencyWait", message })) return errorLine(message);
-  return `waiting for ${dependenciesIn(message).join(", ") || "another bundle"}`;
+function dependencyOf(reason: Reason): Cause {
+  if (isMissingDependency(reason)) return { text: errorLine(reason.message) };
+  const awaited = dependenciesIn(reason.message).map((it) => oneLine(it));
+  return awaited.length === 0 ? { text: "waiting for another bundle" } : { text: "", awaited };
 }

@@ -1,28 +1,32 @@
 import { limits } from "../../limits.ts";
 import { cut, lengthOf } from "../../text/cut.ts";
-import { isPodCause } from "../../verdict/reasons/pod-cause-text.ts";
+import { isPodCause } from "../../released/pod-cause.ts";
 import { cutToCause } from "../errors/cut-to-cause.ts";
 import { listNames } from "./names.ts";
+import { type Cause, readCause, storeCause } from "../../released/cause.ts";
+import { type SaidApps, causeAbout, causeText } from "./cause-text.ts";
+import type { OwnWait } from "../../pull-requests/entry-state.ts";
 
 /** The code points that a description reserves for an error. Names are dropped before the error gets less. */
 const errorInDescriptionMin = 80;
 
-/** A sentence of three parts: `opening: names: reason`. Names and reason are shortened before the opening. */
+/** A sentence of three parts: `opening: names: cause`. Names and cause are shortened before the opening. */
 export interface Sentence {
   readonly opening: string;
   readonly names?: readonly string[];
   /** The total number, if `names` is incomplete. */
   readonly count?: number;
-  /** One line: from `errorLine` or our own text. */
-  readonly reason?: string;
+  readonly cause?: Cause | undefined;
 }
 
 /**
- * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the middle of the reason, then
- * the last name. A name is shown only if the reason keeps `errorInDescriptionMin` code points. A Pod's cause already names its
+ * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the middle of the cause, then
+ * the last name. A name is shown only if the cause keeps `errorInDescriptionMin` code points. A Pod's cause already names its
  * cluster, so it is never cut for the sake of a name.
  */
-export function writeSentence({ opening, names = [], count = names.length, reason = "" }: Sentence, max: number): string {
+export function writeSentence({ opening, names = [], count = names.length, cause }: Sentence, max: number): string {
+  const reason = cause === undefined ? "" : causeText(cause);
+  if (opening === "") return cutToCause(reason, max);
   let start = opening;
   for (let shown = Math.min(names.length, limits.namesInDescriptionMax); shown > 0; shown -= 1) {
     const withNames = `${opening}: ${listNames(names, count, shown)}`;
@@ -33,4 +37,24 @@ export function writeSentence({ opening, names = [], count = names.length, reaso
     break;
   }
   return cut(reason === "" ? start : `${start}: ${cutToCause(reason, Math.max(1, max - lengthOf(start) - 2))}`, max);
+}
+
+/** The sentence with the names of apps in its cause: see `causeAbout`. */
+export function sentenceAbout(sentence: Sentence, said: SaidApps): Sentence {
+  return said === undefined ? sentence : { ...sentence, cause: sentence.cause && causeAbout(sentence.cause, said) };
+}
+
+/** The cause in one of Fleet's errors, or in a text that an entry has stored; undefined if there is none. */
+export function causeIn(line: string | undefined): Cause | undefined {
+  return line === undefined || line === "" ? undefined : readCause(line);
+}
+
+/** The sentence of a wait that an entry or a row has stored. */
+export function waitSentenceOf({ opening, names, count, reason }: Omit<OwnWait, "ms">): Sentence {
+  return { opening, names, count, cause: causeIn(reason) };
+}
+
+/** A wait as an entry or a row stores it. */
+export function storedWaitOf({ opening, names = [], count = names.length, cause }: Sentence): Omit<OwnWait, "ms"> {
+  return { opening, names, count, reason: cause === undefined ? "" : storeCause(cause) };
 }

@@ -1,5 +1,5 @@
 import { followedBranch } from "../../fleet/followed-branch.ts";
-import { rewordForHelmOp, sourceKindOf } from "../../fleet/helm-op.ts";
+import { type Terms, sourceKindOf, termsOf } from "../../fleet/helm-op.ts";
 import { limits } from "../../limits.ts";
 import { cut } from "../../text/cut.ts";
 import { type AppEvent, type EventType, isAppEvent } from "../../event-schema/event-types.ts";
@@ -12,6 +12,7 @@ import { countReady, offlineText, progress } from "./progress.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 import { appsOf, statementOf, verdictIn } from "./verdict.ts";
+import type { Cause } from "../../released/cause.ts";
 
 /**
  * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`. A named target is added in
@@ -26,7 +27,7 @@ export function summary(message: Message): string {
   const text = writeSentence(
     {
       ...sentence,
-      opening: `${trialMark(message)}${subject(message)}: ${recovered}${rewordForHelmOp(message.gitRepo.name, sentence.opening)}`,
+      opening: `${trialMark(message)}${subject(message)}: ${recovered}${sentence.opening}`,
     },
     limits.summaryMax - pending.length,
   );
@@ -53,11 +54,14 @@ function happened(message: Message): Sentence {
 const sentences: Readonly<Record<Exclude<EventType, AppEvent>, (message: Message) => Sentence>> = {
   GitRepoAdded: (it) => ({ opening: `${sourceKindOf(it.gitRepo.name)} added` }),
   GitRepoRemoved: (it) => ({ opening: removed(it) }),
-  GitRepoDeploying: (it) => ({ opening: `deploying ${shortSha(it.commit)}`, ...asReason(it, progress(it.rollout)) }),
-  GitRepoWaiting: (it) => ({ opening: `${shortSha(it.commit)} is still waiting`, ...asReason(it, progress(it.rollout)) }),
+  GitRepoDeploying: (it) => ({ opening: `deploying ${shortSha(it.commit)}`, cause: waitOf(it) }),
+  GitRepoWaiting: (it) => ({ opening: `${shortSha(it.commit)} is still waiting`, cause: waitOf(it) }),
   GitRepoReady: deployed,
   GitRepoFailed: failed,
-  GitRepoDegraded: (it) => ({ opening: `${shortSha(it.commit)} degraded`, ...asReason(it, degradedSentence(it.rollout)) }),
+  GitRepoDegraded: (it) => ({
+    opening: `${shortSha(it.commit)} degraded`,
+    cause: asCause(degradedSentence(it.rollout, namingOf(it))),
+  }),
   GitRepoRolledBack: rolledBack,
   BundleDeployed: (it) => ({ opening: `bundle ${bundleOn(it)} runs ${shortSha(it.commit)}` }),
   BundleFailed: (it) => ({ opening: `bundle ${bundleOn(it)} failed`, ...reasonOf(it) }),
@@ -65,7 +69,10 @@ const sentences: Readonly<Record<Exclude<EventType, AppEvent>, (message: Message
   BundleDrifted: (it) => ({ opening: `bundle ${bundleOn(it)} was modified`, ...reasonOf(it) }),
   ClusterOffline: (it) => ({ opening: `offline; its agent's last check-in was on ${isoMinute(it.rollout.startedMs)}` }),
   ClusterOnline: () => ({ opening: "its agent checks in again" }),
-  GitRepoUnreadable: (it) => ({ opening: "Fleet cannot read the repository, and sees no new commits", ...reasonOf(it) }),
+  GitRepoUnreadable: (it) => ({
+    opening: `Fleet cannot read the repository, and sees no new ${termsOf(it.gitRepo.name).commit}s`,
+    ...reasonOf(it),
+  }),
   GitRepoReadable: () => ({ opening: "Fleet reads the repository again" }),
   GitRepoBehind: behind,
   GitRepoCaughtUp: caughtUp,
@@ -102,7 +109,7 @@ function happenedToApps(message: Message): Sentence {
   const verdict = verdictIn(message);
   if (verdict === undefined) throw new Error(`${message.event} has no verdict`);
   const opening = statementOf(message, { ...verdict, ...appsOf(message) }) + (verdict.rest ?? "");
-  return { opening, ...(verdict.cause && asReason(message, verdict.cause)) };
+  return { opening, cause: verdict.cause && asCause(verdict.cause) };
 }
 
 function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string {
@@ -118,11 +125,12 @@ function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string
  */
 function failed(message: Message): Sentence {
   const { rollout, commit } = message;
-  const sentence = failureSentence(rollout);
-  if (rollout.failure?.isDrift === true) return { opening: `${shortSha(commit)} drifted`, ...asReason(message, sentence) };
+  const sentence = failureSentence(rollout, namingOf(message));
+  if (rollout.failure?.isDrift === true) return { opening: `${shortSha(commit)} drifted`, cause: asCause(sentence) };
   const own = failedCommit(message);
-  if (own === undefined) return { opening: shortSha(commit), ...asReason(message, withoutBlame(message, sentence)) };
-  return { opening: `${shortSha(own)} failed`, ...asReason(message, sentence) };
+  if (own === undefined)
+    return { opening: shortSha(commit), cause: asCause(withoutBlame(message, sentence, namingOf(message).terms)) };
+  return { opening: `${shortSha(own)} failed`, cause: asCause(sentence) };
 }
 
 /** `2026-11-23 at 12:01 UTC`. A message may be read much later, when "52 min ago" would no longer be true. */
@@ -141,11 +149,19 @@ function bundleOn({ bundle, cluster }: Message): string {
   return `${name} on ${place}`;
 }
 
-function reasonOf({ rollout: { failure } }: Message): Pick<Sentence, "reason"> {
-  return failure === null ? {} : { reason: errorLine(failure.message) };
+function reasonOf({ rollout: { failure } }: Message): Pick<Sentence, "cause"> {
+  return failure === null ? {} : { cause: { text: errorLine(failure.message) } };
 }
 
-/** Uses a whole sentence as the `reason` of another sentence. */
-export function asReason({ gitRepo }: Message, sentence: Sentence): { readonly reason: string } {
-  return { reason: writeSentence({ ...sentence, opening: rewordForHelmOp(gitRepo.name, sentence.opening) }, limits.summaryMax) };
+function namingOf({ gitRepo }: Message): { readonly terms: Terms } {
+  return { terms: termsOf(gitRepo.name) };
+}
+
+function waitOf(message: Message): Cause {
+  return asCause(progress(message.rollout, namingOf(message).terms));
+}
+
+/** Uses a whole sentence as the cause of another sentence. */
+function asCause(sentence: Sentence): Cause {
+  return { text: writeSentence(sentence, limits.summaryMax) };
 }

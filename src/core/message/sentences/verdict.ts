@@ -1,16 +1,13 @@
 import { appOfGitRepo } from "../../app/name.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import { cut } from "../../text/cut.ts";
-import { sentenceAbout } from "./app-cause.ts";
 import {
   type AppsInStage,
-  appText,
   appsInStage,
   clustersText,
   enumerated,
   namedClusters,
   placeNames,
-  podFaultVerb,
   statementText,
   withoutFormerVersion,
   withoutVersion,
@@ -20,27 +17,19 @@ import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message, MessageRollout } from "../message.ts";
 import { shortSha } from "./names.ts";
 import { offlineText, progress } from "./progress.ts";
-import type { Sentence } from "./sentence.ts";
+import { type Sentence, causeIn, sentenceAbout } from "./sentence.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
+import { type ShownVerdict, type VerdictKind, verdictWords } from "./verdict-words.ts";
+import { termsOf } from "../../fleet/helm-op.ts";
 
 /** What a first line says of its apps. */
-export interface AppVerdict {
-  readonly icon: string;
-  /** See `Statement.verb`. */
-  readonly verb: string;
+export interface AppVerdict extends ShownVerdict {
   /** The number of clusters that the verdict applies to. */
   readonly count: number;
   /** See `Statement.prefix`. */
   readonly prefix?: string;
-  readonly rest?: string;
   readonly cause?: Sentence | undefined;
 }
-
-const removalVerbs = {
-  uninstalled: "is uninstalled from",
-  unmanaged: "is no longer managed in",
-  unreported: "is no longer reported in",
-} as const;
 
 /** The verdict for a message's first line; undefined for an event that is about neither apps nor a rollout. */
 export function verdictIn(message: Message): AppVerdict | undefined {
@@ -56,10 +45,10 @@ function verdictOfEvent(message: Message): AppVerdict | undefined {
   switch (event) {
     case "GitRepoDeploying":
     case "AppDeploying":
-      return { icon: "⏳", verb: "is on the way to", count: total };
+      return { kind: "underWay", count: total };
     case "GitRepoWaiting":
     case "AppWaiting":
-      return { icon: "⏳", verb: "is not yet deployed to", count: total - ready, cause: progress(rollout) };
+      return { kind: "waiting", count: total - ready, cause: progress(rollout, termsOf(message.gitRepo.name)) };
     case "GitRepoFailed":
     case "GitRepoDegraded":
     case "AppFailed":
@@ -68,18 +57,17 @@ function verdictOfEvent(message: Message): AppVerdict | undefined {
     case "AppRolledBack":
       return {
         ...success,
-        icon: "↩️",
-        verb: "was rolled back in",
+        kind: "rolledBack",
         rest: ` to ${shortSha(message.rolledBackTo || message.commit)}${success.rest}`,
       };
     case "GitRepoReady":
-      return { ...success, ...successIn(message) };
+      return { ...success, kind: successIn(message) };
     case "AppDeployed":
-      return { ...success, icon: "✅", verb: "is deployed to" };
+      return { ...success, kind: "deployed" };
     case "AppRecovered":
       return { count: ready === total ? total : 0, cause: remark, ...recoveryIn(message) };
     case "AppWarning":
-      return { icon: "⚠️", verb: podFaultVerb(appNews?.podFault ?? "crash"), count: total - ready, cause: podCauseIn(rollout) };
+      return { kind: appNews?.podFault ?? "crash", count: total - ready, cause: podCauseIn(rollout) };
     case "AppRemoved":
       return { ...removalIn(message), cause: remark };
     default:
@@ -99,20 +87,19 @@ function remarkIn({ appNews }: Message): Sentence | undefined {
 }
 
 function removalIn(message: Message): AppVerdict {
-  return { icon: "🗑️", verb: removalVerbs[message.appNews?.removal ?? "unreported"], count: 0, rest: failureEndText(message) };
+  return { kind: message.appNews?.removal ?? "unreported", count: 0, rest: failureEndText(message) };
 }
 
 function recoveryIn({ appNews }: Message): Omit<AppVerdict, "count"> & { readonly count?: 0 } {
   // The end of a failure of the whole GitRepo says nothing about the health of any app.
-  if (appNews?.listed[0]?.bundle === "") return { icon: "▶️", prefix: "Fleet applies commits for ", verb: "again in", count: 0 };
+  if (appNews?.listed[0]?.bundle === "") return { kind: "unblocked", prefix: `${verdictWords.unblocked.label} for `, count: 0 };
   // The edit may have scaled the app to 0, so the text does not say that it runs.
-  if (appNews?.isStillEdited === true)
-    return { icon: "⚠️", verb: "has stopped failing in", rest: ", but still differs from git" };
-  return { icon: "✅", verb: appNews?.podFault === undefined ? "has stopped failing in" : "has stopped crashing in" };
+  if (appNews?.isStillEdited === true) return { kind: "recoveredButEdited", rest: ", but still differs from git" };
+  return { kind: appNews?.podFault === undefined ? "recovered" : "crashEnded" };
 }
 
 function podCauseIn({ waitingFor: [first] }: MessageRollout): Sentence | undefined {
-  return first && { opening: errorLine(first.message) };
+  return first && { opening: "", cause: causeIn(errorLine(first.message)) };
 }
 
 function countsOf({ apps, rollout }: Message): NonNullable<NamedApps["counts"]> {
@@ -124,21 +111,22 @@ function isLaterTrouble({ event, rollout, appNews }: Message): boolean {
   return event === "GitRepoDegraded" || rollout.failure?.isDrift === true || appNews?.isLater === true;
 }
 
-function successIn({ rollout, apps, endsFailure }: Message): Pick<AppVerdict, "icon" | "verb"> {
-  if (rollout.clusters.total === 0 && apps?.listed[0]?.isRemoved !== true) return { icon: "🗑️", verb: "has no clusters in" };
+function successIn({ rollout, apps, endsFailure }: Message): VerdictKind {
+  if (rollout.clusters.total === 0 && apps?.listed[0]?.isRemoved !== true) return "withoutClusters";
   const isChanged = rollout.changed && (apps?.isUnchanged !== true || apps.listed.some((it) => it.before !== undefined));
-  return isChanged || endsFailure === true ? { icon: "✅", verb: "is deployed to" } : { icon: "➖", verb: "has no changes in" };
+  return isChanged || endsFailure === true ? "deployed" : "unchanged";
 }
 
 function troubleIn(message: Message): AppVerdict {
   const rollout = ofNamedApps(message);
   const count = Math.min(rollout.clusters.failed, countsOf(message).total);
-  const cause = message.event === "GitRepoDegraded" ? degradedSentence(rollout) : failureSentence(rollout);
+  const naming = { terms: termsOf(message.gitRepo.name), apps: message.apps };
+  const cause = (message.event === "GitRepoDegraded" ? degradedSentence : failureSentence)(rollout, naming);
   const isEdit = rollout.failure?.isDrift === true && message.appNews?.harm !== "down";
-  if (isEdit) return { icon: "⚠️", verb: "was changed outside git in", count, cause };
-  if (isLaterTrouble(message)) return { icon: "❌", verb: "is no longer healthy in", count, cause };
-  if (failedCommit(message) !== undefined) return { icon: "❌", verb: "failed in", count, cause, rest: blockedText(message) };
-  return { icon: "⚠️", verb: "is failing in", count, cause: withoutBlame(message, cause) };
+  if (isEdit) return { kind: "edited", count, cause };
+  if (isLaterTrouble(message)) return { kind: "degraded", count, cause };
+  if (failedCommit(message) !== undefined) return { kind: "failed", count, cause, rest: blockedText(message) };
+  return { kind: "failing", count, cause: withoutBlame(message, cause, naming.terms) };
 }
 
 /** `, which blocks prod` if Fleet cannot apply a commit to stages that the statement does not name; else "". */
@@ -180,17 +168,16 @@ export function statementOf(message: Message, said: AppVerdict & AppsInStage): s
 }
 
 function wholeStatementOf(message: Message, said: AppVerdict & AppsInStage): string {
-  const { prefix = "", verb, count, apps, more, stage, on } = said;
+  const { prefix = "", kind, count, apps, more, stage, on } = said;
   const hasOwnPlaces = on === undefined && message.apps?.on !== undefined;
   const places = on ? placeNames(on) : stage === "" ? clustersIn(message, hasOwnPlaces ? 0 : count) : [stage];
   // The version that runs again after a rollback must not read as the one that was rolled back.
   const isBack = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
-  const subjects = apps.map((it) =>
-    appText(
-      isBack(it) ? withoutVersion({ ...it, isRemoved: undefined }) : isLaterTrouble(message) ? withoutFormerVersion(it) : it,
-    ),
-  );
-  return statementText({ prefix, subjects, more, verb, places, isOnClusters: stage === "" && !on?.stages.length });
+  const shown = apps.map((it) => {
+    if (isBack(it)) return withoutVersion({ ...it, isRemoved: undefined });
+    return isLaterTrouble(message) ? withoutFormerVersion(it) : it;
+  });
+  return statementText({ prefix, apps: shown, more, kind, places, isOnClusters: stage === "" && !on?.stages.length });
 }
 
 /** The clusters by their names if they are few, and else by their number. */

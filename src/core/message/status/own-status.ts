@@ -4,15 +4,16 @@ import type { EntryState } from "../../pull-requests/entry-state.ts";
 import { isOpen, isGreen } from "../../pull-requests/ledger.ts";
 import { cut, lengthOf } from "../../text/cut.ts";
 import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
-import { sentenceAbout } from "../sentences/app-cause.ts";
 import { appText, enumerated, placeNames, withOwnPlaces, withoutFormerVersion, withoutVersion } from "../sentences/app-words.ts";
 import { failureSentence } from "../sentences/failure-sentence.ts";
 import type { MessageRollout, OwnStatus } from "../message.ts";
 import { shortSha } from "../sentences/names.ts";
 import { offlineText, progress } from "../sentences/progress.ts";
 import { heldUpSentence, namesText, sharedWithText } from "../pull-request-view.ts";
-import type { Sentence } from "../sentences/sentence.ts";
+import { type Sentence, causeIn, sentenceAbout, waitSentenceOf } from "../sentences/sentence.ts";
 import { type CommitState, commitState, leftStatus, lostLinesStatus } from "./status-description.ts";
+import { capitalised, lowered } from "../../text/letter-case.ts";
+import { verdictWords } from "../sentences/verdict-words.ts";
 // The texts of a status that is about the apps of one landing. They follow the landing's entry in the ledger, as a comment does.
 
 /** What an entry's status needs to know about the current rollout. */
@@ -41,7 +42,7 @@ function departureStatus({ commit, departure, ready, total }: EntryState): OwnSt
   const how = departure?.how ?? "rollback";
   if (how !== "rollback")
     return { ...leftStatus(how === "switch" ? "switched" : "rewritten", shortSha(commit)), over: "pending" };
-  const opening = `Rolled back to ${shortSha(commit)} on ${ready}/${total} clusters`;
+  const opening = `${verdictWords.rolledBack.label} to ${shortSha(commit)} on ${ready}/${total} clusters`;
   return { ...commitState("failure", { opening }), over: "anything", isRolledBack: true };
 }
 
@@ -60,13 +61,15 @@ function successText(entry: Entry): string {
   const { word, by, ready, total, offline, sharedWith, changedSince } = entry.state;
   const since = changedSince === undefined ? "" : `; changed since by ${changedSince}`;
   const clusters = { offline: offline?.count ?? 0, offlineNames: offline?.names ?? [] };
-  const start = word === "changed" ? `Replaced${by === undefined ? "" : ` by ${namesText(by)}`}; ` : "";
+  const start = word === "changed" ? `${verdictWords.replaced.label}${by === undefined ? "" : ` by ${namesText(by)}`}; ` : "";
   const [places, counts] = [placesText(entry), `${ready}/${total} clusters`];
-  const verb = (entry.details.apps?.listed.length ?? 0) + (entry.details.apps?.more ?? 0) > 1 ? "are" : "is";
-  const where = places === "" ? `deployed to ${counts}` : `${verb} deployed to ${places}${ready < total ? ` (${counts})` : ""}`;
-  const end = ` ${where}${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
+  const { label, verb } = verdictWords.deployed;
+  const isPlural = (entry.details.apps?.listed.length ?? 0) + (entry.details.apps?.more ?? 0) > 1;
+  const deployed = places === "" ? lowered(label) : verb?.[isPlural ? "many" : "one"];
+  const where = places === "" ? counts : `${places}${ready < total ? ` (${counts})` : ""}`;
+  const end = ` ${deployed} to ${where}${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
   const apps = appsText(entry, { commit: entry.state.commit, max: limits.statusDescriptionMax - lengthOf(start + end) });
-  return apps === "" ? start + (start === "" ? `D${end.slice(2)}` : end.trimStart()) : start + apps + end;
+  return apps === "" ? start + (start === "" ? capitalised(end.trimStart()) : end.trimStart()) : start + apps + end;
 }
 
 /** The apps' names get only this many code points, because an error needs most of a description. */
@@ -75,7 +78,10 @@ const appsBeforeCauseMax = 45;
 function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Sentence {
   const apps = appsText(entry, { commit: entry.commit, max: appsBeforeCauseMax });
   // The status of an earlier commit has no current counts, because each new count would cost one write for each such commit.
-  const later = entry.state.wait ?? { opening: "On the way with a later commit", reason: entry.details.cause?.text ?? "" };
+  const { wait } = entry.state;
+  const later = wait
+    ? waitSentenceOf(wait)
+    : { opening: "On the way with a later commit", cause: causeIn(entry.details.cause?.text) };
   const sentence = isCurrent ? progress(verdict) : later;
   if (apps === "" || (isCurrent && !verdict.applied)) return sentence;
   return { ...sentenceAbout(sentence, entry.details.apps), opening: `${apps}: ${lowered(sentence.opening)}` };
@@ -85,7 +91,7 @@ function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   const { word, by, sharedWith, commit, jobError } = entry.state;
   if (word === "heldUp" && (by ?? jobError) !== undefined) return heldUpSentence(entry.state);
   const { failure, clusters, applied } = verdict;
-  const found = failure === null ? { opening: "", reason: entry.details.cause?.text ?? "" } : failureSentence(verdict);
+  const found = failure === null ? { opening: "", cause: causeIn(entry.details.cause?.text) } : failureSentence(verdict);
   const shared = sharedWithText(namesText(sharedWith));
   if (failure !== null && !applied && word === "failed") return { ...found, opening: found.opening + shared };
   const apps = appsText(entry, { commit, max: appsBeforeCauseMax }) || "The GitRepo";
@@ -94,7 +100,10 @@ function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
     return { ...sentence, opening: `${apps} ${entry.details.apps?.listed[1] ? "were" : "was"} failing before this commit` };
   const where = failurePlaceText(entry, clusters);
   const isDrift = failure?.isOnlyModified === true && entry.ran !== undefined;
-  return { ...sentence, opening: `${apps} ${isDrift ? "deployed, then changed" : "failed"}${where}${shared}` };
+  return {
+    ...sentence,
+    opening: `${apps} ${isDrift ? "deployed, then changed" : verdictWords.failed.verb?.one}${where}${shared}`,
+  };
 }
 
 /** ` in prod`, or without stages ` on 2/40 clusters`. */
@@ -122,9 +131,6 @@ function appsText({ details: { apps } }: Entry, { commit, max }: { readonly comm
     enumerated(names, more),
     enumerated(names.slice(0, 1), more + names.length - 1),
   ];
-  return (forms.find((it) => lengthOf(it) <= max) ?? cut(forms.at(-1) ?? "", Math.max(max, 20))).replace(/^the /, "The ");
-}
-
-function lowered(text: string): string {
-  return text.replace(/^(?!Fleet)[A-Z]/, (it) => it.toLowerCase());
+  const text = forms.find((it) => lengthOf(it) <= max) ?? cut(forms.at(-1) ?? "", Math.max(max, 20));
+  return listed[0]?.isRemoved === true ? capitalised(text) : text;
 }

@@ -7,8 +7,11 @@ import { shortSha } from "../sentences/names.ts";
 import { countReady, offlineText, progress } from "../sentences/progress.ts";
 import { heldUpSentence, sharedWithText } from "../pull-request-view.ts";
 import { type Sentence, writeSentence } from "../sentences/sentence.ts";
-import { asSeenBy, isBeforeCause, standingOpening, withoutBlame } from "../sentences/standing-failure.ts";
+import { asSeenBy, isBeforeCause, standingFailureIn, withoutBlame } from "../sentences/standing-failure.ts";
 import { withoutEmoji } from "./without-emoji.ts";
+import { labelOf, verdictWords } from "../sentences/verdict-words.ts";
+import { deployedWithText } from "../../released/status-words.ts";
+import { lowered } from "../../text/letter-case.ts";
 
 /** The content of a commit status: its state, and one line of at most `limits.statusDescriptionMax` code points. */
 export interface CommitState {
@@ -69,13 +72,14 @@ export function ownStatusOn(commit: string, { own }: Pick<Message, "own">): OwnS
 /** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its fate. */
 export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: Message): CommitState {
   const now = currentShortSha(message);
+  const replaced = labelOf({ kind: "replaced", rest: ` by ${now}` });
   switch (fate) {
     case "waiting":
-      return commitState("pending", { opening: `Replaced by ${now}; waiting for it` });
+      return commitState("pending", { opening: `${replaced}; waiting for it` });
     case "deployed":
-      return commitState("success", { opening: `Deployed with ${now} ${onClusters(message, "to")}` });
+      return commitState("success", { opening: `${deployedWithText(now)} ${onClusters(message, "to")}` });
     case "ran":
-      return commitState("success", { opening: `Deployed before ${successorText(message)}` });
+      return commitState("success", { opening: `${verdictWords.deployed.label} before ${successorText(message)}` });
     case "failed":
       return failedStatus({ commit, hasFailed: hasFailed === true }, message);
     case "rolledBack":
@@ -91,18 +95,18 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
       return leftStatus(fate, now);
     case "unrelated":
       return commitState("error", {
-        opening: `Replaced by ${now}; the git host does not tell whether that contains this commit`,
+        opening: `${replaced}; the git host does not tell whether that contains this commit`,
       });
     case "removed":
       return commitState("error", { opening: "GitRepo deleted before this commit was deployed" });
     case "gone":
-      return commitState("success", { opening: "No longer deployed" });
+      return commitState("success", { opening: verdictWords.switched.label });
     case "crowdedOut":
       return commitState("pending", {
-        opening: `Replaced by ${now}; more than ${limits.replacedMax} commits wait. The newest commit will show the outcome`,
+        opening: `${replaced}; more than ${limits.replacedMax} commits wait. The newest commit will show the outcome`,
       });
     case "unreported":
-      return commitState("error", { opening: "No longer reported" });
+      return commitState("error", { opening: verdictWords.unreported.label });
   }
 }
 
@@ -110,8 +114,8 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
 function failedStatus({ commit, hasFailed }: { commit: string; hasFailed: boolean }, message: Message): CommitState {
   const now = currentShortSha(message);
   const hasOnlyDrifted = message.rollout.failure?.isDrift === true && !hasFailed;
-  if (hasOnlyDrifted) return commitState("failure", { opening: `Deployed with ${now}, ${driftText(message.rollout)}` });
-  const showsStandingFailure = standingOpening(message) !== "" && (hasFailed || !isBeforeCause(commit, message));
+  if (hasOnlyDrifted) return commitState("failure", { opening: `${deployedWithText(now)}, ${driftText(message.rollout)}` });
+  const showsStandingFailure = standingFailureIn(message) !== undefined && (hasFailed || !isBeforeCause(commit, message));
   if (showsStandingFailure) return statusDescription(asSeenBy(commit, message));
   return commitState("failure", {
     opening: hasFailed ? `Rollout failed; replaced by ${now}` : `${now}, which contains this commit, failed`,
@@ -128,10 +132,11 @@ export function lostLinesStatus(
   fate: "reverted" | "replaced" | "unconfirmed",
   { by, running }: { readonly by: string; readonly running: string },
 ): CommitState {
-  if (fate !== "unconfirmed")
-    return commitState("failure", { opening: `${fate === "reverted" ? "Reverted" : "Failed, and replaced"} by ${by}` });
+  const { reverted, failed, replaced, unconfirmed } = verdictWords;
+  if (fate === "reverted") return commitState("failure", { opening: `${reverted.label} by ${by}` });
+  if (fate === "replaced") return commitState("failure", { opening: `${failed.label}, and ${lowered(replaced.label)} by ${by}` });
   const subject = running === "" ? "what runs" : `${running} runs, and`;
-  return commitState("error", { opening: `Not confirmed: ${subject} may no longer have this change` });
+  return commitState("error", { opening: `${unconfirmed.label}: ${subject} may no longer have this change` });
 }
 
 /** The status of a commit that Fleet has left after a force-push, or for another branch or pin. */
@@ -148,15 +153,15 @@ function successorText({ event, commit }: Message): string {
 
 /** `Rolled back to 1d0c3e2 on 40/40 clusters`. */
 function rolledBack(message: Message): string {
-  return `Rolled back to ${currentShortSha(message)} ${onClusters(message, "on")}`;
+  return `${verdictWords.rolledBack.label} to ${currentShortSha(message)} ${onClusters(message, "on")}`;
 }
 
 function deployed(message: Message): Sentence {
   const { rollout } = message;
   return {
     opening: rollout.changed
-      ? `Deployed ${onClusters(message, "to")}`
-      : `No changes; ${countReady(rollout)}${offlineText(rollout)}`,
+      ? `${verdictWords.deployed.label} ${onClusters(message, "to")}`
+      : `${verdictWords.unchanged.label}; ${countReady(rollout)}${offlineText(rollout)}`,
   };
 }
 

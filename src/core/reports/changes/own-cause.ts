@@ -3,15 +3,16 @@ import { splitHint } from "../../fleet/errors/read-error.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { reportedRollout } from "../../message/compose.ts";
 import { cutToCause } from "../../message/errors/cut-to-cause.ts";
-import { failureSentence } from "../../message/sentences/failure-sentence.ts";
 import type { MessageRollout } from "../../message/message.ts";
 import { progress } from "../../message/sentences/progress.ts";
 import type { Entry, OwnCause } from "../../pull-requests/entry.ts";
 import { type Ledger, bundlesOf, hasLeft, isOpen, withDetails, withEntries } from "../../pull-requests/ledger.ts";
 import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { oneLine } from "../../text/one-line.ts";
-import { withoutRestarts } from "../../verdict/reasons/pod-cause-text.ts";
+import { withoutRestarts } from "../../released/pod-cause.ts";
 import { ownClusters } from "../../pull-requests/own-clusters.ts";
+import { storeCause } from "../../released/cause.ts";
+import { failureCause } from "../../message/sentences/failure-sentence.ts";
 
 const causeMax = 240;
 
@@ -39,8 +40,8 @@ function causeNow(entry: Entry, rollout: Rollout, isShown: boolean): OwnCause | 
   const hasFailedNow =
     word === "failed" && commit === rollout.key.commit && failure === undefined && rollout.awaitsCause !== true;
   if (bundle === undefined && !(hasFailedNow && verdict.failure !== null)) return undefined;
-  const text = (verdict.failure === null ? progress(verdict) : failureSentence(verdict)).reason;
-  return text ? { text: causeLine(text) } : undefined;
+  const cause = verdict.failure === null ? progress(verdict).cause : failureCause(verdict.failure);
+  return cause && { text: causeLine(storeCause(cause)) };
 }
 
 /** The entry's bundle that is in trouble now. A bundle with a fault of Pods is preferred, as that explains the most. */

@@ -2,14 +2,14 @@ import { traitsOf } from "../../destination/traits.ts";
 import { overwrittenText } from "../../message/comment/bundle-waits.ts";
 import { pendingAfterMs } from "../../message/status/pending-from.ts";
 import { isConfirming, progress } from "../../message/sentences/progress.ts";
-import type { Sentence } from "../../message/sentences/sentence.ts";
+import { type Sentence, causeIn, storedWaitOf } from "../../message/sentences/sentence.ts";
 import { type Rule, marksByApp } from "../../notification/rule.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import type { OwnWait } from "../../pull-requests/entry-state.ts";
 import { type Ledger, changesNoBundle, hasLeft, isReplacedByTroubled, withEntries } from "../../pull-requests/ledger.ts";
 import { said } from "../../pull-requests/words.ts";
 import { slowStartMs } from "../../verdict/bundles/bundle-trouble.ts";
-import { isPodCause, withoutCounts } from "../../verdict/reasons/pod-cause-text.ts";
+import { isPodCause, withoutCounts } from "../../released/pod-cause.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import type { Draft, Pass } from "../pass.ts";
 import { waitingTimes } from "../waiting.ts";
@@ -42,8 +42,8 @@ export function withOwnWaits(ledger: Ledger, { rule, rollout, journal, now }: Wa
     const mayBeDue = joinsLongWait || entry.details.cause?.podFault !== undefined || now >= dueMs(entry, rollout);
     const sentence = isWaiting(entry, rule) && mayBeDue ? waitSentence(entry, { ledger, rollout }, now) : undefined;
     if (sentence === undefined) return entry;
-    const { opening, names = [], count = names.length, reason = "" } = sentence;
-    const wait = { ms: now, opening, names, count, reason: causeLine(reason) };
+    const stored = storedWaitOf(sentence);
+    const wait = { ms: now, ...stored, reason: causeLine(stored.reason) };
     if (!joinsLongWait && !isNews(wait, entry, rollout)) return entry;
     const { ready, total } = verdictOn(entry, rollout).clusters;
     const state = { ...entry.state, wait, ready, total };
@@ -95,7 +95,7 @@ function waitSentence(
   const isSkipped = entry.bundles?.some((it) => targetBundles?.byName.get(it)?.isSkipped === true) === true;
   const verdict = verdictOn(entry, rollout);
   if (failure !== null && (isSkipped || !verdict.applied))
-    return { opening: "No outcome while Fleet cannot apply a later commit", reason: entry.details.cause?.text ?? "" };
+    return { opening: "No outcome while Fleet cannot apply a later commit", cause: causeIn(entry.details.cause?.text) };
   const { ready, total } = verdict.clusters;
   const isRelabelling = verdict.applied && verdict.waitingFor[0]?.code === "ClusterCommit";
   if (isRelabelling || (verdict.applied && ready === total && isConfirming(verdict))) return undefined;

@@ -11,7 +11,7 @@ import { wholeError } from "../../message/history/for-history.ts";
 import { placedClusters } from "../../message/history/placement.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { idOf, isEdited, isGreen, isOpen } from "../../pull-requests/ledger.ts";
-import { withoutCounts } from "../../verdict/reasons/pod-cause-text.ts";
+import { withoutCounts } from "../../released/pod-cause.ts";
 import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { runningImages, versionsOnCluster } from "../../verdict/bundles/running-images.ts";
 import { type Stamp, readDigest, writeStamp } from "../../verdict/bundles/stamp.ts";

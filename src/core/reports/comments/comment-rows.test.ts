@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { sampleEntry } from "../../../../test/samples/landings.ts";
 import type { CommentRow } from "../../message/comment/comment-row.ts";
-import { stateLabel } from "../../message/comment/comment-words.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import type { EntryState } from "../../pull-requests/entry-state.ts";
@@ -12,6 +11,7 @@ import { newDeliveryState, openStream } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { commentRows } from "./comment-rows.ts";
 import { rowOf } from "./rollout-row.ts";
+import { stateLabel } from "../../message/comment/row-verdict.ts";
 
 const repo = "https://github.com/acme/shop";
 const message = { ...sampleMessage("GitRepoReady"), commit: "c9" };

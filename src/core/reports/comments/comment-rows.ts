@@ -12,7 +12,7 @@ import { sharesComment } from "../../delivery/stream/shares-comment.ts";
 import type { DeliveryState } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { rowWithWord, withOwnChange } from "./own-row.ts";
-import { headlineOf, keptHeadline, rowOf } from "./rollout-row.ts";
+import { detailOf, keptDetail, rowOf } from "./rollout-row.ts";
 import { isRemovalRow } from "../../delivery/stream/rows.ts";
 
 /**
@@ -44,14 +44,14 @@ export function commentRows(
   // This stream's row may have shown progress before the bundles proved unchanged. It is removed, unless it is the only row.
   if (impact === "none" && stream.rule?.unchanged === "skip" && others.length > 0) return others.sort(byName);
   const seen = asSeenByPullRequest(pullRequest, message);
-  const latest = { ...rowOf(message), changed: seen.rollout.changed, headline: headlineOf(seen) };
+  const latest = { ...rowOf(message), changed: seen.rollout.changed, detail: detailOf(seen) };
   const own = said === undefined ? latest : rowWithWord({ impact, state: said }, latest, stream.deployedRow);
   return [...finished(own ?? latest, stream, pullRequest.copiedAs), ...others].sort(byName);
 }
 
 function asRemoved(row: CommentRow): CommentRow {
   const isRemoving = row.state === "deployed" && row.changed && isRemovalRow(row);
-  return isRemoving ? { ...row, state: "removed", headline: keptHeadline(row) } : row;
+  return isRemoving ? { ...row, state: "removed", detail: keptDetail(row) } : row;
 }
 
 /** False for a state that the sibling stream would not write itself. Nothing would correct that row later. */

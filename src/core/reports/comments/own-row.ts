@@ -1,12 +1,8 @@
-import { limits } from "../../limits.ts";
 import { overwrittenText } from "../../message/comment/bundle-waits.ts";
-import type { CommentRow } from "../../message/comment/comment-row.ts";
-import { gitRepoName, waitOf, waitingOpening } from "../../message/comment/comment-words.ts";
+import { type CommentRow, type RowDetail, waitOf, waitingDetail } from "../../message/comment/comment-row.ts";
+import { gitRepoName } from "../../message/comment/comment-words.ts";
 import type { NamedPullRequest } from "../../message/message.ts";
-import { shortSha } from "../../message/sentences/names.ts";
-import { offlineText } from "../../message/sentences/progress.ts";
 import { namesText } from "../../message/pull-request-view.ts";
-import { writeSentence } from "../../message/sentences/sentence.ts";
 import { moveOutOf } from "../../pull-requests/bundle-folders.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import type { EntryState, Moment } from "../../pull-requests/entry-state.ts";
@@ -21,6 +17,7 @@ import {
 } from "../../pull-requests/ledger.ts";
 import type { BundleFacts } from "../../verdict/rollout.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
+import { type Sentence, causeIn, waitSentenceOf } from "../../message/sentences/sentence.ts";
 
 // A stream's row is about its newest commit. These functions make it show the state of one pull request.
 
@@ -33,7 +30,7 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
   const words = { changed: impactOf(told) === "own", sharedWith: namesText(state.sharedWith), by: namesText(state.by) };
   if (latest.state === "removed") return latest;
   if (isHeldUpByJob(told)) {
-    const why = { failureMessage: state.jobError ?? "", ...(state.by === undefined && { headline: "Held up" }) };
+    const why = { failureMessage: state.jobError ?? "", detail: { kind: "heldUp", isByChange: false } } as const;
     return { ...rowAt(state, latest), ...words, state: "failed", ready: 0, ...why };
   }
   if (!isOpen(state) || state.failure !== undefined) {
@@ -41,9 +38,9 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
     return { ...closedRow(state, latest), ...words, owners, changes };
   }
   if (latest.state === "inProgress") {
-    // If the newer commit fails too, this comment is not edited again. So the headline must stay true in that case.
-    const overtaken = word === "open" ? undefined : `${shortSha(commit)} failed; Fleet went on to another commit`;
-    return { ...latest, changed: words.changed, headline: latest.headline ?? overtaken };
+    // If the newer commit fails too, this comment is not edited again. So the label must stay true in that case.
+    const overtaken = word === "open" ? undefined : ({ kind: "overtaken", commit } as const);
+    return { ...latest, changed: words.changed, detail: latest.detail ?? overtaken };
   }
   if (latest.state !== "failed") return null;
   // Another change is blamed for the failure. Without a row, the comment would turn green for the other stages.
@@ -51,7 +48,7 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
   return {
     ...latest,
     ...words,
-    headline: word === "failed" ? undefined : (latest.headline ?? "Held up by another change's failure"),
+    detail: word === "failed" ? undefined : (latest.detail ?? { kind: "heldUp", isByChange: true }),
   };
 }
 
@@ -66,7 +63,7 @@ function closedRow(state: EntryState, latest: CommentRow): CommentRow {
   const { count: offline = 0, names: offlineNames = [] } = state.offline ?? {};
   const row = rowAt(state, latest);
   if (failure !== undefined)
-    return { ...row, state: "failed", ...failure, ...(word === "heldUp" && { headline: "Failing since before this commit" }) };
+    return { ...row, state: "failed", ...failure, ...(word === "heldUp" && { detail: { kind: "standing", change: "open" } }) };
   if (departure !== undefined) {
     const left = { ...row, commit: departure.from, rolledBackTo: commit };
     if (departure.how === "rollback") return { ...left, state: "rolledBack" };
@@ -74,14 +71,19 @@ function closedRow(state: EntryState, latest: CommentRow): CommentRow {
   }
   if (word === "reverted" || word === "unconfirmed") return { ...row, state: word, isUnderWay };
   if (crash !== undefined)
-    return { ...row, state: "inProgress", ready: 0, podFault: crash.fault, headline: waitingOpening + crash.text, hasRun: true };
+    return { ...row, state: "inProgress", ready: 0, podFault: crash.fault, detail: waitingFor(crash.text), hasRun: true };
   if (word === "changed") return { ...row, state: "replaced", remarks: { isSuperseded } };
   return {
     ...row,
     state: "deployed",
     remarks: { changedSince, failingBeside },
-    ...(offline > 0 && { headline: `Deployed${offlineText({ clusters: { offline, offlineNames } })}` }),
+    ...(offline > 0 && { detail: { kind: "offline", names: offlineNames } }),
   };
+}
+
+/** The detail of a row that says only its cause, which is a text of `storeCause`. */
+function waitingFor(cause: string): RowDetail {
+  return waitingDetail({ opening: "", cause: causeIn(cause) });
 }
 
 /** Narrows a stream's row to one pull request. Only a pull request in `owners` gets `changes` and `isAlarming`. */
@@ -120,13 +122,13 @@ function withOwnWait(row: CommentRow, { bundleWaits, ledger }: StreamState, entr
   const { bundles, cameWith } = entry;
   const { wait, word, ready, total } = entry.state;
   const isWaiting = waitOf(row) !== undefined;
-  const saying = (text: string) => ({ ...row, headline: waitingOpening + text, workloadUrl: undefined });
-  if (isWaiting && word === "open" && isReplacedByTroubled(entry, ledger)) return saying(overwrittenText);
+  const saying = (sentence: Sentence) => ({ ...row, detail: waitingDetail(sentence), workloadUrl: undefined });
+  if (isWaiting && word === "open" && isReplacedByTroubled(entry, ledger)) return saying({ opening: overwrittenText });
   const ofBundle = isWaiting ? bundleWaits?.find((it) => bundles?.includes(it.bundle)) : undefined;
   const counts = wait && bundles && { ready, total };
-  if (ofBundle !== undefined) return { ...row, ...counts, headline: ofBundle.headline, workloadUrl: ofBundle.workloadUrl };
+  if (ofBundle !== undefined) return { ...row, ...counts, detail: ofBundle.detail, workloadUrl: ofBundle.workloadUrl };
   const isOwn = isWaiting && (bundles === undefined || row.commit === cameWith);
-  return wait === undefined || isOwn ? row : { ...saying(writeSentence(wait, limits.summaryMax)), ready, total };
+  return wait === undefined || isOwn ? row : { ...saying(waitSentenceOf(wait)), ready, total };
 }
 
 /** Shows what was wrong with the entry's own change. The stream's row may be about a later commit, or about another bundle. */
@@ -134,7 +136,7 @@ function withOwnCause(row: CommentRow, entry: Entry | undefined): CommentRow {
   if (entry?.details.cause === undefined) return row;
   const { text, podFault } = entry.details.cause;
   const { word, commit, ready, total, jobError } = entry.state;
-  if (row.state === "inProgress") return podFault === undefined ? row : { ...row, podFault, headline: waitingOpening + text };
+  if (row.state === "inProgress") return podFault === undefined ? row : { ...row, podFault, detail: waitingFor(text) };
   if (row.state !== "failed") return { ...row, formerCause: text };
   const isOfUnappliedCommit = word === "failed" && jobError === undefined && row.failed === 0 && row.commit !== commit;
   return isOfUnappliedCommit ? { ...row, commit, ready, total, failed: total - ready, failureMessage: text } : row;
@@ -176,5 +178,5 @@ function withMovesOut(row: CommentRow, entry: Entry | undefined): CommentRow {
   });
   if (gone[0] === undefined) return row;
   const apps = { ...row.apps, commit: row.commit, listed: gone.map((it) => it.app), more: undefined };
-  return { ...row, state: "removed", headline: "Uninstalled", apps, moves: gone.map((it) => it.move) };
+  return { ...row, state: "removed", apps, moves: gone.map((it) => it.move) };
 }

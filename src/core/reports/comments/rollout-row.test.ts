@@ -6,9 +6,9 @@ import { sampleMessage } from "../../message/sample-message.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";
 import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { stateLabel } from "../../message/comment/comment-words.ts";
 import { withOwnChange } from "./own-row.ts";
 import { rowOf } from "./rollout-row.ts";
+import { stateLabel } from "../../message/comment/row-verdict.ts";
 
 const { failure } = sampleMessage("GitRepoFailed").rollout;
 const allOfOneCluster = ["a", "b", "c"].map((bundle) => ({ cluster: "c1", bundle, message: "" }));
@@ -50,7 +50,7 @@ test("a row is alarming only for its owner, and only if its own target asks for 
 
 test("a removed GitRepo names the bundles whose resources stay", () => {
   const rollout = changing("", { removed: [{ name: "db", keepsResources: true }, { name: "web" }], removedCount: 2 });
-  expect(rowOf(sampleMessage("GitRepoRemoved", { rollout })).headline).toBe("Removed; no longer managed: db");
+  expect(stateLabel(rowOf(sampleMessage("GitRepoRemoved", { rollout })))).toBe("⚠️ Removed; no longer managed: db");
 });
 
 test("a row's error names its bundle, or what a failed Job has uninstalled", () => {

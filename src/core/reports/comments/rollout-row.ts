@@ -1,11 +1,9 @@
 import { limits } from "../../limits.ts";
-import { waitingHeadline } from "../../message/comment/bundle-waits.ts";
-import { type CommentRow, failureCells } from "../../message/comment/comment-row.ts";
+import { type CommentRow, type RowDetail, failureCells, waitingDetail } from "../../message/comment/comment-row.ts";
 import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
-import { listNames } from "../../message/sentences/names.ts";
-import { offlineText } from "../../message/sentences/progress.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
-import { standingOpening } from "../../message/sentences/standing-failure.ts";
+import { standingFailureIn } from "../../message/sentences/standing-failure.ts";
+import { progress } from "../../message/sentences/progress.ts";
 
 const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
   GitRepoReady: "deployed",
@@ -16,7 +14,7 @@ const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
 
 export function rowOf(message: Message): CommentRow {
   const { clusters, failure, changed } = message.rollout;
-  const headline = headlineOf(message);
+  const detail = detailOf(message);
   return {
     gitRepo: `${message.gitRepo.namespace}/${message.gitRepo.name}`,
     target: message.target,
@@ -29,28 +27,29 @@ export function rowOf(message: Message): CommentRow {
     ...failureCells(message.rollout),
     changed,
     updatedMs: message.createdMs,
-    ...(headline !== undefined && { headline }),
+    ...(detail && { detail }),
     ...(failure?.isDrift && { isDrift: true }),
     ...ownersIn(message),
     ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0], apps: message.apps }),
   };
 }
 
-/** The text for a row that must say more than its state, such as what the rollout waits for. */
-export function headlineOf(message: Message): string | undefined {
+/** The value of `CommentRow.detail`. */
+export function detailOf(message: Message): RowDetail | undefined {
   const { event, rollout } = message;
-  if (event === "GitRepoWaiting") return waitingHeadline(rollout);
-  if (event === "GitRepoRemoved") return keptHeadline(rollout);
-  if (event === "GitRepoReady" && rollout.clusters.offline > 0) return `Deployed${offlineText(rollout)}`;
-  return standingOpening(message) || undefined;
+  if (event === "GitRepoWaiting") return waitingDetail(progress(rollout));
+  if (event === "GitRepoRemoved") return keptDetail(rollout);
+  if (event === "GitRepoReady" && rollout.clusters.offline > 0)
+    return { kind: "offline", names: rollout.clusters.offlineNames.slice(0, limits.namesInDescriptionMax) };
+  const standing = standingFailureIn(message);
+  return standing && { kind: "standing", ...standing };
 }
 
 /** With `keepResources`, Fleet leaves a bundle's resources running when its GitRepo or target goes. */
-export function keptHeadline({ changes }: Pick<MessageRollout, "changes">): string | undefined {
-  const kept = changes?.removed.filter((it) => it.keepsResources).map((it) => it.app?.name ?? it.name) ?? [];
-  if (kept.length === 0) return undefined;
-  if (kept.length === changes?.removedCount) return "No longer managed; its resources stay";
-  return `Removed; no longer managed: ${listNames(kept, kept.length)}`;
+export function keptDetail({ changes }: Pick<MessageRollout, "changes">): RowDetail | undefined {
+  const names = changes?.removed.filter((it) => it.keepsResources).map((it) => it.app?.name ?? it.name) ?? [];
+  if (names.length === 0) return undefined;
+  return names.length === changes?.removedCount ? { kind: "kept" } : { kind: "kept", names };
 }
 
 /** The values of `CommentRow.owners` and `changes`. */

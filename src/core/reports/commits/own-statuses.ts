@@ -9,6 +9,7 @@ import { changesNoBundle, copiedAs, hasLeft, hasWord, isOpen, mayHaveChanged, na
 import { verdictOn } from "../changes/own-cause.ts";
 import { isAskedFor } from "../changes/pull-request-news.ts";
 import type { Draft } from "../pass.ts";
+import { verdictWords } from "../../message/sentences/verdict-words.ts";
 // With `scope: apps`, a stream still follows the whole GitRepo, which gives the order and the messages. But the status of a
 // commit comes from the commit's entry in the ledger. Only a commit that the ledger does not know gets the whole GitRepo's
 // outcome.
@@ -64,7 +65,7 @@ function idleStatus(commit: string, { rule, rollout, journal, ledger }: Sources)
 
 /** Even a commit that is skipped may show something: a failed Job holds a change up before Fleet can show that it is none. */
 function noChanges(isSkipped: boolean): OwnStatus {
-  return { state: "success", description: "No changes", over: isSkipped ? "unsuccessful" : "unlessSuccess" };
+  return { state: "success", description: verdictWords.unchanged.label, over: isSkipped ? "unsuccessful" : "unlessSuccess" };
 }
 
 /** What the journal notes of a commit that has got this status. */

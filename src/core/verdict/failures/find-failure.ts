@@ -1,4 +1,3 @@
-import { rewordForHelmOp } from "../../fleet/helm-op.ts";
 import { limits } from "../../limits.ts";
 import type { Alarm } from "../alarm.ts";
 import { blameOf, standingOf } from "./blame.ts";
@@ -15,6 +14,8 @@ import type { Failure, Reason } from "../rollout.ts";
 import { laterFailure } from "./standing-failure.ts";
 import type { Tally } from "../clusters/tally-clusters.ts";
 import { reasonsOf } from "../reasons/waits.ts";
+import { storeCause } from "../../released/cause.ts";
+import { termsOf } from "../../fleet/helm-op.ts";
 
 /**
  * Finds a problem that Fleet will not fix by itself, or has not fixed within its grace (fleet-facts §2.3); null if there is none.
@@ -76,7 +77,7 @@ function rankOf({ assignment: { health } }: JudgedDeployment): number {
 }
 
 function deadlineFailure({ view }: Scope, reason: Reason): Failure & Caused {
-  return { kind: "deadline", message: rewordForHelmOp(view.gitRepo.name, overdueSentence(reason)), clusters: [] };
+  return { kind: "deadline", message: overdueSentence(reason, termsOf(view.gitRepo.name)), clusters: [] };
 }
 
 function refusal({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Failure | null {
@@ -97,7 +98,11 @@ function bundleFailures({ view, memory, timing }: Scope, alarm: Alarm): readonly
     if (code !== "BundleError" || labelledMs === Infinity || !alarm.passed(graceEndMs(health, errorMs, { timing, memory })))
       return [];
     const blame = blameOf(assignment, { changedBy, sinceMs: errorMs }, memory);
-    const failure: Failure = { kind: "bundle", message: `${view.bundles.get(uid)?.name}: ${message}`, clusters: [] };
+    const failure: Failure = {
+      kind: "bundle",
+      message: storeCause({ bundle: view.bundles.get(uid)?.name, text: message }),
+      clusters: [],
+    };
     return [blame.standingSinceMs === Infinity ? failure : { ...failure, ...standingOf([{ ...blame, changedBy }], memory) }];
   });
 }

@@ -3,9 +3,13 @@ import type { ModifiedResource } from "../../fleet/patched-fields.ts";
 import type { JudgedDeployment } from "../clusters/judged.ts";
 import type { Remedy } from "../rollout.ts";
 
-export const remedyAdvice =
-  "Fleet can ignore these fields. That suits fields that a controller owns, such as an autoscaler or a webhook. " +
-  "It does not suit a person's edit: undo that, or commit it. A path to a list covers the whole list.";
+export const remedySentences = [
+  "Fleet can ignore these fields.",
+  "That suits fields that a controller owns, such as an autoscaler or a webhook.",
+  "It does not suit a person's edit: undo that, or commit it.",
+  "A path to a list covers the whole list.",
+];
+export const remedyAdvice = remedySentences.join(" ");
 
 /** The YAML is limited because messages and rows store it. Fleet shows the remaining fields once the listed ones are ignored. */
 const yamlMax = 1_500;

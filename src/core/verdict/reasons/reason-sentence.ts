@@ -1,19 +1,38 @@
-import { reasonCodes } from "./reason-codes.ts";
+import { type Terms, gitTerms } from "../../fleet/helm-op.ts";
+import { storeCause } from "../../released/cause.ts";
 import type { Reason } from "../rollout.ts";
+import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
 
-/** `C  shop-web on c7: the agent has not applied the new content`: one line without Fleet's own message. */
-export function reasonSentence({ code, bundle, cluster }: Reason): string {
-  const { part, sentence } = reasonCodes[code];
+/** The sentences that differ for a HelmOp, before and after the deadline. It has no Job and no branch. */
+const ofHelmOp: Readonly<Partial<Record<ReasonCode, string>>> = {
+  NoCommit: "Fleet has not seen a version yet",
+  NotAccepted: "Fleet does not accept the HelmOp",
+  GenerationNotObserved: "Fleet has not looked at the HelmOp's latest change",
+  JobNotSeen: "Fleet has made no Bundle with the version",
+  Modified: "live resources differ from the version",
+  NoBundles: "the version brought no bundles",
+  BundlesElsewhere: "the Bundle is not seen: it was deleted, or is in another shard",
+  NoTargets: "no cluster matches the HelmOp",
+  BundleCommit: "the bundle still has another version",
+  BundlePartitions: "Fleet has stopped at a partition, and does not show whether the version changes this cluster",
+  ClusterCommit: "the cluster's BundleDeployment still has another version",
+};
+
+function wordsFor(code: ReasonCode, { source }: Terms): { readonly sentence: string; readonly overdue: string } {
+  const own = source === "HelmOp" ? ofHelmOp[code] : undefined;
+  return own === undefined ? reasonCodes[code] : { sentence: own, overdue: own };
+}
+
+/** `shop-web on c7: the agent has not applied the new content`: one line without Fleet's own message. */
+export function reasonSentence({ code, bundle, cluster }: Reason, terms = gitTerms): string {
   const about = [bundle, cluster].filter((it) => it !== "").join(" on ");
-  return `${part}  ${about === "" ? "" : `${about}: `}${sentence}`;
+  return `${about === "" ? "" : `${about}: `}${wordsFor(code, terms).sentence}`;
 }
 
 /**
  * `Fleet has not given the change to the cluster (bundle shop-web, cluster c7)`. Names no duration, so that the text of a failure
  * stays the same and is reported once.
  */
-export function overdueSentence({ code, bundle, cluster, message }: Reason): string {
-  const about = [bundle === "" ? "" : `bundle ${bundle}`, cluster === "" ? "" : `cluster ${cluster}`].filter((it) => it !== "");
-  const place = about.length === 0 ? "" : ` (${about.join(", ")})`;
-  return `${reasonCodes[code].overdue}${place}${message === "" ? "" : `: ${message}`}`;
+export function overdueSentence({ code, bundle, cluster, message }: Reason, terms = gitTerms): string {
+  return storeCause({ overdue: wordsFor(code, terms).overdue, bundle, cluster, text: message });
 }

@@ -2,6 +2,7 @@ import { limits } from "../../limits.ts";
 import type { Broken } from "../ready-rule/clause.ts";
 import { type ReasonCode, reasonCodes } from "../reasons/reason-codes.ts";
 import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import { storeCause } from "../../released/cause.ts";
 
 /** A relapse counts as a failure only after it has lasted this long: a short dip is not a crash loop. */
 const relapseMinMs = 60_000;
@@ -202,5 +203,7 @@ function followError(health: Fields, { isPermanent }: Finding, now: number): voi
 export function healthMessage({ code, message, errorMessage, brokenMs, isResourceError }: Health): string {
   if (errorMessage !== "") return errorMessage;
   const isProgress = code === "NotReady" && !isResourceError && message !== "" && Number.isFinite(brokenMs);
-  return isProgress ? `not ready since ${new Date(brokenMs).toISOString().slice(11, 16)} UTC: ${message}` : message;
+  return isProgress
+    ? storeCause({ notReady: { since: new Date(brokenMs).toISOString().slice(11, 16) }, text: message })
+    : message;
 }

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { dumpingErrors, quotingErrors } from "../../../../test/samples/fleet-errors.ts";
-import { bundleErrorLine } from "./error-text.ts";
-import { rereadSentence, rereadWholeError } from "./former-errors.ts";
-import { writeSentence } from "../sentences/sentence.ts";
+import { dumpingErrors, quotingErrors } from "../../../test/samples/fleet-errors.ts";
+import { rereadSentence, rereadWholeError } from "./error-texts.ts";
+import { writeSentence } from "../message/sentences/sentence.ts";
+import { bundleCause } from "../message/sentences/cause-text.ts";
 
 test.each(Object.entries({ ...quotingErrors, ...dumpingErrors }))("%s loses its value, wherever it was cut", (_, { text }) => {
   const message = text("zq7zq7 zq7");
-  const reason = bundleErrorLine({ bundle: "shop-web", message });
+  const cause = bundleCause({ bundle: "shop-web", message });
   for (let max = 60; max < 300; max += 1)
-    expect(rereadSentence(writeSentence({ opening: "1/1 clusters failed", names: ["c1"], reason }, max))).not.toContain("zq");
+    expect(rereadSentence(writeSentence({ opening: "1/1 clusters failed", names: ["c1"], cause }, max))).not.toContain("zq");
   expect(rereadWholeError(`shop-web on c1:\n${message}\n\nshop-db on c1, c2:\n${message}`)).not.toContain("zq");
 });
 

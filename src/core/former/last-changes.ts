@@ -1,4 +1,4 @@
-import type { LastChange, PastRollout, RolloutHistory } from "./rollout-history.ts";
+import type { LastChange, PastRollout, RolloutHistory } from "../history/rollout-history.ts";
 
 /**
  * Adds `lastChange` to a history that an earlier version wrote. Otherwise a monorepo's app would have no title until its next

@@ -1,5 +1,4 @@
-// A Pod's cause replaces Fleet's own message, and stored messages and rows have only that text. So only this file writes and
-// parses the format of the text; other files work with the fields.
+// A Pod's cause replaces Fleet's own message, so it is in event data and in stored state as one text. See cause.ts.
 
 /** `web crashes: exit code 1, 4 restarts (seen on berlin)`, in its parts. */
 interface SeenCause {
@@ -8,18 +7,18 @@ interface SeenCause {
   readonly seenOn?: string;
 }
 
-export function writeCause({ cause, seenOn }: Required<SeenCause>): string {
+export function writePodCause({ cause, seenOn }: Required<SeenCause>): string {
   return `${cause} (seen on ${seenOn})`;
 }
 
-/** Parses a text of `writeCause`. The caller must first remove any hint from the end of `text` (`splitHint`). */
-export function readCause(text: string): SeenCause {
+/** Parses a text of `writePodCause`. The caller must first remove any hint from the end of `text` (`splitHint`). */
+export function readPodCause(text: string): SeenCause {
   const ending = / \(seen on (\S+)\)$/.exec(text);
   return ending?.[1] === undefined ? { cause: text } : { cause: text.slice(0, ending.index), seenOn: ending[1] };
 }
 
 export function isPodCause(text: string): boolean {
-  return readCause(text).seenOn !== undefined;
+  return readPodCause(text).seenOn !== undefined;
 }
 
 /** Removes the count of restarts from a Pod's cause, which may be anywhere in `text`. */

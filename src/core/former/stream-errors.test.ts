@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
-import { sampleMessage } from "../../message/sample-message.ts";
-import { rowOf } from "../../reports/comments/rollout-row.ts";
-import { newStream } from "../stream/stream.ts";
-import { hasUnreadError } from "./stored-errors.ts";
-import { restoreStream, storeStream } from "./stored-stream.ts";
+import { sampleMessage } from "../message/sample-message.ts";
+import { rowOf } from "../reports/comments/rollout-row.ts";
+import { newStream } from "../delivery/stream/stream.ts";
+import { hasUnreadError } from "./stream-errors.ts";
+import { restoreStream, storeStream } from "../delivery/storage/stored-stream.ts";
+import { waitingDetail } from "../message/comment/comment-row.ts";
 
 const error = 'ConfigMap "web": metadata.labels: "zq7": must be no more than 63 characters';
 const sample = sampleMessage("GitRepoFailed");
@@ -16,7 +17,12 @@ const message = {
   },
   forHistory: { title: "", author: "", error: `shop-web on c1:\n${error}` },
 } as const;
-const row = { ...rowOf(message), failed: 1, headline: `Waiting: 0/1 clusters ready, 1 failing: c1: shop-web: ${error}` };
+const detail = waitingDetail({
+  opening: "0/1 clusters ready, 1 failing",
+  names: ["c1"],
+  cause: { bundle: "shop-web", text: error },
+});
+const row = { ...rowOf(message), failed: 1, detail };
 const identity = {
   notification: { kind: "Notification", namespace: "fleet-default", name: "all" },
   destination: "hook",

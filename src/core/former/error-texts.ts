@@ -1,6 +1,5 @@
-import { deploymentSourceOf } from "../../fleet/errors/error-source.ts";
-import { readError, safeText } from "../../fleet/errors/read-error.ts";
-import { reasonCodes } from "../../verdict/reasons/reason-codes.ts";
+import { deploymentSourceOf } from "../fleet/errors/error-source.ts";
+import { readError, safeText } from "../fleet/errors/read-error.ts";
 
 /*
  * Versions up to 18933d9d stored Fleet's errors unfiltered, inside Signalman's sentences. This file filters those stored texts.
@@ -29,6 +28,15 @@ const ownReason = new RegExp(
   ].join("|")})`,
 );
 
+/** The missed deadlines that name neither a bundle nor a cluster. */
+const overdueSentences: ReadonlySet<string> = new Set([
+  "Fleet has not looked at the GitRepo's latest change",
+  "Fleet has not taken up the forced sync",
+  "the Job that applies the commit has not ended",
+  "Fleet has made no Job for the commit",
+  "the commit brought no bundles",
+  "a cluster has no BundleDeployment yet",
+]);
 /** The openings of failures that come from a poll, a Job or Fleet's controller. These never see a Secret's values. */
 const beforeClusters = /^Fleet (?:could not apply this|uninstalled |cannot update a bundle)/;
 
@@ -36,11 +44,7 @@ const beforeClusters = /^Fleet (?:could not apply this|uninstalled |cannot updat
 export function rereadClusterError(text: string): string {
   const start = ownStart.exec(text)?.[0] ?? "";
   const error = text.slice(start.length);
-  return start + safeText(error, !ownReason.test(error) && !isOverdueSentence(error));
-}
-
-function isOverdueSentence(text: string): boolean {
-  return Object.values(reasonCodes).some((it) => it.overdue === text);
+  return start + safeText(error, !ownReason.test(error) && !overdueSentences.has(error));
 }
 
 /** Filters a stored sentence of the form `opening: names: reason`, as `writeSentence` writes it. */

@@ -1,8 +1,9 @@
-import { safeText } from "../../fleet/errors/read-error.ts";
-import type { CommentRow } from "../../message/comment/comment-row.ts";
-import { rereadClusterError, rereadSentence, rereadWholeError } from "../../message/errors/former-errors.ts";
-import type { Message } from "../../message/message.ts";
-import type { StreamState } from "../stream/stream.ts";
+import { safeText } from "../fleet/errors/read-error.ts";
+import type { CommentRow } from "../message/comment/comment-row.ts";
+import { rereadClusterError, rereadSentence, rereadWholeError } from "./error-texts.ts";
+import type { Message } from "../message/message.ts";
+import type { StreamState } from "../delivery/stream/stream.ts";
+import { detailIn, headlineOf } from "./row-headline.ts";
 
 type WithErrors = Pick<StreamState, "queue" | "unanswered" | "row" | "deployedRow" | "gate" | "shownText">;
 
@@ -65,12 +66,12 @@ function rereadMessage(message: Message): Message {
  * failed clusters, or by a message that names an overdue cluster.
  */
 function rereadRow(row: CommentRow): CommentRow {
-  const { failed, failureMessage, headline } = row;
+  const { failed, failureMessage, detail } = row;
   const isOfCluster = failed > 0 || /[( ]cluster [^)]+\)/.test(failureMessage);
-  const waiting = /^Waiting: (.*)/s.exec(headline ?? "")?.[1];
+  const waiting = detail?.kind === "waiting" ? headlineOf(row)?.slice("Waiting: ".length) : undefined;
   return {
     ...row,
     failureMessage: isOfCluster ? rereadClusterError(failureMessage) : safeText(failureMessage, false),
-    ...(waiting !== undefined && { headline: `Waiting: ${rereadSentence(waiting)}` }),
+    ...(waiting !== undefined && { detail: detailIn(`Waiting: ${rereadSentence(waiting)}`, row) }),
   };
 }
