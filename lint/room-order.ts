@@ -41,6 +41,8 @@ const innerRooms: Readonly<Record<string, readonly string[]>> = {
     "origins",
     "events",
     "apps",
+    "gates.ts",
+    "report.ts",
     "after-send.ts",
   ],
 };

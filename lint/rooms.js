@@ -97,6 +97,9 @@ const coreIsPure = {
   },
 };
 
+/** The files that decide which message a verdict gets. */
+const deciders = /^src\/core\/reports\/(?:commits\/consider(?:-gate)?|origins\/concerned|apps\/report-apps)\.ts$/;
+
 /** Returns the reason why `path` may not import `target`, or null if it may. */
 function forbidden(path, target) {
   const room = path.split("/")[1];
@@ -113,6 +116,8 @@ function forbidden(path, target) {
   if (room !== "core") return forbiddenEdge(room, targetRoom);
   if (targetRoom !== "core")
     return `core/ imports nothing from ${targetRoom}/; declare a type in core/ and let the edge satisfy it`;
+  if (deciders.test(target) && !path.startsWith("src/core/reports/"))
+    return "a verdict enters core/reports in one place; call `report` of core/reports/report.ts";
   return forbiddenInCore(coreRoomOf(path), coreRoomOf(target));
 }
 

@@ -25,7 +25,7 @@ import { noteIdlePoll } from "./verdict/tracking/track.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { takeOpenBundles } from "./reports/events/bundle-news.ts";
 import type { WatchedSpan } from "./gate/sight.ts";
-import { takeWatched } from "./reconcile/decide-gate.ts";
+import { takeWatched } from "./reports/gates.ts";
 import { decideTouched } from "./reconcile/decide-touched.ts";
 import {
   type NotificationChange,

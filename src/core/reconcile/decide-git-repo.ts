@@ -1,13 +1,10 @@
-import { reportApps } from "../reports/apps/report-apps.ts";
 import { reportBehind } from "../reports/events/behind-news.ts";
 import { asksForBundles, forgetBundles, reportBundles } from "../reports/events/bundle-news.ts";
 import { withAppNames } from "../state/app-names.ts";
 import type { CoreEffect } from "../state/core-effect.ts";
 import { type CoreState, recheckRules } from "../state/core-state.ts";
-import { considerConcerned } from "../reports/origins/concerned.ts";
 import { cancelRelabellingWakes } from "./await-more.ts";
-import { decideGate, gateTimeFor } from "./decide-gate.ts";
-import { healthyForMsOf } from "../gate/gate-times.ts";
+import { gateTimeFor } from "../reports/gates.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
@@ -26,12 +23,12 @@ import { restoredMemory } from "../state/restored-memory.ts";
 import { storeMemory } from "../verdict/tracking/stored-memory.ts";
 import { type RolloutMemory, newMemory } from "../verdict/tracking/track.ts";
 import { Judging } from "./judging.ts";
-import type { Rollout } from "../verdict/rollout.ts";
 import { noteStageHistories, withStageHistories } from "../active-rules/stage-histories.ts";
 import { dropStandIns, trackWithStandIns } from "./deleted-bundles.ts";
 import { followUntargeted } from "./untargeted.ts";
 import { reportUntargeted } from "../reports/apps/untargeted-news.ts";
 import { asksForApps } from "../delivery/stream/told-apps.ts";
+import { report } from "../reports/report.ts";
 
 /**
  * The pause between two verdicts on a GitRepo, for each full hundred of its BundleDeployments: 50 ms for 1,000 clusters. A
@@ -96,7 +93,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     const gate = gateTimeFor(state, { rule, rules, rollout });
     const pass = { rule, rollout, memory: kept, knowledge, judgement, view, gate, eachCluster };
     const ofApps = whole === judgement ? rollout : whole.rollout;
-    const considered = passToStreams(state, { ...pass, rules, division, ofApps }, now);
+    const considered = report(state, { ...pass, rules, division, ofApps }, now);
     kept = "";
     effects.push(...considered.effects);
     state.isReportDue ||= considered.isReportDue;
@@ -128,20 +125,6 @@ function follow(
 
 function pauseMsOf({ bundleDeployments }: GitRepoView): number {
   return Math.floor(bundleDeployments.size / 100) * judgePauseMs;
-}
-
-type Judged = Parameters<typeof decideGate>[1] &
-  Parameters<typeof considerConcerned>[1] & {
-    /** The verdict on all clusters of the target. `rollout` may count only those of some stages. */
-    readonly ofApps: Rollout;
-  };
-
-/** Passes a verdict to a rule's streams. The apps come after the GitRepo's stream, whose journal and ledger they read. */
-function passToStreams(state: CoreState, judged: Judged, now: number): ReturnType<typeof considerConcerned> {
-  if (healthyForMsOf(judged.rule) > 0) return decideGate(state, judged, now);
-  const { wakeAtMs, isReportDue, effects } = considerConcerned(state, judged, now);
-  const ofApps = reportApps(state.delivery, { ...judged, rollout: judged.ofApps }, now);
-  return { wakeAtMs: Math.min(wakeAtMs, ofApps.wakeAtMs), isReportDue, effects: [...effects, ...ofApps.effects] };
 }
 
 /** The GitRepo's rules that are not muted. Histories come last, because they show what the gates have found. */

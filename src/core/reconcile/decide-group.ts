@@ -1,6 +1,5 @@
 import type { CoreEffect } from "../state/core-effect.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { consider } from "../reports/commits/consider.ts";
 import type { Knowledge } from "../state/knowledge.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
 import { type StreamState, streamKey } from "../delivery/stream/stream.ts";
@@ -14,6 +13,7 @@ import type { RepositoryGroup } from "../group/repository-group.ts";
 import type { JudgedMember, KnownGroup } from "../group/repository-groups.ts";
 import { followMembers } from "../delivery/stream/attachment.ts";
 import { awaitGit } from "../delivery/stream/obstacles.ts";
+import { reportGroup } from "../reports/report.ts";
 
 /**
  * Passes the verdicts on a group's GitRepos to the group's streams. Called once for all members that changed in a turn. Costs
@@ -59,7 +59,7 @@ function considerGroup(
   const relation = known === undefined ? "same" : relationToLeft(known, { members, commit: rollout.key.commit }, knowledge);
   if (relation === "unknownYet") return { wakeAtMs: Infinity, effects: holdGroup(state, { ...first, group }, now) };
   const isDeserted = relation === "behind";
-  const { effects, isReportDue, wakeAtMs } = consider(state.delivery, { rule, rollout, memory, knowledge, isDeserted }, now);
+  const { effects, isReportDue, wakeAtMs } = reportGroup(state, { rule, rollout, memory, knowledge, isDeserted }, now);
   state.isReportDue ||= isReportDue;
   const stream = streamOf(state, { ...first, group });
   // Keep the former members until the request in flight has ended.

@@ -9,6 +9,7 @@ import type { Rollout } from "../verdict/rollout.ts";
 import type { Journal } from "../delivery/stream/journal.ts";
 import type { Received } from "../delivery/stream/received.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
+import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 
 /** The subject of one call of `consider`: a stream, the rule that it follows now, and its current rollout. */
 export interface Pass {
@@ -48,4 +49,13 @@ export interface FailureFocus {
   readonly isFurther: boolean;
   /** See `Received.failing`. */
   readonly failing: readonly string[];
+}
+
+/** What a pass over a rule's streams asks of its caller. */
+export interface Reported {
+  /** When to call again even without a change; Infinity for never. */
+  readonly wakeAtMs: number;
+  /** True if the error of a `when`, which users see, has changed. */
+  readonly isReportDue: boolean;
+  readonly effects: DeliveryEffect[];
 }

@@ -3,14 +3,13 @@ import { findingChanges } from "../../app/changes.ts";
 import { healthOf } from "../../app/health.ts";
 import { isNewGitRepo } from "../commits/decide.ts";
 import { withGitDeadline } from "../git-deadline.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
 import type { Pass } from "../pass.ts";
 import { orderOf } from "../commits/rollback.ts";
 import { followGitRepo } from "../../delivery/stream/attachment.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
 import { assumeTold } from "../../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
-import { identityOf, streamKey } from "../../delivery/stream/stream.ts";
+import { identityOf } from "../../delivery/stream/stream.ts";
 import {
   asksForApps,
   asksOnlyForApps,
@@ -23,7 +22,6 @@ import {
 import { admit } from "../../git/admit.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import type { Message } from "../../message/message.ts";
-import type { Rule } from "../../notification/rule.ts";
 import { idOf } from "../../pull-requests/ledger.ts";
 import { Alarm } from "../../verdict/alarm.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
@@ -39,6 +37,7 @@ import { isNewsTo, tell, unheard } from "./tell.ts";
 import { unitsOf } from "./stage-passes.ts";
 import { moveRecords } from "./moved-records.ts";
 import { withAlikeFailures } from "./failing-alike.ts";
+import type { FollowedStream } from "../commits/consider.ts";
 
 /*
  * The events about apps. Each pass compares the verdict on every bundle with the record of what the receiver knows:
@@ -48,29 +47,27 @@ import { withAlikeFailures } from "./failing-alike.ts";
  * 3. batches.ts joins the changes of one cause, and lets them wait a moment for each other.
  * 4. tell.ts asks the rule, chooses the stream, and queues the message together with the new records.
  *
- * The GitRepo's own stream has followed the commits before, so the order and the ledger need no further request to the host.
+ * The order and the ledger come from the GitRepo's own stream, so they need no further request to the host.
  */
 
-interface Reported {
-  readonly rule: Rule;
+interface Judged {
+  /** The GitRepo's own stream. */
+  readonly followed: FollowedStream;
   readonly rollout: Rollout;
-  readonly knowledge: Knowledge;
 }
 
-/** Call this after `consider` has shown the rollout to the GitRepo's own stream. Costs O(the target's bundles). */
+/** Costs O(the target's bundles). */
 export function reportApps(
   state: DeliveryState,
-  reported: Reported,
+  { followed, rollout }: Judged,
   now: number,
 ): { wakeAtMs: number; effects: DeliveryEffect[] } {
-  const { rule, rollout, knowledge } = reported;
+  const { stream, rule, knowledge } = followed;
   const { targetBundles, gitRepo } = rollout;
-  const identity = identityOf(rule, gitRepo, "");
-  const stream = state.streams.get(streamKey(identity));
-  if (stream?.apps !== undefined && !asksForApps(rule)) recordApps(stream, undefined);
-  if (stream?.repo !== gitRepo.repo || targetBundles === undefined || !asksForApps(rule))
+  if (stream.apps !== undefined && !asksForApps(rule)) recordApps(stream, undefined);
+  if (stream.repo !== gitRepo.repo || targetBundles === undefined || !asksForApps(rule))
     return { wakeAtMs: Infinity, effects: [] };
-  const appRecords = appRecordsOf(state, { rule, identity });
+  const appRecords = appRecordsOf(state, { rule, identity: identityOf(rule, gitRepo, "") });
   for (const appStream of appRecords.appStreams) {
     if (appStream.gitRepoUid !== gitRepo.uid) followGitRepo(appStream, gitRepo);
     takeRule(state, { stream: appStream, rule: appStreamRule(rule) }, now);
@@ -78,7 +75,7 @@ export function reportApps(
   const alarm = new Alarm(now);
   const gathering = new Gathering(stream, alarm);
   const isFirstSight = stream.apps === undefined;
-  const isAdmitted = admitCommit({ ...reported, stream }, { gathering, alarm });
+  const isAdmitted = admitCommit({ ...followed, rollout }, { gathering, alarm });
   const finding = {
     identityOf: appsOn(rollout, stream.ledger).identityOf,
     entriesOf: findingChanges(stream.ledger, targetBundles),
@@ -106,7 +103,7 @@ export function reportApps(
  * two are equal afterwards.
  */
 function admitCommit(
-  { stream, rule, rollout, knowledge }: Reported & Pass,
+  { stream, rule, rollout, knowledge }: FollowedStream & Pass,
   { gathering, alarm }: { gathering: Gathering; alarm: Alarm },
 ): boolean {
   const { apps = noApps, guessed, journal } = stream;

@@ -19,14 +19,14 @@ import type { StreamState } from "../../delivery/stream/stream.ts";
 import { waitingTimes } from "../waiting.ts";
 import { withDrift } from "./with-visits.ts";
 import { withdraw } from "../../delivery/stream/withdraw.ts";
-import type { Draft, Pass } from "../pass.ts";
+import type { Draft, Pass, Reported } from "../pass.ts";
 import { awaitDetails, noteGuessed, stopAwaitingDetails, stopAwaitingGit, awaitGit } from "../../delivery/stream/obstacles.ts";
 import { followLedger } from "../changes/follow-ledger.ts";
 import type { Ledger } from "../../pull-requests/ledger.ts";
 import { decideInTime } from "./decide-in-time.ts";
 import { ownSettleTimesMs } from "../../pull-requests/own-clusters.ts";
 
-interface Considered extends Omit<Pass, "stream">, Pick<Draft, "gate" | "eachCluster"> {
+export interface Considered extends Omit<Pass, "stream">, Pick<Draft, "gate" | "eachCluster"> {
   readonly memory: string;
   readonly knowledge: Knowledge;
   /** See `attachStream`. */
@@ -35,22 +35,28 @@ interface Considered extends Omit<Pass, "stream">, Pick<Draft, "gate" | "eachClu
   readonly subject?: string;
 }
 
+declare const isFollowed: unique symbol;
+
 /**
- * Shows the current rollout to its stream, and queues a message if it is news. `wakeAtMs`: when to call again even without a
- * change (Infinity: never). `isReportDue`: the `when` error that users see has changed.
+ * A stream whose journal and ledger have been shown the rollout. Only `consider` makes one, so what reads those two cannot be called
+ * before it.
  */
+export type FollowedStream = Pick<Pass, "stream" | "rule"> & Pick<Considered, "knowledge"> & { readonly [isFollowed]: true };
+
+/** Shows the current rollout to its stream, and queues a message if it is news. */
 export function consider(
   state: DeliveryState,
   { rule, rollout, memory, knowledge, isDeserted = false, subject = "", gate, eachCluster }: Considered,
   now: number,
-): { wakeAtMs: number; isReportDue: boolean; effects: DeliveryEffect[] } {
+): Reported & { readonly followed: FollowedStream } {
   const { notification, destination } = rule;
   const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
   const identity = { notification, destination, gitRepoNamespace, gitRepoName, target: rollout.target, subject };
   const stream = openStream(state, identity);
+  const followed = { stream, rule, knowledge } as FollowedStream;
   const attachment = attachStream(state, { stream, rule, rollout, isDeserted }, now);
   if (attachment.kind === "postponed")
-    return { wakeAtMs: attachment.untilMs, isReportDue: false, effects: withdraw(state, { stream, rule }, now) };
+    return { wakeAtMs: attachment.untilMs, isReportDue: false, effects: withdraw(state, { stream, rule }, now), followed };
   const known = withGitDeadline(knowledge, { stream, rule }, now);
   const requeued = requeue(state, { stream, rule, known }, now);
   const formerError = stream.conditionError;
@@ -68,7 +74,7 @@ export function consider(
   noteWaits(stream, { decision, lacksDetails, known }, now);
   const effects = [...requeued, ...carryOut(state, { stream, rule, rollout, decision }, now)];
   if (stream.queue.length > 0) state.active.add(stream);
-  return { wakeAtMs: nextPassMs(pass, decision, now), isReportDue: stream.conditionError !== formerError, effects };
+  return { wakeAtMs: nextPassMs(pass, decision, now), isReportDue: stream.conditionError !== formerError, effects, followed };
 }
 
 /** Queues the messages that a late write of the former Lease holder has set aside (storage/adopt.ts). Usually there are none. */

@@ -7,7 +7,7 @@ import { finishByRule } from "../../delivery/stream/attachment.ts";
 import { asksForOriginals, asksForPreviews, sourcesOf } from "../../delivery/stream/followed.ts";
 import { streamsNamed } from "../../delivery/stream/state.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
-import type { Draft } from "../pass.ts";
+import type { Draft, Reported } from "../pass.ts";
 import { shortSha } from "../../message/sentences/names.ts";
 import { printable } from "../../fields/found.ts";
 import type { CoreState } from "../../state/core-state.ts";
@@ -34,24 +34,23 @@ export function considerConcerned(
   state: CoreState,
   judged: JudgedRule & { readonly memory: string; readonly knowledge: Knowledge } & Pick<Draft, "gate" | "eachCluster">,
   now: number,
-): Considered {
+): ReturnType<typeof consider> {
   const { rule, rollout, memory, knowledge, gate, eachCluster } = judged;
   if (asksForOriginals(rule)) noteUnknownOriginals(state, judged);
   const own = consider(state.delivery, { rule, rollout, memory, knowledge, gate, eachCluster }, now);
   // The streams of applications and previews report a removal later, when the target becomes vacant.
   if ((!asksForPreviews(rule) && sourcesOf(rule).length === 0) || isRemoval(rollout)) return own;
-  const followed = considerFollowed(state, judged, now);
+  const others = considerFollowed(state, judged, now);
   return {
-    wakeAtMs: Math.min(own.wakeAtMs, followed.wakeAtMs),
-    isReportDue: own.isReportDue || followed.isReportDue,
-    effects: [...own.effects, ...followed.effects],
+    followed: own.followed,
+    wakeAtMs: Math.min(own.wakeAtMs, others.wakeAtMs),
+    isReportDue: own.isReportDue || others.isReportDue,
+    effects: [...own.effects, ...others.effects],
   };
 }
 
-type Considered = ReturnType<typeof consider>;
-
 /** Shows a rollout to the streams of the rule's applications and previews. */
-function considerFollowed(state: CoreState, judged: JudgedRule, now: number): Considered {
+function considerFollowed(state: CoreState, judged: JudgedRule, now: number): Reported {
   const { delivery } = state;
   const { rule } = judged;
   const { namespace, name } = judged.rollout.gitRepo;

@@ -1,5 +1,4 @@
-import { considerGate } from "../reports/commits/consider-gate.ts";
-import type { consider } from "../reports/commits/consider.ts";
+import { considerGate } from "./commits/consider-gate.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import { type WatchedSpan, sightOf } from "../gate/sight.ts";
 import type { Judgement } from "../verdict/judge.ts";
@@ -12,15 +11,13 @@ import { isHistory } from "../notification/resolving/context-conflicts.ts";
 import type { Rule, TargetSet } from "../notification/rule.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { stageTargetsIn } from "../state/staging.ts";
+import type { Reported } from "./pass.ts";
+import type { Considered } from "./commits/consider.ts";
 
-type Judged = Parameters<typeof consider>[1] & { readonly judgement: Judgement; readonly view: GitRepoView };
+type Judged = Considered & { readonly judgement: Judgement; readonly view: GitRepoView };
 
 /** Passes a verdict to a gate's stream, with what the watches have seen. */
-export function decideGate(
-  { delivery, watched, clusterWatch }: CoreState,
-  judged: Judged,
-  now: number,
-): ReturnType<typeof consider> {
+export function reportGate({ delivery, watched, clusterWatch }: CoreState, judged: Judged, now: number): Reported {
   const { fromMs } = watched.span;
   const untilMs = Math.max(watched.span.untilMs, clusterWatch.syncedMs);
   const sight = sightOf(
