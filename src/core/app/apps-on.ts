@@ -22,7 +22,7 @@ import { appOfGitRepo, namesOf } from "./name.ts";
 
 /** What filters and templates read of an app. All texts are untrusted. */
 export interface AppIdentity extends AppName {
-  /** The Bundle's name, which is unique in its GitRepo; "" stands for the whole GitRepo. */
+  /** The Bundle's name, which is unique in its GitRepo, or else `wholeGitRepo`. */
   readonly bundle: string;
   readonly namespace: string;
   readonly labels?: Readonly<Record<string, string>> | undefined;

@@ -6,6 +6,7 @@ import { type Alert, dueAlert, hasLeftTarget, isBlocked } from "./alert.ts";
 import type { AppIdentity, AppsOn } from "./apps-on.ts";
 import { healthOf } from "./health.ts";
 import { stageOf } from "./stage.ts";
+import { unknownStage, wholeGitRepo } from "../verdict/blanks.ts";
 
 /**
  * An alert of one app in one stage, as the gauge shows it. Its names stay as they were when it opened: to Prometheus, a series with
@@ -64,7 +65,7 @@ function blockedStages(open: readonly FailingApp[], { places, apps }: Present): 
     if (!isOccupied || !isBlocked(rollout, false) || kept.some((it) => it.target === target)) return [];
     const found = rollout.stages?.all ?? [];
     const stages = found.length > 0 ? found : [stageOf({ target, named: apps.whole.stage })];
-    const app = { name: apps.whole.name, bundle: "", namespace: "", harm: "blocked" } as const;
+    const app = { name: apps.whole.name, bundle: wholeGitRepo, namespace: "", harm: "blocked" } as const;
     return stages.map((it) => ({ ...app, target, stage: it.name, isProduction: it.isProduction }));
   });
   return [...kept, ...opened];
@@ -134,6 +135,6 @@ function followed(series: FailingApp, { home, units, alarm }: Whereabouts): Fail
 function isCovered({ bundle }: Unit, others: readonly FailingApp[]): boolean {
   const failed = bundle.clusters().filter((it) => it.status === "failed");
   const covered = new Set(others.flatMap((it) => it.clusters ?? []));
-  if (failed.length === 0) return others.some((it) => it.clusters === undefined && it.stage === "");
+  if (failed.length === 0) return others.some((it) => it.clusters === undefined && it.stage === unknownStage);
   return failed.every((it) => covered.has(shortHash(it.key)));
 }

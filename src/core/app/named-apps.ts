@@ -8,6 +8,7 @@ import type { BundleFacts, Rollout } from "../verdict/rollout.ts";
 import type { AppsOn } from "./apps-on.ts";
 import { failureOf } from "./health.ts";
 import { leadingVersionOf, ownerOf, withOwner } from "./version.ts";
+import { wholeGitRepo } from "../verdict/blanks.ts";
 
 interface Naming {
   readonly rollout: Rollout;
@@ -42,7 +43,7 @@ export function namedApps(naming: Naming): NamedApps {
         .slice(0, naming.listedMax ?? limits.namesInDescriptionMax)
         .map((it) => ofBundle(it, naming, moved));
   const [sole] = isOneApp && present.length === 1 ? present : [];
-  const whole = sole === undefined ? { name: apps.whole.name, bundle: "" } : { ...apps.nameOf(sole), bundle: sole };
+  const whole = sole === undefined ? { name: apps.whole.name, bundle: wholeGitRepo } : { ...apps.nameOf(sole), bundle: sole };
   const clusters = clusterNames(rollout, named.length === 0 ? present : bundles);
   return {
     commit: key.commit,

@@ -4,6 +4,7 @@ import { messageTextMax, reportedGitRepo } from "./compose.ts";
 import { shortenError } from "./errors/error-text.ts";
 import type { Message, MessageCluster, MessageGitRepo } from "./message.ts";
 import type { Stage } from "../verdict/stage.ts";
+import { unknownCommit } from "../verdict/blanks.ts";
 
 /** The content of a message that is not about a rollout, but about a GitRepo itself, a bundle on a cluster, or a cluster. */
 export interface NewsContent {
@@ -46,7 +47,7 @@ export function composeNews(content: NewsContent, now: number): Message {
     ...(content.cluster !== undefined && { cluster: content.cluster }),
     ...(content.bundle !== undefined && { bundle: content.bundle }),
     rollout: {
-      key: content.key ?? { gitRepoUid: gitRepo.uid, commit: "", generation: 0, forceSyncGeneration: 0 },
+      key: content.key ?? { gitRepoUid: gitRepo.uid, commit: unknownCommit, generation: 0, forceSyncGeneration: 0 },
       phase: content.event.endsWith("Removed")
         ? "removed"
         : hasFailed

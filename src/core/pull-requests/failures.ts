@@ -16,6 +16,7 @@ import {
 import { isOverwritten } from "./trace.ts";
 import { namesBeside, said } from "./words.ts";
 import { readFailureMessage } from "../released/cause.ts";
+import { noCauseCommit } from "../verdict/blanks.ts";
 
 /** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
 export const unhealthyAfterSuccessMs = 3_600_000;
@@ -166,7 +167,7 @@ export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
 function suspicion({ entries, lastChange }: Pick<Ledger, "entries" | "lastChange">, trouble: Trouble): (entry: Entry) => boolean {
   const { commit, standingSinceMs, causeCommit, failedNames } = trouble;
   const isStanding = standingSinceMs !== undefined;
-  const cause = causeCommit ?? (isStanding ? "" : lastChange);
+  const cause = causeCommit ?? (isStanding ? noCauseCommit : lastChange);
   // Changes that first ran together cannot be told apart by what happens afterwards.
   const ranMs = entries.findLast((it) => it.cameWith === cause && it.impact === "own")?.ran?.ms ?? -Infinity;
   const isSoon = (standingSinceMs ?? trouble.ms) - ranMs <= unhealthyAfterSuccessMs;

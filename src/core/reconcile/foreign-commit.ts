@@ -2,6 +2,7 @@ import { repositoryKeyOf } from "../git/parse-repository.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { type RolloutMemory, noteShown } from "../verdict/tracking/memory.ts";
 import type { ShownCommit } from "../verdict/tracking/known-commits.ts";
+import { withCommitInDoubt } from "../verdict/blanks.ts";
 
 /**
  * Hides the rollout's commit until it is known to belong to the GitRepo's current repository. After `spec.repo` changes, Fleet
@@ -13,7 +14,7 @@ export function withoutForeignCommit(memory: RolloutMemory, rollout: Rollout): R
   const repository = repositoryKeyOf(gitRepo.repo);
   if (shown?.repository !== repository && mayBeOfAnother(rollout, shown)) {
     if (shown !== null) noteShown(memory, { ...shown, repository: null });
-    return { ...rollout, key: { ...key, commit: "" } };
+    return withCommitInDoubt(rollout);
   }
   noteShown(memory, { commit: key.commit, repository });
   return rollout;

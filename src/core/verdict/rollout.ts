@@ -9,6 +9,7 @@ import type { Spell } from "./tracking/health.ts";
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
 export interface RolloutKey {
   readonly gitRepoUid: string;
+  /** May be `unknownCommit`. */
   readonly commit: string;
   readonly generation: number;
   readonly forceSyncGeneration: number;

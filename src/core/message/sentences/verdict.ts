@@ -21,6 +21,7 @@ import { type Sentence, causeIn, sentenceAbout } from "./sentence.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { type ShownVerdict, type VerdictKind, verdictWords } from "./verdict-words.ts";
 import { termsOf } from "../../fleet/helm-op.ts";
+import { wholeGitRepo } from "../../verdict/blanks.ts";
 
 /** What a first line says of its apps. */
 export interface AppVerdict extends ShownVerdict {
@@ -92,7 +93,8 @@ function removalIn(message: Message): AppVerdict {
 
 function recoveryIn({ appNews }: Message): Omit<AppVerdict, "count"> & { readonly count?: 0 } {
   // The end of a failure of the whole GitRepo says nothing about the health of any app.
-  if (appNews?.listed[0]?.bundle === "") return { kind: "unblocked", prefix: `${verdictWords.unblocked.label} for `, count: 0 };
+  if (appNews?.listed[0]?.bundle === wholeGitRepo)
+    return { kind: "unblocked", prefix: `${verdictWords.unblocked.label} for `, count: 0 };
   // The edit may have scaled the app to 0, so the text does not say that it runs.
   if (appNews?.isStillEdited === true) return { kind: "recoveredButEdited", rest: ", but still differs from git" };
   return { kind: appNews?.podFault === undefined ? "recovered" : "crashEnded" };

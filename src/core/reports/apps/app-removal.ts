@@ -17,13 +17,14 @@ import { batchesOf } from "./batches.ts";
 import { type RecordInStream, appRecordsOf, appStreamRule } from "./app-records.ts";
 import { tell } from "./tell.ts";
 import type { TargetBundle } from "../../verdict/rollout.ts";
+import { wholeGitRepo } from "../../verdict/blanks.ts";
 
 /** The change of a record that has no unit any more; undefined while Fleet is still taking the app away. */
 export function removalOfApp(before: RecordInStream, pass: AppPass): AppChange | undefined {
   const { rollout, targetBundles, isAdmitted } = pass;
   const { identity, clusterStage = "", isGone, landings } = before.record;
   const { byName, isSettled } = targetBundles;
-  if (isGone === true || identity.bundle === "" || !isAdmitted) return undefined;
+  if (isGone === true || identity.bundle === wholeGitRepo || !isAdmitted) return undefined;
   const bundle = byName.get(identity.bundle);
   const hasLeftStage = bundle?.isOnTarget === true && bundle.isKnown && !targetBundles.leaving.has(identity.bundle);
   if (!hasLeftStage && !hasLeftTarget(identity.bundle, rollout)) return undefined;

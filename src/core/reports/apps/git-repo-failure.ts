@@ -11,6 +11,7 @@ import type { Failure } from "../../verdict/rollout.ts";
 import { type AppChange, type AppPass, mayAskForApp, nextRecord } from "./app-pass.ts";
 import type { RecordInStream } from "./app-records.ts";
 import { blamesNobody, breaksJob } from "../../pull-requests/job-culprits.ts";
+import { noCauseCommit, wholeGitRepo } from "../../verdict/blanks.ts";
 
 /** The `AppChange.cause` of every change that is about the whole GitRepo. */
 const cause = "GitRepo";
@@ -89,10 +90,10 @@ function recordOfOpenAlert(before: RecordInStream | undefined): ToldApp | undefi
 }
 
 /**
- * The commit that broke Fleet's Job; "" for other failures. A later commit that fails in the same way has the same `causeCommit`.
+ * The commit that broke Fleet's Job; `noCauseCommit` for other failures. A later commit that fails in the same way has the same `causeCommit`.
  */
 function stampOfFailure(failure: Failure, { rollout }: AppPass): string {
-  return failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : "";
+  return failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : noCauseCommit;
 }
 
 function arrivedWith(commit: string, { stream }: AppPass): readonly Entry[] {
@@ -115,5 +116,5 @@ function blamedApp(changed: readonly AppIdentity[], pass: AppPass): AppIdentity 
     only !== undefined &&
     others.length === 0 &&
     mayAskForApp(appRecords.rule, { identity: only, stages: blockedStages(pass) }, { type: "AppFailed" });
-  return isOwn ? { ...only, bundle: "" } : { bundle: "", ...appOfGitRepo(rollout.gitRepo), namespace: "" };
+  return isOwn ? { ...only, bundle: wholeGitRepo } : { bundle: wholeGitRepo, ...appOfGitRepo(rollout.gitRepo), namespace: "" };
 }

@@ -38,6 +38,7 @@ import { unitsOf } from "./stage-passes.ts";
 import { moveRecords } from "./moved-records.ts";
 import { withAlikeFailures } from "./failing-alike.ts";
 import type { FollowedStream } from "../commits/consider.ts";
+import { unknownCommit } from "../../verdict/blanks.ts";
 
 /*
  * The events about apps. Each pass compares the verdict on every bundle with the record of what the receiver knows:
@@ -108,7 +109,7 @@ function admitCommit(
 ): boolean {
   const { apps = noApps, guessed, journal } = stream;
   const { commit, forceSyncGeneration } = rollout.key;
-  if (commit === "" || commit === apps.commit) return commit !== "";
+  if (commit === unknownCommit || commit === apps.commit) return commit !== unknownCommit;
   const awaitsGitSinceMs = Math.min(stream.awaitsGitSinceMs, stream.appWaits?.get("order") ?? Infinity);
   const known = withGitDeadline(knowledge, { stream: { guessed, awaitsGitSinceMs }, rule }, alarm.now);
   const relation = orderOf({ rule, rollout, journal }, known);

@@ -7,13 +7,14 @@ import type { ClusterCounts, Failure, Rollout } from "../../verdict/rollout.ts";
 import { mergedChange } from "../changes/on-cluster.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { type Share, appsOfShares, sharesOf } from "./shares.ts";
+import { wholeGitRepo } from "../../verdict/blanks.ts";
 
 /** The rollout as it would be if the GitRepo had only these apps, and only in these stages. */
 export function shownRollout(changes: readonly AppChange[], pass: AppPass): Pick<Message, "rollout" | "apps"> {
   const { rollout } = pass;
   const [first] = changes as [AppChange];
   const { event, details, after } = first;
-  const isWhole = after.identity.bundle === "";
+  const isWhole = after.identity.bundle === wholeGitRepo;
   const shares = sharesOf(changes, pass);
   // A failure or a wait is explained by the first app, and by its first cluster in any stage, as in a comment.
   const verdicts = changes

@@ -20,6 +20,7 @@ import { appMessage } from "./app-message.ts";
 import { type AppChange, mayAskForApp } from "./app-pass.ts";
 import { byRoute } from "./routes.ts";
 import { closingMessage } from "../commits/orphan.ts";
+import { unknownStage } from "../../verdict/blanks.ts";
 
 // The apps that Fleet has taken off clusters whose labels or groups changed. By then such a cluster is in another stage or
 // target, or in none. So this news goes by where the cluster was, and each message has a stream of its own, without records.
@@ -98,7 +99,7 @@ function messagesAbout(together: readonly Untargeted[], { rule, view, memory, ro
 function withClusters(message: Message, clusters: readonly string[]): Message {
   const { event, apps, appNews, rollout } = message;
   if (apps === undefined || appNews === undefined) return message;
-  const placed = { ...message, apps: { ...apps, on: namedPlaces([{ stage: "", clusters }]) } };
+  const placed = { ...message, apps: { ...apps, on: namedPlaces([{ stage: unknownStage, clusters }]) } };
   const whose = clusters.length === 1 ? "the cluster's" : "the clusters'";
   const why = `${whose} labels or groups changed`;
   if (event === "AppRemoved") return { ...placed, appNews: { ...appNews, remark: `No longer targeted, because ${why}` } };

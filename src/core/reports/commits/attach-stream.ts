@@ -18,6 +18,7 @@ import { dropQueue, dropUnplaced } from "../../delivery/stream/queue.ts";
 import { forgetCommits, renewEpochs } from "../../delivery/stream/received.ts";
 import { forgetStoredIntents } from "../../delivery/stream/saves.ts";
 import { forgetRows } from "../../delivery/stream/rows.ts";
+import { unknownCommit } from "../../verdict/blanks.ts";
 
 /** postponed: the stream must first finish with its former rule or repository. Try again at `untilMs`, or after a change. */
 type Attached = { readonly kind: "attached" } | { readonly kind: "postponed"; readonly untilMs: number };
@@ -47,7 +48,7 @@ export function attachStream(
     if (isOnHost(rule.config) && stream.front.phase === "parked") dropQueue(stream);
     // Finish the former repository's queue first: commits of two repositories cannot be compared.
     if (rule.order === "every" && stream.queue.length > 0) return { kind: "postponed", untilMs: now + limits.retryMinMs };
-    if (key.commit === "") return { kind: "postponed", untilMs: Infinity };
+    if (key.commit === unknownCommit) return { kind: "postponed", untilMs: Infinity };
     resetForRepository(stream, key.commit);
   } else if (stream.gitRepoUid !== "" && stream.gitRepoUid !== gitRepo.uid) recreate(stream);
   followGitRepo(stream, gitRepo);

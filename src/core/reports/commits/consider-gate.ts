@@ -26,6 +26,7 @@ import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "../../delivery/stream/withdraw.ts";
 import { recordJournal, recordGate, recordMemory } from "../../delivery/stream/observed.ts";
 import { doubtShownText } from "../../delivery/stream/received.ts";
+import { unknownCommit, withCommitInDoubt } from "../../verdict/blanks.ts";
 
 interface Considered extends GateLook {
   readonly memory: string;
@@ -70,7 +71,7 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
   // The destination may have been an ordinary status until now. The gate must not overwrite the outcomes of that status.
   if (before === undefined) recordJournal(stream, { ...emptyJournal, turns: stream.journal.turns.filter(isOpen) });
   const isSure = isCommitSure(stream, considered);
-  const look = isSure ? considered : { ...considered, rollout: { ...rollout, key: { ...rollout.key, commit: "" } } };
+  const look = isSure ? considered : { ...considered, rollout: withCommitInDoubt(rollout) };
   const counted = gateAfter(before, look, now);
   const gate = isSure ? followCommit({ ...considered, stream, gate: counted }) : counted;
   if (before === undefined || stream.rolloutMemory !== memory || storedKeyOf(before, rule) !== storedKeyOf(gate, rule))
@@ -92,7 +93,7 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
 /** False for a commit that may come from a late git webhook. It must not close the commit that really runs. */
 function isCommitSure({ journal }: StreamState, { rollout: { key, wanted, phase }, knowledge }: Considered): boolean {
   const last = journal.turns.at(-1)?.commit ?? key.commit;
-  if (key.commit === "") return false;
+  if (key.commit === unknownCommit) return false;
   return last === key.commit || wanted || phase !== "deploying" || knowledge.relation(last, key.commit) === "ahead";
 }
 

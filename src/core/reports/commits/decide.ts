@@ -27,6 +27,7 @@ import { withRunningUnreported } from "./running-unreported.ts";
 import type { Draft, Pass } from "../pass.ts";
 import type { Journal } from "../../delivery/stream/journal.ts";
 import { withoutBlameForUnapplied } from "../changes/unapplied.ts";
+import { unknownCommit } from "../../verdict/blanks.ts";
 
 /**
  * Pending updates pause for at least this share of the rollout's age. A year then costs some 600 of a commit's 1,000 statuses.
@@ -73,7 +74,7 @@ export interface Deciding extends Pass, Followed, Pick<Draft, "journal" | "gate"
 /** The decision for a rollout that the stream does not follow, or sees for the first time; null for any other. */
 export function silenceAtFirst({ stream, rule, rollout }: Pass, now: number): Decision | null {
   if (isMutedFor(rule, rollout.gitRepo)) return nothing("suspended");
-  if (rollout.key.commit === "") return nothing("firstSight");
+  if (rollout.key.commit === unknownCommit) return nothing("firstSight");
   // The stream of a preview or an application may begin after its rollout has ended.
   if (stream.origin !== "" || isFollowed(stream.identity.subject) || isNewGitRepo(rollout, rule, now)) return null;
   if (possiblePositions(receivedBy(stream, rule)).length > 0) return null;

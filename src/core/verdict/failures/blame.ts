@@ -3,6 +3,7 @@ import { remainingTrouble } from "../tracking/earlier-trouble.ts";
 import type { Adopted, Standing } from "./failure-states.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
 import type { Failure } from "../rollout.ts";
+import { noCauseCommit } from "../blanks.ts";
 
 // Trouble belongs to the commit that had last changed the object when the trouble began.
 
@@ -10,11 +11,11 @@ import type { Failure } from "../rollout.ts";
 export interface Blame {
   /** When the problem began, if that was before the commit reached the object; otherwise Infinity. */
   readonly standingSinceMs: number;
-  /** With `standingSinceMs`: see `Standing.causeCommit`; "" if it is not known. */
+  /** With `standingSinceMs`: see `Standing.causeCommit`. It may be `noCauseCommit`. */
   readonly causeCommit: string;
 }
 
-const own: Blame = { standingSinceMs: Infinity, causeCommit: "" };
+const own: Blame = { standingSinceMs: Infinity, causeCommit: noCauseCommit };
 
 /**
  * Decides whether an object's problem is blamed on the rollout's commit, or is standing. `sinceMs`: when the problem began to
@@ -50,7 +51,7 @@ export function closedCause(assignment: Assignment, current: string | undefined)
 export function standingOf(failing: readonly (Blame & { readonly changedBy: string })[], memory: RolloutMemory): Standing {
   const sorted = failing.toSorted((one, other) => one.standingSinceMs - other.standingSinceMs);
   const { standingSinceMs = 0 } = sorted[0] ?? {};
-  const causeCommit = sorted.findLast((it) => it.causeCommit !== "")?.causeCommit;
+  const causeCommit = sorted.findLast((it) => it.causeCommit !== noCauseCommit)?.causeCommit;
   return {
     standingSinceMs,
     ...(causeCommit !== undefined && { causeCommit }),
