@@ -1,7 +1,7 @@
 import { restoreStream } from "../core/delivery/storage/stored-stream.ts";
 import { attemptOf } from "../core/delivery/stream/receiver-position.ts";
 import type { StreamState } from "../core/delivery/stream/stream.ts";
-import { FedObjects } from "../core/fleet/errors/error-source.ts";
+import { SecretValueUsers } from "../core/fleet/errors/error-source.ts";
 import { sourceSelectorOf } from "../core/fleet/helm-op.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
 import { project } from "../core/fleet/project.ts";
@@ -51,11 +51,11 @@ export class LiveCluster {
     const inventory = new Inventory();
     const deliveries: KubernetesObject[] = [];
     const missing = await missingKinds(client, signal);
-    const fed = new FedObjects();
+    const secretValueUsers = new SecretValueUsers();
     const read = (kind: keyof typeof fleetKinds) => {
       const { resource } = fleetKinds[kind];
       const onItem = (object: unknown) => {
-        const record = project(object, { kind, checkinIntervalMs, fed });
+        const record = project(object, { kind, checkinIntervalMs, secretValueUsers });
         if (record !== null) inventory.apply({ kind: "put", record });
       };
       return listEach(client, { resource, onItem, ...(only && narrowed(kind, only)) }, signal);

@@ -56,7 +56,7 @@ async function writeRecording({ client, kinds, file }: Recorder, { signal, say }
   let lines = 0;
   // All initial objects get time 0, however long the listing takes, so that replay has them all before it decides.
   let isSynced = false;
-  const reflectors = startReflectors(kinds, ({ kind, resource, fed, after }) => {
+  const reflectors = startReflectors(kinds, ({ kind, resource, secretValueUsers, after }) => {
     const known = new Set<string>();
     return new Reflector<unknown>({
       client,
@@ -64,12 +64,12 @@ async function writeRecording({ client, kinds, file }: Recorder, { signal, say }
       random: Math.random,
       path: resourcePath(resource),
       after,
-      project: (object) => stripObject({ ...(object as object), kind }, fed),
+      project: (object) => stripObject({ ...(object as object), kind }, secretValueUsers),
       onChange(change) {
         const isKnown = known.has(change.uid);
         if (change.kind === "put") known.add(change.uid);
         else known.delete(change.uid);
-        if (change.kind !== "put") fed.forget(change.uid);
+        if (change.kind !== "put") secretValueUsers.forget(change.uid);
         const type = change.kind === "put" ? (isKnown ? "MODIFIED" : "ADDED") : "DELETED";
         const object = change.kind === "put" ? change.record : { kind, metadata: { uid: change.uid } };
         write({ ms: isSynced ? systemClock.now() - startedMs : 0, type, kind, object });

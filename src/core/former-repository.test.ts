@@ -31,7 +31,9 @@ function story(commitStatus: object, former: Outcome) {
     restart: () => player.restart(...world(corrected)),
     waiting: () => inFormer().flatMap((it) => it.queue),
     closed: () =>
-      player.notes.flatMap((it) => (it.kind === "delivered" && it.message.gitRepo.repo === mistyped ? it.message.fates : [])),
+      player.notes.flatMap((it) =>
+        it.kind === "delivered" && it.message.gitRepo.repo === mistyped ? it.message.commitResults : [],
+      ),
   };
 }
 
@@ -65,6 +67,6 @@ describe.each([
     expect([player.report?.failing, closed()]).toEqual([null, []]);
     host.former = delivered;
     player.pass(1_000_000);
-    expect(closed()).toEqual([{ commit: shaOf(mistyped), fate: "unreported" }]);
+    expect(closed()).toEqual([{ commit: shaOf(mistyped), result: "unreported" }]);
   });
 });

@@ -24,7 +24,7 @@ import { awaitsCheckin, routineCheckinOf } from "./verdict/tracking/routine-chec
 import { noteIdlePoll } from "./verdict/tracking/track.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { takeOpenBundles } from "./reports/events/bundle-news.ts";
-import type { WatchedSpan } from "./gate/sight.ts";
+import type { WatchedSpan } from "./gate/observation.ts";
 import { takeWatched } from "./reports/gates.ts";
 import { decideTouched } from "./reconcile/decide-touched.ts";
 import {

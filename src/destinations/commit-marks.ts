@@ -186,7 +186,7 @@ function isStillShown(shown: Shown, outcome: Outcome, { mark, isWrite }: { mark:
   return mark.writesOnce && !isGone;
 }
 
-/** The priority of a write. GitHub limits writes per hour, so a commit's own outcome goes before the fates of older commits. */
+/** The priority of a write. GitHub limits writes per hour, so a commit's own outcome goes before the results of older commits. */
 function worthOf({ state, about }: StatusWrite, { isUnchanged }: Message): Worth {
   if (isUnchanged === true) return "unchanged";
   // A gate's pending status may take a success back.

@@ -66,7 +66,7 @@ describe("statuses that cannot be written", () => {
       advance(3_000);
       throw error;
     });
-    const attempt = attemptOf(config, message("GitRepoReady", { fates: [{ commit: first, fate: "deployed" }] }));
+    const attempt = attemptOf(config, message("GitRepoReady", { commitResults: [{ commit: first, result: "deployed" }] }));
     const outcome = await commitStatus.apply(attempt, under.io({ github: async () => octokit }), neverAborted);
     expect(outcome).toMatchObject({ kind: "retry", notBeforeMs: world.now() + limits.askUnknownCommitMs });
   });
@@ -79,7 +79,7 @@ describe("statuses that cannot be written", () => {
       if (request["sha"] === first && request.method === "POST" && refusals-- > 0)
         throw Object.assign(new Error("Not Found"), { status: 404, response: { headers: {} } });
     });
-    const attempt = attemptOf(config, message("GitRepoReady", { fates: [{ commit: first, fate: "deployed" }] }));
+    const attempt = attemptOf(config, message("GitRepoReady", { commitResults: [{ commit: first, result: "deployed" }] }));
     expect(await commitStatus.apply(attempt, under.io({ github: async () => octokit }), neverAborted)).toEqual({
       kind: "delivered",
     });
@@ -101,8 +101,8 @@ describe("statuses that cannot be written", () => {
     const { shop, world, first } = under.github;
     const ada = { account: world.account("ada"), appId: null };
     for (let index = 0; index < 1_000; index += 1) shop.postStatus(commit, { state: "pending", context }, ada);
-    const fates = [{ commit: first, fate: "deployed" }] as const;
-    const outcome = await apply(message("GitRepoReady", { fates }));
+    const commitResults = [{ commit: first, result: "deployed" }] as const;
+    const outcome = await apply(message("GitRepoReady", { commitResults }));
     expect(outcome).toMatchObject({
       kind: "park",
       code: "Refused",
@@ -112,8 +112,11 @@ describe("statuses that cannot be written", () => {
   });
 
   test("a repository that is not there is found out by one request, however many commits are to be written", async () => {
-    const fates = Array.from({ length: 50 }, (_, index) => ({ commit: `${index}`.padStart(40, "a"), fate: "deployed" }) as const);
-    const attempt = attemptOf(config, message("GitRepoReady", { fates }), {
+    const commitResults = Array.from(
+      { length: 50 },
+      (_, index) => ({ commit: `${index}`.padStart(40, "a"), result: "deployed" }) as const,
+    );
+    const attempt = attemptOf(config, message("GitRepoReady", { commitResults }), {
       repository: { ...acmeShop, name: "gone" },
     });
     expect(await commitStatus.apply(attempt, under.io(), neverAborted)).toMatchObject({ kind: "park", code: "NotFound" });

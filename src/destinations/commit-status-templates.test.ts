@@ -115,8 +115,8 @@ test("after a rollback the description of the older commit is about the older on
 });
 
 test("a commit that shares another commit's outcome keeps the default text", async () => {
-  const fates = [{ commit: under.github.first, fate: "deployed" }] as const;
-  await applyWith({ description: "{{short commit}} runs" }, { message: messageOf("GitRepoReady", { fates }) });
+  const commitResults = [{ commit: under.github.first, result: "deployed" }] as const;
+  await applyWith({ description: "{{short commit}} runs" }, { message: messageOf("GitRepoReady", { commitResults }) });
   const [status] = under.github.world.statuses("acme/shop", under.github.first);
   expect(status?.description).toBe(`Deployed with ${commit.slice(0, 7)} to 40/40 clusters`);
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { plainContext } from "../core/destination/kind.ts";
 import { limits } from "../core/limits.ts";
 import { pendingAfterMs } from "../core/message/status/pending-from.ts";
-import type { Fate, Message } from "../core/message/message.ts";
+import type { CommitResult, Message } from "../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
 import { statusContext } from "../core/destination/status-context.ts";
 import { type StatusWrite, statusWrites } from "./commit-status-writes.ts";
@@ -67,8 +67,8 @@ describe("which commits a message writes to", () => {
     expect(unchanged(true, 10 * pendingAfterMs)).toEqual([]);
   });
 
-  test("each replaced commit gets its fate; no own failure or deployment is taken back by it", () => {
-    const fates = (
+  test("each replaced commit gets its result; no own failure or deployment is taken back by it", () => {
+    const commitResults = (
       [
         "waiting",
         "deployed",
@@ -81,8 +81,8 @@ describe("which commits a message writes to", () => {
         "crowdedOut",
         "unreported",
       ] as const
-    ).map((fate, index) => ({ commit: `${index}`, fate }));
-    const writes = statusWrites(sampleMessage("GitRepoReady", { fates }), withoutHeads).slice(1);
+    ).map((result, index) => ({ commit: `${index}`, result }));
+    const writes = statusWrites(sampleMessage("GitRepoReady", { commitResults }), withoutHeads).slice(1);
     expect(writes.map(({ state, over }) => `${state} ${over}`)).toEqual([
       "pending pending",
       "success unlessFinal",
@@ -97,9 +97,9 @@ describe("which commits a message writes to", () => {
     ]);
   });
 
-  test("a GitRepo that is gone writes its fates alone", () => {
-    const fates = [{ commit: "1", fate: "removed" }] as const;
-    expect(statusWrites(sampleMessage("GitRepoRemoved", { fates }), withHeads).map((it) => it.sha)).toEqual(["1"]);
+  test("a GitRepo that is gone writes its results alone", () => {
+    const commitResults = [{ commit: "1", result: "removed" }] as const;
+    expect(statusWrites(sampleMessage("GitRepoRemoved", { commitResults }), withHeads).map((it) => it.sha)).toEqual(["1"]);
   });
 
   test("one write a commit, the most important first: a fast-forwarded pull request's head is the commit itself", () => {
@@ -130,9 +130,9 @@ describe("the context", () => {
 
 describe("whatever a message is about", () => {
   const sha = fc.constantFrom("a", "b", "c", "d", "e").map((it) => it.repeat(40));
-  const fate = fc.record({
+  const result = fc.record({
     commit: sha,
-    fate: fc.constantFrom<Fate["fate"]>(
+    result: fc.constantFrom<CommitResult["result"]>(
       "waiting",
       "deployed",
       "failed",
@@ -154,7 +154,7 @@ describe("whatever a message is about", () => {
         "GitRepoRemoved",
       ),
       commit: sha,
-      fates: fc.uniqueArray(fate, { selector: (it) => it.commit, maxLength: 5 }),
+      commitResults: fc.uniqueArray(result, { selector: (it) => it.commit, maxLength: 5 }),
       heads: fc.uniqueArray(sha, { maxLength: 3 }),
     })
     .map(({ event, heads, ...fields }) => {
@@ -167,7 +167,7 @@ describe("whatever a message is about", () => {
     const isOutcome = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded", "GitRepoRolledBack"].includes(message.event);
     const isOwn = message.event !== "GitRepoRemoved";
     const all: (readonly [string, string])[] = [
-      ...message.fates.map((it) => [it.commit, it.fate] as const),
+      ...message.commitResults.map((it) => [it.commit, it.result] as const),
       ...(pullRequestHeads && isOutcome ? message.pullRequests.map((it) => [it.headSha, "head"] as const) : []),
       ...(message.rolledBackTo === "" ? [] : [[message.rolledBackTo, "runs now"] as const]),
       ...(isOwn ? [[message.commit, "own"] as const] : []),
@@ -178,7 +178,7 @@ describe("whatever a message is about", () => {
   test("a head that was replaced as a commit says what became of its pull request, whatever it showed: it may have been rolled back before", () => {
     const pullRequests = [{ number: 1, mergeCommit: "m", headSha: "1", title: "", url: "" }];
     const [, head] = statusWrites(
-      sampleMessage("GitRepoReady", { pullRequests, fates: [{ commit: "1", fate: "deployed" }] }),
+      sampleMessage("GitRepoReady", { pullRequests, commitResults: [{ commit: "1", result: "deployed" }] }),
       withHeads,
     );
     expect(head).toMatchObject({ sha: "1", state: "success", over: "anything" });

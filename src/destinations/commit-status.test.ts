@@ -130,16 +130,16 @@ describe("after an answer that was lost", () => {
   });
 
   test("of several writes those that are done are skipped", async () => {
-    const fates = [{ commit: under.github.first, fate: "deployed" }] as const;
+    const commitResults = [{ commit: under.github.first, result: "deployed" }] as const;
     under.github.world.fault({
       kind: "serverError",
       status: 502,
       times: 1,
       match: { method: "POST", path: new RegExp(under.github.first) },
     });
-    expect(await apply(message("GitRepoReady", { fates }))).toMatchObject({ kind: "unknown" });
+    expect(await apply(message("GitRepoReady", { commitResults }))).toMatchObject({ kind: "unknown" });
     under.github.advance(limits.unknownOutcomeMs);
-    expect(await apply(message("GitRepoReady", { fates }), { verify: true })).toEqual({ kind: "delivered" });
+    expect(await apply(message("GitRepoReady", { commitResults }), { verify: true })).toEqual({ kind: "delivered" });
     expect([shown(commit), shown(under.github.first)].map((it) => it.length)).toEqual([1, 1]);
   });
 
@@ -150,13 +150,13 @@ describe("after an answer that was lost", () => {
 });
 
 describe("commits that were replaced", () => {
-  const replaced = (fate: Message["fates"][number]["fate"]) => [{ commit: under.github.first, fate }];
+  const replaced = (result: Message["commitResults"][number]["result"]) => [{ commit: under.github.first, result }];
   const onFirst = (event: Message["event"]) => message(event, { commit: under.github.first, relation: "first" });
 
   test("waits for the one that replaced it, then shares its outcome", async () => {
     await apply(onFirst("GitRepoDeploying"));
-    await apply(message("GitRepoDeploying", { fates: replaced("waiting") }));
-    await apply(message("GitRepoReady", { fates: replaced("deployed") }));
+    await apply(message("GitRepoDeploying", { commitResults: replaced("waiting") }));
+    await apply(message("GitRepoReady", { commitResults: replaced("deployed") }));
     expect(shown(under.github.first).slice(1)).toEqual([
       `pending Replaced by ${commit.slice(0, 7)}; waiting for it`,
       `success Deployed with ${commit.slice(0, 7)} to 40/40 clusters`,
@@ -164,24 +164,24 @@ describe("commits that were replaced", () => {
   });
 
   test("one that showed nothing does not begin to wait", async () => {
-    await apply(message("GitRepoDeploying", { fates: replaced("waiting") }));
+    await apply(message("GitRepoDeploying", { commitResults: replaced("waiting") }));
     expect(shown(under.github.first)).toEqual([]);
   });
 
   test("its own failure is final, also if its answer was lost and the process died", async () => {
     await apply(onFirst("GitRepoFailed"));
     under.restart();
-    await apply(message("GitRepoDeploying", { fates: replaced("waiting") }));
-    await apply(message("GitRepoReady", { fates: replaced("deployed") }));
+    await apply(message("GitRepoDeploying", { commitResults: replaced("waiting") }));
+    await apply(message("GitRepoReady", { commitResults: replaced("deployed") }));
     expect(shown(under.github.first)).toHaveLength(1);
   });
 
   test("a write that only closes a pending status does not replace an outcome", async () => {
     await apply(onFirst("GitRepoReady"));
-    await apply(message("GitRepoRemoved", { fates: replaced("removed") }));
+    await apply(message("GitRepoRemoved", { commitResults: replaced("removed") }));
     expect(shown(under.github.first)).toEqual(["success Deployed to 40/40 clusters"]);
     await apply(message("GitRepoDeploying"));
-    await apply(message("GitRepoRemoved", { fates: [{ commit, fate: "removed" }] }));
+    await apply(message("GitRepoRemoved", { commitResults: [{ commit, result: "removed" }] }));
     expect(shown(commit).at(-1)).toBe("error GitRepo deleted before this commit was deployed");
   });
 });

@@ -37,8 +37,8 @@ test("a pending status over the write budget waits without a request; outcomes c
   expect(github.world.requests.length).toBe(requests);
   // Room for one more: the commit that runs has it, and the one that it replaced waits.
   await report("GitRepoReady", third);
-  const fates = [{ commit: fourth, fate: "deployed" as const }];
-  expect(await report("GitRepoReady", fifth, { fates })).toMatchObject(waiting);
+  const commitResults = [{ commit: fourth, result: "deployed" as const }];
+  expect(await report("GitRepoReady", fifth, { commitResults })).toMatchObject(waiting);
   expect(github.world.statuses("acme/shop", fifth).map((it) => it.state)).toEqual(["success"]);
   expect(github.world.statuses("acme/shop", fourth)).toEqual([]);
   await under.close();

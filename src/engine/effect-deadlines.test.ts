@@ -53,7 +53,7 @@ function deafActor() {
 }
 
 function send(type: "webhook" | "commitStatus", event: "GitRepoReady" | "GitRepoFailed" = "GitRepoReady"): CoreEffect {
-  const message = { ...sampleMessage(event), pullRequests: [], fates: [] };
+  const message = { ...sampleMessage(event), pullRequests: [], commitResults: [] };
   return { kind: "send", send: { stream: "s", rule: sampleRule(type), message, verify: true } };
 }
 

@@ -1,4 +1,4 @@
-import { FedObjects } from "../core/fleet/errors/error-source.ts";
+import { SecretValueUsers } from "../core/fleet/errors/error-source.ts";
 import { forShard } from "../core/fleet/for-shard.ts";
 import { recordKindOf } from "../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind, FleetRecord, RecordChange } from "../core/fleet/record.ts";
@@ -82,17 +82,17 @@ export function kindsWithout(without: ReadonlyMap<FleetObjectKind, unknown> = ne
 }
 
 type NamedKind = FollowedKind & { readonly kind: FleetObjectKind };
-type StartedKind = NamedKind & { readonly fed: FedObjects; readonly after: Promise<unknown> | undefined };
+type StartedKind = NamedKind & { readonly secretValueUsers: SecretValueUsers; readonly after: Promise<unknown> | undefined };
 
 /** Starts a reflector for each kind. Clusters are listed first, because they show whose errors may quote `templateValues`. */
 export function startReflectors<Record>(
   kinds: readonly NamedKind[],
   start: (kind: StartedKind) => Reflector<Record>,
 ): readonly { readonly plural: string; readonly reflector: Reflector<Record> }[] {
-  const fed = new FedObjects();
+  const secretValueUsers = new SecretValueUsers();
   let after: Promise<unknown> | undefined;
   return kinds.map((it) => {
-    const reflector = start({ ...it, fed, after });
+    const reflector = start({ ...it, secretValueUsers, after });
     if (it.kind === "Cluster") after = reflector.synced;
     return { plural: it.resource.plural, reflector };
   });
@@ -122,7 +122,7 @@ export function watchFleet(options: WatchFleetOptions): FleetWatch {
 }
 
 function reflectFleetKind(
-  { kind, resource, isSharded, fed, after }: StartedKind,
+  { kind, resource, isSharded, secretValueUsers, after }: StartedKind,
   options: WatchFleetOptions,
 ): Reflector<FleetRecord> {
   const { shard, checkinIntervalMs, onFleetChange } = options;
@@ -132,10 +132,10 @@ function reflectFleetKind(
     ...shared(resource, options),
     after,
     ...(isSharded && shard !== null ? { labelSelector: shard === "" ? `!${shardLabel}` : `${shardLabel}=${shard}` } : {}),
-    project: (object) => project(object, { kind, checkinIntervalMs, fed, contentOf: versions.of }),
+    project: (object) => project(object, { kind, checkinIntervalMs, secretValueUsers, contentOf: versions.of }),
     onChange(change) {
       if (change.kind === "put") return report({ kind: "put", record: change.record });
-      fed.forget(change.uid);
+      secretValueUsers.forget(change.uid);
       versions.forget(change.uid);
       report({ kind: "remove", recordKind: recordKindOf(kind), uid: change.uid });
     },

@@ -1,6 +1,6 @@
 import type { Clock } from "../clock/clock.ts";
 import { pause } from "../clock/pause.ts";
-import type { WatchedSpan } from "../core/gate/sight.ts";
+import type { WatchedSpan } from "../core/gate/observation.ts";
 import type { Reflector } from "./reflector.ts";
 
 export interface SpanOptions {

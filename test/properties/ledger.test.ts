@@ -55,7 +55,7 @@ function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms, c
   const arrived =
     from === at ? ledger : moved(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
   const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold });
-  const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change, mingledWith: [] });
+  const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change, mixedWith: [] });
   const trouble = {
     standingSinceMs: undefined,
     causeCommit: undefined,

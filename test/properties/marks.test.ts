@@ -9,7 +9,7 @@ import type { Ask } from "../../simulator/simulation/simulated-github-call.ts";
 import { octokitTo } from "../../simulator/simulation/simulated-octokit.ts";
 import { limits } from "../../src/core/limits.ts";
 import { sentDocument } from "../../src/core/message/event-document.ts";
-import type { Fate, Message } from "../../src/core/message/message.ts";
+import type { CommitResult, Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { hostKinds } from "../../src/core/destination/kinds.ts";
 import { checkRun } from "../../src/hosts/github/check-run.ts";
@@ -42,10 +42,10 @@ interface PlannedMessage {
 
 const shaOf = (place: number) => String(place).padEnd(40, "0");
 const events = { deploying: "GitRepoDeploying", ready: "GitRepoReady", failed: "GitRepoFailed" } as const;
-const fateOf = { deploying: "waiting", ready: "deployed", failed: "failed" } as const;
+const resultOf = { deploying: "waiting", ready: "deployed", failed: "failed" } as const;
 
 /**
- * The messages that the core would send along the walk: a rollback once the older commit runs, and the fate of each replaced
+ * The messages that the core would send along the walk: a rollback once the older commit runs, and the result of each replaced
  * commit. During a step back, only the commit at which it ended is reported.
  */
 function messagesOf(walk: readonly Step[]): readonly PlannedMessage[] {
@@ -56,7 +56,10 @@ function messagesOf(walk: readonly Step[]): readonly PlannedMessage[] {
     const isBack = place < current;
     if ((isBack && outcome !== "ready") || (place > current && place < from)) return [];
     open.delete(place);
-    const fates = [...open].map((it): Fate => ({ commit: shaOf(it), fate: it > place ? "rolledBack" : fateOf[outcome] }));
+    const commitResults = [...open].map((it): CommitResult => ({
+      commit: shaOf(it),
+      result: it > place ? "rolledBack" : resultOf[outcome],
+    }));
     if (isBack) [epoch, from] = [epoch + 1, current];
     else if (place >= from) from = -1;
     const relation = isBack ? "behind" : place > current ? "ahead" : "same";
@@ -67,7 +70,7 @@ function messagesOf(walk: readonly Step[]): readonly PlannedMessage[] {
       sequence: index + 1,
       relation,
       rolledBackFrom: isBack || from === -1 ? "" : shaOf(from),
-      fates: fates.filter((it) => it.commit !== named.commit),
+      commitResults: commitResults.filter((it) => it.commit !== named.commit),
       pullRequests: [],
     });
     if (outcome === "deploying") open.add(place);
@@ -143,10 +146,10 @@ function expectedRuns(walk: readonly Step[]): readonly string[] {
     if (event === "GitRepoDeploying" && !isKept) shown.set(commit, "pending");
     if (event === "GitRepoReady") shown.set(commit, "success");
     if (event === "GitRepoFailed" || event === "GitRepoRolledBack") shown.set(commit, "failure");
-    for (const it of message.fates) {
-      if (it.fate === "deployed") unlessFinal(it.commit, "success");
-      if (it.fate === "failed") unlessFinal(it.commit, "failure");
-      if (it.fate === "rolledBack") shown.set(it.commit, "failure");
+    for (const it of message.commitResults) {
+      if (it.result === "deployed") unlessFinal(it.commit, "success");
+      if (it.result === "failed") unlessFinal(it.commit, "failure");
+      if (it.result === "rolledBack") shown.set(it.commit, "failure");
     }
     if (rolledBackTo !== "") shown.set(rolledBackTo, "success");
   }
@@ -164,10 +167,10 @@ function expectedDeployments(walk: readonly Step[]): readonly string[] {
     const last = made.findLast((it) => it.sha === sha);
     if (last !== undefined) last.state = "inactive";
   };
-  const applyFate = ({ commit, fate }: Fate) => {
-    if (fate === "deployed") close(commit, "inactive");
-    if (fate === "failed") close(commit, "failure");
-    if (fate === "rolledBack") deactivate(commit);
+  const applyResult = ({ commit, result }: CommitResult) => {
+    if (result === "deployed") close(commit, "inactive");
+    if (result === "failed") close(commit, "failure");
+    if (result === "rolledBack") deactivate(commit);
   };
   for (const { message } of messagesOf(walk)) {
     const { event, commit, rolledBackTo, rolledBackFrom, epoch } = message;
@@ -180,7 +183,7 @@ function expectedDeployments(walk: readonly Step[]): readonly string[] {
     if (state === "success") for (const it of made) if (it !== last && it.state === "success") it.state = "inactive";
     if (last === undefined) made.push({ sha, epoch, state });
     else last.state = state;
-    for (const it of message.fates) applyFate(it);
+    for (const it of message.commitResults) applyResult(it);
   }
   return made.map(({ sha, state }) => `${sha} ${state}`);
 }

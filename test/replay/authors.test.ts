@@ -76,7 +76,10 @@ test("busy: #6 was deployed, #12 keeps its text, and #23 is only about coupons",
     if (purpose !== "cause" || name === undefined) return {};
     const pod = podWith({ app: { state: { waiting: { reason: "ErrImagePull", message: "not found" } } } });
     return {
-      cause: podCauseOf({ kind: "Deployment", namespace: "platform", name }, [pod], { cluster: clusterName, isFed: false }),
+      cause: podCauseOf({ kind: "Deployment", namespace: "platform", name }, [pod], {
+        cluster: clusterName,
+        hasSecretValues: false,
+      }),
     };
   };
   const { all, texts } = await heardIn("busy", { access: everyCluster, reader: { read } });

@@ -54,7 +54,7 @@ test("flap: the crash loop is told with the second crash, at second 172, and pag
   const pod = podWith({ app: { restartCount: 1, state: { terminated: { exitCode: 1, reason: "Error" } } } });
   const cause = podCauseOf({ kind: "Deployment", namespace: "flap-prod", name: "cart" }, [pod], {
     cluster: "prod1",
-    isFed: false,
+    hasSecretValues: false,
   });
   const read = async ({ purpose, deployment }: WorkloadRead) =>
     purpose === "cause" && deployment.bundleName.endsWith("cart") ? { cause } : {};

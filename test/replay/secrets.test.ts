@@ -18,7 +18,7 @@ import { isPermanent } from "../../src/core/verdict/failures/is-permanent.ts";
 import { safeText } from "../../src/core/fleet/errors/read-error.ts";
 import { dumpingErrors, quotingErrors } from "../samples/fleet-errors.ts";
 import { recordingsFolder } from "./replayed.ts";
-import { FedObjects } from "../../src/core/fleet/errors/error-source.ts";
+import { SecretValueUsers } from "../../src/core/fleet/errors/error-source.ts";
 
 const marker = "zq7Marker";
 const fileOf = (name: string) => resolve(recordingsFolder, name);
@@ -151,7 +151,7 @@ test("a Cluster's templateValues are withheld: as they are watched, as they are 
       ? { ...(it as object), spec: { templateValues: { note: "MARKERF secret!" } } }
       : it,
   );
-  const fed = new FedObjects();
+  const fed = new SecretValueUsers();
   const stripped = changed(live, (it) => stripObject(it, fed));
   expect(JSON.stringify(stripped)).not.toContain("MARKERF");
   for (const variant of [live, stripped, withAssumedSecrets(recording)]) {

@@ -41,7 +41,7 @@ const crashing = answering(({ purpose, cluster, deployment }) =>
     : {
         cause: podCauseOf({ kind: "Deployment", namespace: "shop", name: "web" }, crashed, {
           cluster: cluster.name,
-          isFed: false,
+          hasSecretValues: false,
         }),
       },
 );

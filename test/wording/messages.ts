@@ -1,9 +1,9 @@
 import { eventTypes } from "../../src/core/event-schema/event-types.ts";
-import type { Fate, Message } from "../../src/core/message/message.ts";
+import type { CommitResult, Message } from "../../src/core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../../src/core/message/sample-message.ts";
 import { summary } from "../../src/core/message/sentences/summary.ts";
 import { appsOf, statementOf, verdictIn } from "../../src/core/message/sentences/verdict.ts";
-import { fateDescription, statusDescription } from "../../src/core/message/status/status-description.ts";
+import { resultDescription, statusDescription } from "../../src/core/message/status/status-description.ts";
 import { type ReasonCode, reasonCodes } from "../../src/core/verdict/reasons/reason-codes.ts";
 import { overdueSentence } from "../../src/core/verdict/reasons/reason-sentence.ts";
 import type { Failure, Reason } from "../../src/core/verdict/rollout.ts";
@@ -52,8 +52,8 @@ const variants: readonly SampleChanges[] = [
   { appNews: { ...appNews, harm: "blocked", listed: appNews.listed.map((it) => ({ ...it, bundle: "" })) } },
 ];
 
-// A record, so that the type checker asks for each new fate.
-const fates: Readonly<Record<Fate["fate"], Partial<Fate>>> = {
+// A record, so that the type checker asks for each new result.
+const commitResults: Readonly<Record<CommitResult["result"], Partial<CommitResult>>> = {
   waiting: {},
   deployed: {},
   ran: {},
@@ -105,12 +105,12 @@ export function messageLines(): readonly string[] {
   const ofEvents = eventTypes.flatMap((event) =>
     variants.flatMap((it) => linesOf(sampleMessage(event, { target: "prod", ...it }))),
   );
-  const ofFates = Object.entries(fates).flatMap(([fate, more]) =>
+  const ofResults = Object.entries(commitResults).flatMap(([result, more]) =>
     (["GitRepoReady", "GitRepoFailed", "GitRepoRemoved"] as const).flatMap((event) =>
       [{}, more].map((it) =>
-        statusLine(fateDescription({ commit: "", fate: fate as Fate["fate"], ...it }, sampleMessage(event))),
+        statusLine(resultDescription({ commit: "", result: result as CommitResult["result"], ...it }, sampleMessage(event))),
       ),
     ),
   );
-  return [...new Set([...ofEvents, ...ofFates, ...(Object.keys(reasonCodes) as ReasonCode[]).flatMap(reasonLines)])];
+  return [...new Set([...ofEvents, ...ofResults, ...(Object.keys(reasonCodes) as ReasonCode[]).flatMap(reasonLines)])];
 }

@@ -22,7 +22,7 @@ export function podWith({ app, container, spec, status }: Parts): object {
 export const waitingFor = (reason: string, message?: string) => ({ state: { waiting: { reason, message } } });
 
 /** `kind | text`, without the cluster and the hint. It is the cause of a Job, because a Job's failed Pods count too. */
-export function causeOfPods(pods: readonly object[], isFed = false): string | undefined {
-  const cause = podCauseOf({ kind: "Job", namespace: "shop", name: "web" }, pods, { cluster: "berlin", isFed });
+export function causeOfPods(pods: readonly object[], hasSecretValues = false): string | undefined {
+  const cause = podCauseOf({ kind: "Job", namespace: "shop", name: "web" }, pods, { cluster: "berlin", hasSecretValues });
   return cause && `${cause.kind} | ${cause.text.replace(/ \(seen on berlin\)[^]*/, "")}`;
 }

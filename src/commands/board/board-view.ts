@@ -2,7 +2,7 @@ import { appVersionOf } from "../../core/app/version.ts";
 import { objectNameOf } from "../../core/fleet/helm-op.ts";
 import { listNames } from "../../core/message/sentences/names.ts";
 import { type App, gitRepoOf, inTroubleOrder, type Stage, withStages } from "../../core/history/questions/apps.ts";
-import { hasUnwellBundle } from "../../core/history/questions/bundle-apps.ts";
+import { hasUnhealthyBundle } from "../../core/history/questions/bundle-apps.ts";
 import { clusterNamesOf, contentsOf } from "../../core/history/questions/on-cluster.ts";
 import { originsOf } from "../../core/history/questions/origins.ts";
 import type { Present } from "../../core/history/questions/present.ts";
@@ -101,7 +101,7 @@ function caveatsOf(stage: Stage): readonly string[] {
   const leftOut = names.length === 0 ? "" : `Left out, and may run an older commit: ${listNames(names, names.length)}`;
   const { whole } = stage.history;
   // A GitRepo can be stuck while each of its bundles runs an older commit well. A block is shown above the apps.
-  const isUnexplained = whole !== undefined && whole.blocked === undefined && !hasUnwellBundle(whole);
+  const isUnexplained = whole !== undefined && whole.blocked === undefined && !hasUnhealthyBundle(whole);
   const isStuck = isUnexplained && ["waiting", "degraded"].includes(whole.current.state);
   const stuck = isStuck ? `${whole.gitRepo} is ${whole.current.state}: ${whole.current.cause}` : "";
   return [troubleBesideBlock(stage) ?? "", leftOut, stuck].filter((it) => it !== "");

@@ -1,6 +1,6 @@
 import { pause } from "../../clock/pause.ts";
 import type { Present } from "../../core/history/questions/present.ts";
-import { type Sightings, withSettling } from "../../core/history/questions/settling.ts";
+import { type Lags, withSettling } from "../../core/history/questions/settling.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { listFleetCounts } from "../../kubernetes/read-present.ts";
 import { type Writers, writersOf } from "../history-writers.ts";
@@ -18,7 +18,7 @@ export class LivePresent {
   #counts: { readonly value: Present["counts"]; readonly readMs: number } | null = null;
   #counting = { done: Promise.resolve(), untilMs: 0 };
   #writers: { readonly answer: Promise<Writers>; readonly untilMs: number } | null = null;
-  #sightings: Sightings = new Map();
+  #lags: Lags = new Map();
 
   constructor(options: Reader) {
     this.#options = options;
@@ -44,8 +44,8 @@ export class LivePresent {
 
   /** The board has seen when a commit came, which Fleet does not say after a poll. */
   withSettling(read: Present, histories: readonly RolloutHistory[]): Present {
-    const { present, sightings } = withSettling(read, { histories, now: this.#options.clock.now(), before: this.#sightings });
-    this.#sightings = sightings;
+    const { present, lags } = withSettling(read, { histories, now: this.#options.clock.now(), before: this.#lags });
+    this.#lags = lags;
     return present;
   }
 

@@ -1,5 +1,5 @@
 import { annotationsOf } from "../../core/fleet/annotations.ts";
-import { FedObjects, hasTemplateValues, isFedBySecret } from "../../core/fleet/errors/error-source.ts";
+import { SecretValueUsers, hasTemplateValues, takesValuesFromSecret } from "../../core/fleet/errors/error-source.ts";
 import { gitValuesOf } from "../../core/fleet/helm-values.ts";
 import { releaseOf } from "../../core/fleet/project-bundle.ts";
 import { type RawObject, listOf, objectOf } from "../../core/fleet/raw-value.ts";
@@ -30,16 +30,16 @@ const specFields: Readonly<Record<string, string>> = {
  * Keeps what a replay and a bug report need of an object (docs/reference/recordings.md#make-one). A field that is not named here
  * is left out, so a new field of Fleet's cannot bring values into a recording.
  */
-export function stripObject(raw: unknown, fed = new FedObjects()): unknown {
+export function stripObject(raw: unknown, secretValueUsers = new SecretValueUsers()): unknown {
   const object = objectOf(raw);
   const kind = String(object["kind"]);
   const [metadata, spec] = [objectOf(object["metadata"]), objectOf(object["spec"])];
-  const isFed = fed.follow(kind, object);
+  const hasSecretValues = secretValueUsers.follow(kind, object);
   return {
     ...pick(object, "apiVersion kind"),
     metadata: { ...pick(metadata, metadataFields), annotations: keptAnnotations(kind, objectOf(metadata["annotations"])) },
-    spec: { ...pick(spec, specFields[kind] ?? ""), ...reducedSpec(kind, spec, { isFed, metadata }) },
-    status: stripStatus(object["status"], { kind, isFed }),
+    spec: { ...pick(spec, specFields[kind] ?? ""), ...reducedSpec(kind, spec, { hasSecretValues, metadata }) },
+    status: stripStatus(object["status"], { kind, hasSecretValues }),
   };
 }
 
@@ -51,7 +51,11 @@ function keptAnnotations(kind: string, annotations: RawObject): RawObject | unde
 }
 
 /** The fields of a spec of which only a part is recorded. */
-function reducedSpec(kind: string, spec: RawObject, { isFed, metadata }: { isFed: boolean; metadata: RawObject }): RawObject {
+function reducedSpec(
+  kind: string,
+  spec: RawObject,
+  { hasSecretValues, metadata }: { hasSecretValues: boolean; metadata: RawObject },
+): RawObject {
   const targets =
     spec["targets"] === undefined ? undefined : listOf(spec["targets"]).map((it) => pick(objectOf(it), targetFields));
   switch (kind) {
@@ -64,7 +68,7 @@ function reducedSpec(kind: string, spec: RawObject, { isFed, metadata }: { isFed
     case "Bundle": {
       const isOfHelmOp = spec["helmOpOptions"] !== undefined;
       const { releaseName, releaseNamespace: defaultNamespace } = releaseOf(spec);
-      const helm = { ...(isOfHelmOp && chartOf(spec)), releaseName, valuesFrom: isFedBySecret(spec) ? fedBySecret : [] };
+      const helm = { ...(isOfHelmOp && chartOf(spec)), releaseName, valuesFrom: takesValuesFromSecret(spec) ? fedBySecret : [] };
       const resources = { count: listOf(spec["resources"]).length, ...contentOf({ metadata, spec }) };
       // Of the values, a replay needs only whether they are from git, and whether targets may have their own.
       const gitValues = gitValuesOf(spec);
@@ -82,7 +86,7 @@ function reducedSpec(kind: string, spec: RawObject, { isFed, metadata }: { isFed
       const reduced = (options: RawObject) => {
         const helm = chartOptions === undefined ? pick(objectOf(options["helm"]), "version") : chartOf(options);
         return {
-          helm: { ...helm, valuesFrom: isFed ? fedBySecret : [] },
+          helm: { ...helm, valuesFrom: hasSecretValues ? fedBySecret : [] },
           variant: (chartOptions === undefined && variantOf(options)) || undefined,
           ...pick(options, "keepResources"),
         };

@@ -13,14 +13,14 @@ const plainFields = new Set(
 
 interface Owner {
   readonly kind: string;
-  readonly isFed: boolean;
+  readonly hasSecretValues: boolean;
 }
 
 /**
  * Keeps numbers, flags and plain fields. The errors that Signalman reads are kept as it reads them, and a patch keeps its fields.
  * Every other text is left out: Fleet repeats errors in summaries and displays, on objects that do not show what feeds them.
  */
-export function stripStatus(status: unknown, { kind, isFed }: Owner): unknown {
+export function stripStatus(status: unknown, { kind, hasSecretValues }: Owner): unknown {
   if (status === undefined) return undefined;
   const entries = (field: string, restore: (entry: RawObject) => RawObject) => {
     const list = objectOf(status)[field];
@@ -31,11 +31,14 @@ export function stripStatus(status: unknown, { kind, isFed }: Owner): unknown {
     ...entries("conditions", ({ type, reason, message }) => {
       const isFromBelow = type === "Ready" && kind !== "Bundle" && kind !== "BundleDeployment";
       const isRead = kind !== "Cluster" && kind !== "ClusterGroup";
-      return { reason: isRead ? reason : undefined, message: (isRead && safeText(message, isFed || isFromBelow)) || undefined };
+      return {
+        reason: isRead ? reason : undefined,
+        message: (isRead && safeText(message, hasSecretValues || isFromBelow)) || undefined,
+      };
     }),
     ...entries("nonReadyStatus", (entry) => {
       const texts = listOf(objectOf(entry["summary"])["message"]);
-      const message = texts.map((it) => safeText(it, isFed || entry["kind"] === "Secret"));
+      const message = texts.map((it) => safeText(it, hasSecretValues || entry["kind"] === "Secret"));
       return { summary: { ...plainObject(entry["summary"]), message } };
     }),
     ...entries("modifiedStatus", ({ patch }) => ({ patch: patchWithoutValues(patch) || undefined })),

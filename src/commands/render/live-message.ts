@@ -92,6 +92,6 @@ function contentWithoutHost(event: LiveEvent, head: string, stream: StreamState 
     pullRequests: [],
     mayHaveOutcome: false,
     isRestated: false,
-    fates: [],
+    commitResults: [],
   };
 }

@@ -3,7 +3,7 @@ import { anyRepository } from "../../core/notification/resolving/repository-poli
 import type { Send } from "../../core/delivery/stream/effect.ts";
 import { contentOf } from "../../kubernetes/versions/bundle-versions.ts";
 import { project } from "../../core/fleet/project.ts";
-import { FedObjects } from "../../core/fleet/errors/error-source.ts";
+import { SecretValueUsers } from "../../core/fleet/errors/error-source.ts";
 import { recordKindOf } from "../../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind } from "../../core/fleet/record.ts";
 import { reportedRelation } from "../../core/message/event-document.ts";
@@ -123,7 +123,7 @@ export async function replayRecording(
 
 async function play({ engine, clock, recording }: { engine: Engine; clock: VirtualClock; recording: Recording }): Promise<void> {
   const firstMs = recording.changes[0]?.ms ?? 0;
-  const fed = new FedObjects();
+  const secretValueUsers = new SecretValueUsers();
   let isSynced = false;
   const moveTo = async (ms: number) => {
     while (clock.nextMs() < ms) {
@@ -142,7 +142,7 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
   for (const change of recording.changes) {
     if (!isSynced && change.ms > firstMs + initialMs) await sync(firstMs + initialMs);
     await moveTo(recording.startedMs + change.ms);
-    for (const fleetChange of fleetChanges(change, fed)) engine.feed({ kind: "fleet", change: fleetChange });
+    for (const fleetChange of fleetChanges(change, secretValueUsers)) engine.feed({ kind: "fleet", change: fleetChange });
     await engine.idle();
   }
   if (!isSynced) await sync(firstMs + initialMs);
@@ -154,8 +154,8 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
 }
 
 /** Skips objects that do not belong to Fleet. Of a DELETED object, only the kind and uid matter. */
-function fleetChanges(change: RecordedChange, fed: FedObjects): FleetChange[] {
-  const record = project(change.object, { fed, contentOf });
+function fleetChanges(change: RecordedChange, secretValueUsers: SecretValueUsers): FleetChange[] {
+  const record = project(change.object, { secretValueUsers, contentOf });
   if (change.type !== "DELETED") return record === null ? [] : [{ kind: "put", record }];
   const { kind, metadata } = (change.object ?? {}) as { kind?: FleetObjectKind; metadata?: { uid?: string } };
   return kind === undefined || metadata?.uid === undefined

@@ -6,7 +6,7 @@ import { type Alert, dueAlert, hasLeftTarget, isBlocked } from "./alert.ts";
 import type { AppIdentity, AppsOn } from "./apps-on.ts";
 import { healthOf } from "./health.ts";
 import { stageOf } from "./stage.ts";
-import { unknownStage, wholeGitRepo } from "../verdict/blanks.ts";
+import { unnamedStage, wholeGitRepo } from "../verdict/blanks.ts";
 
 /**
  * An alert of one app in one stage, as the gauge shows it. Its names stay as they were when it opened: to Prometheus, a series with
@@ -135,6 +135,6 @@ function followed(series: FailingApp, { home, units, alarm }: Whereabouts): Fail
 function isCovered({ bundle }: Unit, others: readonly FailingApp[]): boolean {
   const failed = bundle.clusters().filter((it) => it.status === "failed");
   const covered = new Set(others.flatMap((it) => it.clusters ?? []));
-  if (failed.length === 0) return others.some((it) => it.clusters === undefined && it.stage === unknownStage);
+  if (failed.length === 0) return others.some((it) => it.clusters === undefined && it.stage === unnamedStage);
   return failed.every((it) => covered.has(shortHash(it.key)));
 }

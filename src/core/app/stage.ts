@@ -1,6 +1,6 @@
 import { byStageOrder, holdsStages, namesProduction, stagePlaceOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
 import type { Stage } from "../verdict/stage.ts";
-import { unknownStage } from "../verdict/blanks.ts";
+import { unnamedStage } from "../verdict/blanks.ts";
 
 /** A name in its two parts: `shop-prod-eu` has the stem `shop` and the stage `prod-eu`. */
 export interface PartedName {
@@ -48,13 +48,13 @@ export function stageInPaths(paths: readonly string[], { hasSiblings }: { readon
 
 /** What a cluster's labels, and the targets that match it, say of its stage (cluster-stage.ts). */
 export interface ClusterStage {
-  /** May be `unknownStage`. */
+  /** May be `unnamedStage`. */
   readonly name: string;
   /** undefined if no source that is believed has a usual name. */
   readonly isProduction: boolean | undefined;
 }
 
-export const unnamedCluster: ClusterStage = { name: unknownStage, isProduction: undefined };
+export const unnamedCluster: ClusterStage = { name: unnamedStage, isProduction: undefined };
 
 interface StageSources {
   /** The name of the reader's own target. */

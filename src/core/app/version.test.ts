@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Version } from "../fleet/version.ts";
-import { withMovedFirst } from "../history/moved-first.ts";
+import { withMovedFirst } from "../history/state-after.ts";
 import { appVersionOf } from "./version.ts";
 
 /** `shop@1 redis:7 ^v2` is a chart, an image and a pin. */

@@ -241,10 +241,10 @@ describe("delivery", () => {
     driver.answer(delivered);
     driver.look(sampleRollout("b", "deploying"));
     driver.answer(delivered);
-    expect(driver.sends.at(-1)?.message.fates).toEqual([{ commit: "a", fate: "waiting" }]);
+    expect(driver.sends.at(-1)?.message.commitResults).toEqual([{ commit: "a", result: "waiting" }]);
     driver.look(sampleRollout("b", "ready"));
     driver.answer(delivered);
-    expect(driver.sends.at(-1)?.message.fates).toEqual([{ commit: "a", fate: "deployed", isRevised: true }]);
+    expect(driver.sends.at(-1)?.message.commitResults).toEqual([{ commit: "a", result: "deployed", isRevised: true }]);
     expect([...driver.state.streams.values()][0]?.journal.turns.map((it) => it.shows)).toEqual(["deployed", "ended"]);
   });
 
@@ -255,7 +255,7 @@ describe("delivery", () => {
     const [stream] = driver.state.streams.values();
     if (stream !== undefined) orphan(driver.state, { stream, reason: "removed" }, driver.now);
     driver.feed(null);
-    expect(driver.sends.at(-1)?.message.fates).toEqual([{ commit: "a", fate: "removed" }]);
+    expect(driver.sends.at(-1)?.message.commitResults).toEqual([{ commit: "a", result: "removed" }]);
     driver.answer(delivered);
     sweepOrphans(driver.state, () => false, driver.now + orphanKeptMs - 60_000);
     expect(driver.state.streams.size).toBe(1);

@@ -3,7 +3,7 @@
  * writing itself is done by `apply` in src/destinations/.
  */
 export interface DestinationTraits {
-  /** The destination puts a lasting mark on each commit, so a commit that is replaced or no longer reported must get its fate. */
+  /** The destination puts a lasting mark on each commit, so a commit that is replaced or no longer reported must get its result. */
   readonly marksCommits: boolean;
   /** The last success stands for the current deployment, not only for a commit's result. It ends if nothing is deployed. */
   readonly showsEnvironment: boolean;

@@ -12,7 +12,7 @@ import { resourceProblems } from "./resource-problems.ts";
 /** A BundleDeployment that belongs to a GitRepo or a HelmOp; null for every other one. */
 export function projectBundleDeployment(
   object: RawObject,
-  { isFed }: { readonly isFed: boolean },
+  { hasSecretValues }: { readonly hasSecretValues: boolean },
 ): BundleDeploymentRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
@@ -25,7 +25,7 @@ export function projectBundleDeployment(
   const nonReady = listOf(status["nonReadyStatus"]).map(objectOf);
   const differing = listOf(status["modifiedStatus"]).map(objectOf);
   const modified = modifiedResources(differing);
-  const source = deploymentSourceOf(object, isFed);
+  const source = deploymentSourceOf(object, hasSecretValues);
   const resourceCount = numberOf(objectOf(status["resourceCounts"])["desiredReady"]);
   return {
     kind: "BundleDeployment",
@@ -62,7 +62,7 @@ export function projectBundleDeployment(
     ),
     ...resourceProblems({ nonReady, differing }, source),
     shard: metadata.shard,
-    ...(isFed && { isFed }),
+    ...(hasSecretValues && { hasSecretValues }),
     ...(resourceCount > 0 && { resourceCount }),
     ...(modified.length > 0 && { modified }),
     ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),

@@ -16,7 +16,7 @@ export type ContentOf = (bundle: RawObject) => BundleContent;
 /** A Bundle that belongs to a GitRepo or a HelmOp; null for other Bundles, which have no commit. */
 export function projectBundle(
   object: RawObject,
-  { contentOf, isFed }: { readonly contentOf?: ContentOf | undefined; readonly isFed: boolean },
+  { contentOf, hasSecretValues }: { readonly contentOf?: ContentOf | undefined; readonly hasSecretValues: boolean },
 ): BundleRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
@@ -50,7 +50,7 @@ export function projectBundle(
     heldBack: heldBackOf({ spec, status }),
     desiredReady: numberOf(objectOf(status["summary"])["desiredReady"]),
     correctsDrift: flagOf(objectOf(spec["correctDrift"])["enabled"]),
-    ready: conditionOf(status, "Ready", sourceOf("bundle", object, isFed)),
+    ready: conditionOf(status, "Ready", sourceOf("bundle", object, hasSecretValues)),
     shard: metadata.shard,
   };
 }

@@ -1,4 +1,4 @@
-import { FedObjects } from "./errors/error-source.ts";
+import { SecretValueUsers } from "./errors/error-source.ts";
 import { projectBundleDeployment } from "./project-bundle-deployment.ts";
 import { type ContentOf, projectBundle } from "./project-bundle.ts";
 import { projectClusterGroup } from "./project-cluster-group.ts";
@@ -9,7 +9,7 @@ import { projectJob } from "./project-job.ts";
 import { type RawObject, objectOf } from "./raw-value.ts";
 import type { FleetObjectKind, FleetRecord } from "./record.ts";
 
-type Known = ProjectOptions & { readonly isFed: boolean };
+type Known = ProjectOptions & { readonly hasSecretValues: boolean };
 
 const projections: Readonly<Record<FleetObjectKind, (object: RawObject, known: Known) => FleetRecord | null>> = {
   GitRepo: (object) => projectGitRepo(object),
@@ -27,7 +27,7 @@ export interface ProjectOptions {
   /** Fleet's `agentCheckinInterval`, which is in no watched object; absent: Fleet's default. */
   readonly checkinIntervalMs?: number | undefined;
   /** Remembers from earlier objects which errors may quote a Secret. A caller that reads errors shares one for all kinds. */
-  readonly fed?: FedObjects | undefined;
+  readonly secretValueUsers?: SecretValueUsers | undefined;
   /** Reads a Bundle's files (kubernetes/versions). Without it, Bundles have no versions. */
   readonly contentOf?: ContentOf | undefined;
 }
@@ -40,6 +40,6 @@ export function project(object: unknown, options: ProjectOptions = {}): FleetRec
   const raw = objectOf(object);
   const wanted = options.kind ?? raw["kind"];
   if (typeof wanted !== "string" || !Object.hasOwn(projections, wanted)) return null;
-  const isFed = (options.fed ?? new FedObjects()).follow(wanted, raw);
-  return projections[wanted as FleetObjectKind](raw, { ...options, isFed });
+  const hasSecretValues = (options.secretValueUsers ?? new SecretValueUsers()).follow(wanted, raw);
+  return projections[wanted as FleetObjectKind](raw, { ...options, hasSecretValues });
 }

@@ -216,8 +216,8 @@ export interface BundleDeploymentRecord {
   readonly resourceError: boolean;
   /** The number of entries in `status.nonReadyStatus` other than the one in `resourceMessage`; absent if there are none. */
   readonly otherUnreadyCount?: number;
-  /** Set if the Helm values may come from a Secret, so that errors may quote it (`FedObjects`). */
-  readonly isFed?: true;
+  /** Set if the Helm values may come from a Secret, so that errors may quote it (`SecretValueUsers`). */
+  readonly hasSecretValues?: true;
   /** The number of resources in the release; absent until the agent has counted some. */
   readonly resourceCount?: number;
   readonly shard: string;

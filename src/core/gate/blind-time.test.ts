@@ -5,7 +5,7 @@ import type { Rule } from "../notification/rule.ts";
 import type { Judgement } from "../verdict/judge.ts";
 import { currentStatus } from "./gate-status.ts";
 import { type Gate, gateAfter, gateSchema } from "./gate.ts";
-import { sightOf } from "./sight.ts";
+import { observationOf } from "./observation.ts";
 
 const rule = {
   config: { healthyForMs: 60_000, unreadyGraceMs: 30_000 },
@@ -31,13 +31,13 @@ function statusAfter(...looks: readonly Look[]): string {
     const sample = sampleRollout("b", deployment.isReady ? "ready" : "deploying");
     const rollout = { ...sample, clusters: { ...sample.clusters, total: 1 } };
     const view = { clusterOf: () => ({ lastSeenMs: now, checkinIntervalMs: 1_000 }) } as unknown as GitRepoView;
-    const sight = sightOf(
+    const observation = observationOf(
       { judged, rollout } as unknown as Judgement,
       { view, modified: "failure" },
       { fromMs: 0, untilMs: now },
     );
-    gate = gateSchema.parse(JSON.parse(JSON.stringify(gateAfter(gate, { rule, rollout, sight }, now))));
-    status = currentStatus(gate, { rule, rollout, sight }).description;
+    gate = gateSchema.parse(JSON.parse(JSON.stringify(gateAfter(gate, { rule, rollout, observation }, now))));
+    status = currentStatus(gate, { rule, rollout, observation }).description;
   }
   return status;
 }

@@ -5,12 +5,12 @@ import type { Rule } from "../notification/rule.ts";
 import type { Judgement } from "../verdict/judge.ts";
 import { steadyMsOf } from "./gate-times.ts";
 import { type Gate, gateAfter } from "./gate.ts";
-import { type Sight, sightOf } from "./sight.ts";
+import { type Observation, observationOf } from "./observation.ts";
 
 const ruleOf = (healthyForMs: number, notReadyDeadlineMs = 600_000) =>
   ({ config: { healthyForMs, unreadyGraceMs: 30_000 }, timing: { notReadyDeadlineMs }, modified: "failure" }) as Rule;
 
-const healthy: Sight = {
+const healthy: Observation = {
   content: "a",
   reports: "healthy again",
   areResourcesReady: true,
@@ -27,15 +27,16 @@ const healthy: Sight = {
 const dip = { reports: "dip", areResourcesReady: false, healthySinceMs: Infinity, unreadySinceMs: 110_000 };
 
 /** Whether a commit that had passed at 100 s is still green after these looks. */
-function staysGreen(...looks: readonly (readonly [now: number, seen: Partial<Sight>])[]): boolean {
+function staysGreen(...looks: readonly (readonly [now: number, seen: Partial<Observation>])[]): boolean {
   const time = { content: "a", reports: "1", countedMs: 100_000, countedUntilMs: 100_000, provenMs: 100_000, isStopped: false };
   let gate: Gate = { time, deployedCommit: "b", announcedMs: 0, passed: { b: "running" }, messages: 0 };
   const rollout = sampleRollout("b", "deploying");
-  for (const [now, seen] of looks) gate = gateAfter(gate, { rule: ruleOf(60_000), rollout, sight: { ...healthy, ...seen } }, now);
+  for (const [now, seen] of looks)
+    gate = gateAfter(gate, { rule: ruleOf(60_000), rollout, observation: { ...healthy, ...seen } }, now);
   return gate.passed["b"] === "running";
 }
 
-test.each<[string, boolean, ...(readonly [number, Partial<Sight>])[]]>([
+test.each<[string, boolean, ...(readonly [number, Partial<Observation>])[]]>([
   [
     "is watched from its beginning to its end",
     true,
@@ -77,8 +78,8 @@ test.each<[string, boolean, object, string?]>([
   const judged = [{ deployment, assignment: { health: { code } }, verdict: { status: "updating", okMs: Infinity } }];
   const rollout = { clusters: { total: 1, offline: 0, offlineNames: [] }, waitingFor: [] };
   const view = { clusterOf: () => null } as unknown as GitRepoView;
-  const sight = sightOf({ judged, rollout } as unknown as Judgement, { view, modified: "failure" }, healthy.watched);
-  expect(sight.unreadySinceMs).toBe(expected ? 5 : Infinity);
+  const observation = observationOf({ judged, rollout } as unknown as Judgement, { view, modified: "failure" }, healthy.watched);
+  expect(observation.unreadySinceMs).toBe(expected ? 5 : Infinity);
 });
 
 test.each([

@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { Rule } from "../notification/rule.ts";
 import { steadyMsOf, unreadyGraceMsOf } from "./gate-times.ts";
 import { type HealthyTime, addHealthyTime, unwatchedMs } from "./healthy-time.ts";
-import type { Sight } from "./sight.ts";
+import type { Observation } from "./observation.ts";
 import { troubleText } from "./trouble-text.ts";
 
 /**
@@ -29,9 +29,9 @@ interface Counted {
   readonly dips?: Dips | undefined;
 }
 
-interface Look {
+interface DipCheck {
   readonly rule: Rule;
-  readonly sight: Sight;
+  readonly observation: Observation;
 }
 
 export function isInDip({ dips }: Counted): boolean {
@@ -49,7 +49,7 @@ export function steadyAtMs({ dips }: Counted, rule: Rule): number {
 }
 
 /** Clears `unconfirmed` once the watches have covered that span. null if they had a break, and so may have missed trouble. */
-export function confirmed(dips: Dips, { watched }: Sight): Dips | null {
+export function confirmed(dips: Dips, { watched }: Observation): Dips | null {
   const { unconfirmed, ...rest } = dips;
   if (unconfirmed === undefined) return dips;
   if (watched.fromMs > unconfirmed.fromMs) return null;
@@ -57,17 +57,17 @@ export function confirmed(dips: Dips, { watched }: Sight): Dips | null {
 }
 
 /** Follows a dip that begins, lasts or ends. null if the dip gets no grace, so that the healthy time must start again. */
-export function followDip(before: Counted, { rule, sight }: Look, now: number): Required<Counted> | null {
-  const isUnready = sight.unreadySinceMs !== Infinity;
+export function followDip(before: Counted, { rule, observation }: DipCheck, now: number): Required<Counted> | null {
+  const isUnready = observation.unreadySinceMs !== Infinity;
   const { time, dips } =
-    before.dips !== undefined && isInDip(before) ? { ...before, dips: before.dips } : begin(before, { rule, sight }, now);
-  if (now >= graceEndMs({ time, dips }, rule) || (!isUnready && sight.healthySinceMs === Infinity)) return null;
+    before.dips !== undefined && isInDip(before) ? { ...before, dips: before.dips } : begin(before, { rule, observation }, now);
+  if (now >= graceEndMs({ time, dips }, rule) || (!isUnready && observation.healthySinceMs === Infinity)) return null;
   const fromMs = dips.unconfirmed?.fromMs ?? before.time.countedUntilMs;
-  const hasReported = sight.reports !== before.time.reports;
+  const hasReported = observation.reports !== before.time.reports;
   if (hasReported && now - before.time.countedUntilMs > unwatchedMs) return null;
-  const seen = confirmed(hasReported ? { ...dips, unconfirmed: { fromMs, untilMs: now } } : dips, sight);
+  const seen = confirmed(hasReported ? { ...dips, unconfirmed: { fromMs, untilMs: now } } : dips, observation);
   if (seen === null) return null;
-  const stopped = addHealthyTime(time, { ...sight, healthySinceMs: Infinity }, now);
+  const stopped = addHealthyTime(time, { ...observation, healthySinceMs: Infinity }, now);
   if (isUnready) return { time: stopped, dips: seen };
   return {
     time: { ...stopped, countedUntilMs: now },
@@ -76,12 +76,16 @@ export function followDip(before: Counted, { rule, sight }: Look, now: number): 
 }
 
 /** Begins a dip. The healthy time up to the dip is counted, unless it was too short to end the previous series of dips. */
-function begin(before: Counted, { rule, sight }: Look, now: number): { time: HealthyTime; dips: Dips } {
-  const sinceMs = Math.min(now, Math.max(sight.unreadySinceMs, before.time.countedUntilMs));
-  const time = addHealthyTime(before.time, { ...sight, healthySinceMs: 0, watched: { ...sight.watched, untilMs: sinceMs } }, now);
+function begin(before: Counted, { rule, observation }: DipCheck, now: number): { time: HealthyTime; dips: Dips } {
+  const sinceMs = Math.min(now, Math.max(observation.unreadySinceMs, before.time.countedUntilMs));
+  const time = addHealthyTime(
+    before.time,
+    { ...observation, healthySinceMs: 0, watched: { ...observation.watched, untilMs: sinceMs } },
+    now,
+  );
   const series = time.countedMs < steadyAtMs(before, rule) ? before.dips : undefined;
   const keptMs = Math.min(time.countedMs, series?.keptMs ?? Infinity);
-  const description = series && (series.description ?? troubleText("Time stopped by repeated dips", sight));
+  const description = series && (series.description ?? troubleText("Time stopped by repeated dips", observation));
   return {
     time: { ...time, countedMs: keptMs, provenMs: Math.min(time.provenMs, keptMs) },
     dips: { ...before.dips, keptMs, unreadyMs: series?.unreadyMs ?? 0, sinceMs, description },

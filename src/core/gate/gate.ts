@@ -10,12 +10,12 @@ import {
   fullAtMs,
   healthyTimeSchema,
   isCatchingUp,
-  lookEveryMs,
+  checkEveryMs,
   startTime,
   whyRestart,
 } from "./healthy-time.ts";
+import type { Observation } from "./observation.ts";
 import { setbackAfter, setbackSchema } from "./setback.ts";
-import type { Sight } from "./sight.ts";
 
 /** What the stream of a gate remembers. A gate is a commit status with `healthyFor`. */
 export const gateSchema = z.object({
@@ -37,31 +37,31 @@ export const gateSchema = z.object({
 export type Gate = Readonly<z.infer<typeof gateSchema>>;
 
 /** The input for one check of a gate. */
-export interface GateLook {
+export interface GateCheck {
   readonly rule: Rule;
   readonly rollout: Rollout;
-  readonly sight: Sight;
+  readonly observation: Observation;
 }
 
 /** The time in a pending status includes this margin, so that a short delay, such as a restart of Signalman, costs no write. */
 export const announcedSlackMs = 300_000;
 
 /** The gate's state after one check. This is the only function that lets a commit pass. */
-export function gateAfter(before: Gate | undefined, look: GateLook, now: number): Gate {
-  const { rule, rollout, sight } = look;
+export function gateAfter(before: Gate | undefined, check: GateCheck, now: number): Gate {
+  const { rule, rollout, observation } = check;
   const { commit } = rollout.key;
-  const gate = counted(before ?? { ...fresh(sight, now), passed: {}, messages: 0 }, look, now);
+  const gate = counted(before ?? { ...fresh(observation, now), passed: {}, messages: 0 }, check, now);
   const { time } = gate;
-  const isDeployed = countsAsDeployed(gate, look, now);
+  const isDeployed = countsAsDeployed(gate, check, now);
   const { [commit]: _, ...others } = gate.passed;
   const next = { ...gate, deployedCommit: isDeployed ? commit : "", passed: others, announcedMs: 0 };
   if (!isDeployed || time.isStopped) return next;
   const neededMs = neededMsOf(gate, rule);
-  const passes = time.provenMs >= neededMs && sight.missingSinceMs === Infinity && !isInDip(gate);
+  const passes = time.provenMs >= neededMs && observation.missingSinceMs === Infinity && !isInDip(gate);
   const stays = gate.passed[commit] === "running" && time.provenMs >= healthyForMsOf(rule);
   if (passes || stays) return { ...next, setback: undefined, passed: { ...others, [commit]: "running" } };
-  if (time.isBlind || causeOf(gate, look) !== undefined) return next;
-  const fullMs = fullAtMs(time, isInDip(gate) ? { ...sight, healthySinceMs: now } : sight, neededMs);
+  if (time.isBlind || causeOf(gate, check) !== undefined) return next;
+  const fullMs = fullAtMs(time, isInDip(gate) ? { ...observation, healthySinceMs: now } : observation, neededMs);
   const isAnnounced = gate.announcedMs <= fullMs && fullMs <= gate.announcedMs + announcedSlackMs;
   return { ...next, announcedMs: isAnnounced ? gate.announcedMs : fullMs };
 }
@@ -70,49 +70,49 @@ export function gateAfter(before: Gate | undefined, look: GateLook, now: number)
  * True if the rollout's commit is deployed and still runs. A commit that the gate has seen deployed stays so while its rollout is
  * "deploying" again, as in a dip or after a restart of Signalman. It also stays so if a further Job for it fails.
  */
-function countsAsDeployed(gate: Gate, { rollout, sight }: GateLook, now: number): boolean {
+function countsAsDeployed(gate: Gate, { rollout, observation }: GateCheck, now: number): boolean {
   const { commit } = rollout.key;
   const isInDoubtOnly = rollout.phase === "deploying" || rollout.failure?.kind === "job";
-  const wasDeployed = isInDoubtOnly && gate.deployedCommit === commit && now < lacksClusterFromMs(sight);
-  const runs = sight.healthySinceMs !== Infinity || isInDip(gate);
+  const wasDeployed = isInDoubtOnly && gate.deployedCommit === commit && now < lacksClusterFromMs(observation);
+  const runs = observation.healthySinceMs !== Infinity || isInDip(gate);
   return commit !== "" && (rollout.phase === "ready" || wasDeployed) && runs;
 }
 
 /** The status text that says why the healthy time restarted or stopped. The text stays through a crash loop's healthy rounds. */
-export function causeOf(gate: Gate, { rule, rollout }: GateLook): string | undefined {
+export function causeOf(gate: Gate, { rule, rollout }: GateCheck): string | undefined {
   const { setback, dips, time } = gate;
   if (setback?.commit === rollout.key.commit && isRecovering(gate, rule)) return setback.description;
   return time.countedMs < steadyAtMs(gate, rule) ? dips?.description : undefined;
 }
 
-function fresh(sight: Sight, now: number): Pick<Gate, "time" | "dips" | "deployedCommit" | "announcedMs"> {
-  return { time: startTime(sight, now), dips: undefined, deployedCommit: "", announcedMs: 0 };
+function fresh(observation: Observation, now: number): Pick<Gate, "time" | "dips" | "deployedCommit" | "announcedMs"> {
+  return { time: startTime(observation, now), dips: undefined, deployedCommit: "", announcedMs: 0 };
 }
 
 /** Lets the healthy time go on, stand still, or start again. */
-function counted(gate: Gate, look: GateLook, now: number): Gate {
-  const { rule, sight } = look;
-  const restart = whyRestart(gate.time, sight, rule);
-  if (restart === "replaced") return restarted(gate, { ...look, restart }, now);
+function counted(gate: Gate, check: GateCheck, now: number): Gate {
+  const { rule, observation } = check;
+  const restart = whyRestart(gate.time, observation, rule);
+  if (restart === "replaced") return restarted(gate, { ...check, restart }, now);
   const hasGrace =
     unreadyGraceMsOf(rule) > 0 && gate.time.countedMs > 0 && !isRecovering(gate, rule) && !isCatchingUp(gate.time, now);
-  if (isInDip(gate) || (hasGrace && sight.unreadySinceMs !== Infinity)) {
-    const graced = followDip(gate, look, now);
-    return graced === null ? restarted(gate, { ...look, restart: "ill" }, now) : { ...gate, ...graced };
+  if (isInDip(gate) || (hasGrace && observation.unreadySinceMs !== Infinity)) {
+    const graced = followDip(gate, check, now);
+    return graced === null ? restarted(gate, { ...check, restart: "ill" }, now) : { ...gate, ...graced };
   }
-  const dips = gate.dips && confirmed(gate.dips, sight);
-  if (restart !== null || dips === null) return restarted(gate, { ...look, restart: restart ?? "ill" }, now);
-  return { ...gate, dips, time: addHealthyTime(gate.time, sight, now) };
+  const dips = gate.dips && confirmed(gate.dips, observation);
+  if (restart !== null || dips === null) return restarted(gate, { ...check, restart: restart ?? "ill" }, now);
+  return { ...gate, dips, time: addHealthyTime(gate.time, observation, now) };
 }
 
-function restarted(gate: Gate, { rule, rollout, sight, restart }: GateLook & { restart: Restart }, now: number): Gate {
+function restarted(gate: Gate, { rule, rollout, observation, restart }: GateCheck & { restart: Restart }, now: number): Gate {
   const { commit } = rollout.key;
   const isKnown = gate.setback?.commit === commit && isRecovering(gate, rule);
   const isNews = restart === "ill" && commit !== "" && gate.deployedCommit === commit && !isKnown;
   const kept = restart === "replaced" ? undefined : gate.setback;
-  const { time, ...start } = fresh(sight, now);
-  const setback = isNews ? setbackAfter(kept, commit, sight) : kept;
-  return { ...gate, ...start, time: addHealthyTime(time, sight, now), setback, passed: passedAfter(gate, restart) };
+  const { time, ...start } = fresh(observation, now);
+  const setback = isNews ? setbackAfter(kept, commit, observation) : kept;
+  return { ...gate, ...start, time: addHealthyTime(time, observation, now), setback, passed: passedAfter(gate, restart) };
 }
 
 /** True from a setback until the steady time has been counted. A dip in between gets no grace. */
@@ -129,7 +129,7 @@ function neededMsOf(gate: Gate, rule: Rule): number {
 }
 
 /** When a missing BundleDeployment takes a success back. A short gap, as when a cluster joins another target, does not. */
-export function lacksClusterFromMs({ missingSinceMs }: Sight): number {
+export function lacksClusterFromMs({ missingSinceMs }: Observation): number {
   return missingSinceMs + limits.steadyMinMs;
 }
 
@@ -139,21 +139,21 @@ function passedAfter({ passed }: Gate, restart: Restart): Gate["passed"] {
 }
 
 /** The gate must be checked again once the watches have delivered all changes up to this time. */
-export function nextLookMs(gate: Gate, { rule, sight }: GateLook): number {
+export function nextCheckMs(gate: Gate, { rule, observation }: GateCheck): number {
   const { time, dips } = gate;
   const confirmedMs = dips?.unconfirmed?.untilMs ?? Infinity;
   if (time.isStopped) return confirmedMs;
-  if (time.isBlind) return Math.min(confirmedMs, sight.silentFromMs);
+  if (time.isBlind) return Math.min(confirmedMs, observation.silentFromMs);
   const neededMs = neededMsOf(gate, rule);
-  const isHealthy = sight.healthySinceMs !== Infinity;
+  const isHealthy = observation.healthySinceMs !== Infinity;
   // A gate with a grace is still checked after it has passed, because it must know that it was watching when a dip begins.
-  const looksOn = isHealthy ? time.provenMs < neededMs || unreadyGraceMsOf(rule) > 0 : isInDip(gate);
-  if (!looksOn) return sight.silentFromMs;
+  const keepsChecking = isHealthy ? time.provenMs < neededMs || unreadyGraceMsOf(rule) > 0 : isInDip(gate);
+  if (!keepsChecking) return observation.silentFromMs;
   // Gates with the same `healthyFor` are checked together, so that they share their writes.
-  const everyMs = lookEveryMs(time.countedMs < neededMs ? healthyForMsOf(rule) : Infinity);
+  const everyMs = checkEveryMs(time.countedMs < neededMs ? healthyForMsOf(rule) : Infinity);
   const regularMs = (Math.floor(time.countedUntilMs / everyMs) + 1) * everyMs;
-  const fullMs = time.countedMs < neededMs ? fullAtMs(time, sight, neededMs) : Infinity;
-  return Math.min(regularMs, fullMs, confirmedMs, sight.silentFromMs);
+  const fullMs = time.countedMs < neededMs ? fullAtMs(time, observation, neededMs) : Infinity;
+  return Math.min(regularMs, fullMs, confirmedMs, observation.silentFromMs);
 }
 
 const checkinPollMaxMs = 15_000;
@@ -164,14 +164,14 @@ export function checkinPollMs(gate: Gate, rule: Rule): number {
   const neededMs = neededMsOf(gate, rule);
   const isWaiting = time.provenMs < neededMs && time.countedMs >= neededMs;
   if (time.isStopped) return checkinPollMaxMs;
-  return isWaiting ? Math.min(lookEveryMs(healthyForMsOf(rule)), checkinPollMaxMs) : Infinity;
+  return isWaiting ? Math.min(checkEveryMs(healthyForMsOf(rule)), checkinPollMaxMs) : Infinity;
 }
 
 /** A key of the gate's state. The key changes only if the state has changed enough to justify a write of the Delivery. */
 export function storedKeyOf(gate: Gate, rule: Rule): string {
   const { time, dips, setback, deployedCommit, announcedMs, passed, messages } = gate;
   const isCounting = time.countedMs > 0 && time.countedMs < neededMsOf(gate, rule) && !time.isStopped && !isInDip(gate);
-  const look = isCounting ? Math.floor(time.countedUntilMs / lookEveryMs(healthyForMsOf(rule))) : 0;
+  const check = isCounting ? Math.floor(time.countedUntilMs / checkEveryMs(healthyForMsOf(rule))) : 0;
   const reports = time.countedMs > 0 && time.reports;
   return JSON.stringify([
     dips,
@@ -183,6 +183,6 @@ export function storedKeyOf(gate: Gate, rule: Rule): string {
     reports,
     time.isStopped,
     time.isBlind,
-    look,
+    check,
   ]);
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { addHealthyTime, startTime, whyRestart } from "./healthy-time.ts";
-import type { Sight } from "./sight.ts";
+import type { Observation } from "./observation.ts";
 
-const sight: Sight = {
+const observation: Observation = {
   content: "a",
   reports: "1",
   areResourcesReady: true,
@@ -16,10 +16,10 @@ const sight: Sight = {
   silentNames: [],
   watched: { fromMs: 0, untilMs: 100_000 },
 };
-const time = { ...startTime(sight, 0), countedMs: 40_000, countedUntilMs: 40_000, provenMs: 10_000 };
+const time = { ...startTime(observation, 0), countedMs: 40_000, countedUntilMs: 40_000, provenMs: 10_000 };
 const afterBreak = { fromMs: 90_000, untilMs: 100_000 };
 
-test.each<[string, Partial<Sight>, number, number]>([
+test.each<[string, Partial<Observation>, number, number]>([
   ["all was watched", {}, 100_000, 100_000],
   ["a watch is cut", { watched: { fromMs: 0, untilMs: 45_000 } }, 45_000, 45_000],
   ["a watch was cut", { watched: afterBreak }, 50_000, 50_000],
@@ -28,11 +28,11 @@ test.each<[string, Partial<Sight>, number, number]>([
   ["a cluster has missed its check-in", { silentNames: ["c1"] }, 10_000, 10_000],
   ["the clock has jumped", { watched: { fromMs: 0, untilMs: 3_600_000 } }, 40_000, 10_000],
 ])("the time that counts if %s", (_name, seen, countedMs, provenMs) => {
-  expect(addHealthyTime(time, { ...sight, ...seen }, 100_000)).toMatchObject({ countedMs, provenMs });
+  expect(addHealthyTime(time, { ...observation, ...seen }, 100_000)).toMatchObject({ countedMs, provenMs });
 });
 
 test("a new report of a healthy bundle is an illness that was missed, unless it was seen to be ignored drift", () => {
-  const reported = { ...sight, reports: "2" };
+  const reported = { ...observation, reports: "2" };
   expect(whyRestart(time, reported, { modified: "failure" })).toBe("ill");
   expect(whyRestart(time, reported, { modified: "ignore" })).toBeNull();
   expect(whyRestart(time, { ...reported, watched: afterBreak }, { modified: "ignore" })).toBe("ill");

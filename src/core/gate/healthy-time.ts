@@ -1,10 +1,10 @@
 import { z } from "zod";
 import type { JudgingSettings } from "../verdict/scope.ts";
-import type { Sight } from "./sight.ts";
+import type { Observation } from "./observation.ts";
 
 /** How long one content has run healthy on one set of clusters. A commit that changes nothing does not restart this time. */
 export const healthyTimeSchema = z.object({
-  /** As in `Sight`. */
+  /** As in `Observation`. */
   content: z.string(),
   reports: z.string(),
   /** The healthy time that was watched, up to the time `countedUntilMs`. */
@@ -14,7 +14,7 @@ export const healthyTimeSchema = z.object({
   provenMs: z.number(),
   /** True while a cluster has missed its check-in. */
   isStopped: z.boolean(),
-  /** Set while an agent does not watch its resources (`Sight.blind`). No time is added then, and the counted time is kept. */
+  /** Set while an agent does not watch its resources (`Observation.blind`). No time is added then, and the counted time is kept. */
   isBlind: z.literal(true).optional(),
   /** After `isBlind` ends: the time by which the agents have reported what happened meanwhile. */
   seenFromMs: z.number().optional(),
@@ -24,10 +24,10 @@ export type HealthyTime = Readonly<z.infer<typeof healthyTimeSchema>>;
 /** Why the time restarts. "replaced": other content or clusters. "ill": the same content broke. "unfinished": Fleet has work. */
 export type Restart = "replaced" | "ill" | "unfinished";
 
-const lookMinMs = 1_000;
-const lookMaxMs = 120_000;
+const checkMinMs = 1_000;
+const checkMaxMs = 120_000;
 /** A longer time between two checks of a gate was not watched: the Notification was suspended, or the clock has jumped. */
-export const unwatchedMs = 2 * lookMaxMs;
+export const unwatchedMs = 2 * checkMaxMs;
 /**
  * An agent reports within this time after a pause has ended or a schedule's window has opened. If all is well, the agent writes
  * nothing.
@@ -35,28 +35,32 @@ export const unwatchedMs = 2 * lookMaxMs;
 const catchUpMs = 10_000;
 
 /** The time between two checks of a gate that counts. Each check is stored, so a restart loses no more than this time. */
-export function lookEveryMs(healthyForMs: number): number {
-  return Math.min(Math.max(Math.floor(healthyForMs / 20), lookMinMs), lookMaxMs);
+export function checkEveryMs(healthyForMs: number): number {
+  return Math.min(Math.max(Math.floor(healthyForMs / 20), checkMinMs), checkMaxMs);
 }
 
-export function startTime({ content, reports }: Sight, now: number): HealthyTime {
+export function startTime({ content, reports }: Observation, now: number): HealthyTime {
   return { content, reports, countedMs: 0, countedUntilMs: now, provenMs: 0, isStopped: false };
 }
 
 /** Why the healthy time must start again; null if it goes on. */
-export function whyRestart(time: HealthyTime, sight: Sight, { modified }: Pick<JudgingSettings, "modified">): Restart | null {
-  if (sight.content !== time.content) return "replaced";
+export function whyRestart(
+  time: HealthyTime,
+  observation: Observation,
+  { modified }: Pick<JudgingSettings, "modified">,
+): Restart | null {
+  if (observation.content !== time.content) return "replaced";
   // An agent also reports drift that is ignored. Only a process that was watching can tell such a report from a fault.
-  const mayBeDrift = modified === "ignore" && sight.watched.fromMs <= time.countedUntilMs;
-  if (!sight.areResourcesReady || (sight.reports !== time.reports && !mayBeDrift)) return "ill";
-  return sight.healthySinceMs === Infinity ? "unfinished" : null;
+  const mayBeDrift = modified === "ignore" && observation.watched.fromMs <= time.countedUntilMs;
+  if (!observation.areResourcesReady || (observation.reports !== time.reports && !mayBeDrift)) return "ill";
+  return observation.healthySinceMs === Infinity ? "unfinished" : null;
 }
 
 /** Adds the healthy time since the last check. Time counts only while the watches ran and the agents were online and watching. */
-export function addHealthyTime(before: HealthyTime, sight: Sight, now: number): HealthyTime {
-  const { watched, reports, healthySinceMs, checkedInMs } = sight;
-  const time = withBlindness(before, sight, now);
-  const isStopped = sight.silentNames.length > 0;
+export function addHealthyTime(before: HealthyTime, observation: Observation, now: number): HealthyTime {
+  const { watched, reports, healthySinceMs, checkedInMs } = observation;
+  const time = withBlindness(before, observation, now);
+  const isStopped = observation.silentNames.length > 0;
   if (isStopped || time.isStopped) return { ...time, reports, isStopped, countedMs: time.provenMs, countedUntilMs: now };
   // The check that finds a schedule's window closed still counts the time until then, or a short window would count for nothing.
   const untilMs = before.isBlind && time.isBlind ? time.countedUntilMs : watched.untilMs;
@@ -67,7 +71,7 @@ export function addHealthyTime(before: HealthyTime, sight: Sight, now: number): 
   return { ...time, reports, countedMs, countedUntilMs, provenMs };
 }
 
-function withBlindness(time: HealthyTime, { blind }: Sight, now: number): HealthyTime {
+function withBlindness(time: HealthyTime, { blind }: Observation, now: number): HealthyTime {
   if (blind !== undefined) return { ...time, isBlind: true };
   const { isBlind, ...seeing } = time;
   return isBlind ? { ...seeing, seenFromMs: now + catchUpMs } : time;
@@ -79,6 +83,10 @@ export function isCatchingUp({ isBlind, seenFromMs = 0 }: HealthyTime, now: numb
 }
 
 /** When the counted time reaches `healthyForMs`, if nothing interrupts it. The result may be in the past. */
-export function fullAtMs({ countedMs, countedUntilMs, seenFromMs = 0 }: HealthyTime, sight: Sight, healthyForMs: number): number {
-  return Math.max(countedUntilMs, seenFromMs, sight.healthySinceMs) + healthyForMs - countedMs;
+export function fullAtMs(
+  { countedMs, countedUntilMs, seenFromMs = 0 }: HealthyTime,
+  observation: Observation,
+  healthyForMs: number,
+): number {
+  return Math.max(countedUntilMs, seenFromMs, observation.healthySinceMs) + healthyForMs - countedMs;
 }

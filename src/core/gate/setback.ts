@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Sight } from "./sight.ts";
+import type { Observation } from "./observation.ts";
 import { troubleText } from "./trouble-text.ts";
 
 /** Why the healthy time of a deployed commit has started again. */
@@ -14,7 +14,12 @@ export const setbackSchema = z.object({
 });
 export type Setback = Readonly<z.infer<typeof setbackSchema>>;
 
-export function setbackAfter(before: Setback | undefined, commit: string, sight: Sight): Setback {
+export function setbackAfter(before: Setback | undefined, commit: string, observation: Observation): Setback {
   const count = before?.commit === commit ? before.count + 1 : 1;
-  return { commit, description: troubleText("Time restarted", sight), wasDip: sight.unreadySinceMs !== Infinity, count };
+  return {
+    commit,
+    description: troubleText("Time restarted", observation),
+    wasDip: observation.unreadySinceMs !== Infinity,
+    count,
+  };
 }

@@ -1,11 +1,11 @@
 import { commitState } from "../message/status/status-description.ts";
-import type { Sight } from "./sight.ts";
+import type { Observation } from "./observation.ts";
 import { bundleCause } from "../message/sentences/cause-text.ts";
 
 const kinds: Readonly<Record<string, string>> = { NotReady: "not ready", Modified: "modified" };
 
 /** A status text about the first trouble, such as `Time restarted, not ready: berlin: shop-web: the cause`. */
-export function troubleText(opening: string, { troubles }: Sight): string {
+export function troubleText(opening: string, { troubles }: Observation): string {
   const [first] = troubles;
   if (first === undefined) return `${opening}: a bundle may have been unhealthy while it was not watched`;
   const names = [...new Set(troubles.map((it) => it.cluster))];

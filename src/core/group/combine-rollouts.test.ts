@@ -104,7 +104,7 @@ describe("the group's status text", () => {
     departed: { commit: "", pullRequests: [] },
     mayHaveOutcome: false,
     isRestated: false,
-    fates: [],
+    commitResults: [],
   } as const;
   const descriptionOf = (event: "GitRepoDeploying" | "GitRepoReady" | "GitRepoFailed", members: readonly Rollout[]) => {
     const rollout = combined(members);

@@ -3,11 +3,14 @@ import { bundlesAfter } from "./bundles-after.ts";
 import { withoutIdleChange } from "./content-after.ts";
 import type { KeptHistory } from "./kept-history.ts";
 import { subjectOf, withFailureOfOnlyBundle } from "./present-health.ts";
-import type { RolloutHistory } from "./rollout-history.ts";
+import type { Blocked, RolloutHistory } from "./rollout-history.ts";
 import { withLateMoves } from "./late-moves.ts";
 import { type Told, stateAfter } from "./state-after.ts";
-import { blockedAfter } from "./blocked-after.ts";
 import { withLastChanges } from "../former/last-changes.ts";
+import type { Message } from "../message/message.ts";
+import { errorLine } from "../message/errors/error-text.ts";
+import { limits } from "../limits.ts";
+import { cutToCause } from "../message/errors/cut-to-cause.ts";
 
 /** The history after a message; null if the message changes nothing. So a message that comes twice costs no write. */
 export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory | null {
@@ -59,4 +62,28 @@ function isStoredAlike(one: unknown, other: unknown): boolean {
     Object.keys(left).every((name) => isStoredAlike(left[name], right[name])) &&
     Object.keys(right).every((name) => name in left || right[name] === undefined)
   );
+}
+
+const waitingMax = 10;
+
+/** The value of `RolloutHistory.blocked` after a message. It stays while a further Job runs, until Fleet has applied a commit. */
+function blockedAfter(history: RolloutHistory | null, { current }: RolloutHistory, message: Message): Blocked | undefined {
+  const before = history?.blocked;
+  const { rollout, forHistory, createdMs } = message;
+  const { blockedBy, unapplied = [] } = forHistory ?? {};
+  if (rollout.applied || current.state === "removed") return undefined;
+  if (blockedBy === undefined || rollout.failure === null) return before;
+  return {
+    sinceMs: before?.sinceMs ?? Math.min(rollout.failure.standingSinceMs ?? Infinity, createdMs),
+    cause: cutToCause(errorLine(rollout.failure.message), limits.summaryMax),
+    apps: blockedBy.slice(0, limits.namesInDescriptionMax),
+    waiting: unapplied.slice(0, waitingMax).map(({ number, mergeCommit: commit, title, author = "", url }) => ({
+      ...(number !== 0 && { number }),
+      commit,
+      title,
+      author,
+      url,
+    })),
+    waitingCount: unapplied.length,
+  };
 }

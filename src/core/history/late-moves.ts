@@ -8,10 +8,10 @@ import { detailsOf } from "./rollouts-after.ts";
 export function withLateMoves(history: RolloutHistory, message: Message): RolloutHistory {
   if (message.pullRequestsPending === true || message.forHistory === undefined) return history;
   const landings = landingsIn(message).filter((it) => it.impact !== "none");
-  const homes = new Map(landings.map((it) => [it, homeOf(it, history, message)]));
+  const rolloutOf = new Map(landings.map((it) => [it, rolloutWith(it, history, message)]));
   const rollouts: PastRollout[] = [];
   for (const it of history.rollouts.toReversed()) {
-    const completed = it.pullRequestsPending === true ? withLandings(it, { message, homes, older: rollouts }) : it;
+    const completed = it.pullRequestsPending === true ? withLandings(it, { message, rolloutOf, older: rollouts }) : it;
     rollouts.unshift(withNamedPushes(completed, landings, message));
   }
   if (rollouts.every((it, index) => it === history.rollouts[index])) return history;
@@ -29,7 +29,7 @@ export function withLateMoves(history: RolloutHistory, message: Message): Rollou
  * The rollout in which a landing got its state. A commit that changed nothing has no rollout of its own, but may have finished
  * the rollout before it.
  */
-function homeOf(
+function rolloutWith(
   { state, mergeCommit }: NamedPullRequest,
   { rollouts, running }: RolloutHistory,
   message: Message,
@@ -43,23 +43,23 @@ function homeOf(
 
 interface Late {
   readonly message: Message;
-  readonly homes: ReadonlyMap<NamedPullRequest, PastRollout | undefined>;
+  readonly rolloutOf: ReadonlyMap<NamedPullRequest, PastRollout | undefined>;
   readonly older: readonly PastRollout[];
 }
 
-function withLandings(rollout: PastRollout, { message, homes, older }: Late): PastRollout {
+function withLandings(rollout: PastRollout, { message, rolloutOf, older }: Late): PastRollout {
   const { title, author, mayLackPullRequests, listedAfter } = detailsOf(message);
-  const landings = [...homes.keys()];
+  const landings = [...rolloutOf.keys()];
   const isBrought = (it: NamedPullRequest) =>
-    homes.get(it) === rollout ? takenBy(it, message) === undefined : it.mergeCommit === rollout.commit;
+    rolloutOf.get(it) === rollout ? takenBy(it, message) === undefined : it.mergeCommit === rollout.commit;
   const brought = landings.filter((it) => isBrought(it) && !runs(it, older));
   const takenAway = landings.flatMap((it) => {
-    const by = homes.get(it) === rollout ? takenBy(it, message) : undefined;
+    const by = rolloutOf.get(it) === rollout ? takenBy(it, message) : undefined;
     return by === undefined ? [] : [{ ...past(it), by }];
   });
   const last = brought.findLast((it) => it.mergeCommit === rollout.commit) ?? brought.at(-1);
   // A stream remembers only its last commits. The landings of older commits all get their state with a later commit.
-  const isFollowed = rollout.deployedMs === undefined || [...homes.values()].includes(rollout);
+  const isFollowed = rollout.deployedMs === undefined || [...rolloutOf.values()].includes(rollout);
   const isListed = listedAfter === undefined || older.some((it) => it.commit === listedAfter);
   return {
     ...rollout,

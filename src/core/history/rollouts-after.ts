@@ -11,7 +11,7 @@ type Before = Pick<RolloutHistory, "rollouts" | "running">;
 
 /**
  * The rollouts after a message about Fleet's current commit. The message either begins a rollout, or is about the newest one: a
- * commit that changes nothing shares the fate of the change before it.
+ * commit that changes nothing shares the outcome of the change before it.
  */
 export function rolloutsAfter(before: Before, message: Message): readonly PastRollout[] {
   const known = withLateSuccess(before, message);

@@ -65,7 +65,7 @@ export function composeNews(content: NewsContent, now: number): Message {
       waitingFor: [],
     },
     pullRequests: [],
-    fates: [],
+    commitResults: [],
   };
 }
 

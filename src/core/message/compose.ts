@@ -6,7 +6,7 @@ import type { Rollout } from "../verdict/rollout.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine } from "../text/one-line.ts";
 import { shortenError } from "./errors/error-text.ts";
-import type { Fate, Message, MessageGitRepo, MessageRollout } from "./message.ts";
+import type { CommitResult, Message, MessageGitRepo, MessageRollout } from "./message.ts";
 
 /** The content that core/reports chose for a message, before the message has a place in its stream. */
 export interface MessageContent {
@@ -17,7 +17,7 @@ export interface MessageContent {
   /** The newer commit that the receiver saw before a rollback; "" outside a rollback. */
   readonly rolledBackFrom: string;
   readonly pullRequests: readonly PullRequest[];
-  readonly fates: readonly Fate[];
+  readonly commitResults: readonly CommitResult[];
   /** Author and first line of the message's commit; null if not known. */
   readonly commitText?: CommitText | null;
   /** See `Message.mayHaveOutcome` and `Message.isRestated`. */
@@ -53,7 +53,7 @@ export function compose(rollout: Rollout, content: MessageContent, now: number):
     target: rollout.target,
     rollout: reportedRollout(rollout, content),
     pullRequests: content.pullRequests.slice(0, limits.pullRequestsMax).map(reportedPullRequest),
-    fates: content.fates,
+    commitResults: content.commitResults,
     ...(content.commitText && { commitText: reportedText(content.commitText) }),
     ...(content.mayHaveOutcome && content.event === "GitRepoDeploying" ? { mayHaveOutcome: true } : {}),
     ...(content.isRestated ? { isRestated: true } : {}),

@@ -13,7 +13,7 @@ import { summary } from "./sentences/summary.ts";
 import { commitUrls } from "./links/commit-urls.ts";
 import { stageData, stageDataOf } from "./stage-data.ts";
 import { appLink } from "./links/board-link.ts";
-import { noCauseCommit, unknownStage } from "../verdict/blanks.ts";
+import { noCauseCommit, unnamedStage } from "../verdict/blanks.ts";
 
 /** The data that templates and CEL read (core/event-schema/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
 export function eventDocument(message: Message, installation = message.installation ?? ""): SeenData {
@@ -58,7 +58,7 @@ export function sentDocument(message: Message): EventData {
     endsFailure: message.endsFailure === true,
     rollout: sentRollout(rollout),
     target: { name: message.target },
-    ...(stage !== unknownStage && { stage }),
+    ...(stage !== unnamedStage && { stage }),
     ...(message.stages && ofStages),
     cluster: message.cluster === undefined ? null : { namespace: message.cluster.namespace, name: message.cluster.name },
     bundle: message.bundle === undefined ? null : { namespace: message.bundle.namespace, name: message.bundle.name },

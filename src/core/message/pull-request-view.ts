@@ -1,6 +1,6 @@
 import type { EntryState } from "../pull-requests/entry-state.ts";
 import { isGreen } from "../pull-requests/ledger.ts";
-import type { Fate, Message, MessageRollout, NamedPullRequest } from "./message.ts";
+import type { CommitResult, Message, MessageRollout, NamedPullRequest } from "./message.ts";
 import { listNames } from "./sentences/names.ts";
 import { type Sentence, causeIn } from "./sentences/sentence.ts";
 import { asOwnFailure } from "./sentences/standing-failure.ts";
@@ -19,17 +19,17 @@ export function asSeenByPullRequest({ impact, state }: Pick<NamedPullRequest, "i
   return impact === "none" ? { ...seen, blamed: undefined } : seen;
 }
 
-/** The fate that a mark shows for an entry's state while the rollout is in `phase`; undefined if the mark stays as it is. */
-export function fateOfState(
+/** The result that a mark shows for an entry's state while the rollout is in `phase`; undefined if the mark stays as it is. */
+export function resultOfState(
   state: EntryState,
   { phase }: Pick<MessageRollout, "phase"> = { phase: "ready" },
-): Omit<Fate, "commit"> | undefined {
+): Omit<CommitResult, "commit"> | undefined {
   const { word, departure } = state;
-  if (isGreen(state)) return { fate: phase === "ready" ? "deployed" : "ran" };
-  if (word === "failed" || word === "heldUp") return phase === "failed" ? { fate: "failed" } : undefined;
-  if (word === "rolledBack") return phase === "ready" && departure?.how === "rollback" ? { fate: word } : undefined;
-  if (word === "reverted" || word === "unconfirmed") return { fate: word, by: namesText(state.by) };
-  return word === "changed" ? { fate: "replaced", by: namesText(state.by) } : undefined;
+  if (isGreen(state)) return { result: phase === "ready" ? "deployed" : "ran" };
+  if (word === "failed" || word === "heldUp") return phase === "failed" ? { result: "failed" } : undefined;
+  if (word === "rolledBack") return phase === "ready" && departure?.how === "rollback" ? { result: word } : undefined;
+  if (word === "reverted" || word === "unconfirmed") return { result: word, by: namesText(state.by) };
+  return word === "changed" ? { result: "replaced", by: namesText(state.by) } : undefined;
 }
 
 /** The status of a change that the landings or apps in `by` hold up, or else a failed Job. */

@@ -107,7 +107,7 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}, app
       },
     ],
     commitText: { author: "Ada Lovelace", firstLine: "Raise the memory limit (#12)" },
-    fates: [],
+    commitResults: [],
     ...specialFieldsOf(event),
     ...messageChanges,
     rollout: { ...sampled, ...rolloutChanges, clusters: { ...sampled.clusters, ...rolloutChanges.clusters } },

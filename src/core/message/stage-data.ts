@@ -3,7 +3,7 @@ import { stageOf } from "../app/stage.ts";
 import type { SeenData } from "../event-schema/event-data.ts";
 import type { Stage } from "../verdict/stage.ts";
 import type { Message } from "./message.ts";
-import { unknownStage } from "../verdict/blanks.ts";
+import { unnamedStage } from "../verdict/blanks.ts";
 
 /** The stages of a message; never empty. Without clusters, only its target and its app can name one. */
 export function stagesIn({ stages = [], target, gitRepo, appNews }: Message): readonly Stage[] {
@@ -14,7 +14,7 @@ export function stagesIn({ stages = [], target, gitRepo, appNews }: Message): re
 export function stageData(stages: readonly Stage[], own = ""): Pick<SeenData, "stage" | "stages" | "production"> {
   const names = stages.map((it) => it.name).filter(Boolean);
   return {
-    stage: names.find((it) => it === own) ?? names.at(-1) ?? unknownStage,
+    stage: names.find((it) => it === own) ?? names.at(-1) ?? unnamedStage,
     stages: names,
     production: stages.some((it) => it.isProduction),
   };

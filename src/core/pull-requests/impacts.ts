@@ -7,15 +7,15 @@ export interface ShownChange {
   /** Whether Fleet's deployment ids show that the commit changed the target. */
   readonly change: "some" | "none";
   /** The earlier commits whose Jobs may have cloned `commit` instead. The ids do not tell the changes of these commits apart. */
-  readonly mingledWith: readonly string[];
+  readonly mixedWith: readonly string[];
 }
 
 /**
  * Sets `impact` on the new entries. Fleet's deployment ids only show what all landings of a rollout did together. A landing's
  * files rule it out only if another landing explains the change, because a symbolic link can reach into any folder.
  */
-export function withImpacts(before: Ledger, { commit, change, mingledWith }: ShownChange): Ledger {
-  const isNew = (it: Entry) => it.impact === undefined || (it.state.word === "open" && mingledWith.includes(it.cameWith));
+export function withImpacts(before: Ledger, { commit, change, mixedWith }: ShownChange): Ledger {
+  const isNew = (it: Entry) => it.impact === undefined || (it.state.word === "open" && mixedWith.includes(it.cameWith));
   const ledger = withGroupNoted(
     before,
     before.entries.filter((it) => isNew(it) || it.cameWith === commit),

@@ -45,8 +45,8 @@ function afterDelivery(state: DeliveryState, stream: StreamState, message: Messa
 function needsNewVerdict({ queue, ledger, isTextOutdated }: StreamState, delivered: Message): boolean {
   // A stream ends after its GitRepo has left the target.
   if (isRemoval(delivered.rollout)) return true;
-  // A waiting message was made before this one arrived, so it may repeat fates that are settled now.
-  if (queue.length > 0) return queue.some((it) => it.fates.length > 0);
+  // A waiting message was made before this one arrived, so it may repeat results that are settled now.
+  if (queue.length > 0) return queue.some((it) => it.commitResults.length > 0);
   const hasLedgerChanged = ledger.version > (delivered.ledgerVersion ?? Infinity);
   // The app's stream may close now, and further events about the app may have waited for this delivery.
   const isAboutApps = delivered.appNews !== undefined;
@@ -54,7 +54,7 @@ function needsNewVerdict({ queue, ledger, isTextOutdated }: StreamState, deliver
 }
 
 function shownAfter(message: Message): ReadonlyMap<string, SeenCommit["shows"]> {
-  const shows = new Map<string, SeenCommit["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
+  const shows = new Map<string, SeenCommit["shows"]>(message.commitResults.map(({ commit, result }) => [commit, result]));
   if (message.event === "GitRepoRolledBack") shows.set(message.commit, "rolledBack");
   if (message.event === "GitRepoWaiting") shows.set(message.commit, "waiting");
   else if (message.event !== "GitRepoRemoved")

@@ -1,6 +1,6 @@
 import { considerGate } from "./commits/consider-gate.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
-import { type WatchedSpan, sightOf } from "../gate/sight.ts";
+import { type WatchedSpan, observationOf } from "../gate/observation.ts";
 import type { Judgement } from "../verdict/judge.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { streamKey } from "../delivery/stream/stream.ts";
@@ -20,15 +20,15 @@ type Judged = Considered & { readonly judgement: Judgement; readonly view: GitRe
 export function reportGate({ delivery, watched, clusterWatch }: CoreState, judged: Judged, now: number): Reported {
   const { fromMs } = watched.span;
   const untilMs = Math.max(watched.span.untilMs, clusterWatch.syncedMs);
-  const sight = sightOf(
+  const observation = observationOf(
     judged.judgement,
     { view: judged.view, modified: judged.rule.modified },
     { fromMs, untilMs: Math.min(untilMs, now) },
   );
-  const { wakeAtMs, lookAtMs, effects } = considerGate(delivery, { ...judged, sight }, now);
+  const { wakeAtMs, checkAtMs, effects } = considerGate(delivery, { ...judged, observation }, now);
   // In a replay the watched span reaches to the end of the recording, so the clock must wake the gate.
-  if (lookAtMs <= untilMs) return { wakeAtMs: Math.min(wakeAtMs, lookAtMs), effects, isReportDue: false };
-  watched.wakes.setSooner(judged.view.gitRepo.uid, lookAtMs);
+  if (checkAtMs <= untilMs) return { wakeAtMs: Math.min(wakeAtMs, checkAtMs), effects, isReportDue: false };
+  watched.wakes.setSooner(judged.view.gitRepo.uid, checkAtMs);
   return { wakeAtMs, effects, isReportDue: false };
 }
 

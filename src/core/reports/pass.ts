@@ -2,7 +2,7 @@ import type { FailedApp } from "../app/health.ts";
 import type { Ledger } from "../pull-requests/ledger.ts";
 import type { Admitted } from "../git/admit.ts";
 import type { GateTime } from "../message/history/for-history.ts";
-import type { Fate } from "../message/message.ts";
+import type { CommitResult } from "../message/message.ts";
 import type { EventType, Rule } from "../notification/rule.ts";
 import type { ClusterVerdict } from "../verdict/clusters/count-clusters.ts";
 import type { Rollout } from "../verdict/rollout.ts";
@@ -29,8 +29,8 @@ export interface Draft extends Pass {
   /** The stream's ledger, as far as it has followed the journal. */
   readonly ledger: Ledger;
   /** The new states of other commits. */
-  readonly fates: readonly Fate[];
-  /** True if the event was already reported, and only its text or another commit's fate may have changed. */
+  readonly commitResults: readonly CommitResult[];
+  /** True if the event was already reported, and only its text or another commit's result may have changed. */
   readonly isRestated: boolean;
   readonly focus?: FailureFocus | undefined;
   /** Set if the message goes without its pull requests. `ledger` is empty then. */

@@ -1,4 +1,4 @@
-import type { WatchedSpan } from "../gate/sight.ts";
+import type { WatchedSpan } from "../gate/observation.ts";
 import { Wakes } from "../delivery/stream/wakes.ts";
 
 /** The time span that the watches are known to cover. Gates count by it, because the clock also runs while a watch is cut. */

@@ -12,7 +12,7 @@ export const noCauseCommit = "";
 export const wholeGitRepo = "";
 
 /** A stage that nothing names. It counts as production, and a filter that compares `stage` with a name does not match it. */
-export const unknownStage = "";
+export const unnamedStage = "";
 
 /** The rollout without its commit, for as long as that commit may not be the one that Fleet deploys. */
 export function withCommitInDoubt(rollout: Rollout): Rollout {

@@ -23,7 +23,8 @@ export function runningImagesOf(
   const { facts, record, isKnown } = bundle;
   const same = stored.find((it) => (isKnown ? it.digest === facts.digest : it.revision === facts.revision));
   if (same !== undefined) return same.running;
-  if (!isKnown || record.isConfiguration === true || own.length === 0 || own.some((it) => it.deployment.isFed)) return undefined;
+  if (!isKnown || record.isConfiguration === true || own.length === 0 || own.some((it) => it.deployment.hasSecretValues))
+    return undefined;
   const byId = [...Map.groupBy(own.toSorted(byCluster), (it) => it.deployment.stagedDeploymentId).values()] as unknown as Alike[];
   const byVariant = [...Map.groupBy(byId, ([it]) => it.deployment.variant).values()];
   if (byVariant.length > sampledIdsMax) return undefined;

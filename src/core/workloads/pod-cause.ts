@@ -22,9 +22,9 @@ export interface PodCause {
 export function podCauseOf(
   workload: Workload,
   pods: readonly unknown[],
-  { cluster, isFed }: { readonly cluster: string; readonly isFed: boolean },
+  { cluster, hasSecretValues }: { readonly cluster: string; readonly hasSecretValues: boolean },
 ): PodCause | undefined {
-  const quote = (value: unknown) => (isFed ? withheldMark : textOf(safeText(value, false), quoteMax));
+  const quote = (value: unknown) => (hasSecretValues ? withheldMark : textOf(safeText(value, false), quoteMax));
   // A failed Pod matters only for a Job or a bare Pod. Other workloads replace an evicted Pod, and the failed Pod stays listed.
   const ended = workload.kind === "Job" || workload.kind === "Pod" ? ["Succeeded"] : ["Succeeded", "Failed"];
   const live = pods.filter(
@@ -35,7 +35,7 @@ export function podCauseOf(
   if (first === undefined) return undefined;
   // One Pod may only back off from a pull, while another says why.
   const found = all.find((it) => it.text.startsWith(`${first.text}: `)) ?? first;
-  const source = sourceOf(workloadKinds[workload.kind].plural, { metadata: workload }, isFed);
+  const source = sourceOf(workloadKinds[workload.kind].plural, { metadata: workload }, hasSecretValues);
   const text = readResourceError({ kind: workload.kind, about: writePodCause({ cause: found.text, seenOn: cluster }) }, source);
   return { workload, kind: found.kind, text, ...(found.isCrashLoop && { isCrashLoop: true }) };
 }

@@ -147,7 +147,7 @@ test("a check run that GitHub marks stale after 14 days still gets its outcome",
     for (const run of listed) run.conclusion ??= "stale";
   });
   const newer = await under.github.shop.git.commit({ "fleet.yaml": "three" }, { message: "Third" });
-  const input = message("GitRepoReady", { commit: newer, fates: [{ commit, fate: "deployed" }] });
+  const input = message("GitRepoReady", { commit: newer, commitResults: [{ commit, result: "deployed" }] });
   await checkRun.apply(attemptOf(hostKinds.checkRun.config({}), input), under.io({ github: async () => octokit }), neverAborted);
   expect(shown()).toEqual([`completed success Deployed with ${newer.slice(0, 7)} to 40/40 clusters`]);
 });
@@ -170,7 +170,7 @@ test("if an update fails, the check runs are read again, because ours may be gon
 
 test("a commit that will never be deployed: cancelled, since nothing of it failed", async () => {
   await apply(message("GitRepoDeploying"));
-  await apply(message("GitRepoRemoved", { fates: [{ commit, fate: "removed" }] }));
+  await apply(message("GitRepoRemoved", { commitResults: [{ commit, result: "removed" }] }));
   expect(shown()).toEqual(["completed cancelled GitRepo deleted before this commit was deployed"]);
 });
 

@@ -135,18 +135,18 @@ test("a refusal after the deployment was made makes no second one either", async
   expect(shown()).toEqual([`${at(commit)} ${fleet}: success`]);
 });
 
-test("a commit that was replaced is closed with its fate; one that never had a deployment gets none", async () => {
+test("a commit that was replaced is closed with its result; one that never had a deployment gets none", async () => {
   const older = under.github.first;
   await apply(message("GitRepoDeploying", { commit: older }));
   const never = await under.github.shop.git.commit({ "fleet.yaml": "three" }, { message: "Third" });
-  const fates = [older, never].map((it) => ({ commit: it, fate: "deployed" as const }));
-  await apply(message("GitRepoReady", { fates }));
+  const commitResults = [older, never].map((it) => ({ commit: it, result: "deployed" as const }));
+  await apply(message("GitRepoReady", { commitResults }));
   expect(shown()).toEqual([`${at(older)} ${fleet}: in_progress, inactive`, `${at(commit)} ${fleet}: success`]);
 });
 
 test("a closed deployment is reported again if its rollout continues", async () => {
   await apply(message("GitRepoDeploying"));
-  await apply(message("GitRepoRemoved", { fates: [{ commit, fate: "unreported" }] }));
+  await apply(message("GitRepoRemoved", { commitResults: [{ commit, result: "unreported" }] }));
   await apply(message("GitRepoDeploying", { relation: "same" }));
   expect(shown()).toEqual([`${at(commit)} ${fleet}: in_progress, error, in_progress`]);
 });

@@ -66,7 +66,7 @@ test("a rollout is one job, which ends in the pipeline in which it began, even w
 test("the job of a deleted GitRepo is canceled, though its branch is no longer known", async () => {
   await deliver({ commitStatus: {} }, "GitRepoDeploying");
   const gitRepo = { ...sampleMessage("GitRepoRemoved").gitRepo, branch: "" };
-  await deliver({ commitStatus: {} }, "GitRepoRemoved", { gitRepo, fates: [{ commit: first, fate: "removed" }] });
+  await deliver({ commitStatus: {} }, "GitRepoRemoved", { gitRepo, commitResults: [{ commit: first, result: "removed" }] });
   expect(server.project.jobs).toMatchObject([{ status: "canceled", ref: "main" }]);
 });
 
@@ -89,9 +89,9 @@ test("the newest successful deployment is the commit that runs, and a repeated m
   const story: readonly (readonly [Message["event"], SampleChanges])[] = [
     ["GitRepoReady", {}],
     ["GitRepoDeploying", { commit: second }],
-    ["GitRepoDeploying", { commit: third, fates: [{ commit: second, fate: "waiting" }] }],
+    ["GitRepoDeploying", { commit: third, commitResults: [{ commit: second, result: "waiting" }] }],
     ["GitRepoFailed", { commit: third }],
-    ["GitRepoReady", { commit: third, fates: [{ commit: second, fate: "deployed" }] }],
+    ["GitRepoReady", { commit: third, commitResults: [{ commit: second, result: "deployed" }] }],
     ["GitRepoRolledBack", { commit: third, rolledBackTo: first }],
   ];
   for (const message of story.flatMap((it) => [it, it])) await deliver({ deployment: {} }, ...message);

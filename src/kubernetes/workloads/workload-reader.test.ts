@@ -48,7 +48,7 @@ test.each([
   ["key", "web: ConfigMap [withheld] has no key [withheld]"],
   ["mount", "web: not started; it mounts Secret [withheld]"],
 ] as const)("%s: what a Secret may have fed is withheld", async (name, text) => {
-  expect(await causeOf(name, { deployment: { isFed: true } })).toBe(
+  expect(await causeOf(name, { deployment: { hasSecretValues: true } })).toBe(
     `${text} (seen on berlin)\nWithheld, as it may come from a Secret. See: kubectl get deployments -n ${name} web -o yaml`,
   );
 });

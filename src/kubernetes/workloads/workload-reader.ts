@@ -80,7 +80,7 @@ export class WorkloadReader {
     const listed = fieldOf(object, purpose === "cause" ? "status.nonReadyStatus" : "status.resources");
     const workloads = workloadsIn(listed).sort(byName).slice(0, workloadsMax[purpose]);
     if (purpose === "images") return await imagesIn(workloads, reading);
-    const about = { cluster: cluster.displayName, isFed: deployment.isFed === true };
+    const about = { cluster: cluster.displayName, hasSecretValues: deployment.hasSecretValues === true };
     const causes = await Promise.all(workloads.map(async (it) => podCauseOf(it, await newPods(it, reading), about) ?? []));
     return { cause: mostTelling(causes.flat()) };
   }

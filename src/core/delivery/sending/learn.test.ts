@@ -100,7 +100,10 @@ test.each([
   if (loser === undefined) throw new Error("a stream was opened");
   orphan(state, { stream: loser, reason: "unreported" }, startMs + 1_000);
   const both = look("pay", startMs + 1_000);
-  const [report, closing] = [both.find((it) => it.message.fates.length === 0), both.find((it) => it.message.fates.length > 0)];
+  const [report, closing] = [
+    both.find((it) => it.message.commitResults.length === 0),
+    both.find((it) => it.message.commitResults.length > 0),
+  ];
   answer(report, startMs + 2_000);
   if (phase === "ready") answer(look("pay", startMs + 3_000, phase)[0], startMs + 3_000);
   expect(look("pay", startMs + 60_000, phase)).toEqual([]);

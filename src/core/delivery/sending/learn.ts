@@ -90,7 +90,7 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
   acknowledge(stream, message);
 
   if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")
-    reportOthersAgain(state, { stream, closed: message.fates.filter(({ fate }) => fate !== "gone") }, now);
+    reportOthersAgain(state, { stream, closed: message.commitResults.filter(({ result }) => result !== "gone") }, now);
   if (stream.front.isClosed) reportAgain(state, stream, now);
   shiftFront(stream, message, now);
 }

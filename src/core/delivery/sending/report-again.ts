@@ -1,5 +1,5 @@
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
-import type { Fate } from "../../message/message.ts";
+import type { CommitResult } from "../../message/message.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -14,7 +14,7 @@ import { endAcknowledged } from "../stream/received.ts";
  */
 export function reportOthersAgain(
   state: DeliveryState,
-  { stream: { key, repo, destinationType, markName }, closed }: { stream: StreamState; closed: readonly Fate[] },
+  { stream: { key, repo, destinationType, markName }, closed }: { stream: StreamState; closed: readonly CommitResult[] },
   now: number,
 ): void {
   const last = closed.at(-1);

@@ -1,5 +1,5 @@
 import { concernedBy } from "../../message/pull-request-view.ts";
-import type { Fate, Message } from "../../message/message.ts";
+import type { CommitResult, Message } from "../../message/message.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { openCommits } from "../stream/journal.ts";
 import { withStatesInDoubt } from "../stream/shown-states.ts";
@@ -31,15 +31,15 @@ export function intend(stream: StreamState, message: Message): void {
   if (mayLeavePending || !isNoChanges)
     recordJournal(
       stream,
-      withStatesInDoubt(stream.journal, position.commit, { fates: fatesOf(stream, message), mayLeavePending }),
+      withStatesInDoubt(stream.journal, position.commit, { commitResults: resultsOf(stream, message), mayLeavePending }),
     );
   makePossible(stream, { ...position, event }, message);
 }
 
 /** The marks that the message writes on other commits than the running one. */
-function fatesOf({ destinationType }: StreamState, { event, commit, fates }: Message): readonly Fate[] {
+function resultsOf({ destinationType }: StreamState, { event, commit, commitResults }: Message): readonly CommitResult[] {
   const isMarked = event === "GitRepoRolledBack" && traitsOf(destinationType).marksCommits;
-  return isMarked ? [...fates, { commit, fate: "rolledBack" }] : fates;
+  return isMarked ? [...commitResults, { commit, result: "rolledBack" }] : commitResults;
 }
 
 /** A message is sent only if a stored intent covers it (docs/internals/decisions/0002-possible-is-stored-before-the-send.md). */
@@ -48,7 +48,7 @@ export function isIntentStored(stream: StreamState, message: Message): boolean {
   // Store a new mark name before using it, so that its marks can be closed after a crash.
   if (stream.stored.markName !== stream.markName) return false;
   // After a crash, a mark is written again only if the stored journal lists its commit as open. So that must be stored first.
-  const unstored = fatesOf(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
+  const unstored = resultsOf(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
   if (unstored.some((it) => openCommits(stream.journal).includes(it.commit))) return false;
   // Likewise, the stored ledger must show that a pull request has a state to report, before that state is sent.
   const untold = new Set(untoldPullRequests(stream).filter((it) => !stream.stored.untold.includes(it)));

@@ -30,7 +30,8 @@ const storedApp = z.object({
       isEscalated: z.literal(true).optional(),
       expected: texts.optional(),
       isUnheard: z.literal(true).optional(),
-    } satisfies Shape<ToldFailure>)
+    } satisfies Shape<Omit<ToldFailure, "isUnreported"> & { isUnheard: true }>)
+    .transform(({ isUnheard, ...failure }) => ({ ...failure, ...(isUnheard && { isUnreported: isUnheard }) }))
     .optional(),
   underWay: z.object({ stamp: text, cause: text }).optional(),
   warning: z.object({ stamp: text, fault: z.enum(podFaults) }).optional(),
@@ -70,9 +71,19 @@ export function storeApps(apps: ToldApps, ran: Ran): unknown {
 function pack(records: readonly ToldApp[], ran: Ran): string {
   const base = new Map(ran === undefined || packBundles(ran) === undefined ? [] : ran.map((it) => [it.name, it]));
   const packWith = (kept: (facts: BundleFacts) => BundleFacts) =>
-    deflated(records.map((it) => ({ ...it, ran: it.ran && (areAlikeFacts(it.ran, base.get(it.ran.name)) || kept(it.ran)) })));
+    deflated(
+      records.map((it) => ({
+        ...it,
+        failure: it.failure && storeFailure(it.failure),
+        ran: it.ran && (areAlikeFacts(it.ran, base.get(it.ran.name)) || kept(it.ran)),
+      })),
+    );
   const whole = packWith((it) => it);
   return whole.length <= packedLengthMax ? whole : packWith(({ name, revision, digest }) => ({ name, revision, digest }));
+}
+
+function storeFailure({ isUnreported, ...failure }: ToldFailure): unknown {
+  return { ...failure, isUnheard: isUnreported };
 }
 
 export function restoreApps({ records, ...apps }: z.infer<typeof storedToldApps>, ran: Ran): ToldApps {

@@ -18,6 +18,7 @@ import { hostNames } from "../../destination/host-names.ts";
 import { storedAppName, storedAppNews, storedApps, storedPlaces, storedStage } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
 import { storedVersion } from "../../fleet/stored-version.ts";
+import { type FormerLists, withFormerLists } from "../../former/message-lists.ts";
 
 const text = z.string();
 const number = z.number();
@@ -248,11 +249,19 @@ export const storedMessage = z.looseObject({
   isUnchanged: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
 } satisfies Shape<
-  Omit<Message, "isTrial" | "runningUnreported" | "gate" | "own" | "sharedWith" | "boardUrl"> & { unheard: string }
+  Omit<Message, "isTrial" | "runningUnreported" | "gate" | "own" | "sharedWith" | "boardUrl" | "commitResults"> & {
+    unheard: string;
+    fates: unknown;
+  }
 >);
 
 /** `storeMessage` and `restoreMessage` translate the fields that the stored format, v1alpha1, names differently. */
-export function storeMessage({ runningUnreported, rollout: { confirming, ...rollout }, ...message }: Message): unknown {
+export function storeMessage({
+  runningUnreported,
+  commitResults,
+  rollout: { confirming, ...rollout },
+  ...message
+}: Message): unknown {
   const { pullRequests, alsoConcerned, forHistory } = message;
   return {
     ...message,
@@ -261,26 +270,19 @@ export function storeMessage({ runningUnreported, rollout: { confirming, ...roll
     forHistory: forHistory && { ...storedPartOf(forHistory), pushes: forHistory.pushes?.map(storePullRequest) },
     rollout: { ...rollout, holding: confirming },
     unheard: runningUnreported,
+    fates: commitResults.map(({ result, ...it }) => ({ ...it, fate: result })),
   };
 }
 
-export function restoreMessage({ unheard, rollout: { holding, ...rollout }, ...stored }: z.infer<typeof storedMessage>): Message {
-  const message = withFormerLists({ ...stored, rollout: { ...rollout, confirming: holding } } as Message);
+export function restoreMessage({
+  unheard,
+  fates,
+  rollout: { holding, ...rollout },
+  ...stored
+}: z.infer<typeof storedMessage>): Message {
+  const commitResults = fates.map(({ fate, ...it }) => ({ ...it, result: fate }));
+  const read = { ...stored, commitResults, rollout: { ...rollout, confirming: holding } };
+  const { arrivedPullRequests: _arrived, departed: _departed, reverts: _reverts, ...own } = read as typeof read & FormerLists;
+  const message = withFormerLists(own as Message, (formerLists.safeParse(stored).data ?? {}) as FormerLists);
   return unheard === undefined ? message : { ...message, runningUnreported: unheard };
-}
-
-function withFormerLists(stored: Message & { [List in keyof z.infer<typeof formerLists>]?: unknown }): Message {
-  const { arrivedPullRequests: _arrived, departed: _departed, reverts: _reverts, ...message } = stored;
-  const { arrivedPullRequests = [], departed, reverts = [] } = formerLists.safeParse(stored).data ?? {};
-  const { key, clusters } = message.rollout;
-  const at = { commit: key.commit, ms: message.createdMs, ready: clusters.ready, total: clusters.total };
-  const departure = { from: departed?.commit ?? "", how: departed?.isSwitched ? "switch" : "rewrite" } as const;
-  const alsoConcerned = [
-    ...arrivedPullRequests.map((it) => ({ ...it, state: { ...at, word: "deployed" } })),
-    ...(departed?.pullRequests ?? []).map((it) => ({ ...it, state: { ...at, word: "rolledBack", departure } })),
-    ...reverts.flatMap((it) =>
-      it.pullRequest ? [{ ...it.pullRequest, state: { ...at, word: "reverted", by: [it.byName] } }] : [],
-    ),
-  ].map((it) => ({ ...it, impact: it.impact ?? "own" }) as NamedPullRequest);
-  return alsoConcerned.length === 0 ? message : { ...message, alsoConcerned };
 }

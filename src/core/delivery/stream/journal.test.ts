@@ -40,7 +40,7 @@ test("an observation without changes returns the same journal, so nothing is sto
 test("commits that show an outcome are forgotten first, then the oldest waiting ones, never the running one", () => {
   let journal = look(emptyJournal, "a", "ready");
   for (const commit of ["b", "c", "d", "e", "f"]) {
-    journal = withStatesInDoubt(look(journal, commit, "deploying"), commit, { mayLeavePending: true, fates: [] });
+    journal = withStatesInDoubt(look(journal, commit, "deploying"), commit, { mayLeavePending: true, commitResults: [] });
     if (commit === "c") journal = withShownStates(journal, new Map([["c", "ended"]]));
   }
   expect(textOf(journal)).toBe("a ran, d open, e open, f open, runs a");

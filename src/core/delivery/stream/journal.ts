@@ -1,5 +1,5 @@
 import type { Visit } from "../../git/visits.ts";
-import type { Fate } from "../../message/message.ts";
+import type { CommitResult } from "../../message/message.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { looksSettled } from "./event-meaning.ts";
 import { attemptOf } from "./receiver-position.ts";
@@ -7,7 +7,7 @@ import type { LastRun } from "./last-run.ts";
 
 /**
  * The commits that Fleet was seen to deploy (the **turns**), and the state that the receiver shows for each.
- * reports/commits/fates.ts derives the final states of replaced commits from the journal.
+ * reports/commits/results.ts derives the final states of replaced commits from the journal.
  */
 export interface Journal {
   /** Oldest first, each commit once: a commit that returns moves to the end. The last is Fleet's current commit. */
@@ -34,7 +34,7 @@ export interface SeenCommit {
    * What the receiver shows for the commit. "": no message was ever intended · unknown: a message may have arrived · ended: the
    * commit's own outcome.
    */
-  readonly shows: "" | "unknown" | "pending" | "ended" | Fate["fate"];
+  readonly shows: "" | "unknown" | "pending" | "ended" | CommitResult["result"];
   /** Whether the commit changed the GitRepo. Absent if that was never seen: its changes then show with the next commit. */
   readonly change?: "some" | "none" | undefined;
   /** See `Rollout.mayHaveComeEarlier`. */
@@ -89,12 +89,12 @@ export function observe(journal: Journal, rollout: Rollout, { seenCommitsMax, le
 function begunTurn({ key: { commit }, mayHaveComeEarlier }: Rollout, turns: readonly SeenCommit[]): SeenCommit {
   const index = turns.findIndex((it) => it.commit === commit);
   const { shows = "", change } = turns[index] ?? {};
-  const isUnheard = change === "some" && !turns.slice(index).some((it) => it.outcome !== "open" && isDeliveredOrLeftOut(it));
+  const isUnreported = change === "some" && !turns.slice(index).some((it) => it.outcome !== "open" && isDeliveredOrLeftOut(it));
   return {
     commit,
     outcome: "open",
     shows,
-    ...(isUnheard && { change }),
+    ...(isUnreported && { change }),
     ...(mayHaveComeEarlier && { mayHaveComeEarlier }),
   };
 }

@@ -240,13 +240,13 @@ export function dropFront(stream: Queuing): void {
 }
 
 /**
- * True if `b` says nothing new after `a`. Other fates are new. Other cluster counts are new only if the destination follows text
+ * True if `b` says nothing new after `a`. Other results are new. Other cluster counts are new only if the destination follows text
  * closely, as a status does. Under `every` neither counts, because such updates would push outcomes out of the queue.
  */
 function reportsTheSame(a: Message, b: Message, rule: Rule): boolean {
   if (!isSameEvent(a, b)) return false;
   if (rule.order === "every") return true;
-  if (!isSameValue(a.fates, b.fates)) return false;
+  if (!isSameValue(a.commitResults, b.commitResults)) return false;
   const hasSameNews = a.ledgerVersion === b.ledgerVersion && a.pullRequestsPending === b.pullRequestsPending;
   if (!hasSameNews && !traitsOf(rule.config.type).repeatsMessage) return false;
   if (traitsOf(rule.config.type).followsText !== "closely") return true;

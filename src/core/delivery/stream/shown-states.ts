@@ -1,10 +1,15 @@
-import type { Fate, Message } from "../../message/message.ts";
+import type { CommitResult, Message } from "../../message/message.ts";
 import { type Journal, type SeenCommit, isOpen } from "./journal.ts";
 
 // What the receiver shows for each commit of a journal.
 
-/** The fates that replace an outcome with another one. */
-const turningFates: ReadonlySet<Fate["fate"]> = new Set<Fate["fate"]>(["deployed", "ran", "failed", "rolledBack"]);
+/** The results that replace an outcome with another one. */
+const turningResults: ReadonlySet<CommitResult["result"]> = new Set<CommitResult["result"]>([
+  "deployed",
+  "ran",
+  "failed",
+  "rolledBack",
+]);
 
 /**
  * Sets `shows` to "unknown" for a message's commit, and for each commit whose outcome the message changes. Call it before
@@ -14,10 +19,10 @@ const turningFates: ReadonlySet<Fate["fate"]> = new Set<Fate["fate"]>(["deployed
 export function withStatesInDoubt(
   journal: Journal,
   commit: string,
-  { fates, mayLeavePending }: Pick<Message, "fates"> & { readonly mayLeavePending: boolean },
+  { commitResults, mayLeavePending }: Pick<Message, "commitResults"> & { readonly mayLeavePending: boolean },
 ): Journal {
-  const turning = new Set(fates.filter(({ fate }) => turningFates.has(fate)).map((it) => it.commit));
-  const rolledBack = new Set(fates.filter(({ fate }) => fate === "rolledBack").map((it) => it.commit));
+  const turning = new Set(commitResults.filter(({ result }) => turningResults.has(result)).map((it) => it.commit));
+  const rolledBack = new Set(commitResults.filter(({ result }) => result === "rolledBack").map((it) => it.commit));
   const turns = journal.turns.map((it): SeenCommit => {
     if (isOpen(it) && !(it.outcome === "failed" && rolledBack.has(it.commit))) return it;
     if (it.commit === commit) return mayLeavePending || it.shows !== "ended" ? { ...it, shows: "unknown" } : it;

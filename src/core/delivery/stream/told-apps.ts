@@ -55,7 +55,7 @@ export interface ToldFailure extends Omit<Alert, "harm"> {
   /** The keys (`recordKeyOf`) of the apps that are expected to fail for the same reason. Set only on the first app of an alert. */
   readonly expected?: readonly string[] | undefined;
   /** Set if the rule did not ask for the failure. The failure is reported if the rule asks for it later. */
-  readonly isUnheard?: true | undefined;
+  readonly isUnreported?: true | undefined;
 }
 
 export interface ToldApps {
@@ -128,7 +128,7 @@ export function adoptApps(stream: Apps, { apps }: Apps): void {
 
 /** True if the receiver waits for another message about the app. */
 export function isUnsettled({ failure, underWay }: ToldApp): boolean {
-  return underWay !== undefined || (failure !== undefined && failure.isUnheard !== true);
+  return underWay !== undefined || (failure !== undefined && failure.isUnreported !== true);
 }
 
 /** The subject of an app's stream begins with this prefix. */

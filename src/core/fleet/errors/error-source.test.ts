@@ -1,23 +1,23 @@
 import { expect, test } from "vitest";
-import { FedObjects, deploymentSourceOf, isFedBySecret } from "./error-source.ts";
+import { SecretValueUsers, deploymentSourceOf, takesValuesFromSecret } from "./error-source.ts";
 
-const fed = { helm: { valuesFrom: [{ configMapKeyRef: { name: "a" } }, { secretKeyRef: { name: "b" } }] } };
+const secretValueUsers = { helm: { valuesFrom: [{ configMapKeyRef: { name: "a" } }, { secretKeyRef: { name: "b" } }] } };
 
 test.each([
-  [{ options: fed }, true],
-  [{ stagedOptions: fed }, true],
-  [fed, true],
-  [{ targets: [{}, fed] }, true],
+  [{ options: secretValueUsers }, true],
+  [{ stagedOptions: secretValueUsers }, true],
+  [secretValueUsers, true],
+  [{ targets: [{}, secretValueUsers] }, true],
   [{ options: { downstreamResources: [{ kind: "secret", name: "a" }] } }, true],
   [{ options: { downstreamResources: [{ kind: "ConfigMap", name: "a" }] } }, false],
   [{ options: { helm: { valuesFrom: [{ configMapKeyRef: { name: "a" }, secretKeyRef: null }] } } }, false],
   [{ valuesHash: "abc" }, false],
-])("whether a Secret feeds %j: %s", (spec, isFed) => {
-  expect(isFedBySecret(spec)).toBe(isFed);
+])("whether a Secret feeds %j: %s", (spec, hasSecretValues) => {
+  expect(takesValuesFromSecret(spec)).toBe(hasSecretValues);
 });
 
 test("a BundleDeployment counts as fed until it runs well without the Secret", () => {
-  const deployments = new FedObjects();
+  const deployments = new SecretValueUsers();
   const follow = (options: object, [wanted, applied]: string, deployed: string) =>
     deployments.follow("BundleDeployment", {
       metadata: { uid: "u" },
@@ -25,7 +25,7 @@ test("a BundleDeployment counts as fed until it runs well without the Secret", (
       status: { appliedDeploymentID: applied, conditions: [{ type: "Deployed", status: deployed }] },
     });
   expect(follow({}, "aa", "True")).toBe(false);
-  expect(follow(fed, "ba", "False")).toBe(true);
+  expect(follow(secretValueUsers, "ba", "False")).toBe(true);
   // A revert: the ids are equal at once, and the error stays.
   expect(follow({}, "aa", "False")).toBe(true);
   expect(follow({}, "ca", "True")).toBe(true);
@@ -34,7 +34,7 @@ test("a BundleDeployment counts as fed until it runs well without the Secret", (
 });
 
 test("a Cluster's templateValues feed what is on that cluster, and the Bundles that can target it", () => {
-  const objects = new FedObjects();
+  const objects = new SecretValueUsers();
   const cluster = (namespace: string, templateValues: object) =>
     objects.follow("Cluster", { metadata: { namespace, name: "oslo" }, spec: { templateValues } });
   const bundleIn = (namespace: string) => objects.follow("Bundle", { metadata: { namespace } });

@@ -21,7 +21,7 @@ function plainName(value: unknown): string {
 }
 
 /** True if the spec of a Bundle or a BundleDeployment names a Secret for any cluster, even if only in staged options. */
-export function isFedBySecret(spec: RawObject): boolean {
+export function takesValuesFromSecret(spec: RawObject): boolean {
   return [spec, spec["options"], spec["stagedOptions"], ...listOf(spec["targets"])].some((it) => namesSecret(objectOf(it)));
 }
 
@@ -41,13 +41,13 @@ export function hasTemplateValues(clusterSpec: RawObject): boolean {
 }
 
 /**
- * Finds the objects that are "fed" with secret values, which their errors may quote. The values come from a Secret, or from a
+ * Finds the objects that get secret values, which their errors may quote. The values come from a Secret, or from a
  * Cluster's `templateValues`. Fleet does not show which bundles use `templateValues`, so they count for every bundle on the
  * cluster. `follow` must get the Clusters before the other kinds.
  */
-export class FedObjects {
+export class SecretValueUsers {
   /**
-   * The uids of the BundleDeployments that are fed, or were until recently. When a commit removes `valuesFrom`, the spec changes
+   * The uids of the BundleDeployments that get such values, or did until recently. When a commit removes `valuesFrom`, the spec changes
    * first. The old error stays until the agent answers, and the live resources keep the values until it has applied the commit.
    */
   readonly #deployments = new Set<string>();
@@ -63,7 +63,7 @@ export class FedObjects {
     // Fleet renders a Bundle's values for each cluster, and puts the error on the Bundle.
     return (
       kind === "Bundle" &&
-      (isFedBySecret(spec) || [...this.#clusters.keys()].some((it) => it === namespace || isPlatformNamespace(it)))
+      (takesValuesFromSecret(spec) || [...this.#clusters.keys()].some((it) => it === namespace || isPlatformNamespace(it)))
     );
   }
 
@@ -80,7 +80,7 @@ export class FedObjects {
   #followDeployment(metadata: RawObject, spec: RawObject, status: RawObject): boolean {
     const [uid, labels] = [nameOf(metadata["uid"]), objectOf(metadata["labels"])];
     const clusters = this.#clusters.get(nameOf(labels["fleet.cattle.io/cluster-namespace"]));
-    if (isFedBySecret(spec) || clusters?.has(nameOf(labels["fleet.cattle.io/cluster"]))) this.#deployments.add(uid);
+    if (takesValuesFromSecret(spec) || clusters?.has(nameOf(labels["fleet.cattle.io/cluster"]))) this.#deployments.add(uid);
     else if (this.#deployments.has(uid) && runsWell(spec, status)) this.#deployments.delete(uid);
     return this.#deployments.has(uid);
   }

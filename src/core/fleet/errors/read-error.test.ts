@@ -193,7 +193,7 @@ test("a megabyte of hostile text is read in linear time, and cut", () => {
   ];
   const began = process.cpuUsage();
   for (const part of parts)
-    for (const isFed of [true, false])
-      expect(safeText(part.repeat(1_000_000 / part.length), isFed).length).toBeLessThanOrEqual(2_000);
+    for (const hasSecretValues of [true, false])
+      expect(safeText(part.repeat(1_000_000 / part.length), hasSecretValues).length).toBeLessThanOrEqual(2_000);
   expect(process.cpuUsage(began).user).toBeLessThan(10_000_000);
 });

@@ -103,26 +103,26 @@ function presentOfBundle(history: RolloutHistory, stage: Stage): StagePresent {
   if (current.state !== "deployed") return { ...known, trouble };
   if (unreadyCause !== undefined) return { unseenSinceMs, state: "unready", trouble: unreadyCause };
   const isBehindFleet = trouble !== undefined && (state === "behind" || state === "unready");
-  if (isBehindFleet && !hasUnwellBundle(whole)) return { ...known, state: "behind", trouble };
+  if (isBehindFleet && !hasUnhealthyBundle(whole)) return { ...known, state: "behind", trouble };
   const text = `${whole.gitRepo} fails at ${shortSha(whole.current.commit)}: ${whole.current.cause}`;
   const failure = { trouble: text, isTroubleOfWhole: true } as const;
   if (state === "failed" && history.isSkipped === true) return { ...known, state: "behind", ...failure };
   // No bundle's history has the error of a Job that has written no Bundle, or that fails for a new folder.
-  if (state === "failed" && !hasUnwellBundle(whole))
+  if (state === "failed" && !hasUnhealthyBundle(whole))
     return { ...known, ...(current.commit !== whole.current.commit && { state: "behind" }), ...failure };
-  const isUnexplained = state === "unready" && !hasUnwellBundle(whole);
+  const isUnexplained = state === "unready" && !hasUnhealthyBundle(whole);
   return { ...known, trouble: isUnexplained ? `Some bundle of ${whole.gitRepo} is not ready now` : trouble };
 }
 
-const unwell = new WeakMap<RolloutHistory, boolean>();
+const unhealthy = new WeakMap<RolloutHistory, boolean>();
 
 /** True if the history of some bundle shows why the GitRepo's commit is not deployed. */
-export function hasUnwellBundle(whole: RolloutHistory): boolean {
-  const isUnwell = ({ current: { state, commit }, unreadyCause, isSkipped }: BundleHistory) =>
+export function hasUnhealthyBundle(whole: RolloutHistory): boolean {
+  const isUnhealthy = ({ current: { state, commit }, unreadyCause, isSkipped }: BundleHistory) =>
     isSkipped === true ||
     (commit === whole.current.commit && (unreadyCause !== undefined || (state !== "deployed" && state !== "removed")));
-  if (!unwell.has(whole)) unwell.set(whole, whole.bundles?.some(isUnwell) === true);
-  return unwell.get(whole) === true;
+  if (!unhealthy.has(whole)) unhealthy.set(whole, whole.bundles?.some(isUnhealthy) === true);
+  return unhealthy.get(whole) === true;
 }
 
 /** The histories of the bundles with the `asked` name, in any letter case. `isLoose`: the last words of a name are enough. */

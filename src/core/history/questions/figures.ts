@@ -61,19 +61,20 @@ type Reverted = ReadonlyMap<PastRollout, number>;
 
 function revertedAmong(rollouts: readonly PastRollout[]): Reverted {
   const reverted = new Map<PastRollout, number>();
-  const bringers = new Map<string, PastRollout>();
+  const firstRollouts = new Map<string, PastRollout>();
   for (const rollout of rollouts.toReversed()) {
     const { deployedMs, wasFound, rolledBackFrom } = rollout;
     if (deployedMs === undefined || wasFound === true) continue;
     const { brought, takenAway } = movesIn(rollout);
     const returned = new Set(brought.map((it) => it.mergeCommit));
     for (const { mergeCommit, by } of takenAway) {
-      const bringer = bringers.get(mergeCommit);
+      const firstRollout = firstRollouts.get(mergeCommit);
       // Reverting a revert brings a change back. That does not make the first revert a failure.
-      const isRevert = bringer !== undefined && movesIn(bringer).takenAway.some((it) => returned.has(it.mergeCommit));
-      if (by === "revert" && bringer !== undefined && !isRevert && !reverted.has(bringer)) reverted.set(bringer, deployedMs);
+      const isRevert = firstRollout !== undefined && movesIn(firstRollout).takenAway.some((it) => returned.has(it.mergeCommit));
+      if (by === "revert" && firstRollout !== undefined && !isRevert && !reverted.has(firstRollout))
+        reverted.set(firstRollout, deployedMs);
     }
-    if (rolledBackFrom === undefined) for (const commit of returned) bringers.set(commit, rollout);
+    if (rolledBackFrom === undefined) for (const commit of returned) firstRollouts.set(commit, rollout);
   }
   return reverted;
 }

@@ -3,7 +3,7 @@ import { sampleCommit, sampleHistory, samplePastRollout as rollout } from "../..
 import type { RolloutHistory } from "../rollout-history.ts";
 import { appsOf } from "./apps.ts";
 import type { FleetCounts, Present } from "./present.ts";
-import { type Sightings, withSettling } from "./settling.ts";
+import { type Lags, withSettling } from "./settling.ts";
 
 const mergedMs = rollout(3).startedMs;
 const dev = sampleHistory({ target: "dev", lease: "signalman/signalman" });
@@ -14,12 +14,12 @@ const behind = "deployed, behind";
 
 /** A reader that remembers. Each call says how dev is shown, so many seconds after the merge of change 3. */
 function reader(histories: readonly RolloutHistory[], silent: Present["silent"] = []) {
-  let before: Sightings = new Map();
+  let before: Lags = new Map();
   return (seconds: number, more: Partial<FleetCounts> = {}) => {
     const fleet = { ready: 3, total: 3, isReadyOn: new Map(), commit: sampleCommit(3), ...more };
     const counts = new Map([["fleet-default/shop", fleet]]);
-    const { present, sightings } = withSettling({ counts, silent }, { histories, now: mergedMs + seconds * 1_000, before });
-    before = sightings;
+    const { present, lags } = withSettling({ counts, silent }, { histories, now: mergedMs + seconds * 1_000, before });
+    before = lags;
     const stage = appsOf(histories, present).flatMap((it) => it.stages.filter(({ history }) => history.target === "dev"))[0];
     return `${stage?.state}${stage?.trouble?.includes("behind Fleet") === true ? ", behind" : ""}`;
   };

@@ -9,7 +9,7 @@ import type { FleetCounts, Present } from "./present.ts";
 /** The lag allowed beyond the settle time: 30 s until any commit is shown as pending, 45 s for the git host, and the writes. */
 const delayMs = 105_000;
 
-interface Sighting {
+interface Lag {
   /** The history's commit. */
   readonly commit: string;
   /** When Fleet and the history were last seen at the same commit. */
@@ -19,18 +19,18 @@ interface Sighting {
 }
 
 /** What a reader that polls, such as the board, remembers of each history. */
-export type Sightings = ReadonlyMap<string, Sighting>;
+export type Lags = ReadonlyMap<string, Lag>;
 
-interface Looking {
+interface Reading {
   readonly histories: readonly RolloutHistory[];
   readonly now: number;
-  readonly before?: Sightings;
+  readonly before?: Lags;
 }
 
 /** Sets `FleetCounts.settlingTargets`. */
-export function withSettling(present: Present, { histories, now, before }: Looking): { present: Present; sightings: Sightings } {
+export function withSettling(present: Present, { histories, now, before }: Reading): { present: Present; lags: Lags } {
   const counts = new Map(present.counts);
-  const sightings = new Map<string, Sighting>();
+  const lags = new Map<string, Lag>();
   const byCommit = Map.groupBy(histories, (it) => it.current.commit);
   for (const history of histories) {
     const { current, target, lease, settleMs = timingDefaults.settleMs } = history;
@@ -39,18 +39,18 @@ export function withSettling(present: Present, { histories, now, before }: Looki
     const last = before?.get(key);
     const known = last?.commit === current.commit ? last : { commit: current.commit, levelMs: last?.levelMs };
     if (fleet?.commit === undefined || fleet.commit === current.commit) {
-      sightings.set(key, fleet === undefined ? known : { commit: current.commit, levelMs: now });
+      lags.set(key, fleet === undefined ? known : { commit: current.commit, levelMs: now });
       continue;
     }
     // The reader's clock may be behind that of the cluster.
     const isRecent = (ms: number | undefined) => ms !== undefined && Math.abs(now - ms) < settleMs + delayMs;
     const excusedMs =
       known.excusedMs ?? [fleet.announcedMs, known.levelMs].find(isRecent) ?? recentStartIn(byCommit.get(fleet.commit), isRecent);
-    sightings.set(key, { ...known, excusedMs });
+    lags.set(key, { ...known, excusedMs });
     if (isRecent(excusedMs) && present.silent.every((it) => it.lease !== lease))
       counts.set(gitRepoOf(history), withSettlingTarget(fleet, target));
   }
-  return { present: { ...present, counts }, sightings };
+  return { present: { ...present, counts }, lags };
 }
 
 function withSettlingTarget(fleet: FleetCounts, target: string): FleetCounts {

@@ -34,8 +34,8 @@ export function ownStatusOf(entry: Entry, surroundings: Surroundings): OwnStatus
   if (state.word === "open") return unlessSuccess(commitState("pending", pendingSentence(entry, surroundings)));
   if (isOpen(state)) return { ...commitState("failure", troubleSentence(entry, surroundings)), over: "anything" };
   if (state.word === "rolledBack") return departureStatus(state);
-  const fate = state.word === "changed" ? "replaced" : state.word === "reverted" ? "reverted" : "unconfirmed";
-  return unlessSuccess(lostLinesStatus(fate, { by, running: shortSha(state.commit) }));
+  const result = state.word === "changed" ? "replaced" : state.word === "reverted" ? "reverted" : "unconfirmed";
+  return unlessSuccess(lostLinesStatus(result, { by, running: shortSha(state.commit) }));
 }
 
 function departureStatus({ commit, departure, ready, total }: EntryState): OwnStatus {

@@ -3,9 +3,9 @@ import { describe, expect, test } from "vitest";
 import { lengthOf } from "../../text/cut.ts";
 import type { ReasonCode } from "../../verdict/reasons/reason-codes.ts";
 import type { Reason } from "../../verdict/rollout.ts";
-import type { Fate } from "../message.ts";
+import type { CommitResult } from "../message.ts";
 import { type SampleChanges, sampleMessage } from "../sample-message.ts";
-import { fateDescription, statusDescription } from "./status-description.ts";
+import { resultDescription, statusDescription } from "./status-description.ts";
 
 type RolloutChanges = NonNullable<SampleChanges["rollout"]>;
 const waiting = (code: ReasonCode, message = ""): Reason => ({ code, bundle: "", cluster: "", message, sinceMs: 0 });
@@ -144,10 +144,10 @@ describe("failure names what failed and the essence of why", () => {
   });
 });
 
-test("each fate of a replaced commit has its text", () => {
+test("each result of a replaced commit has its text", () => {
   const ready = sampleMessage("GitRepoReady");
   const back = sampleMessage("GitRepoRolledBack");
-  const fates: Fate["fate"][] = [
+  const commitResults: CommitResult["result"][] = [
     "waiting",
     "deployed",
     "failed",
@@ -157,8 +157,8 @@ test("each fate of a replaced commit has its text", () => {
     "crowdedOut",
     "unreported",
   ];
-  const texts = fates.map((fate) =>
-    textOf(fateDescription({ commit: "0".repeat(40), fate }, fate === "rolledBack" ? back : ready)),
+  const texts = commitResults.map((result) =>
+    textOf(resultDescription({ commit: "0".repeat(40), result }, result === "rolledBack" ? back : ready)),
   );
   expect(texts).toMatchInlineSnapshot(`
     [

@@ -1,8 +1,7 @@
 import { limits } from "../../limits.ts";
 import { errorLine } from "../errors/error-text.ts";
-import { degradedSentence, failureSentence, driftText } from "../sentences/failure-sentence.ts";
-import { groupFailure, groupProgress } from "../sentences/group-sentence.ts";
-import type { Fate, Message, OwnStatus } from "../message.ts";
+import { degradedSentence, driftText, failureCause, failureSentence } from "../sentences/failure-sentence.ts";
+import type { CommitResult, Message, MessageRollout, OwnStatus } from "../message.ts";
 import { shortSha } from "../sentences/names.ts";
 import { countReady, offlineText, progress } from "../sentences/progress.ts";
 import { heldUpSentence, sharedWithText } from "../pull-request-view.ts";
@@ -12,6 +11,7 @@ import { withoutEmoji } from "./without-emoji.ts";
 import { labelOf, verdictWords } from "../sentences/verdict-words.ts";
 import { deployedWithText } from "../../released/status-words.ts";
 import { lowered } from "../../text/letter-case.ts";
+import type { GitRepoCounts } from "../../verdict/rollout.ts";
 
 /** The content of a commit status: its state, and one line of at most `limits.statusDescriptionMax` code points. */
 export interface CommitState {
@@ -69,11 +69,11 @@ export function ownStatusOn(commit: string, { own }: Pick<Message, "own">): OwnS
   return own?.commits.find((it) => it.commit === commit);
 }
 
-/** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its fate. */
-export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: Message): CommitState {
+/** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its result. */
+export function resultDescription({ commit, result, hasFailed, by }: CommitResult, message: Message): CommitState {
   const now = currentShortSha(message);
   const replaced = labelOf({ kind: "replaced", rest: ` by ${now}` });
-  switch (fate) {
+  switch (result) {
     case "waiting":
       return commitState("pending", { opening: `${replaced}; waiting for it` });
     case "deployed":
@@ -87,12 +87,12 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
     case "reverted":
     case "replaced":
     case "unconfirmed":
-      return lostLinesStatus(fate, { by: by ?? now, running: message.rollout.phase === "ready" ? now : "" });
+      return lostLinesStatus(result, { by: by ?? now, running: message.rollout.phase === "ready" ? now : "" });
     case "leftBehind":
       return commitState("failure", { opening: `Not deployed: Fleet went back to ${now}, which failed` });
     case "rewritten":
     case "switched":
-      return leftStatus(fate, now);
+      return leftStatus(result, now);
     case "unrelated":
       return commitState("error", {
         opening: `${replaced}; the git host does not tell whether that contains this commit`,
@@ -110,7 +110,7 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
   }
 }
 
-/** The status of a replaced commit while the commit that replaced it fails. `hasFailed`: see `Fate.hasFailed`. */
+/** The status of a replaced commit while the commit that replaced it fails. `hasFailed`: see `CommitResult.hasFailed`. */
 function failedStatus({ commit, hasFailed }: { commit: string; hasFailed: boolean }, message: Message): CommitState {
   const now = currentShortSha(message);
   const hasOnlyDrifted = message.rollout.failure?.isDrift === true && !hasFailed;
@@ -129,20 +129,21 @@ function currentShortSha({ rolledBackTo, commit }: Message): string {
 
 /** The status of a commit whose change was undone, or may have been. `running` is "" if no commit is known to run. */
 export function lostLinesStatus(
-  fate: "reverted" | "replaced" | "unconfirmed",
+  result: "reverted" | "replaced" | "unconfirmed",
   { by, running }: { readonly by: string; readonly running: string },
 ): CommitState {
   const { reverted, failed, replaced, unconfirmed } = verdictWords;
-  if (fate === "reverted") return commitState("failure", { opening: `${reverted.label} by ${by}` });
-  if (fate === "replaced") return commitState("failure", { opening: `${failed.label}, and ${lowered(replaced.label)} by ${by}` });
+  if (result === "reverted") return commitState("failure", { opening: `${reverted.label} by ${by}` });
+  if (result === "replaced")
+    return commitState("failure", { opening: `${failed.label}, and ${lowered(replaced.label)} by ${by}` });
   const subject = running === "" ? "what runs" : `${running} runs, and`;
   return commitState("error", { opening: `${unconfirmed.label}: ${subject} may no longer have this change` });
 }
 
 /** The status of a commit that Fleet has left after a force-push, or for another branch or pin. */
-export function leftStatus(fate: "rewritten" | "switched", now: string): CommitState {
+export function leftStatus(result: "rewritten" | "switched", now: string): CommitState {
   const why =
-    fate === "rewritten" ? `history was rewritten, now ${now}` : `Fleet switched to ${now}, which does not contain this commit`;
+    result === "rewritten" ? `history was rewritten, now ${now}` : `Fleet switched to ${now}, which does not contain this commit`;
   return commitState("error", { opening: `Not deployed: ${why}` });
 }
 
@@ -176,4 +177,18 @@ function onClusters({ rollout: { clusters, gitRepos } }: Message, preposition: "
 
 export function commitState(state: CommitState["state"], sentence: Sentence): CommitState {
   return { state, description: withoutEmoji(writeSentence(sentence, limits.statusDescriptionMax)) };
+}
+
+/** `198/200 GitRepos deployed, 2 waiting: pay, shop`. Shows names only if all fit, because each change costs a new status. */
+function groupProgress({ total, ready, failed, waitingNames }: GitRepoCounts): Sentence {
+  const opening = `${ready}/${total} GitRepos deployed`;
+  const waiting = total - ready - failed;
+  if (waiting === 0) return { opening };
+  return { opening: `${opening}, ${waiting} waiting`, ...(waiting <= waitingNames.length && { names: waitingNames }) };
+}
+
+/** `2/200 GitRepos failed: pay, shop: image not found`. */
+function groupFailure({ total, failed, failedNames }: GitRepoCounts, { failure }: MessageRollout): Sentence {
+  const cause = failure === null ? undefined : failureCause(failure);
+  return { opening: `${failed}/${total} GitRepos failed`, names: failedNames, count: failed, cause };
 }

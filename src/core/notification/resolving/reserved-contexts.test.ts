@@ -15,7 +15,7 @@ interface Setting {
 }
 
 /** "written", or the namespace that the refusal names. */
-function fateOf(context: string, setting: Setting = {}): string | undefined {
+function resultOf(context: string, setting: Setting = {}): string | undefined {
   const { namespace = "team-a", name = "mine", granted = ["team-a", "team-b"], inUse = [], installation = "" } = setting;
   const policy = repositoryPolicy(granted.map((it) => ({ namespace: it, repository: "acme/shop" })));
   const access = { policy, installation, isWorkspace: (it: string) => inUse.includes(it) };
@@ -43,7 +43,7 @@ describe("a context that names another namespace is refused, though that has no 
     ["gate/team-c/shop", { inUse: ["team-c"] }, "team-c"],
     ["gate/team-c/shop", { namespace: "fleet-default", granted: ["*"], inUse: ["team-c"] }, "team-c"],
   ])("%j with %j", (context, setting, owner) => {
-    expect(fateOf(context, setting)).toBe(owner);
+    expect(resultOf(context, setting)).toBe(owner);
   });
 
   test("a namespace is in use once it has a Notification", () => {
@@ -88,5 +88,5 @@ test.each<[string, Setting]>([
   ["deploy/fleet-default/shop", {}],
   ["fleet/{{gitRepo.namespace}}/shop", { installation: "fleet", inUse: ["fleet"] }],
 ])("%j with %j belongs to nobody else, and is written", (context, setting) => {
-  expect(fateOf(context, setting)).toBe("written");
+  expect(resultOf(context, setting)).toBe("written");
 });

@@ -35,11 +35,11 @@ type Level = keyof typeof steps;
 
 export function alertStepOf({ bundle, health, told }: Subject, { appRecords, alarm }: AppPass): AlertStep {
   // An earlier version stored no `harm`. Such a record gets the present harm, so that an upgrade repeats no alert.
-  const { harm = health.kind === "failed" ? health.harm : "down", clusters, isUnheard = false } = told?.failure ?? {};
+  const { harm = health.kind === "failed" ? health.harm : "down", clusters, isUnreported = false } = told?.failure ?? {};
   const open = told?.failure && { harm, clusters };
   const due = dueAlert(open, { bundle, health, settleMs: appRecords.rule.timing.settleMs, alarm });
   // A failure that the rule has filtered out counts as new in each pass, because the rule may accept it later.
-  const step = steps[isUnheard && due !== undefined ? "none" : levelOf(open)][levelOf(due)];
+  const step = steps[isUnreported && due !== undefined ? "none" : levelOf(open)][levelOf(due)];
   return { step, due };
 }
 

@@ -14,7 +14,7 @@ export function isEscalated(appRecords: AppRecords, stream: StreamState, changes
   const outgrowsEdit = ({ before, after }: AppChange) =>
     before?.stream === stream &&
     before.record.failure?.harm === "edited" &&
-    before.record.failure.isUnheard !== true &&
+    before.record.failure.isUnreported !== true &&
     after.failure?.harm === "down";
   return (
     unsettledIn(appRecords, stream).some((it) => it.failure?.isEscalated === true) ||

@@ -14,7 +14,7 @@ import { distinctStages } from "../../app/stage.ts";
 import { stagesOfRecord } from "../../delivery/stream/told-apps.ts";
 import { namedPlaces } from "../../app/placed-apps.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { unknownStage } from "../../verdict/blanks.ts";
+import { unnamedStage } from "../../verdict/blanks.ts";
 
 /** Where the messages of a batch get their content. */
 export interface Sources {
@@ -74,7 +74,7 @@ function listedStagesOf(changes: readonly AppChange[], rule: Rule): Pick<AppNews
 /** A message without versions names the stages that its rule has accepted, unless its target or its apps name one. */
 function withStagesNamed(message: Message): Message {
   const { apps, target, stages = [] } = message;
-  if (apps === undefined || apps.stage !== undefined || target !== "" || stages.some((it) => it.name === unknownStage))
+  if (apps === undefined || apps.stage !== undefined || target !== "" || stages.some((it) => it.name === unnamedStage))
     return message;
   return { ...message, apps: { ...apps, on: namedPlaces(stages.map((it) => ({ stage: it.name, clusters: [] }))) } };
 }

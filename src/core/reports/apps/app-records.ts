@@ -53,8 +53,8 @@ export function keepRecords(
   { records, into }: { records: readonly ToldApp[]; into?: StreamState },
   now: number,
 ): void {
-  const homes = Map.groupBy(records, (it) => into ?? appRecords.byKey.get(recordKeyOf(it))?.stream ?? appRecords.own);
-  for (const [stream, same] of homes) {
+  const byStream = Map.groupBy(records, (it) => into ?? appRecords.byKey.get(recordKeyOf(it))?.stream ?? appRecords.own);
+  for (const [stream, same] of byStream) {
     if (stream === undefined) continue;
     putApps(stream, same);
     markUnsaved(appRecords.state, stream, { isUrgent: false, now });

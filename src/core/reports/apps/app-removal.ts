@@ -87,7 +87,7 @@ export function endApps(state: DeliveryState, { stream, rule, reason }: Ending, 
     .filter((it) => it.record.isGone !== true)
     .map((it) => removalOf(it, { isUninstalled: reason === "removed" }))
     .map((it) => ({ ...it, details: { ...it.details, remark } }));
-  const closing = closingMessage(appRecords.own ?? stream, { fates: [], pullRequests: [] }, now);
+  const closing = closingMessage(appRecords.own ?? stream, { commitResults: [], pullRequests: [] }, now);
   const {
     gitRepo,
     target,

@@ -86,7 +86,7 @@ function blockedStages({ rollout }: AppPass): ToldApp["stages"] {
 /** The record, if it has a failure that was reported to the receiver. */
 function recordOfOpenAlert(before: RecordInStream | undefined): ToldApp | undefined {
   if (before?.record.failure === undefined) return undefined;
-  return before.record.failure.isUnheard === true ? undefined : before.record;
+  return before.record.failure.isUnreported === true ? undefined : before.record;
 }
 
 /**

@@ -52,7 +52,7 @@ function moveWithin(units: readonly Unit[], formers: readonly Former[], whole: A
     const failure = handOver(former, { units, keep });
     const { record } = appRecords.byKey.get(former.key) ?? former;
     const isReplaced =
-      former.unit === undefined && renamed.includes(former) && (failure === undefined || failure.isUnheard === true);
+      former.unit === undefined && renamed.includes(former) && (failure === undefined || failure.isUnreported === true);
     const { identity, clusterStage } = record;
     if (isReplaced) keep({ identity, clusterStage, serial: record.serial + 1, landings: [], isGone: true }, former);
     else if (failure !== former.record.failure) keep({ ...record, failure, serial: record.serial + 1 }, former);
@@ -92,33 +92,33 @@ interface Heirs {
 function handOver(former: Former, { units, keep }: Heirs): ToldFailure | undefined {
   const { failure } = former.record;
   if (failure === undefined) return undefined;
-  const heirs = heirsOf(former, units).filter(({ unit }) => {
+  const successors = successorsOf(former, units).filter(({ unit }) => {
     // A unit that has an alert under another key keeps that one.
     const own = recordOf(unit);
     return own !== undefined && (own.stream === former.stream || !isUnsettled(own.record));
   });
-  for (const { unit, clusters } of heirs) {
+  for (const { unit, clusters } of successors) {
     const { record } = recordOf(unit) ?? former;
-    const isHeard = record.failure !== undefined && record.failure.isUnheard !== true;
+    const isReported = record.failure !== undefined && record.failure.isUnreported !== true;
     const stamp = readStamp(failure.stamp).revision === unit.bundle.facts.revision ? stampOf(unit.bundle) : failure.stamp;
-    const taken = isHeard ? record.failure : { ...failure, stamp, clusters };
+    const taken = isReported ? record.failure : { ...failure, stamp, clusters };
     keep({ ...record, failure: taken, serial: record.serial + 1 }, former);
   }
-  if (heirs.length === 0) return failure;
-  const given = new Set(heirs.flatMap((it) => it.clusters ?? []));
+  if (successors.length === 0) return failure;
+  const given = new Set(successors.flatMap((it) => it.clusters ?? []));
   const left = failure.clusters?.filter((it) => !given.has(it));
   if (former.unit === undefined || left?.length === 0) return undefined;
   return left === undefined ? failure : { ...failure, clusters: left };
 }
 
-function heirsOf({ record: { failure }, unit: own }: Former, units: readonly Unit[]) {
+function successorsOf({ record: { failure }, unit: own }: Former, units: readonly Unit[]) {
   const others = units.filter((it) => it !== own);
   const failed = failure?.clusters;
   if (failed === undefined) {
     // Such a failure counts for all clusters of its unit, so it moves only if that unit is gone.
     const ill = others.filter((it) => it.bundle.phase !== "ready");
-    const heirs = own === undefined ? (ill.length > 0 ? ill : others.slice(0, 1)) : [];
-    return heirs.map((unit) => ({ unit, clusters: undefined }));
+    const successors = own === undefined ? (ill.length > 0 ? ill : others.slice(0, 1)) : [];
+    return successors.map((unit) => ({ unit, clusters: undefined }));
   }
   const failedOn = (unit: Unit) =>
     unit.bundle

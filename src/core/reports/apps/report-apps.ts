@@ -33,7 +33,7 @@ import { removalOfApp } from "./app-removal.ts";
 import { Gathering, batchesOf } from "./batches.ts";
 import { changeOfGitRepo } from "./git-repo-failure.ts";
 import { appRecordsOf, appStreamRule, keepRecords, closeFinishedAppStreams } from "./app-records.ts";
-import { isNewsTo, tell, unheard } from "./tell.ts";
+import { isNewsTo, tell, unreportedRecord } from "./tell.ts";
 import { unitsOf } from "./stage-passes.ts";
 import { moveRecords } from "./moved-records.ts";
 import { withAlikeFailures } from "./failing-alike.ts";
@@ -75,7 +75,7 @@ export function reportApps(
   }
   const alarm = new Alarm(now);
   const gathering = new Gathering(stream, alarm);
-  const isFirstSight = stream.apps === undefined;
+  const isFirstPass = stream.apps === undefined;
   const isAdmitted = admitCommit({ ...followed, rollout }, { gathering, alarm });
   const finding = {
     identityOf: appsOn(rollout, stream.ledger).identityOf,
@@ -88,7 +88,7 @@ export function reportApps(
   const pass: AppPass = { appRecords, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, isForced, ...finding };
   const units = unitsOf(pass);
   moveRecords(units, pass);
-  if (isFirstSight) beginRecords(units, pass);
+  if (isFirstPass) beginRecords(units, pass);
   const effects = tellChanges({ units, pass }, gathering);
   closeFinishedAppStreams(appRecordsOf(state, appRecords), alarm);
   noteAppWaits(stream, gathering.waits);
@@ -161,7 +161,7 @@ function tellChanges(
   const found = [...ofUnits.values(), ...removals, changeOfGitRepo(pass)].filter((it) => it !== undefined);
   const isNews = (it: AppChange) => isNewsTo(appRecords.rule, it) && !isEcho(it);
   const { due = [], others = [] } = Object.groupBy(found, (it) => (isNews(it) ? "due" : "others"));
-  keepRecords(appRecords, { records: others.flatMap(unheard) }, alarm.now);
+  keepRecords(appRecords, { records: others.flatMap(unreportedRecord) }, alarm.now);
   if (due.length === 0) return [];
   const news = withAlikeFailures(due, { units, whole: pass, isNews });
   const changed = new Set(news.map((it) => recordKeyOf(it.after)));

@@ -7,7 +7,7 @@ import { namedAppsOf, placedAppsOf } from "../changes/name-apps.ts";
 import { changesOn } from "../changes/on-cluster.ts";
 import { type Concern, sitesOf } from "../changes/place-apps.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
-import { unknownStage } from "../../verdict/blanks.ts";
+import { unnamedStage } from "../../verdict/blanks.ts";
 
 /** What a message says of one stage: the bundles that have its news there, and what has happened to them. */
 export interface Share {
@@ -62,7 +62,7 @@ export function appsOfShares(shares: readonly Share[], { moved, pass }: { moved:
   const found = shares.flatMap((share) => share.changes.map(({ after }) => ({ share, ...after.identity })));
   const byName = Map.groupBy(found, (it) => it.name);
   const sitesIn = ({ stage, concern, pass: { rollout } }: Share, bundles: readonly string[]): readonly Site[] =>
-    stage === unknownStage ? bundles.flatMap((it) => sitesOf(it, concern, rollout)) : [{ stage, clusters: [] }];
+    stage === unnamedStage ? bundles.flatMap((it) => sitesOf(it, concern, rollout)) : [{ stage, clusters: [] }];
   const listed = [...byName.values()].slice(0, limits.namesInDescriptionMax).map((same) =>
     [...Map.groupBy(same, (it) => it.share)].flatMap(([share, own]): readonly AppOnSite[] => {
       const bundles = own.map((it) => it.bundle);

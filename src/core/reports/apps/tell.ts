@@ -41,7 +41,7 @@ export function tell(appRecords: AppRecords, telling: Telling, now: number): Del
       effects.push(...noteUndecided(appRecords.state, { ...appRecords, message, error: answer.error }));
     return isNewsTo(appRecords.rule, change) && (answer?.kind ?? "yes") === "yes" ? "asked" : "unasked";
   });
-  keepRecords(appRecords, { records: unasked.flatMap(unheard) }, now);
+  keepRecords(appRecords, { records: unasked.flatMap(unreportedRecord) }, now);
   for (const alike of byRoute(asked, { ...telling, rule: appRecords.rule })) {
     const opensAlerts = batch.event === "AppFailed" && alike.every((it) => it.isUpdate !== true);
     const isShared = !opensAlerts || isMass({ changes: alike, expected: batch.expected }) || awaitingAlert(appRecords, alike);
@@ -72,11 +72,11 @@ function needsAsking({ when }: Rule, { event, before }: AppChange): boolean {
 }
 
 /** The record of a change that the rule does not ask for, if it needs one. */
-export function unheard({ event, before, after }: AppChange): readonly ToldApp[] {
+export function unreportedRecord({ event, before, after }: AppChange): readonly ToldApp[] {
   if (event === "AppWarning") return [];
   if (after.underWay !== undefined && after.underWay !== before?.record.underWay) return [];
   if (after.failure === undefined) return [after];
-  return before?.record.failure === undefined ? [{ ...after, failure: { ...after.failure, isUnheard: true } }] : [];
+  return before?.record.failure === undefined ? [{ ...after, failure: { ...after.failure, isUnreported: true } }] : [];
 }
 
 function send(appRecords: AppRecords, telling: Telling, now: number): DeliveryEffect[] {

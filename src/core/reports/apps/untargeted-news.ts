@@ -20,7 +20,7 @@ import { appMessage } from "./app-message.ts";
 import { type AppChange, mayAskForApp } from "./app-pass.ts";
 import { byRoute } from "./routes.ts";
 import { closingMessage } from "../commits/orphan.ts";
-import { unknownStage } from "../../verdict/blanks.ts";
+import { unnamedStage } from "../../verdict/blanks.ts";
 
 // The apps that Fleet has taken off clusters whose labels or groups changed. By then such a cluster is in another stage or
 // target, or in none. So this news goes by where the cluster was, and each message has a stream of its own, without records.
@@ -99,7 +99,7 @@ function messagesAbout(together: readonly Untargeted[], { rule, view, memory, ro
 function withClusters(message: Message, clusters: readonly string[]): Message {
   const { event, apps, appNews, rollout } = message;
   if (apps === undefined || appNews === undefined) return message;
-  const placed = { ...message, apps: { ...apps, on: namedPlaces([{ stage: unknownStage, clusters }]) } };
+  const placed = { ...message, apps: { ...apps, on: namedPlaces([{ stage: unnamedStage, clusters }]) } };
   const whose = clusters.length === 1 ? "the cluster's" : "the clusters'";
   const why = `${whose} labels or groups changed`;
   if (event === "AppRemoved") return { ...placed, appNews: { ...appNews, remark: `No longer targeted, because ${why}` } };
@@ -134,7 +134,7 @@ interface Ending {
 export function endUntargeted(state: DeliveryState, { stream, rule, isResolved }: Ending, now: number): DeliveryEffect[] {
   const { identity } = stream;
   if (rule === null || !identity.subject.startsWith(untargetedPrefix)) return [];
-  const { gitRepo, target, rollout } = closingMessage(stream, { fates: [], pullRequests: [] }, now);
+  const { gitRepo, target, rollout } = closingMessage(stream, { commitResults: [], pullRequests: [] }, now);
   const base = composeNews({ event: "AppRemoved", target, gitRepo, key: rollout.key, startedMs: now, failure: "" }, now);
   // The stream does not keep its apps. The GitRepo's name stands for them all, and the subject ends with the first one's Bundle.
   const listed = [{ name: gitRepo.app?.name ?? gitRepo.name, namespace: "", bundle: identity.subject.split("/").at(-1) ?? "" }];

@@ -25,7 +25,7 @@ export function commitChangeOf(draft: Draft): CommitChange {
   const turns = turnsAfterQueue(draft, journal.turns);
   const isOwed = owedChanges(turns, event).length > 0;
   const isSuccess = event === "GitRepoReady";
-  const arrivesNow = rollout.changed || (isSuccess && (hasHealedChanges(journal.turns) || hasUnheardChange(turns)));
+  const arrivesNow = rollout.changed || (isSuccess && (hasHealedChanges(journal.turns) || hasUnreportedChange(turns)));
   // The outcome of a change that was replaced too soon comes with this commit's outcome, unless an earlier mark shows it.
   const isMarkedEarlier = isSuccess && traitsOf(rule.config.type).marksCommits && haveMarkedRun(journal.turns);
   const changed = arrivesNow || (isOwed && event !== "GitRepoDeploying" && !isMarkedEarlier);
@@ -37,14 +37,14 @@ export function commitChangeOf(draft: Draft): CommitChange {
 }
 
 /** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
-export function isSkipped(draft: Draft, { rollout, fates, isUnchanged }: Message): boolean {
+export function isSkipped(draft: Draft, { rollout, commitResults, isUnchanged }: Message): boolean {
   const { rule, received, journal, event, isRestated } = draft;
   if (rule.unchanged !== "skip" || isRestated || hasNews(draft)) return false;
   const isOwn = journal.turns.at(-1)?.change === "some";
   if (event === "GitRepoDeploying") return !isOwn;
   if (event === "GitRepoWaiting") return !isOwn && owedChanges(journal.turns, event).length === 0;
   const isShown = rollout.phase === "ready" ? meansDeployed : meansFailed;
-  return isUnchanged === true && fates.length === 0 && possiblePositions(received).every((it) => isShown(it.event));
+  return isUnchanged === true && commitResults.length === 0 && possiblePositions(received).every((it) => isShown(it.event));
 }
 
 /** The commits of the journal, as if the messages that wait under `order: every` had arrived. */
@@ -68,7 +68,7 @@ function hasHealedChanges(turns: readonly SeenCommit[]): boolean {
 }
 
 /** True if the current commit was seen to change something, and its outcome is still to be reported. */
-function hasUnheardChange(turns: readonly SeenCommit[]): boolean {
+function hasUnreportedChange(turns: readonly SeenCommit[]): boolean {
   const last = turns.at(-1);
   return last?.change === "some" && last.isRecovery !== true && !isDeliveredOrLeftOut(last);
 }
@@ -89,7 +89,7 @@ function hasHeard(turn: SeenCommit, event: EventType): boolean {
 
 /** Fills `Message.blamed`, or takes the blame from the commit at which a Job first failed. null: not known yet. */
 export function withBlame(draft: Draft, message: Message, knowledge: Knowledge): Message | null {
-  const { event, rollout, fates } = message;
+  const { event, rollout, commitResults } = message;
   if (rollout.failure !== null && blamesNobody(draft.ledger, draft.rollout)) {
     const { causeCommit: _causeCommit, ...failure } = rollout.failure;
     return { ...message, rollout: { ...rollout, failure }, listsCulprits: false };
@@ -97,7 +97,7 @@ export function withBlame(draft: Draft, message: Message, knowledge: Knowledge):
   const owed = owedChanges(turnsAfterQueue(draft, draft.journal.turns), event);
   const cause = owed.find((it) => it.commit === rollout.failure?.causeCommit)?.commit;
   if (cause === undefined) return message;
-  const commits = [...new Set([cause, ...fates.map((it) => it.commit)])];
+  const commits = [...new Set([cause, ...commitResults.map((it) => it.commit)])];
   if (commits.map((it) => knowledge.relation(it, cause)).includes("unknownYet")) return null;
   return { ...message, blamed: commits.filter((it) => knowledge.relation(it, cause) !== "behind") };
 }

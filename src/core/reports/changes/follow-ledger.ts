@@ -147,17 +147,17 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const change = turn.change ?? (isShown ? "none" : undefined);
   const unapplied = [unappliedCommits(journal, rollout)].find((it) => it?.has(commit));
   // While Fleet has not applied this commit, the changes that it has applied belong to the earlier commits alone.
-  const mingledWith = unapplied === undefined ? commitsMingledWith(turn, journal) : [];
+  const mixedWith = unapplied === undefined ? commitsMixedWith(turn, journal) : [];
   const underWay = withImpactsByFiles(
     whileUnderWay(arrived, moment),
     isCurrent && change !== "some" ? decidingPlaces(following) : [],
   );
-  const ledger = withShownChange(underWay, { commit, change, rule, isFinal, mingledWith });
+  const ledger = withShownChange(underWay, { commit, change, rule, isFinal, mixedWith });
   if (isCurrent) return judgeEntries(ledger, following);
   const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
   if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger, unapplied) : ledger;
-  const unheard = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
-  const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unheard, numberPrefixOf(rule));
+  const unreported = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
+  const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unreported, numberPrefixOf(rule));
   // Until a commit is replaced, `when` may still let its success through.
   return turn.isLeftOut === true && turn.shows !== "ended" ? withoutNews(ran, { commit, isLeftOut: true }) : ran;
 }
@@ -184,8 +184,8 @@ function hasShownAll({ targetBundles }: Rollout): boolean {
   );
 }
 
-/** See `ShownChange.mingledWith`. */
-function commitsMingledWith(turn: SeenCommit, { turns }: Journal): readonly string[] {
+/** See `ShownChange.mixedWith`. */
+function commitsMixedWith(turn: SeenCommit, { turns }: Journal): readonly string[] {
   const upTo = turns.slice(0, turns.indexOf(turn) + 1);
   return upTo
     .slice(

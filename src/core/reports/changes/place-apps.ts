@@ -5,7 +5,7 @@ import { alikeIn } from "../../verdict/bundles/places.ts";
 import type { BundleOnCluster, Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { type PlacesByBundle, type Stage, type StagedCluster, clusterStageIn } from "../../verdict/stage.ts";
 import { ownClusters } from "../../pull-requests/own-clusters.ts";
-import { unknownStage } from "../../verdict/blanks.ts";
+import { unnamedStage } from "../../verdict/blanks.ts";
 
 // A text names only the places that it concerns: a failure its failing clusters, and a change the clusters that it has touched.
 
@@ -64,7 +64,7 @@ export function sitesOf(name: string, concern: Concern, rollout: Rollout): reado
   return alikeIn([bundle.facts], concerned ?? bundle.clusters()).map((alike) => {
     const [cluster] = alike;
     return cluster.stage.name === ""
-      ? { bundle: name, stage: unknownStage, clusters: alike.map((it) => it.name), cluster }
+      ? { bundle: name, stage: unnamedStage, clusters: alike.map((it) => it.name), cluster }
       : ofStage(cluster.stage);
   });
 }
@@ -98,7 +98,7 @@ export function placeApps(named: NamedApps, { bundles, rollout, nameOn, ...conce
   const sitesIn = (names: readonly string[]) => names.flatMap((it) => [...(byBundle.get(it) ?? []), ...vacated(it)]);
   const sites = sitesIn(bundles);
   // Without stages, the counts of a text say where a failure or a wait is.
-  const isPlaced = sites.some((it) => it.stage !== unknownStage) || (concern.places !== undefined && concern.only === undefined);
+  const isPlaced = sites.some((it) => it.stage !== unnamedStage) || (concern.places !== undefined && concern.only === undefined);
   return withPlaces({ ...named, listed }, { sites: isPlaced ? sites : [], sitesOf: (app) => sitesIn(bundlesOf(app)) });
 }
 

@@ -3,8 +3,8 @@ import { hosts } from "../../destination/hosts.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { reportedPullRequest } from "../../message/compose.ts";
-import type { Fate, Message, NamedPullRequest } from "../../message/message.ts";
-import { fateOfState } from "../../message/pull-request-view.ts";
+import type { CommitResult, Message, NamedPullRequest } from "../../message/message.ts";
+import { resultOfState } from "../../message/pull-request-view.ts";
 import { type EventType, type Rule, marksByApp } from "../../notification/rule.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
@@ -106,14 +106,15 @@ export function hasLateList({
   return ledger.entries.some((it) => it.number !== 0 && isAskedFor(it, rule) && isUnlisted(it));
 }
 
-/** Adds the pull requests, and the fates of their commits. null: an answer is missing. */
+/** Adds the pull requests, and the results of their commits. null: an answer is missing. */
 export function withNews(draft: Draft, message: Message, knowledge: Knowledge): Message | null {
   const { rule, ledger, event } = draft;
   const { marksCommits, repeatsMessage } = traitsOf(rule.config.type);
   const { listed, others } = newsIn(draft);
   const [pullRequests, alsoConcerned] = [namedPullRequests(listed, knowledge), namedPullRequests(others, knowledge)];
   if (pullRequests === null || alsoConcerned === null) return null;
-  const fates = marksCommits && !draft.isRestated && !marksByApp(rule) ? fatesOfMerges([...listed, ...others], draft) : [];
+  const commitResults =
+    marksCommits && !draft.isRestated && !marksByApp(rule) ? resultsOfMerges([...listed, ...others], draft) : [];
   return {
     ...message,
     // A webhook stores its whole message, and shows no more than the list.
@@ -121,7 +122,7 @@ export function withNews(draft: Draft, message: Message, knowledge: Knowledge): 
     ...(alsoConcerned.length > 0 && { alsoConcerned }),
     ...((meansDeployed(event) || (showsWords(rule) && !(marksCommits && draft.isRestated))) && { ledgerVersion: ledger.version }),
     ...(repeatsMessage && meansFailed(event) && { listsCulprits: listed.some((it) => it.state.word === "failed") }),
-    fates: [...message.fates, ...fates],
+    commitResults: [...message.commitResults, ...commitResults],
   };
 }
 
@@ -227,15 +228,15 @@ export function namedPullRequests(entries: readonly Entry[], knowledge: Knowledg
 }
 
 /**
- * Corrects the successes among the fates by the ledger. In git, a later commit contains an earlier one even after a revert, so
+ * Corrects the successes among the results by the ledger. In git, a later commit contains an earlier one even after a revert, so
  * only the earlier commit's lines show whether it shares the success.
  */
-export function withEvidence(fates: readonly Fate[], { entries }: Ledger): readonly Fate[] {
-  return fates.map((fate) => {
-    if (fate.fate !== "deployed" && fate.fate !== "ran") return fate;
-    const lacking = entries.find((it) => it.commit === fate.commit && copiedAs(it) === undefined && lacksEvidence(it));
-    if (lacking === undefined) return fate;
-    return { ...fate, ...(isOpen(lacking.state) ? { fate: "unconfirmed" } : fateOfState(lacking.state)) };
+export function withEvidence(commitResults: readonly CommitResult[], { entries }: Ledger): readonly CommitResult[] {
+  return commitResults.map((result) => {
+    if (result.result !== "deployed" && result.result !== "ran") return result;
+    const lacking = entries.find((it) => it.commit === result.commit && copiedAs(it) === undefined && lacksEvidence(it));
+    if (lacking === undefined) return result;
+    return { ...result, ...(isOpen(lacking.state) ? { result: "unconfirmed" } : resultOfState(lacking.state)) };
   });
 }
 
@@ -243,16 +244,16 @@ function lacksEvidence({ state, ran, impact }: Entry): boolean {
   return isOpen(state) ? ran === undefined && impact !== "none" : !isGreen(state) && state.word !== "rolledBack";
 }
 
-/** The fates of merge commits that Fleet never deployed on their own, because they came between two of its polls. */
-function fatesOfMerges(entries: readonly Entry[], { stream, rollout }: Draft): readonly Fate[] {
+/** The results of merge commits that Fleet never deployed on their own, because they came between two of its polls. */
+function resultsOfMerges(entries: readonly Entry[], { stream, rollout }: Draft): readonly CommitResult[] {
   const shown = new Map(stream.journal.turns.map((it) => [it.commit, it]));
-  return entries.flatMap(({ number, commit, state }): readonly Fate[] => {
+  return entries.flatMap(({ number, commit, state }): readonly CommitResult[] => {
     const turn = shown.get(commit);
-    // The journal gives the fates of its own commits, but cannot know that a change is back.
+    // The journal gives the results of its own commits, but cannot know that a change is back.
     // The `wait` command gives a push without a status the success of a later commit, and cannot know of its trouble.
     const isOwed = number !== 0 || (state.word === "changed" && !isGreen(state));
     const isNew = turn === undefined ? isOwed : isWithoutSuccess(turn) && isGreen(state);
-    const fate = fateOfState(state, rollout);
-    return isNew && fate !== undefined ? [{ commit, ...fate, isRevised: true }] : [];
+    const result = resultOfState(state, rollout);
+    return isNew && result !== undefined ? [{ commit, ...result, isRevised: true }] : [];
   });
 }

@@ -1,4 +1,4 @@
-import type { Fate } from "../../message/message.ts";
+import type { CommitResult } from "../../message/message.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { type Journal, unmarkedSeenCommitsMax } from "../../delivery/stream/journal.ts";
 import type { Draft } from "../pass.ts";
@@ -18,14 +18,14 @@ export function unappliedCommits({ turns }: Journal, { applied, targetBundles, k
 
 /** An earlier commit that has no outcome yet goes on waiting. It does not share the failure of one that Fleet could not apply. */
 export function withoutBlameForUnapplied(
-  fates: readonly Fate[],
+  commitResults: readonly CommitResult[],
   { journal, rollout }: Pick<Draft, "journal" | "rollout">,
-): readonly Fate[] {
-  const unapplied = fates.length > 0 ? unappliedCommits(journal, rollout) : undefined;
-  if (unapplied === undefined || rollout.key.commit === journal.runs) return fates;
-  return fates.flatMap((it) => {
-    if (it.fate !== "failed" || it.hasFailed === true || unapplied.has(it.commit)) return it;
+): readonly CommitResult[] {
+  const unapplied = commitResults.length > 0 ? unappliedCommits(journal, rollout) : undefined;
+  if (unapplied === undefined || rollout.key.commit === journal.runs) return commitResults;
+  return commitResults.flatMap((it) => {
+    if (it.result !== "failed" || it.hasFailed === true || unapplied.has(it.commit)) return it;
     const { shows } = journal.turns.find((turn) => turn.commit === it.commit) ?? {};
-    return shows === "waiting" || shows === "crowdedOut" ? [] : { commit: it.commit, fate: "waiting" };
+    return shows === "waiting" || shows === "crowdedOut" ? [] : { commit: it.commit, result: "waiting" };
   });
 }

@@ -75,9 +75,9 @@ test("a changed repository: the pending status in the old one is closed, and the
   const { look, answer } = streamPlayer("commitStatus");
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
   const [close] = look(of(another, "", "deploying"));
-  expect([close?.message.gitRepo.repo, close?.message.fates]).toEqual([
+  expect([close?.message.gitRepo.repo, close?.message.commitResults]).toEqual([
     sampleGitRepo().repo,
-    [{ commit: "a", fate: "unreported" }],
+    [{ commit: "a", result: "unreported" }],
   ]);
   answer(close?.stream ?? "");
   // Fleet has not polled the new repository yet.
@@ -87,7 +87,7 @@ test("a changed repository: the pending status in the old one is closed, and the
     event: "GitRepoReady",
     commit: "x",
     relation: "first",
-    fates: [],
+    commitResults: [],
     gitRepo: { repo: another },
   });
 });

@@ -7,10 +7,10 @@ import type { Send } from "../../delivery/stream/effect.ts";
 import { writerOf } from "../../delivery/stream/cleanup-identity.ts";
 
 const named = (context: string) => sampleRule("commitStatus", { config: { ...sampleCommitStatus, context } });
-/** A send's context, event and fates. */
-const placed = ({ rule, message }: Send) => [markNameOf(rule, message.gitRepo), message.event, message.fates] as const;
+/** A send's context, event and results. */
+const placed = ({ rule, message }: Send) => [markNameOf(rule, message.gitRepo), message.event, message.commitResults] as const;
 const away = { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" } as const;
-const closed = [{ commit: "a", fate: "unreported" }];
+const closed = [{ commit: "a", result: "unreported" }];
 
 test.each(["", "after a restart "])(
   "a changed context: the pending status is closed in the old one, and sent again %sin the new one",
@@ -46,7 +46,7 @@ test("if a status becomes a check run, the pending status is closed by the same 
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
   rule(sampleRule("checkRun", { destination: "commitStatus" }));
   const sends = look(sampleRollout("a", "ready"));
-  expect(sends.map((it) => [it.rule.config.type, it.message.event, it.message.fates])).toEqual([
+  expect(sends.map((it) => [it.rule.config.type, it.message.event, it.message.commitResults])).toEqual([
     ["commitStatus", "GitRepoRemoved", closed],
     ["checkRun", "GitRepoReady", []],
   ]);
@@ -83,5 +83,5 @@ test("if a context is left a second time, after a suspension, all its pending st
   report(orphan("muted"));
   rule(named("two"));
   const close = look(sampleRollout("b", "deploying")).find((it) => markNameOf(it.rule, it.message.gitRepo) === "one");
-  expect(close?.message.fates.map((it) => it.commit)).toEqual(["a", "b"]);
+  expect(close?.message.commitResults.map((it) => it.commit)).toEqual(["a", "b"]);
 });

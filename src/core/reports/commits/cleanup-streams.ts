@@ -43,9 +43,14 @@ export function handMarksToCleanup(state: DeliveryState, stream: StreamState, no
 
 /** Retries a refused cleanup stream, whose token may be outdated, with the destination's current account on the same server. */
 export function changeAccount(state: DeliveryState, cleanup: StreamState, now: number): void {
-  const heir = state.streams.get(writerOf(cleanup.key));
-  if (heir === undefined || isSame(heir.account, cleanup.account) || !areOnOneHost([heir.account, cleanup.account])) return;
-  replaceAccount(cleanup, heir.account);
+  const successor = state.streams.get(writerOf(cleanup.key));
+  if (
+    successor === undefined ||
+    isSame(successor.account, cleanup.account) ||
+    !areOnOneHost([successor.account, cleanup.account])
+  )
+    return;
+  replaceAccount(cleanup, successor.account);
   orphan(state, { stream: cleanup, reason: "unreported" }, now);
   becomeQueued(cleanup, now);
 }

@@ -2,11 +2,11 @@ import { graceEndMs, isInDip } from "../../gate/dips.ts";
 import { currentStatus, replacedStatus } from "../../gate/gate-status.ts";
 import {
   type Gate,
-  type GateLook,
+  type GateCheck,
   checkinPollMs,
   gateAfter,
   lacksClusterFromMs,
-  nextLookMs,
+  nextCheckMs,
   storedKeyOf,
 } from "../../gate/gate.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
@@ -28,7 +28,7 @@ import { recordJournal, recordGate, recordMemory } from "../../delivery/stream/o
 import { doubtShownText } from "../../delivery/stream/received.ts";
 import { unknownCommit, withCommitInDoubt } from "../../verdict/blanks.ts";
 
-interface Considered extends GateLook {
+interface Considered extends GateCheck {
   readonly memory: string;
   readonly knowledge: Knowledge;
 }
@@ -39,13 +39,13 @@ interface GatePass extends Considered {
 }
 
 interface Result {
-  /** When to call again even without a change. `wakeAtMs` goes by the clock, `lookAtMs` by the time the watches have reached. */
+  /** When to call again even without a change. `wakeAtMs` goes by the clock, `checkAtMs` by the time the watches have reached. */
   readonly wakeAtMs: number;
-  readonly lookAtMs: number;
+  readonly checkAtMs: number;
   readonly effects: DeliveryEffect[];
 }
 
-const idle: Result = { wakeAtMs: Infinity, lookAtMs: Infinity, effects: [] };
+const idle: Result = { wakeAtMs: Infinity, checkAtMs: Infinity, effects: [] };
 
 /** The number of recent commits whose success can still be taken back. */
 const rememberedMax = 20;
@@ -53,7 +53,7 @@ const rememberedMax = 20;
  * A success is queued only if the Kubernetes watches were up to date at most `toQueue` ago. It may then stay queued until
  * `toWait`, which is as long as a healthy watch can be silent.
  */
-const heardMs = { toQueue: 10_000, toWait: 150_000 };
+const watchAgeMs = { toQueue: 10_000, toWait: 150_000 };
 /** GitHub takes 1,000 statuses for a commit. So after some messages, each pending text waits longer than the one before. */
 const pendingPause = { freeMessages: 10, stepMs: 10_000 };
 
@@ -71,8 +71,8 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
   // The destination may have been an ordinary status until now. The gate must not overwrite the outcomes of that status.
   if (before === undefined) recordJournal(stream, { ...emptyJournal, turns: stream.journal.turns.filter(isOpen) });
   const isSure = isCommitSure(stream, considered);
-  const look = isSure ? considered : { ...considered, rollout: withCommitInDoubt(rollout) };
-  const counted = gateAfter(before, look, now);
+  const check = isSure ? considered : { ...considered, rollout: withCommitInDoubt(rollout) };
+  const counted = gateAfter(before, check, now);
   const gate = isSure ? followCommit({ ...considered, stream, gate: counted }) : counted;
   if (before === undefined || stream.rolloutMemory !== memory || storedKeyOf(before, rule) !== storedKeyOf(gate, rule))
     markUnsaved(state, stream, { isUrgent: false, now });
@@ -80,14 +80,14 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
   recordMemory(stream, memory);
   const result = isSure ? report(state, { ...considered, stream, gate }, now) : hold(state, { stream, rule }, now);
   if (stream.queue.length > 0) state.active.add(stream);
-  const lacksClusterMs = lacksClusterFromMs(considered.sight);
+  const lacksClusterMs = lacksClusterFromMs(considered.observation);
   const dueMs = Math.min(
     now + checkinPollMs(gate, rule),
     graceEndMs(gate, rule),
     lacksClusterMs > now ? lacksClusterMs : Infinity,
   );
   const wakeAtMs = Math.min(result.wakeAtMs, dueMs);
-  return { ...result, wakeAtMs, lookAtMs: Math.min(result.lookAtMs, nextLookMs(gate, considered)) };
+  return { ...result, wakeAtMs, checkAtMs: Math.min(result.checkAtMs, nextCheckMs(gate, considered)) };
 }
 
 /** False for a commit that may come from a late git webhook. It must not close the commit that really runs. */
@@ -115,7 +115,7 @@ function followCommit({ stream, gate, rollout, knowledge }: GatePass): Gate {
 }
 
 function report(state: DeliveryState, pass: GatePass, now: number): Result {
-  const { stream, rule, gate, sight } = pass;
+  const { stream, rule, gate, observation } = pass;
   const message = messageOf(pass, now);
   const shown = surelyShown(stream, message);
   if (shown === shownText(rule.config.type, message)) return idle;
@@ -127,18 +127,19 @@ function report(state: DeliveryState, pass: GatePass, now: number): Result {
   if (message.event === "GitRepoReady" && isInDip(gate)) return hold(state, pass, now);
   const last = stream.queue.at(-1);
   const isQueued = last !== undefined && isSameValue(last.gate, message.gate);
-  const watchedMs = message.event === "GitRepoReady" ? sight.watched.untilMs : Infinity;
-  if (now >= watchedMs + (isQueued ? heardMs.toWait : heardMs.toQueue)) return { ...hold(state, pass, now), lookAtMs: now };
+  const watchedMs = message.event === "GitRepoReady" ? observation.watched.untilMs : Infinity;
+  if (now >= watchedMs + (isQueued ? watchAgeMs.toWait : watchAgeMs.toQueue))
+    return { ...hold(state, pass, now), checkAtMs: now };
   if (!isQueued) recordGate(stream, { ...gate, messages: gate.messages + 1 });
   const { superseded } = enqueue(stream, rule, isQueued ? last : message);
-  return { ...idle, wakeAtMs: watchedMs + heardMs.toWait, effects: noteUnsent("superseded", stream.key, superseded) };
+  return { ...idle, wakeAtMs: watchedMs + watchAgeMs.toWait, effects: noteUnsent("superseded", stream.key, superseded) };
 }
 
 /** The text that the message's commit shows; "" if that is not certain, or if another commit needs a write. */
-function surelyShown(stream: StreamState, { commit, fates }: Message): string {
+function surelyShown(stream: StreamState, { commit, commitResults }: Message): string {
   const { queue, front, acknowledged, journal } = stream;
   const isOurs = acknowledged?.commit === commit && acknowledged.event !== "GitRepoRemoved" && journal.turns.at(-1)?.shows !== "";
-  return isOurs && queue.length === 0 && !front.verify && fates.length === 0 ? stream.shownText : "";
+  return isOurs && queue.length === 0 && !front.verify && commitResults.length === 0 ? stream.shownText : "";
 }
 
 /** Sends nothing for now. A part of a withdrawn message may have arrived. */
@@ -160,7 +161,7 @@ function messageOf(pass: GatePass, now: number): Message {
   const current = currentStatus(gate, { ...pass, rollout });
   const replaced = stream.journal.turns.slice(0, -1).flatMap((turn) => {
     const status = replacedStatus(turn.commit, gate, pass);
-    const isClosed = status.over === "pending" ? !isOpen(turn) : turn.shows === "" || turn.shows === status.fate;
+    const isClosed = status.over === "pending" ? !isOpen(turn) : turn.shows === "" || turn.shows === status.result;
     return isClosed ? [] : [status];
   });
   const content = {
@@ -171,7 +172,7 @@ function messageOf(pass: GatePass, now: number): Message {
     relation: "unknownEver",
     previousCommit: stream.acknowledged?.commit ?? "",
     rolledBackFrom: "",
-    fates: replaced.map(({ sha, fate }) => ({ commit: sha, fate })),
+    commitResults: replaced.map(({ sha, result }) => ({ commit: sha, result })),
     mayHaveOutcome: false,
     isRestated: false,
   } as const;

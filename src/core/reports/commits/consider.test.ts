@@ -129,9 +129,9 @@ test("a rollback target that is replaced before the rollback is acknowledged sha
   expect(look(sampleRollout("a", "ready", { wanted: true })).map((it) => it.message.event)).toEqual(["GitRepoRolledBack"]);
   crash();
   const [reported] = look(sampleRollout("c", "ready"));
-  expect(reported?.message.fates).toEqual([
-    { commit: "b", fate: "deployed", isRevised: true },
-    { commit: "a", fate: "deployed", isRevised: true },
+  expect(reported?.message.commitResults).toEqual([
+    { commit: "b", result: "deployed", isRevised: true },
+    { commit: "a", result: "deployed", isRevised: true },
   ]);
 });
 
@@ -170,7 +170,7 @@ test("a commit closed with 'No longer reported' gets a new status when reporting
   const { look, answer, orphan: mute } = streamPlayer("commitStatus");
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
   const [closing] = mute("muted");
-  expect(closing?.message.fates).toEqual([{ commit: "a", fate: "unreported" }]);
+  expect(closing?.message.commitResults).toEqual([{ commit: "a", result: "unreported" }]);
   answer(closing?.stream ?? "");
   expect(look(sampleRollout("a", "failed")).map((it) => it.message.event)).toEqual(["GitRepoFailed"]);
 });
@@ -194,11 +194,11 @@ test("a pending status is closed by the account that wrote it, also after a rest
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
   crash();
   const [closing] = remove("unreported");
-  expect(closing?.message.fates).toEqual([{ commit: "a", fate: "unreported" }]);
+  expect(closing?.message.commitResults).toEqual([{ commit: "a", result: "unreported" }]);
   expect(closing?.rule.account).toEqual(account);
 });
 
-test("a replaced commit gets its fate even if its 'No longer reported' may not have arrived", () => {
+test("a replaced commit gets its result even if its 'No longer reported' may not have arrived", () => {
   const knowledge: Knowledge = {
     relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
     ...withoutLandings,
@@ -211,7 +211,7 @@ test("a replaced commit gets its fate even if its 'No longer reported' may not h
   expect(mute("muted")).toHaveLength(1);
   crash();
   const [next] = look(sampleRollout("d", "deploying"));
-  expect(next?.message.fates).toContainEqual({ commit: "a", fate: "ran", isRevised: true });
+  expect(next?.message.commitResults).toContainEqual({ commit: "a", result: "ran", isRevised: true });
 });
 
 test("when the older commit fails after a rollback, the newer ones that never settled are left behind, not left pending", () => {
@@ -219,7 +219,7 @@ test("when the older commit fails after a rollback, the newer ones that never se
   const { look, answer } = streamPlayer("commitStatus", knowledge);
   for (const send of look(sampleRollout("b", "deploying"))) answer(send.stream);
   const [back] = look(sampleRollout("a", "failed", { wanted: true }));
-  expect(back?.message.fates).toEqual([{ commit: "b", fate: "leftBehind" }]);
+  expect(back?.message.commitResults).toEqual([{ commit: "b", result: "leftBehind" }]);
 });
 
 test("a new attempt at a commit repeats the unanswered message instead of creating another", () => {

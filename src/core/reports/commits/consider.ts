@@ -8,7 +8,6 @@ import { settlingIn } from "../changes/pull-request-news.ts";
 import { type Decision, silenceAtFirst } from "./decide.ts";
 import { type DeliveryEffect, noteUnsent } from "../../delivery/stream/effect.ts";
 import { type KnowledgeWithDeadline, withGitDeadline } from "../git-deadline.ts";
-import { journalAfter } from "./journal-after.ts";
 import { recordPass } from "./record-pass.ts";
 import { requeueUnplaced } from "./requeue-unplaced.ts";
 import { attachStream } from "./attach-stream.ts";
@@ -17,7 +16,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import { type DeliveryState, openStream, markUnsaved } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { waitingTimes } from "../waiting.ts";
-import { withDrift } from "./with-visits.ts";
+import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "../../delivery/stream/withdraw.ts";
 import type { Draft, Pass, Reported } from "../pass.ts";
 import { awaitDetails, noteGuessed, stopAwaitingDetails, stopAwaitingGit, awaitGit } from "../../delivery/stream/obstacles.ts";
@@ -25,6 +24,8 @@ import { followLedger } from "../changes/follow-ledger.ts";
 import type { Ledger } from "../../pull-requests/ledger.ts";
 import { decideInTime } from "./decide-in-time.ts";
 import { ownSettleTimesMs } from "../../pull-requests/own-clusters.ts";
+import { type Journal, observe, seenCommitsMax, unmarkedSeenCommitsMax } from "../../delivery/stream/journal.ts";
+import { withLastRun } from "../changes/since-last-run.ts";
 
 export interface Considered extends Omit<Pass, "stream">, Pick<Draft, "gate" | "eachCluster"> {
   readonly memory: string;
@@ -130,4 +131,13 @@ function nextPassMs(pass: Pass & Pick<Draft, "journal">, decision: Decision, now
     ...crashLoopEndsMs(pass.stream.ledger, pass.rollout),
   ];
   return Math.min("wakeAtMs" in decision ? decision.wakeAtMs : Infinity, ...times.filter((it) => it > now));
+}
+
+/** The stream's journal with this rollout in it. It is the same object if the rollout adds nothing. */
+function journalAfter({ stream, rule, rollout }: Pass, now: number): Journal {
+  const commitsMax = traitsOf(rule.config.type).marksCommits ? seenCommitsMax : unmarkedSeenCommitsMax;
+  // A ledger that still waits for its first answer from the git host will begin at the journal's oldest commit.
+  const ledgerCommit = stream.ledger.commit || (stream.journal.turns[0]?.commit ?? "");
+  const observed = observe(stream.journal, rollout, { seenCommitsMax: commitsMax, ledgerCommit, now });
+  return withLastRun(withVisits(observed, { stream, rollout }), { before: stream.journal, rollout });
 }

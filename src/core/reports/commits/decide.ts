@@ -2,7 +2,7 @@ import { isFollowed } from "../../delivery/stream/followed.ts";
 import { admit } from "../../git/admit.ts";
 import { limits } from "../../limits.ts";
 import { asksFor, mayAskFor, mayAskWithGit } from "../../message/asks-for.ts";
-import type { Fate, Message } from "../../message/message.ts";
+import type { CommitResult, Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/status/pending-from.ts";
 import { isCreatedSince, isMutedFor, type Rule, marksByApp } from "../../notification/rule.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
@@ -11,7 +11,7 @@ import { failureFocus, furtherDueMs } from "../changes/failure-focus.ts";
 import type { Followed } from "../changes/follow-ledger.ts";
 import { isNaming, namesPullRequests, withEvidence, hasNews } from "../changes/pull-request-news.ts";
 import { bareMessage, withPullRequests } from "./draft.ts";
-import { fatesToReport } from "./fates.ts";
+import { resultsToReport } from "./commit-results.ts";
 import type { KnowledgeWithDeadline } from "../git-deadline.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import { nextEvent, restatedEvent } from "./next-event.ts";
@@ -20,7 +20,7 @@ import { hasAllButCauses, restatedForHistory, withHistoryDetails } from "./for-h
 import { looksSettled } from "../../delivery/stream/event-meaning.ts";
 import { shownText } from "../../delivery/stream/shown-text.ts";
 import { receivedBy, lacksCause } from "../../delivery/stream/received.ts";
-import { fatesByApp, isOwnOutcomeDue } from "./own-statuses.ts";
+import { resultsByApp, isOwnOutcomeDue } from "./own-statuses.ts";
 import { orderOf, rollbackOf } from "./rollback.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
@@ -106,17 +106,19 @@ export function decide(
   const focus = failureFocus({ rule, rollout, ledger, received });
   const news = nextEvent({ stream, received, rule, rollout, journal, ledger, focus }, rollback, now);
   const isReady = rollout.phase === "ready";
-  const all = marksCommits ? withoutBlameForUnapplied(fatesToReport(journal, { isReady }, knowledge), { journal, rollout }) : [];
+  const all = marksCommits
+    ? withoutBlameForUnapplied(resultsToReport(journal, { isReady }, knowledge), { journal, rollout })
+    : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
-  const due = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
+  const due = rollout.former?.hasSettled === false ? all.filter(({ result }) => result !== "failed") : all;
   const isBare = others.pullRequestsPending === true;
   const proven = isBare ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
-  const fates = fatesByApp(proven, { rule, rollout, journal, ledger });
+  const commitResults = resultsByApp(proven, { rule, rollout, journal, ledger });
   const event =
     news ??
     (keepsRollouts
       ? restatedForHistory({ received, rollout, journal, ledger, ...others })
-      : restatedEvent(positions, { rule, rollout, fates }));
+      : restatedEvent(positions, { rule, rollout, commitResults }));
   if (event === null) return nothing("said");
   if (!mayAskFor(rule, { type: event })) return nothing("notAsked");
   const isRestated = news === null;
@@ -130,23 +132,23 @@ export function decide(
     rolledBackFrom: rollback.from,
     journal,
     ledger,
-    fates: withEvidence(fates, ledger),
+    commitResults: withEvidence(commitResults, ledger),
     isRestated,
     focus,
     ...others,
   };
   const dueMs = earliestMs(draft, now);
   if (dueMs > now) return nothing("tooSoon", dueMs);
-  const awaitsLedger = isBehind && !isBare && (isNaming(draft) || fates.some(isSuccess));
+  const awaitsLedger = isBehind && !isBare && (isNaming(draft) || commitResults.some(isSuccess));
   return decideDraft(draft, { knowledge: details ?? knowledge, awaitsLedger }, now);
 }
 
 /** The success of another commit needs the ledger, which knows whether that commit's lines are still there. */
-function isSuccess({ fate }: Fate): boolean {
-  return fate === "deployed" || fate === "ran";
+function isSuccess({ result }: CommitResult): boolean {
+  return result === "deployed" || result === "ran";
 }
 
-function hasRunItself({ commit }: Fate, { turns }: Journal): boolean {
+function hasRunItself({ commit }: CommitResult, { turns }: Journal): boolean {
   return turns.some((it) => it.commit === commit && it.outcome === "ran");
 }
 
@@ -187,7 +189,7 @@ function decideDraft(
   if (answer.kind === "no") return nothing("notAsked");
   // After a try with an unknown outcome, the text at the receiver is unknown.
   const isShown = !stream.front.verify && shownText(rule.config.type, message) === received.shownText;
-  if (draft.isRestated && (isShown || rollout.awaitsCause === true) && draft.fates.length === 0) return nothing("said");
+  if (draft.isRestated && (isShown || rollout.awaitsCause === true) && draft.commitResults.length === 0) return nothing("said");
   // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
   const {
     pauseMs,

@@ -27,15 +27,15 @@ export function bareMessage(draft: Draft, now: number): Message {
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
   const isRecovery = journal.turns.at(-1)?.isRecovery === true && !awaitsList(received, rollout.key.commit);
   const endsFailure = rollout.phase === "ready" && (received.hasOpenFailure || isRecovery);
-  // GitRepoRolledBack itself reports the fate of the commit that was rolled back.
-  const fates = draft.fates.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
+  // GitRepoRolledBack itself reports the result of the commit that was rolled back.
+  const commitResults = draft.commitResults.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
   const content = {
     event,
     epoch,
     relation,
     previousCommit,
     rolledBackFrom,
-    fates,
+    commitResults,
     mayHaveOutcome: mayBeKnown(draft),
     isRestated,
     isOnlySlow: event === "GitRepoWaiting" && now < waitingTimes(draft).longMs,

@@ -108,15 +108,15 @@ function mustRevokeSuccess({ stream, rule, ledger }: Situation, now: number): bo
   return wouldStayGreen && (isChangeBlamed || wasReadyBriefly);
 }
 
-/** The event to send again, so that the host shows the current text ("31/40 clusters ready") and the fates of other commits. */
+/** The event to send again, so that the host shows the current text ("31/40 clusters ready") and the results of other commits. */
 export function restatedEvent(
   positions: readonly ReceiverPosition[],
-  { rule, rollout, fates }: Pick<Draft, "rule" | "rollout" | "fates">,
+  { rule, rollout, commitResults }: Pick<Draft, "rule" | "rollout" | "commitResults">,
 ): EventType | null {
   const last = positions.at(-1);
   if (traitsOf(rule.config.type).followsText === "never" || last?.commit !== rollout.key.commit) return null;
   if (rollout.phase === "deploying" && last.event === "GitRepoWaiting") return looksSettled(rollout) ? null : last.event;
   if (rollout.phase === "deploying") return meansUnsettled(last.event) ? "GitRepoDeploying" : null;
-  if (rollout.phase === "ready") return fates.length > 0 ? "GitRepoReady" : null;
+  if (rollout.phase === "ready") return commitResults.length > 0 ? "GitRepoReady" : null;
   return last.event === "GitRepoFailed" || last.event === "GitRepoDegraded" ? last.event : null;
 }

@@ -80,5 +80,5 @@ test("a deleted GitRepo's pending commit is closed once history shows whether th
   expect(state.streams.size).toBe(1);
   expect(stream.queue).toEqual([]);
   orphan(state, { stream, reason: "removed", knowledge: { relation: () => "ahead", ...withoutLandings } }, limits.giveUpMs);
-  expect(stream.queue.map(({ fates }) => fates)).toEqual([[{ commit: "b", fate: "ran" }]]);
+  expect(stream.queue.map(({ commitResults }) => commitResults)).toEqual([[{ commit: "b", result: "ran" }]]);
 });

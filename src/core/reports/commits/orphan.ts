@@ -1,14 +1,14 @@
 import { limits } from "../../limits.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import { composeNews } from "../../message/compose-news.ts";
-import type { Fate, Message } from "../../message/message.ts";
+import type { CommitResult, Message } from "../../message/message.ts";
 import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
 import { type HostAccount, areOnOneHost } from "../../destination/account.ts";
 import { closingConfig, isOnHost, isHostKind } from "../../destination/kinds.ts";
 import { type Rule, marksByApp } from "../../notification/rule.ts";
 import { undivided } from "../../notification/resolving/target-set.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
-import { fateOf } from "./fates.ts";
+import { resultOf } from "./commit-results.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import { forgetRefusedMarks } from "./refused-marks.ts";
 import { traitsOf } from "../../destination/traits.ts";
@@ -52,14 +52,14 @@ export function orphan(state: DeliveryState, { stream, reason, knowledge = nothi
   if (marksCommits && reason === "unreported" && forgetRefusedMarks(stream)) markUnsaved(state, stream, { isUrgent: false, now });
   else if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
   if (marksCommits) withdrawWaiting(stream);
-  const fates = marksCommits ? closingFates({ stream, reason, knowledge }) : [];
+  const commitResults = marksCommits ? closingResults({ stream, reason, knowledge }) : [];
   const pullRequests = keepsRow ? leftPullRequests({ stream, reason, knowledge }) : [];
-  if (fates === null || pullRequests === null) {
+  if (commitResults === null || pullRequests === null) {
     awaitGit(stream, now);
     return;
   }
-  if (fates.length === 0 && pullRequests.length === 0) return;
-  appendUnnumbered(stream, closingMessage(stream, { fates, pullRequests }, now));
+  if (commitResults.length === 0 && pullRequests.length === 0) return;
+  appendUnnumbered(stream, closingMessage(stream, { commitResults, pullRequests }, now));
   state.active.add(stream);
 }
 
@@ -82,28 +82,30 @@ function isGone(reason: Orphaned | ""): boolean {
 }
 
 /**
- * The fates that close the marks; null: not known yet. If the GitRepo was deleted, the mark of a commit that ran still says so,
+ * The results that close the marks; null: not known yet. If the GitRepo was deleted, the mark of a commit that ran still says so,
  * even if it ran only within a newer commit.
  */
-function closingFates({ stream, reason, knowledge }: Required<Left>): readonly Fate[] | null {
+function closingResults({ stream, reason, knowledge }: Required<Left>): readonly CommitResult[] | null {
   const { journal, destinationType } = stream;
   const open = mayBePending(journal);
   const isLeft = isGone(reason) && traitsOf(destinationType).showsEnvironment;
   const active = isLeft ? journal.turns.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
-  const fates = open.map(({ commit, ...turn }): { commit: string; fate: Fate["fate"] | "unknownYet" } => {
-    if (reason !== "removed") return { commit, fate: "unreported" };
-    const fate = fateOf({ commit, ...turn }, journal, knowledge.relation);
-    if (fate === "unknownYet") return { commit, fate };
-    const hasRun = fate === "deployed" || fate === "ran";
-    return { commit, fate: !hasRun ? "removed" : isLeft ? "gone" : "ran" };
+  const commitResults = open.map(({ commit, ...turn }): { commit: string; result: CommitResult["result"] | "unknownYet" } => {
+    if (reason !== "removed") return { commit, result: "unreported" };
+    const result = resultOf({ commit, ...turn }, journal, knowledge.relation);
+    if (result === "unknownYet") return { commit, result };
+    const hasRun = result === "deployed" || result === "ran";
+    return { commit, result: !hasRun ? "removed" : isLeft ? "gone" : "ran" };
   });
   // A status by app may be pending on a commit that Fleet skipped, which the journal does not have.
   const skipped = stream.rule !== null && marksByApp(stream.rule) ? stream.ledger.entries : [];
   for (const { commit, state } of skipped)
     if (state.word === "open" && journal.turns.every((it) => it.commit !== commit))
-      fates.push({ commit, fate: reason === "removed" ? "removed" : "unreported" });
-  const known = fates.filter((it): it is Fate => it.fate !== "unknownYet");
-  return known.length < fates.length ? null : [...active.map(({ commit }): Fate => ({ commit, fate: "gone" })), ...known];
+      commitResults.push({ commit, result: reason === "removed" ? "removed" : "unreported" });
+  const known = commitResults.filter((it): it is CommitResult => it.result !== "unknownYet");
+  return known.length < commitResults.length
+    ? null
+    : [...active.map(({ commit }): CommitResult => ({ commit, result: "gone" })), ...known];
 }
 
 /** The pull requests of the last reported commit, whose comments still say deployed or in progress. null: not known yet. */
@@ -244,7 +246,11 @@ function closingRule(
 }
 
 /** The last message of an orphan. It names the last reported commit, so the receiver's commit does not change. */
-export function closingMessage(stream: StreamState, moved: Pick<Message, "fates" | "pullRequests">, now: number): Message {
+export function closingMessage(
+  stream: StreamState,
+  moved: Pick<Message, "commitResults" | "pullRequests">,
+  now: number,
+): Message {
   const { commit = "", epoch = 0, rolledBackFrom = "" } = possiblePositions(stream).at(-1) ?? {};
   const { gitRepoNamespace: namespace, gitRepoName: name, target } = stream.identity;
   const gitRepo = { uid: stream.gitRepoUid, namespace, name, repo: stream.repo, branch: "", revision: "", app: stream.app };

@@ -1,4 +1,4 @@
-import type { Fate, OwnStatus, OwnStatuses } from "../../message/message.ts";
+import type { CommitResult, OwnStatus, OwnStatuses } from "../../message/message.ts";
 import { ownStatusOf } from "../../message/status/own-status.ts";
 import { marksByApp } from "../../notification/rule.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
@@ -80,11 +80,11 @@ export function isOwnOutcomeDue(sources: Sources): boolean {
   return (statusOn(turn.commit, sources)?.state ?? "pending") !== "pending";
 }
 
-/** With `scope: apps`, keeps only the fates of commits whose status needs a write. No commit shares the outcome of other apps. */
-export function fatesByApp(fates: readonly Fate[], sources: Sources): readonly Fate[] {
-  if (!marksByApp(sources.rule)) return fates;
-  return fates.filter(({ commit, fate }) => {
-    if (fate === "rolledBack") return true;
+/** With `scope: apps`, keeps only the results of commits whose status needs a write. No commit shares the outcome of other apps. */
+export function resultsByApp(commitResults: readonly CommitResult[], sources: Sources): readonly CommitResult[] {
+  if (!marksByApp(sources.rule)) return commitResults;
+  return commitResults.filter(({ commit, result }) => {
+    if (result === "rolledBack") return true;
     const { shows } = sources.journal.turns.find((it) => it.commit === commit) ?? {};
     const own = statusOn(commit, sources);
     // The ledger may have forgotten a commit that has its outcome.
@@ -94,7 +94,7 @@ export function fatesByApp(fates: readonly Fate[], sources: Sources): readonly F
 
 /** The value of `Message.own`. */
 export function ownStatuses(draft: Draft): OwnStatuses | undefined {
-  const { rule, rollout, journal, ledger, received, fates } = draft;
+  const { rule, rollout, journal, ledger, received, commitResults } = draft;
   if (!marksByApp(rule)) return undefined;
   const isAsked = (it: Entry) => isAskedFor(it, rule) || mayConcern(it.place);
   const news = ledger.entries.filter((it) => it.version > received.toldVersion && it.state.word !== "open" && isAsked(it));
@@ -105,7 +105,7 @@ export function ownStatuses(draft: Draft): OwnStatuses | undefined {
     ...news.map((it) => it.commit),
     ...slow,
     ...waiting.map((it) => it.commit).filter((it) => marked.has(it)),
-    ...fates.flatMap((it) => (it.fate === "rolledBack" ? [] : it.commit)),
+    ...commitResults.flatMap((it) => (it.result === "rolledBack" ? [] : it.commit)),
     rollout.key.commit,
   ]);
   const order = new Set([...ledger.entries.map((it) => it.commit), ...due]);

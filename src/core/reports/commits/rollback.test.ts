@@ -27,7 +27,7 @@ function lastMessage(walk: readonly string[]) {
 test("a deployed commit is rolled back once the older one runs, even after failures of that and of a newer one", () => {
   const last = lastMessage(["a deploying", "a ready", "b ready", "c failed", "a failed", "a ready"]);
   expect(last).toMatchObject({ event: "GitRepoRolledBack", commit: "c", rolledBackTo: "a" });
-  expect(last?.fates).toEqual([{ commit: "b", fate: "rolledBack" }]);
+  expect(last?.commitResults).toEqual([{ commit: "b", result: "rolledBack" }]);
 });
 
 test("`mayHaveOutcome` is set only if a message about the commit may have arrived before", () => {
@@ -63,5 +63,5 @@ test("a commit whose success was in flight at a crash is rolled back too, even a
   for (const { stream } of report("a", "deploying", 4)) answer(stream);
   const [last] = report("a", "ready", 4);
   expect(last?.message).toMatchObject({ event: "GitRepoRolledBack", commit: "c", rolledBackTo: "a" });
-  expect(last?.message.fates).toContainEqual({ commit: "b", fate: "rolledBack" });
+  expect(last?.message.commitResults).toContainEqual({ commit: "b", result: "rolledBack" });
 });

@@ -62,7 +62,7 @@ interface ClustersToReport {
 
 function reportToRules(state: CoreState, { rules, namespace, clusters, open }: ClustersToReport, now: number): DeliveryEffect[] {
   const effects: DeliveryEffect[] = [];
-  const isFirstSight = !markSeen(state, { rules, namespace, open }, now);
+  const isFirstPass = !markSeen(state, { rules, namespace, open }, now);
   let count = 0;
   for (const cluster of clusters) {
     const rule = rules.find(
@@ -73,13 +73,13 @@ function reportToRules(state: CoreState, { rules, namespace, clusters, open }: C
     const key = streamKey(identity);
     const isKnown = state.delivery.streams.has(key);
     open.add(key);
-    const isOffline = isOfflineAt(state, { cluster, skipsGrace: isKnown || isFirstSight }, now);
+    const isOffline = isOfflineAt(state, { cluster, skipsGrace: isKnown || isFirstPass }, now);
     if (!isKnown && (!isOffline || count >= limits.newsStreamsMax)) continue;
     count += 1;
     const event = isOffline ? "ClusterOffline" : "ClusterOnline";
     // A cluster that was registered again under its name is online only after its agent has checked in.
     const message = cluster.lastSeenMs === 0 ? null : messageOf(state, { rule, cluster, event }, now);
-    if (isFirstSight && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
+    if (isFirstPass && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
     else effects.push(...reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now));
   }
   return effects;

@@ -41,7 +41,7 @@ export function reportFailureGone(
   const { endsFailure, endsRollout } = ending;
   // `when` accepted the failure. It is not evaluated on the GitRepo again, because the GitRepo's labels are gone.
   if (!mayAskFor(rule, { type: "GitRepoRemoved", endsFailure })) return;
-  const message = closingMessage(stream, { fates: [], pullRequests: [] }, now);
+  const message = closingMessage(stream, { commitResults: [], pullRequests: [] }, now);
   // A receiver that asks for every deletion gets this one from `reportRemoved`, and must not get it twice.
   const isOfWhole = isDeleted && !isHistory(rule) && rule.target === "" && endsRollout === undefined;
   if (isOfWhole && asksFor(rule, message).kind === "yes") return;

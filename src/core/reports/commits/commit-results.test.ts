@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/samples/rollout.ts";
 import type { RelationOrUnknown } from "../../git/relation.ts";
 import { withStatesInDoubt } from "../../delivery/stream/shown-states.ts";
-import { fateOf, fatesToReport } from "./fates.ts";
+import { resultOf, resultsToReport } from "./commit-results.ts";
 import { type Journal, type SeenCommit, observe } from "../../delivery/stream/journal.ts";
 
 const turn = (commit: string, outcome: SeenCommit["outcome"], shows: SeenCommit["shows"]): SeenCommit => ({
@@ -22,7 +22,7 @@ function alphabetic(base: string, head: string): RelationOrUnknown {
 const failed = turn("d", "failed", "ended");
 const [runsC, opensD] = [turn("c", "ran", "ended"), turn("d", "open", "pending")];
 
-describe("the fate of a replaced commit", () => {
+describe("the result of a replaced commit", () => {
   test.each([
     ["it keeps its own failure when a descendant runs", turn("b", "failed", "ended"), runsC, "c", null],
     ["the current commit contains it and runs", turn("b", "open", "waiting"), runsC, "c", "deployed"],
@@ -37,28 +37,28 @@ describe("the fate of a replaced commit", () => {
     ["the commit that it waited for has diverged", turn("A", "open", "waiting"), opensD, "", "switched"],
     ["its relation to the failed commit is unknown", turn("?", "open", "waiting"), failed, "", "unrelated"],
     ["it has its outcome, and a diverged commit runs", turn("A", "ran", "ended"), runsC, "c", null],
-  ] as const)("%s", (_, before, now, runs, fate) => {
-    expect(fateOf(before, { turns: [before, now], runs, attempt: "", readyMs: 0 }, alphabetic)).toBe(fate);
+  ] as const)("%s", (_, before, now, runs, result) => {
+    expect(resultOf(before, { turns: [before, now], runs, attempt: "", readyMs: 0 }, alphabetic)).toBe(result);
   });
 });
 
 test.each([
   ["the same branch brought both", { ref: "main", state: "seen" }, "rewritten"],
   ["another pin brought the current one", { ref: "v1", state: "seen" }, "switched"],
-] as const)("a pending commit has diverged, and %s", (_, visit, fate) => {
+] as const)("a pending commit has diverged, and %s", (_, visit, result) => {
   const visits = [
     { commit: "A", ref: "main", state: "seen" },
     { commit: "d", ...visit },
   ] as const;
   const before = turn("A", "open", "pending");
-  expect(fateOf(before, { turns: [before, opensD], runs: "", attempt: "", readyMs: 0, visits }, alphabetic)).toBe(fate);
+  expect(resultOf(before, { turns: [before, opensD], runs: "", attempt: "", readyMs: 0, visits }, alphabetic)).toBe(result);
 });
 
-test("fates are cached until the rollout history or the known git history changes", () => {
+test("results are cached until the rollout history or the known git history changes", () => {
   let questions = 0;
   const relation = (base: string, head: string) => (questions++, alphabetic(base, head));
   const journal: Journal = { turns: [turn("b", "open", "pending"), opensD], runs: "", attempt: "", readyMs: 0 };
-  const look = (seen: Journal, revision: number) => fatesToReport(seen, { isReady: false }, { relation, revision });
+  const look = (seen: Journal, revision: number) => resultsToReport(seen, { isReady: false }, { relation, revision });
   const asked = [journal, journal].map((it) => (look(it, 1), questions));
   expect(asked[0]).toBeGreaterThan(0);
   expect(asked[1]).toBe(asked[0]);
@@ -72,10 +72,10 @@ test("fates are cached until the rollout history or the known git history change
 test("an unacknowledged shared failure is repeated while the commit is unhealthy, and revised when it recovers", () => {
   const turns = [turn("b", "open", "deployed"), turn("c", "ill", "ended")];
   const unhealthy: Journal = { turns, runs: "c", attempt: "", readyMs: 1 };
-  const fatesOf = (journal: Journal, isReady: boolean) => fatesToReport(journal, { isReady }, { relation: alphabetic });
-  const attempted = withStatesInDoubt(unhealthy, "c", { mayLeavePending: false, fates: fatesOf(unhealthy, false) });
-  expect(fatesOf(attempted, false)).toEqual([{ commit: "b", fate: "failed", isRevised: true }]);
+  const resultsOf = (journal: Journal, isReady: boolean) => resultsToReport(journal, { isReady }, { relation: alphabetic });
+  const attempted = withStatesInDoubt(unhealthy, "c", { mayLeavePending: false, commitResults: resultsOf(unhealthy, false) });
+  expect(resultsOf(attempted, false)).toEqual([{ commit: "b", result: "failed", isRevised: true }]);
   const key = { gitRepoUid: "u", commit: "c", generation: 1, forceSyncGeneration: 0 };
   const healthy = observe(attempted, sampleRollout(key.commit, "ready", { key }), { seenCommitsMax: 9, now: 2 });
-  expect(fatesOf(healthy, true)).toEqual([{ commit: "b", fate: "deployed", isRevised: true }]);
+  expect(resultsOf(healthy, true)).toEqual([{ commit: "b", result: "deployed", isRevised: true }]);
 });

@@ -13,7 +13,7 @@ export interface WatchedSpan {
 }
 
 /** What a gate sees of its target's clusters, whichever commit they name. */
-export interface Sight {
+export interface Observation {
   /** A hash of which cluster was given which content and options. Helm's revision shows a change that came and went unseen. */
   readonly content: string;
   /** A hash of the times of the agents' last reports. It reveals a fault that began and ended between two checks of the gate. */
@@ -43,11 +43,11 @@ export interface Sight {
 /** An agent that restarts just before its check-in is this much late. */
 const checkinSlackMs = 120_000;
 
-export function sightOf(
+export function observationOf(
   { judged, rollout }: Judgement,
   { view, modified }: { view: GitRepoView } & Pick<JudgingSettings, "modified">,
   watched: WatchedSpan,
-): Sight {
+): Observation {
   // `maxOffline` does not apply: a gate needs every cluster to be healthy.
   const lacksCluster = new Set(judged.map((it) => clusterKeyOf(it.deployment))).size < rollout.clusters.total;
   const isComplete = judged.length > 0 && rollout.clusters.offline === 0 && !lacksCluster;
@@ -84,7 +84,7 @@ export function sightOf(
   };
 }
 
-function blindBy(cause: NonNullable<Sight["blind"]>["cause"], judged: readonly JudgedDeployment[]): Sight["blind"] {
+function blindBy(cause: NonNullable<Observation["blind"]>["cause"], judged: readonly JudgedDeployment[]): Observation["blind"] {
   const names = new Set(judged.filter((it) => it.deployment[cause]).map((it) => it.cluster));
   return names.size === 0 ? undefined : { cause, names: [...names].sort() };
 }

@@ -1,7 +1,7 @@
 import type { RelationOf } from "../../git/relation.ts";
 import { isOfSameRef, withReturns } from "../../git/visits.ts";
 import { limits } from "../../limits.ts";
-import type { Fate } from "../../message/message.ts";
+import type { CommitResult } from "../../message/message.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import { unsettledTurns } from "./tip.ts";
 import { type Journal, type SeenCommit, hasRun, isOpen, isWithoutSuccess, showsSuccess } from "../../delivery/stream/journal.ts";
@@ -9,42 +9,42 @@ import { type Journal, type SeenCommit, hasRun, isOpen, isWithoutSuccess, showsS
 interface Found {
   readonly isReady: boolean;
   readonly revision: number | undefined;
-  readonly fates: readonly Fate[];
+  readonly commitResults: readonly CommitResult[];
 }
 
 /** A cache, because every change of an object judges its rollout again. Valid until the journal or the git knowledge changes. */
 const found = new WeakMap<Journal, Found>();
 
 /**
- * Returns the changed fates of all commits except Fleet's current one. Without `isReady` (the running commit is tried again, or
+ * Returns the changed results of all commits except Fleet's current one. Without `isReady` (the running commit is tried again, or
  * fails for a moment), "deployed" and "rolledBack" have to wait.
  */
-export function fatesToReport(
+export function resultsToReport(
   journal: Journal,
   { isReady }: { readonly isReady: boolean },
   { relation, revision }: Pick<Knowledge, "relation" | "revision">,
-): readonly Fate[] {
+): readonly CommitResult[] {
   const known = found.get(journal);
-  if (revision !== undefined && known?.isReady === isReady && known.revision === revision) return known.fates;
+  if (revision !== undefined && known?.isReady === isReady && known.revision === revision) return known.commitResults;
   const others = journal.turns.slice(0, -1);
   const crowded = new Set(others.filter(isOpen).slice(0, -limits.replacedMax));
-  const fates = unsettledTurns(journal, relation).flatMap((turn): readonly Fate[] => {
+  const commitResults = unsettledTurns(journal, relation).flatMap((turn): readonly CommitResult[] => {
     if (staysUnmarked(turn)) return [];
-    const dueFate = fateOf(turn, journal, relation);
+    const dueResult = resultOf(turn, journal, relation);
     // A further attempt at the running commit can wait for days. A pending commit then says what it waits for.
-    const ownFate = !isReady && dueFate === "deployed" && isOpen(turn) ? "waiting" : dueFate;
-    const fate = ownFate === "waiting" && crowded.has(turn) ? "crowdedOut" : ownFate;
-    // An unknown fate is reported later, and does not delay the fates of other commits.
-    if (fate === null || fate === "unknownYet") return [];
-    const awaitsSuccess = !isReady && (fate === "deployed" || fate === "rolledBack");
-    if (awaitsSuccess || !changesMark(fate, turn)) return [];
-    const isRevised = mayReplaceOutcome(fate, turn, journal);
+    const ownResult = !isReady && dueResult === "deployed" && isOpen(turn) ? "waiting" : dueResult;
+    const result = ownResult === "waiting" && crowded.has(turn) ? "crowdedOut" : ownResult;
+    // An unknown result is reported later, and does not delay the results of other commits.
+    if (result === null || result === "unknownYet") return [];
+    const awaitsSuccess = !isReady && (result === "deployed" || result === "rolledBack");
+    if (awaitsSuccess || !changesMark(result, turn)) return [];
+    const isRevised = mayReplaceOutcome(result, turn, journal);
     // After a crash of Signalman, this mark looks like the commit's own failure, so it may stay for ever.
-    const hasFailed = fate === "failed" && turn.outcome === "failed";
-    return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
+    const hasFailed = result === "failed" && turn.outcome === "failed";
+    return [{ commit: turn.commit, result, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
   });
-  found.set(journal, { isReady, revision, fates });
-  return fates;
+  found.set(journal, { isReady, revision, commitResults });
+  return commitResults;
 }
 
 /** True for a commit that has no mark, and that even a rollback gives none: it never ran, or it was left out as unchanged. */
@@ -53,33 +53,33 @@ function staysUnmarked(turn: SeenCommit): boolean {
   return turn.shows === "" && (!hasRun(turn) || isLeftOutAsUnchanged);
 }
 
-function isSuccess(fate: Fate["fate"]): boolean {
-  return fate === "deployed" || fate === "ran";
+function isSuccess(result: CommitResult["result"]): boolean {
+  return result === "deployed" || result === "ran";
 }
 
 /** A commit without a mark gets one only if it is rolled back. A success is not repeated. */
-function changesMark(fate: Fate["fate"], turn: SeenCommit): boolean {
-  if (turn.shows === "") return fate === "rolledBack";
-  const repeatsSuccess = isSuccess(fate) && showsSuccess(turn);
-  return fate !== turn.shows && !repeatsSuccess;
+function changesMark(result: CommitResult["result"], turn: SeenCommit): boolean {
+  if (turn.shows === "") return result === "rolledBack";
+  const repeatsSuccess = isSuccess(result) && showsSuccess(turn);
+  return result !== turn.shows && !repeatsSuccess;
 }
 
 /**
- * The value of `Fate.isRevised`. Even a mark that counts as pending may show another commit's outcome, if only a part of a
+ * The value of `CommitResult.isRevised`. Even a mark that counts as pending may show another commit's outcome, if only a part of a
  * message arrived. A commit's own failure stays.
  */
-function mayReplaceOutcome(fate: Fate["fate"], turn: SeenCommit, { turns }: Journal): boolean {
-  if (fate === "rolledBack" || turn.shows === "ended") return false;
-  const failsAfterRunning = fate === "failed" && turns.at(-1)?.outcome === "ill";
-  const mayShowOpposite = (isSuccess(fate) || failsAfterRunning) && turn.outcome !== "failed";
+function mayReplaceOutcome(result: CommitResult["result"], turn: SeenCommit, { turns }: Journal): boolean {
+  if (result === "rolledBack" || turn.shows === "ended") return false;
+  const failsAfterRunning = result === "failed" && turns.at(-1)?.outcome === "ill";
+  const mayShowOpposite = (isSuccess(result) || failsAfterRunning) && turn.outcome !== "failed";
   return mayShowOpposite || !isOpen(turn);
 }
 
 /**
- * The fate of a replaced commit. It depends on the running commit and on Fleet's current commit. null: the mark stays as it is.
+ * The result of a replaced commit. It depends on the running commit and on Fleet's current commit. null: the mark stays as it is.
  * Of two diverged commits, the one that ran before the other came is the older one.
  *
- * | the commit                                                    | its fate                           |
+ * | the commit                                                    | its result                           |
  * |---------------------------------------------------------------|------------------------------------|
  * | shows that its lines did not run (`withEvidence`)             | unchanged                          |
  * | shows its own failure, and is in the running commit           | unchanged                          |
@@ -96,7 +96,7 @@ function mayReplaceOutcome(fate: Fate["fate"], turn: SeenCommit, { turns }: Jour
  * | is pending, and Fleet went back to a commit that failed       | left behind (failure)              |
  * | is pending, and is in the current commit, which failed        | failed with it                     |
  */
-export function fateOf(turn: SeenCommit, journal: Journal, inGit: RelationOf): Fate["fate"] | null | "unknownYet" {
+export function resultOf(turn: SeenCommit, journal: Journal, inGit: RelationOf): CommitResult["result"] | null | "unknownYet" {
   const { turns, runs, visits } = journal;
   const now = turns.at(-1);
   if (now === undefined || isWithoutSuccess(turn)) return null;
@@ -105,7 +105,7 @@ export function fateOf(turn: SeenCommit, journal: Journal, inGit: RelationOf): F
   const toNow = relation(turn.commit, now.commit);
   const toRuns = runs === "" ? "diverged" : relation(turn.commit, runs);
   if (toNow === "unknownYet" || toRuns === "unknownYet") return "unknownYet";
-  if (toRuns === "same" || toRuns === "ahead") return fateWithinRunning(turn, now, journal);
+  if (toRuns === "same" || toRuns === "ahead") return resultWithinRunning(turn, now, journal);
   if (toRuns === "behind" && runsWell(now, journal)) return "rolledBack";
   if (!isOpen(turn)) return null;
   // A commit that was rolled back may show that already, and must not turn green before it runs again.
@@ -116,8 +116,8 @@ export function fateOf(turn: SeenCommit, journal: Journal, inGit: RelationOf): F
   return toNow === "behind" ? "leftBehind" : "failed";
 }
 
-/** The fate of a commit that the running commit contains. `current` is Fleet's current commit. */
-function fateWithinRunning(turn: SeenCommit, current: SeenCommit, journal: Journal): Fate["fate"] | null {
+/** The result of a commit that the running commit contains. `current` is Fleet's current commit. */
+function resultWithinRunning(turn: SeenCommit, current: SeenCommit, journal: Journal): CommitResult["result"] | null {
   const { turns, runs } = journal;
   const showsOwnFailure = turn.outcome === "failed" && turn.shows === "ended";
   if (showsOwnFailure) return null;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { withShownStates } from "../../src/core/delivery/stream/shown-states.ts";
 import { sampleRollout } from "../samples/rollout.ts";
-import { fatesToReport } from "../../src/core/reports/commits/fates.ts";
+import { resultsToReport } from "../../src/core/reports/commits/commit-results.ts";
 import { withTip } from "../../src/core/reports/commits/tip.ts";
 import { type SeenCommit, emptyJournal, observe } from "../../src/core/delivery/stream/journal.ts";
 import { KnownCommits } from "../../src/core/git/known-commits.ts";
@@ -37,7 +37,7 @@ function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<st
     known = observe(known, sampleRollout(key.commit, phase, { key }), { seenCommitsMax: 100, now: 1 });
     if (!isTold) continue;
     const words = new Map<string, SeenCommit["shows"]>([[commit, phase === "deploying" ? "pending" : "ended"]]);
-    for (const it of fatesToReport(known, { isReady: phase === "ready" }, { relation })) words.set(it.commit, it.fate);
+    for (const it of resultsToReport(known, { isReady: phase === "ready" }, { relation })) words.set(it.commit, it.result);
     known = withShownStates(known, words);
   }
   return new Map(known.turns.map((it) => [it.commit, it]));
@@ -73,7 +73,7 @@ describe("once a commit runs, the statuses of the other commits are correct, on 
   });
 });
 
-test("the journal's tip changes no fate, whatever steps Fleet takes and whichever messages arrive", () => {
+test("the journal's tip changes no result, whatever steps Fleet takes and whichever messages arrive", () => {
   const longWalks = fc.array(walks, { minLength: 3, maxLength: 5 }).map((it) => it.flat());
   let savedCount = 0;
   const property = fc.property(randomHistories, longWalks, (history, walk) => {
@@ -94,11 +94,11 @@ test("the journal's tip changes no fate, whatever steps Fleet takes and whicheve
       journal = { ...observe(journal, sampleRollout(commit, phase, { key }), { seenCommitsMax: 6, now: 1 }), visits };
       const withoutTip = { ...journal, turns: journal.turns.map((it) => ({ ...it, isTip: undefined })) };
       askedCount = 0;
-      const fates = fatesToReport(withoutTip, { isReady }, { relation });
+      const commitResults = resultsToReport(withoutTip, { isReady }, { relation });
       const fullCount = askedCount;
-      expect(fatesToReport(journal, { isReady }, { relation })).toEqual(fates);
+      expect(resultsToReport(journal, { isReady }, { relation })).toEqual(commitResults);
       if (askedCount < 2 * fullCount) savedCount += 1;
-      const words = new Map<string, SeenCommit["shows"]>(fates.map((it) => [it.commit, it.fate]));
+      const words = new Map<string, SeenCommit["shows"]>(commitResults.map((it) => [it.commit, it.result]));
       if (isTold) journal = withShownStates(journal, words.set(commit, phase === "deploying" ? "pending" : "ended"));
       journal = withTip(journal, { relation });
     }
