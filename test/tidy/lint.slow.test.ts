@@ -33,6 +33,8 @@ const refused: readonly Sample[] = [
   ["src/core/notification/schema", 'import "../resolving/resolve.ts";', "schema may not know"],
   ["src/core/notification/resolving", 'import "../../state/core-state.ts";', "resolving may not know core/state"],
   ["src/core/notification/attic", 'import "../../state/core-state.ts";', "is in no room of the core"],
+  ["src/core/reconcile", 'import "../reports/apps/report-apps.ts";', "call `report`"],
+  ["src/core/former", importing("../history/moves.ts"), "core/former may not know core/history"],
   ["src/core/state", 'import "../step.ts";', "core/state may not know core/step.ts"],
   ["src/core/attic", 'import "../step.ts";', "is in no room of the core"],
   ["src/engine", importing("../commands/run.ts"), "nothing imports commands/"],

@@ -283,6 +283,6 @@ export function restoreMessage({
   const commitResults = fates.map(({ fate, ...it }) => ({ ...it, result: fate }));
   const read = { ...stored, commitResults, rollout: { ...rollout, confirming: holding } };
   const { arrivedPullRequests: _arrived, departed: _departed, reverts: _reverts, ...own } = read as typeof read & FormerLists;
-  const message = withFormerLists(own as Message, (formerLists.safeParse(stored).data ?? {}) as FormerLists);
+  const message = withFormerLists(own as Message, formerLists.safeParse(stored).data ?? {});
   return unheard === undefined ? message : { ...message, runningUnreported: unheard };
 }
