@@ -5,7 +5,7 @@ import { troubleBesideBlock } from "../../core/history/questions/blocks.ts";
 import { shownOutcome } from "../../core/history/recognised.ts";
 import type { PastRollout, Recognised } from "../../core/history/rollout-history.ts";
 import { troubledCommitOf } from "./own-changes.ts";
-import { sharedEnding, withoutEnding } from "./shared-ending.ts";
+import { sharedEnding, splitRemark, withoutEnding } from "./shared-ending.ts";
 import { appAddressOf } from "./stages-now.ts";
 import type { Lead, LeadApp } from "./views.ts";
 
@@ -172,11 +172,12 @@ function leadOf(rows: readonly Row[]): Lead {
   const groups: { cause: string; rows: Row[] }[] = [];
   let moreCount = 0;
   for (const row of joinedStages(rows)) {
-    const same = groups.find((it) => it.cause === row.cause || sharedEnding(it.cause, row.cause) !== "");
+    const { cause } = splitRemark(row.cause);
+    const same = groups.find((it) => it.cause === cause || sharedEnding(it.cause, cause) !== "");
     if (same !== undefined) {
-      same.cause = sharedEnding(same.cause, row.cause);
+      same.cause = sharedEnding(same.cause, cause);
       same.rows.push(row);
-    } else if (groups.length < groupsMax) groups.push({ cause: row.cause, rows: [row] });
+    } else if (groups.length < groupsMax) groups.push({ cause, rows: [row] });
     else moreCount += 1;
   }
   return { groups: groups.map(shownGroup), moreCount };
@@ -185,9 +186,15 @@ function leadOf(rows: readonly Row[]): Lead {
 function shownGroup({ cause, rows }: { cause: string; rows: readonly Row[] }): Lead["groups"][number] {
   const listed = rows.slice(0, appsInGroupMax);
   return {
-    apps: listed.map(({ cause: own, error: _error, ...app }) => ({ ...app, detail: withoutEnding(own, cause) })),
+    apps: listed.map(({ cause: own, error: _error, ...app }) => ({ ...app, detail: detailOf(own, cause) })),
     count: rows.length,
     cause,
     error: [...new Set(listed.map((it) => it.error))].filter(Boolean).join("\n\n"),
   };
+}
+
+/** What an app's cause says beyond that of its group. */
+function detailOf(own: string, ofGroup: string): string {
+  const { cause, remark } = splitRemark(own);
+  return [withoutEnding(cause, ofGroup), remark].filter(Boolean).join(", ");
 }

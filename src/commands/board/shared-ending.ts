@@ -23,3 +23,9 @@ export function withoutEnding(text: string, ending: string): string {
 export function endingInLead(text: string, { groups }: Lead): string {
   return groups.map((it) => sharedEnding(text, it.cause)).reduce((one, other) => (other.length > one.length ? other : one), "");
 }
+
+/** Splits `the error (on c1)` into the error and what its last brackets say, which differs from app to app. */
+export function splitRemark(cause: string): { readonly cause: string; readonly remark: string } {
+  const [end = "", remark = ""] = / \(([^()]*)\)$/.exec(cause) ?? [];
+  return { cause: cause.slice(0, cause.length - end.length), remark };
+}

@@ -1,5 +1,5 @@
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
-import { endingInLead, withoutEnding } from "./shared-ending.ts";
+import { endingInLead, splitRemark, withoutEnding } from "./shared-ending.ts";
 import type { RolloutView } from "./views.ts";
 
 type Page = Pick<RolloutView, "lead">;
@@ -25,10 +25,11 @@ export function waitingClusters({ clusters }: Pick<ExplanationByCluster, "cluste
 
 /** The notes that do not repeat a cause of the lead. */
 export function furtherNotes({ notes }: Pick<ExplanationByCluster, "notes">, page: Page): readonly string[] {
-  return notes.filter((it) => endingInLead(it, page.lead) === "");
+  return notes.filter((it) => endingInLead(splitRemark(it).cause, page.lead) === "");
 }
 
 function besideLead(line: string, page: Page): string {
-  const ending = endingInLead(line, page.lead);
-  return ending === "" ? line : `${withoutEnding(line, ending)} (see above)`.trim();
+  const { cause } = splitRemark(line);
+  const ending = endingInLead(cause, page.lead);
+  return ending === "" ? line : `${withoutEnding(cause, ending)} (see above)`.trim();
 }

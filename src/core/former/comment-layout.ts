@@ -1,8 +1,9 @@
-import { causeOf, quoted } from "../message/comment/comment-cause.ts";
+import { quoted } from "../message/comment/comment-cause.ts";
 import type { CommentRow } from "../message/comment/comment-row.ts";
 import { clusters } from "../message/comment/comment-table.ts";
 import { commitText, nameText } from "../message/comment/comment-words.ts";
 import { shortLabel } from "../message/comment/row-verdict.ts";
+import { causeOf } from "../message/comment/row-cause.ts";
 
 /**
  * True if `body` has the layout of releases up to 6f65138b, and says what the rows say. A comment is not edited only to change

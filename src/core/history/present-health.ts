@@ -2,11 +2,12 @@ import { limits } from "../limits.ts";
 import type { BundleNames, BundleReport, FailureVerdict } from "../message/history/bundles-report.ts";
 import { degradedSentence, failureSentence } from "../message/sentences/failure-sentence.ts";
 import type { Message, MessageRollout } from "../message/message.ts";
-import { sentenceAbout, writeSentence } from "../message/sentences/sentence.ts";
+import { sentenceAbout } from "../message/sentences/sentence.ts";
 import type { NamedApps } from "../verdict/bundles/named-apps.ts";
 import { readStamp } from "../verdict/bundles/stamp.ts";
 import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";
 import { progress } from "../message/sentences/progress.ts";
+import { writeCauseFirst } from "../message/sentences/cause-first.ts";
 
 // An app's health can change without a rollout: its failure gets another cause, or it fails while Fleet cannot apply a commit.
 
@@ -19,12 +20,12 @@ export function subjectOf({ name: bundle, shortName, app }: BundleNames, { commi
 
 /** One line on what a rollout waits for. */
 export function waitText(rollout: MessageRollout, apps: NamedApps | undefined): string {
-  return writeSentence(sentenceAbout(progress(rollout), apps), limits.summaryMax);
+  return writeCauseFirst(sentenceAbout(progress(rollout), apps), limits.summaryMax);
 }
 
 /** One line on a failure. `hasRun`: the failing content was deployed before. */
 export function failureText(verdict: MessageRollout, { apps, hasRun }: { apps: NamedApps | undefined; hasRun: boolean }): string {
-  return writeSentence((hasRun ? degradedSentence : failureSentence)(verdict, { apps }), limits.summaryMax);
+  return writeCauseFirst((hasRun ? degradedSentence : failureSentence)(verdict, { apps }), limits.summaryMax);
 }
 
 /** Updates only the health in a bundle's history, while Fleet has not written the Bundle for its new commit. */

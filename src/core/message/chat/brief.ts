@@ -12,11 +12,10 @@ import type { Message } from "../message.ts";
 import { shortSha } from "../sentences/names.ts";
 import { ownPullRequests } from "../pull-request-view.ts";
 import { summary, trialMark } from "../sentences/summary.ts";
-import { appsOf, statementOf, verdictIn } from "../sentences/verdict.ts";
+import { appsOf, causeBelow, statementOf, verdictIn } from "../sentences/verdict.ts";
 import { workloadLinkTitle } from "../links/workload-link.ts";
 import { retryAdvice } from "../sentences/failure-sentence.ts";
 import { appLink } from "../links/board-link.ts";
-import { writeSentence } from "../sentences/sentence.ts";
 import { verdictWords } from "../sentences/verdict-words.ts";
 
 /** Builds `brief`, from which chat templates take their text: a headline, a cause, the apps and the links. */
@@ -28,7 +27,7 @@ export function briefOf(message: Message): Brief {
     verdict === undefined
       ? summary(message)
       : `${trialMark(message)}${verdictWords[verdict.kind].icon} ${statementOf(message, { ...verdict, ...named })}${commitAfter(message, named)}${verdict.rest ?? ""}`;
-  const wholeCause = verdict?.cause === undefined ? "" : writeSentence(verdict.cause, limits.summaryMax);
+  const wholeCause = verdict === undefined ? "" : causeBelow(message, { ...verdict, ...named });
   const workload = linkOf({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
   const isTrouble = message.rollout.failure !== null || message.event === "AppWarning";
   const board = linkOf({ title: "See it on the board", url: isTrouble ? appLink(message) : "" });

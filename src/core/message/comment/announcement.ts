@@ -1,8 +1,9 @@
 import type { PullRequest } from "../../git/relation.ts";
-import { causeOf, quoted } from "./comment-cause.ts";
+import { quoted } from "./comment-cause.ts";
 import { verdictLine } from "./comment-verdict.ts";
 import { type Comment, inOrder } from "./comment.ts";
 import { nameText } from "./comment-words.ts";
+import { causeOf } from "./row-cause.ts";
 
 type People = Pick<PullRequest, "author" | "isByApp" | "mergedBy">;
 

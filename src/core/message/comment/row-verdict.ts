@@ -11,12 +11,12 @@ import { sharedWithText } from "../pull-request-view.ts";
 import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
 import { limits } from "../../limits.ts";
 import { offlineText } from "../sentences/progress.ts";
-import { writeSentence } from "../sentences/sentence.ts";
+import { writeCauseFirst } from "../sentences/cause-first.ts";
 
 /** `✅ Deployed`, in Markdown, with all that the row waits for. Templates get this. */
 export function stateLabel(row: CommentRow): string {
   const wait = waitOf(row);
-  return labelWith(row, wait === undefined ? "" : `: ${escapeMarkdown(writeSentence(wait, limits.summaryMax))}`);
+  return labelWith(row, wait === undefined ? "" : `: ${escapeMarkdown(writeCauseFirst(wait, limits.summaryMax))}`);
 }
 
 /** The label in the default comment. It leaves out what the row waits for, because that sentence is shown in a note. */

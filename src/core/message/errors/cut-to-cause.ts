@@ -22,9 +22,9 @@ const causeStartMin = 24;
  * Cuts an error to at most `max` code points. The start of a field's path is dropped first. An error that names a field keeps the
  * field and its value. Any other error begins with where it happened and ends with its cause, so it loses its middle.
  */
-export function cutToCause(error: string, max: number): string {
+export function cutToCause(error: string, max: number, isOfPods = isPodCause(error)): string {
   if (lengthOf(error) <= max) return error;
-  if (isPodCause(error)) return cutPodCause(error, max);
+  if (isOfPods) return cutPodCause(error, max);
   const errors = error.split(betweenErrors);
   return errors.length > 1 ? cutErrors(errors, max) : cutError(error, max);
 }

@@ -67,3 +67,8 @@ function overdueText(overdue: string, { text, bundle, app, cluster }: Cause): st
 export function withoutTime(cause: Cause): Cause {
   return { ...cause, notReady: cause.notReady && {} };
 }
+
+/** The cause without the cluster on which it was seen. */
+export function unseen(cause: Cause): Cause {
+  return { ...cause, seenOn: undefined };
+}

@@ -8,12 +8,15 @@ import { type SaidApps, appNaming, bundleCause, causeAbout } from "./cause-text.
 import type { Failure } from "../../verdict/rollout.ts";
 import { type Terms, gitTerms } from "../../fleet/helm-op.ts";
 import type { Cause } from "../../released/cause.ts";
+import { clustersText } from "./app-words.ts";
 
 /** How a sentence names things. By default it speaks of a GitRepo's commits, and names Bundles. */
 export interface Naming {
   readonly terms?: Terms;
   readonly apps?: SaidApps;
 }
+
+const late = "Not deployed in time";
 
 /** Explains why a rollout failed: the clusters or the step, and the cause from Fleet's message. */
 export function failureSentence(rollout: MessageRollout, { terms = gitTerms, apps }: Naming = {}): Sentence {
@@ -22,25 +25,26 @@ export function failureSentence(rollout: MessageRollout, { terms = gitTerms, app
   const found = failureCause(failure);
   const cause = found && apps ? causeAbout(found, apps) : found;
   const unapplied = `could not apply this ${terms.commit}`;
+  const ofFleet = (opening: string) => ({ opening, cause, isOpeningCause: true }) as const;
   switch (failure.kind) {
     case "cluster": {
       const named = failure.clusters.map((it) => it.cluster);
       const names = [...new Set(named.length > 0 ? named : clusters.failedNames)];
       const opening =
         failure.isDrift === true ? `Deployed, ${driftText(rollout)}` : `${clusters.failed}/${clusters.total} clusters failed`;
-      return { opening, names, count: clusters.failed, cause };
+      const plainOpening = clusters.failed >= clusters.total ? "" : clustersText(clusters.failed, clusters.total);
+      return { opening, plainOpening, names, count: clusters.failed, cause };
     }
     case "deadline":
-      return rollout.applied
-        ? { opening: `Not deployed in time, ${countReady(rollout)}`, cause }
-        : { opening: `Fleet did not apply this ${terms.commit} in time`, cause };
+      if (!rollout.applied) return ofFleet(`Fleet did not apply this ${terms.commit} in time`);
+      return { opening: `${late}, ${countReady(rollout)}`, plainOpening: clusters.total === 1 ? late : undefined, cause };
     case "job":
-      if (failure.uninstalled === undefined) return { opening: `Fleet ${unapplied}`, cause };
-      return { opening: `Fleet uninstalled ${listNames(failure.uninstalled.map(appNaming(apps)), 0)}, then ${unapplied}`, cause };
+      if (failure.uninstalled === undefined) return ofFleet(`Fleet ${unapplied}`);
+      return ofFleet(`Fleet uninstalled ${listNames(failure.uninstalled.map(appNaming(apps)), 0)}, then ${unapplied}`);
     case "accepted":
     case "bundle":
     case "repository":
-      return { opening: `Fleet ${unapplied}`, cause };
+      return ofFleet(`Fleet ${unapplied}`);
   }
 }
 

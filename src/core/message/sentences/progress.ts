@@ -9,6 +9,7 @@ import { type Sentence, causeIn } from "./sentence.ts";
 import { bundleCause } from "./cause-text.ts";
 import type { Cause } from "../../released/cause.ts";
 import { gitTerms } from "../../fleet/helm-op.ts";
+import { capitalised } from "../../text/letter-case.ts";
 
 export function isConfirming({ confirming, waitingFor }: Pick<MessageRollout, "confirming" | "waitingFor">): boolean {
   return confirming || waitingFor.every(isConfirmation);
@@ -20,16 +21,16 @@ export function progress(rollout: MessageRollout, { source, commit } = gitTerms)
   const has = (code: ReasonCode) => waitingFor.some((it) => it.code === code);
   const reason = waitingFor.find((it) => causeOf(it) !== undefined);
   const why = reason && { cause: causeOf(reason) };
-  if (isAllReady(clusters) && isConfirming(rollout)) return { opening: `${countReady(rollout)}, confirming` };
+  if (isAllReady(clusters) && isConfirming(rollout)) return allReady(rollout, "confirming");
   if (has("BranchAndRevision"))
     return { opening: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
   if (has("AwaitingVersion")) return { opening: "Waiting for Fleet's next poll to choose a version of the chart" };
   if (has("BundlesElsewhere")) return { opening: elsewhereTexts[source] };
   if (awaitsApply(rollout)) return { opening: `Waiting for Fleet to apply this ${commit}`, ...(has("NotAccepted") && why) };
   if (has("NoBundles")) return { opening: `No bundles in the paths of this ${source}` };
-  if (has("BundleError")) return { opening: "Fleet cannot update a bundle", ...why };
+  if (has("BundleError")) return { opening: "Fleet cannot update a bundle", isOpeningCause: true, ...why };
   if (clusters.total === 0) return { opening: `No clusters match this ${source}` };
-  if (isAllReady(clusters)) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
+  if (isAllReady(clusters)) return { ...allReady(rollout, "waiting for Fleet"), ...why };
   if (awaitsOnlyPaused(clusters)) return { opening: paused(clusters.paused) };
   return countedSentence(rollout, reason);
 }
@@ -38,8 +39,13 @@ export function progress(rollout: MessageRollout, { source, commit } = gitTerms)
 function countedSentence(rollout: MessageRollout, reason: Reason | undefined): Sentence {
   const cause = reason && causeOf(reason);
   if (reason === undefined || cause === undefined) return clusterGroups(rollout);
-  // A Pod's cause already names the cluster on which it was seen, so no clusters are listed.
-  if (cause.seenOn !== undefined) return { opening: countReady(rollout), cause };
+  // A Pod's cause already names the cluster on which it was seen, so no other clusters are listed.
+  if (cause.seenOn !== undefined)
+    return {
+      opening: countReady(rollout),
+      cause,
+      ...(rollout.clusters.total === 1 && { plainOpening: "", names: [cause.seenOn] }),
+    };
   const cluster = needsClusterName(reason, rollout.clusters) ? oneLine(reason.cluster) : undefined;
   return { ...clusterGroups(rollout), cause: { ...cause, cluster } };
 }
@@ -48,6 +54,13 @@ const elsewhereTexts = {
   GitRepo: "Bundles stay in another shard until the next commit or forced sync",
   HelmOp: "the Bundle is not seen: it was deleted, or is in another shard",
 } as const;
+
+function allReady(rollout: MessageRollout, next: string): Sentence {
+  return {
+    opening: `${countReady(rollout)}, ${next}`,
+    plainOpening: rollout.clusters.total === 1 ? `Ready, ${next}` : undefined,
+  };
+}
 
 function isAllReady({ ready, total }: ClusterCounts): boolean {
   return total > 0 && ready === total;
@@ -104,7 +117,8 @@ function clusterGroups(rollout: MessageRollout): Sentence {
   const opening = [countReady(rollout), ...groups.map((group) => `${group.count} ${group.word}`)].join(", ");
   const last = groups.at(-1);
   if (last === undefined || (last.isUpdating === true && last.count > limits.namesInDescriptionMax)) return { opening };
-  return { opening, names: last.names, count: last.count };
+  const ofOne = last.isUpdating === true ? "" : capitalised(last.word);
+  return { opening, plainOpening: clusters.total === 1 ? ofOne : undefined, names: last.names, count: last.count };
 }
 
 /** Tells a reader without access to the clusters what a pending commit waits for; undefined if the counts say it all. */

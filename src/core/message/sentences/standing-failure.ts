@@ -58,6 +58,7 @@ export function withoutBlame(message: Message, sentence: Sentence, terms?: Terms
   return {
     ...sentence,
     opening: labelOf(standingVerdict(standing, terms)),
+    plainOpening: undefined,
     cause: sentence.cause && withoutTime(sentence.cause),
   };
 }

@@ -11,7 +11,7 @@ import { shortSha } from "./names.ts";
 import { countReady, offlineText, progress } from "./progress.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
-import { appsOf, statementOf, verdictIn } from "./verdict.ts";
+import { appsOf, causeBelow, statementOf, verdictIn } from "./verdict.ts";
 import type { Cause } from "../../released/cause.ts";
 
 /**
@@ -108,8 +108,8 @@ function caughtUp(message: Message): Sentence {
 function happenedToApps(message: Message): Sentence {
   const verdict = verdictIn(message);
   if (verdict === undefined) throw new Error(`${message.event} has no verdict`);
-  const opening = statementOf(message, { ...verdict, ...appsOf(message) }) + (verdict.rest ?? "");
-  return { opening, cause: verdict.cause && asCause(verdict.cause) };
+  const said = { ...verdict, ...appsOf(message) };
+  return { opening: statementOf(message, said) + (verdict.rest ?? ""), cause: { text: causeBelow(message, said) } };
 }
 
 function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string {

@@ -22,6 +22,8 @@ import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { type ShownVerdict, type VerdictKind, verdictWords } from "./verdict-words.ts";
 import { termsOf } from "../../fleet/helm-op.ts";
 import { wholeGitRepo } from "../../verdict/blanks.ts";
+import { limits } from "../../limits.ts";
+import { writeCauseFirst } from "./cause-first.ts";
 
 /** What a first line says of its apps. */
 export interface AppVerdict extends ShownVerdict {
@@ -100,8 +102,10 @@ function recoveryIn({ appNews }: Message): Omit<AppVerdict, "count"> & { readonl
   return { kind: appNews?.podFault === undefined ? "recovered" : "crashEnded" };
 }
 
-function podCauseIn({ waitingFor: [first] }: MessageRollout): Sentence | undefined {
-  return first && { opening: "", cause: causeIn(errorLine(first.message)) };
+function podCauseIn({ waitingFor: [first], clusters }: MessageRollout): Sentence | undefined {
+  const cause = first && causeIn(errorLine(first.message));
+  const isOnlyCluster = cause?.seenOn !== undefined && clusters.total === 1;
+  return cause && { opening: "", cause, ...(isOnlyCluster && { names: [cause.seenOn] }) };
 }
 
 function countsOf({ apps, rollout }: Message): NonNullable<NamedApps["counts"]> {
@@ -169,10 +173,24 @@ export function statementOf(message: Message, said: AppVerdict & AppsInStage): s
   return wholeStatementOf(message, { ...said, apps: apps.map((it) => ({ ...it, name: cut(it.name, shortNameMax) })) });
 }
 
+/** The line below the statement: why the apps fail or wait, without the clusters and the count that the statement has. */
+export function causeBelow(message: Message, said: AppVerdict & AppsInStage): string {
+  if (said.cause === undefined) return "";
+  const isCounted =
+    said.on === undefined && said.stage === "" && said.cause.plainOpening !== undefined && message.rollout.failure !== null;
+  const sentence = isCounted && said.cause.names !== undefined ? { ...said.cause, plainOpening: "" } : said.cause;
+  return writeCauseFirst(sentence, limits.summaryMax, said.stage === "" ? placesOf(message, said) : []);
+}
+
+function placesOf(message: Message, { count, stage, on }: AppVerdict & AppsInStage): readonly string[] {
+  if (on !== undefined) return placeNames(on);
+  const hasOwnPlaces = message.apps?.on !== undefined;
+  return stage === "" ? clustersIn(message, hasOwnPlaces ? 0 : count) : [stage];
+}
+
 function wholeStatementOf(message: Message, said: AppVerdict & AppsInStage): string {
-  const { prefix = "", kind, count, apps, more, stage, on } = said;
-  const hasOwnPlaces = on === undefined && message.apps?.on !== undefined;
-  const places = on ? placeNames(on) : stage === "" ? clustersIn(message, hasOwnPlaces ? 0 : count) : [stage];
+  const { prefix = "", kind, apps, more, stage, on } = said;
+  const places = placesOf(message, said);
   // The version that runs again after a rollback must not read as the one that was rolled back.
   const isBack = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
   const shown = apps.map((it) => {

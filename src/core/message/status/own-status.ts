@@ -7,13 +7,14 @@ import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
 import { appText, enumerated, placeNames, withOwnPlaces, withoutFormerVersion, withoutVersion } from "../sentences/app-words.ts";
 import { failureSentence } from "../sentences/failure-sentence.ts";
 import type { MessageRollout, OwnStatus } from "../message.ts";
-import { shortSha } from "../sentences/names.ts";
+import { listNames, shortSha } from "../sentences/names.ts";
 import { offlineText, progress } from "../sentences/progress.ts";
 import { heldUpSentence, namesText, sharedWithText } from "../pull-request-view.ts";
-import { type Sentence, causeIn, sentenceAbout, waitSentenceOf } from "../sentences/sentence.ts";
+import { type Sentence, causeIn, plainSentence, sentenceAbout, waitSentenceOf } from "../sentences/sentence.ts";
 import { type CommitState, commitState, leftStatus, lostLinesStatus } from "./status-description.ts";
 import { capitalised, lowered } from "../../text/letter-case.ts";
 import { verdictWords } from "../sentences/verdict-words.ts";
+import { unseen } from "../sentences/cause-text.ts";
 // The texts of a status that is about the apps of one landing. They follow the landing's entry in the ledger, as a comment does.
 
 /** What an entry's status needs to know about the current rollout. */
@@ -42,7 +43,7 @@ function departureStatus({ commit, departure, ready, total }: EntryState): OwnSt
   const how = departure?.how ?? "rollback";
   if (how !== "rollback")
     return { ...leftStatus(how === "switch" ? "switched" : "rewritten", shortSha(commit)), over: "pending" };
-  const opening = `${verdictWords.rolledBack.label} to ${shortSha(commit)} on ${ready}/${total} clusters`;
+  const opening = `${verdictWords.rolledBack.label} to ${shortSha(commit)}${total === 1 ? "" : ` on ${ready}/${total} clusters`}`;
   return { ...commitState("failure", { opening }), over: "anything", isRolledBack: true };
 }
 
@@ -62,10 +63,10 @@ function successText(entry: Entry): string {
   const since = changedSince === undefined ? "" : `; changed since by ${changedSince}`;
   const clusters = { offline: offline?.count ?? 0, offlineNames: offline?.names ?? [] };
   const start = word === "changed" ? `${verdictWords.replaced.label}${by === undefined ? "" : ` by ${namesText(by)}`}; ` : "";
-  const [places, counts] = [placesText(entry), `${ready}/${total} clusters`];
+  const onlyCluster = total === 1 && ready === 1 ? (entry.details.apps?.cluster ?? "") : "";
+  const [places, counts] = [placesText(entry) || cut(onlyCluster, placesMax), `${ready}/${total} clusters`];
   const { label, verb } = verdictWords.deployed;
-  const isPlural = (entry.details.apps?.listed.length ?? 0) + (entry.details.apps?.more ?? 0) > 1;
-  const deployed = places === "" ? lowered(label) : verb?.[isPlural ? "many" : "one"];
+  const deployed = places === "" ? lowered(label) : verb?.[isPlural(entry) ? "many" : "one"];
   const where = places === "" ? counts : `${places}${ready < total ? ` (${counts})` : ""}`;
   const end = ` ${deployed} to ${where}${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
   const apps = appsText(entry, { commit: entry.state.commit, max: limits.statusDescriptionMax - lengthOf(start + end) });
@@ -82,9 +83,17 @@ function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Se
   const later = wait
     ? waitSentenceOf(wait)
     : { opening: "On the way with a later commit", cause: causeIn(entry.details.cause?.text) };
-  const sentence = isCurrent ? progress(verdict) : later;
-  if (apps === "" || (isCurrent && !verdict.applied)) return sentence;
-  return { ...sentenceAbout(sentence, entry.details.apps), opening: `${apps}: ${lowered(sentence.opening)}` };
+  const sentence = plainSentence(isCurrent ? progress(verdict) : later);
+  if (isCurrent && !verdict.applied) return sentence;
+  const { opening, names = [], cause } = sentenceAbout(sentence, entry.details.apps);
+  if (opening !== "") return { ...sentence, cause, opening: apps === "" ? opening : `${apps}: ${lowered(opening)}` };
+  const { one, many } = verdictWords.underWay.verb ?? {};
+  const verb = isPlural(entry) ? many : one;
+  return { opening: `${apps || "The GitRepo"} ${verb} to ${listNames(names, 0)}`, cause: cause && unseen(cause) };
+}
+
+function isPlural({ details: { apps } }: Entry): boolean {
+  return (apps?.listed.length ?? 0) + (apps?.more ?? 0) > 1;
 }
 
 function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
@@ -98,19 +107,19 @@ function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   const sentence = sentenceAbout(found, withBundle(entry));
   if (word === "heldUp")
     return { ...sentence, opening: `${apps} ${entry.details.apps?.listed[1] ? "were" : "was"} failing before this commit` };
-  const where = failurePlaceText(entry, clusters);
   const isDrift = failure?.isOnlyModified === true && entry.ran !== undefined;
-  return {
-    ...sentence,
-    opening: `${apps} ${isDrift ? "deployed, then changed" : verdictWords.failed.verb?.one}${where}${shared}`,
-  };
+  const verb = isDrift ? "deployed, then changed" : verdictWords.failed.verb?.one;
+  const placed = withFailurePlace(sentence, entry, clusters);
+  return { ...placed, opening: `${apps} ${verb}${placed.opening}${shared}` };
 }
 
-/** ` in prod`, or without stages ` on 2/40 clusters`. */
-function failurePlaceText(entry: Entry, { failed, total }: MessageRollout["clusters"]): string {
+/** The sentence with its place as the opening: ` in prod`, or without stages ` on 2/40 clusters` or ` on oslo`. */
+function withFailurePlace(sentence: Sentence, entry: Entry, { failed, total }: MessageRollout["clusters"]): Sentence {
   const stages = entry.details.apps?.on?.stages.length ? placesText(entry) : "";
-  if (stages !== "") return ` in ${stages}`;
-  return failed === 0 ? "" : ` on ${failed}/${total} clusters`;
+  if (stages !== "") return { ...sentence, opening: ` in ${stages}` };
+  const { names = [], cause } = sentence;
+  if (total === 1 && names.length === 1) return { opening: ` on ${listNames(names, 0)}`, cause: cause && unseen(cause) };
+  return { ...sentence, opening: failed === 0 || total === 1 ? "" : ` on ${failed}/${total} clusters` };
 }
 
 /** The entry's apps. An earlier version did not store an app's Bundle, which is filled in if the entry has only one bundle. */
