@@ -117,7 +117,7 @@ function wrongMarks(
 
 /** Descriptions which say that a commit does not run or is no longer reported. */
 const notDeployed =
-  /^Rolled back to |, which contains this commit, failed|^Deployed with \w+, then changed on |^Not deployed: |^No longer reported/;
+  /^Rolled back to |, which contains this commit, failed|^Deployed with \w+, then changed outside git on |^Not deployed: |^No longer reported/;
 
 /** True if another commit's status contradicts the running commit now, even if it was true when written. */
 function isDenied(

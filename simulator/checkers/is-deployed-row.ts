@@ -4,5 +4,5 @@
  */
 export function isDeployedRow(row: string, { isWhole }: { readonly isWhole: boolean }): boolean {
   if (row.startsWith("↪️ Replaced")) return !isWhole;
-  return row.includes("➖ No changes") || (row.includes("Deployed") && !row.includes("then changed"));
+  return row.includes("➖ No changes") || row.includes("Deployed");
 }

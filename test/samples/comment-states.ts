@@ -52,7 +52,7 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "❌ shop 2.4.1 failed in test and prod": [failedRow("test"), failedRow("prod", "04")],
   "⏳ shop 2.4.1 is deployed to dev and test; prod is waiting": [dev, test, stageRow("prod", waiting)],
   "⏳ shop 2.4.1 is deployed to dev; test is in progress": [dev, stageRow("test", { state: "inProgress", ready: 0 })],
-  "⚠️ shop 2.4.1 was deployed to prod, then changed on 1 cluster": prod({
+  "⚠️ shop 2.4.1 was changed outside git in prod": prod({
     ...drift,
     failureMessage: "platform-apps-shop: Deployment shop/web differs in spec.replicas",
     remedies: [{ bundle: "platform-apps-shop", yaml }],

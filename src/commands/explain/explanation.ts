@@ -7,6 +7,8 @@ import type { Reason, Rollout } from "../../core/verdict/rollout.ts";
 import { duration } from "./duration.ts";
 import type { Verdict } from "./verdicts.ts";
 import { termsOf } from "../../core/fleet/helm-op.ts";
+import { verdictWords } from "../../core/message/sentences/verdict-words.ts";
+import { lowered } from "../../core/text/letter-case.ts";
 
 /** Facts about the rollout that the judgement does not hold. */
 export interface Explained {
@@ -75,7 +77,7 @@ export function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Roll
 export function verdict({ phase, waitingFor }: Rollout, { hasRun }: Explained): string {
   if (phase === "ready") return "deployed";
   const hasDrifted = waitingFor.length > 0 && waitingFor.every((it) => it.code === "Modified");
-  if (hasDrifted && (hasRun ?? phase !== "failed")) return "deployed, and changed on the clusters since";
+  if (hasDrifted && (hasRun ?? phase !== "failed")) return `deployed, then ${lowered(verdictWords.edited.label)}`;
   if (hasRun === true) return phase === "failed" ? "deployed, and failed since" : "deployed, but currently unhealthy";
   return phase === "failed" ? "failed" : "not deployed yet";
 }

@@ -1,8 +1,10 @@
 import { commitState } from "../message/status/status-description.ts";
 import type { Observation } from "./observation.ts";
 import { bundleCause } from "../message/sentences/cause-text.ts";
+import { lowered } from "../text/letter-case.ts";
+import { verdictWords } from "../message/sentences/verdict-words.ts";
 
-const kinds: Readonly<Record<string, string>> = { NotReady: "not ready", Modified: "modified" };
+const kinds: Readonly<Record<string, string>> = { NotReady: "not ready", Modified: lowered(verdictWords.edited.label) };
 
 /** A status text about the first trouble, such as `Time restarted, not ready: berlin: shop-web: the cause`. */
 export function troubleText(opening: string, { troubles }: Observation): string {

@@ -8,6 +8,7 @@ import { readStamp } from "../verdict/bundles/stamp.ts";
 import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";
 import { progress } from "../message/sentences/progress.ts";
 import { writeCauseFirst } from "../message/sentences/cause-first.ts";
+import { verdictWords } from "../message/sentences/verdict-words.ts";
 
 // An app's health can change without a rollout: its failure gets another cause, or it fails while Fleet cannot apply a commit.
 
@@ -25,7 +26,10 @@ export function waitText(rollout: MessageRollout, apps: NamedApps | undefined): 
 
 /** One line on a failure. `hasRun`: the failing content was deployed before. */
 export function failureText(verdict: MessageRollout, { apps, hasRun }: { apps: NamedApps | undefined; hasRun: boolean }): string {
-  return writeCauseFirst((hasRun ? degradedSentence : failureSentence)(verdict, { apps }), limits.summaryMax);
+  const sentence = (hasRun ? degradedSentence : failureSentence)(verdict, { apps });
+  const { isDrift, isOnlyModified } = verdict.failure ?? {};
+  const start = isDrift === true || (hasRun && isOnlyModified === true) ? `${verdictWords.edited.label}: ` : "";
+  return start + writeCauseFirst(sentence, limits.summaryMax - start.length);
 }
 
 /** Updates only the health in a bundle's history, while Fleet has not written the Bundle for its new commit. */

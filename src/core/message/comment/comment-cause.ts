@@ -23,7 +23,7 @@ import {
   withSeenOn,
   withoutCluster,
 } from "./row-cause.ts";
-import type { VerdictKind } from "../sentences/verdict-words.ts";
+import { type VerdictKind, verdictWords } from "../sentences/verdict-words.ts";
 import { causeMax } from "../sentences/cause-first.ts";
 
 type Rows = [CommentRow, ...CommentRow[]];
@@ -67,7 +67,7 @@ function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): 
   ].join("\n");
 }
 
-const ownFailures: ReadonlySet<VerdictKind> = new Set<VerdictKind>(["failed", "editedSince"]);
+const ownFailures: ReadonlySet<VerdictKind> = new Set<VerdictKind>(["failed", "edited"]);
 
 /** Fleet's whole message; "" if the cause says it all. */
 function wholeErrorOf(row: CommentRow): string {
@@ -106,7 +106,7 @@ export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): 
 function titleOf({ state, failed, failedNames, isDrift, hasRun }: CommentRow, where: string): string {
   if (state !== "failed") return `${hasRun === true ? "Deployed, then crashing" : "Not deployed yet"}${where}`;
   if (failed === 0) return `Fleet could not apply this commit${where}`;
-  const what = isDrift === true ? `Changed on ${clustersText(failed)}` : `${clustersText(failed)} failed`;
+  const what = isDrift === true ? verdictWords.edited.label : `${clustersText(failed)} failed`;
   return [what + where, listNames(failedNames, failed)].filter(Boolean).join(": ");
 }
 

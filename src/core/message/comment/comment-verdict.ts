@@ -147,8 +147,8 @@ function isOfChange({ state }: CommentRow): boolean {
 
 /** The number of clusters that the row's state is true of. It is 0 if Fleet cannot apply the commit. */
 function concernedCount(row: CommentRow): number {
-  const { state, isDrift, failed, ready, total } = row;
-  if (state === "failed" && isDrift !== true) return failed;
+  const { state, failed, ready, total } = row;
+  if (state === "failed") return failed;
   if (state === "deployed") return ready;
   return waitOf(row) === undefined ? total : total - ready;
 }

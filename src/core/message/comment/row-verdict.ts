@@ -6,7 +6,7 @@ import { lowered } from "../../text/letter-case.ts";
 import { appsOfRow, commitText, nameText } from "./comment-words.ts";
 import { type ShownVerdict, type VerdictKind, labelOf, verdictWords } from "../sentences/verdict-words.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
-import { appText, clustersText, enumerated, withoutFormerVersion } from "../sentences/app-words.ts";
+import { appText, enumerated, withoutFormerVersion } from "../sentences/app-words.ts";
 import { sharedWithText } from "../pull-request-view.ts";
 import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
 import { limits } from "../../limits.ts";
@@ -77,7 +77,7 @@ function successOf({ changed, previewOf, by, detail, offline, remarks }: Comment
 
 function failureOf(row: CommentRow): RowVerdict {
   const { isDrift, by, detail } = row;
-  if (isDrift === true) return { kind: "editedSince", rest: `, then changed on ${clustersText(row.failed)}` };
+  if (isDrift === true) return { kind: "edited" };
   if (by !== undefined) return { kind: "heldUp", rest: byText(row) };
   if (detail?.kind === "heldUp") return { kind: "heldUp", rest: detail.isByChange ? " by another change's failure" : "" };
   if (detail?.kind !== "standing") return { kind: "failed" };
@@ -110,7 +110,7 @@ function deployedInstead(row: CommentRow): string {
 /** The verdicts that a first line may be about, the most urgent first. Any other verdict ranks between trouble and success. */
 const byUrgency: readonly (readonly VerdictKind[])[] = [
   ["failed"],
-  ["editedSince", "heldUp", "failingSince", "heldBackByFailure", "deployedBesideFailure", ...podFaults],
+  ["edited", "heldUp", "failingSince", "heldBackByFailure", "deployedBesideFailure", ...podFaults],
   [],
   ["deployed", "deployedEarlier"],
   ["underWay", "waiting", "overtaken"],

@@ -9,6 +9,8 @@ import type { Failure } from "../../verdict/rollout.ts";
 import { type Terms, gitTerms } from "../../fleet/helm-op.ts";
 import type { Cause } from "../../released/cause.ts";
 import { clustersText } from "./app-words.ts";
+import { verdictWords } from "./verdict-words.ts";
+import { lowered } from "../../text/letter-case.ts";
 
 /** How a sentence names things. By default it speaks of a GitRepo's commits, and names Bundles. */
 export interface Naming {
@@ -53,9 +55,9 @@ export function failureCause({ kind, clusters, message }: Failure): Cause | unde
   return (kind === "cluster" ? clusters : []).map(bundleCause).find((it) => it !== undefined) ?? causeIn(errorLine(message));
 }
 
-/** `then changed on 1/40 clusters`. */
+/** `then changed outside git on 1/40 clusters`. */
 export function driftText({ clusters }: MessageRollout): string {
-  return `then changed on ${clusters.failed}/${clusters.total} clusters`;
+  return `then ${lowered(verdictWords.edited.label)} on ${clusters.failed}/${clusters.total} clusters`;
 }
 
 /** Describes the problem of a commit that was deployed before: the failure, or the clusters that are no longer ready. */

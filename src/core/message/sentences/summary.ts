@@ -13,6 +13,7 @@ import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 import { appsOf, causeBelow, statementOf, verdictIn } from "./verdict.ts";
 import type { Cause } from "../../released/cause.ts";
+import { verdictWords } from "./verdict-words.ts";
 
 /**
  * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`. A named target is added in
@@ -66,7 +67,7 @@ const sentences: Readonly<Record<Exclude<EventType, AppEvent>, (message: Message
   BundleDeployed: (it) => ({ opening: `bundle ${bundleOn(it)} runs ${shortSha(it.commit)}` }),
   BundleFailed: (it) => ({ opening: `bundle ${bundleOn(it)} failed`, ...reasonOf(it) }),
   BundleRemoved: (it) => ({ opening: `bundle ${bundleOn(it)} ${it.endsFailure === true ? "no longer fails: it " : ""}is gone` }),
-  BundleDrifted: (it) => ({ opening: `bundle ${bundleOn(it)} was modified`, ...reasonOf(it) }),
+  BundleDrifted: (it) => ({ opening: `bundle ${bundleOn(it)} ${verdictWords.edited.verb?.one}`, ...reasonOf(it) }),
   ClusterOffline: (it) => ({ opening: `offline; its agent's last check-in was on ${isoMinute(it.rollout.startedMs)}` }),
   ClusterOnline: () => ({ opening: "its agent checks in again" }),
   GitRepoUnreadable: (it) => ({
@@ -126,7 +127,7 @@ function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string
 function failed(message: Message): Sentence {
   const { rollout, commit } = message;
   const sentence = failureSentence(rollout, namingOf(message));
-  if (rollout.failure?.isDrift === true) return { opening: `${shortSha(commit)} drifted`, cause: asCause(sentence) };
+  if (rollout.failure?.isDrift === true) return { opening: shortSha(commit), cause: asCause(sentence) };
   const own = failedCommit(message);
   if (own === undefined)
     return { opening: shortSha(commit), cause: asCause(withoutBlame(message, sentence, namingOf(message).terms)) };

@@ -42,7 +42,6 @@ export const verdictWords = {
   failed: words("❌", "Failed", ["failed", "failed", "in"]),
   degraded: words("❌", "No longer healthy", ["is no longer healthy", "are no longer healthy", "in"]),
   edited: words("⚠️", "Changed outside git", ["was changed outside git", "were changed outside git", "in"]),
-  editedSince: words("⚠️", "Deployed", ["was deployed", "were deployed", "to"]),
 
   // Something else has failed, or had failed before it.
   heldUp: words("⚠️", "Held up", ["is held up", "are held up", "in"]),

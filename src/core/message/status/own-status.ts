@@ -108,7 +108,7 @@ function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   if (word === "heldUp")
     return { ...sentence, opening: `${apps} ${entry.details.apps?.listed[1] ? "were" : "was"} failing before this commit` };
   const isDrift = failure?.isOnlyModified === true && entry.ran !== undefined;
-  const verb = isDrift ? "deployed, then changed" : verdictWords.failed.verb?.one;
+  const verb = verdictWords[isDrift ? "edited" : "failed"].verb?.[isPlural(entry) ? "many" : "one"];
   const placed = withFailurePlace(sentence, entry, clusters);
   return { ...placed, opening: `${apps} ${verb}${placed.opening}${shared}` };
 }
