@@ -93,7 +93,16 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
     of({ name: "cart", version: "7" }, { name: "pay", version: "7.4", of: "redis" }),
   ),
   "✅ This pull request is deployed to dev and prod": [dev, ...prod(of({ name: "cart" }))],
-  "✅ The removal of cart is deployed to prod": prod(of({ name: "cart", isRemoved: true })),
+  "✅ cart is removed from prod": prod(of({ name: "cart", isRemoved: true })),
+  "✅ cart is no longer managed in prod": prod(of({ name: "cart", isRemoved: true, keepsResources: true })),
+  "✅ wiki and 22 more are deployed to prod, and kiosk and 2 more are removed there": prod({
+    apps: { commit, listed: [{ name: "wiki" }, { name: "kiosk", isRemoved: true }], more: 24, moreRemoved: 2 },
+  }),
+  "✅ This pull request is deployed to dev and prod, and cart is removed from prod": [
+    dev,
+    ...prod(of({ name: "cart", isRemoved: true })),
+  ],
+  "⏳ The removal of cart is on the way to prod": prod({ ...of({ name: "cart", isRemoved: true }), state: "inProgress" }),
   "✅ shop 1.4 (set in values) is deployed to prod": prod(of({ name: "shop", version: "1.4", isSetInValues: true })),
   "✅ shop is deployed to prod, after #7": prod({ by: "#7", commit: other }),
   "✅ shop 2.4.1 was deployed to prod; changed since by #9": prod({ remarks: { changedSince: "#9" } }),

@@ -36,12 +36,7 @@ export function namedApps(naming: Naming): NamedApps {
   const bundles = isOfSole ? present : withoutParents(naming, moved);
   const count = naming.count - naming.bundles.length + bundles.length;
   const isOneApp = apps.isOneApp && !bundles.some(apps.isUnmade);
-  const named = isOneApp
-    ? []
-    : bundles
-        .toSorted()
-        .slice(0, naming.listedMax ?? limits.namesInDescriptionMax)
-        .map((it) => ofBundle(it, naming, moved));
+  const { named, moreRemoved } = isOneApp ? { named: [], moreRemoved: 0 } : firstApps(bundles, naming, moved);
   const [sole] = isOneApp && present.length === 1 ? present : [];
   const whole = sole === undefined ? { name: apps.whole.name, bundle: wholeGitRepo } : { ...apps.nameOf(sole), bundle: sole };
   const clusters = clusterNames(rollout, named.length === 0 ? present : bundles);
@@ -49,9 +44,24 @@ export function namedApps(naming: Naming): NamedApps {
     commit: key.commit,
     listed: named.length === 0 ? [withVersion(whole, isOneApp ? versionsOf() : [], moved)] : distinct(named),
     ...(named.length > 0 && count > named.length && { more: count - named.length }),
+    ...(moreRemoved > 0 && { moreRemoved }),
     ...(apps.whole.stage && { stage: apps.whole.stage }),
     ...clusterFields(clusters),
   };
+}
+
+/** The first few apps that stay, and the first few that are removed. A removal can lose data, so it is never only counted. */
+function firstApps(bundles: readonly string[], naming: Naming, moved: readonly BundleChange[]) {
+  const { listedMax = limits.namesInDescriptionMax, apps } = naming;
+  const { gone = [], present = [] } = Object.groupBy(bundles.toSorted(), (it) => (isRemoved(it, naming) ? "gone" : "present"));
+  const keyOf = ({ name, stage }: AppName) => `${name} ${stage}`;
+  // After a move of its folder, an app has a removed bundle and a new one.
+  const staying = new Set(gone.length === 0 ? [] : present.map((it) => keyOf(apps.nameOf(it))));
+  const removed = gone.map((it) => ofBundle(it, naming, moved));
+  const { real = [], renamed = [] } = Object.groupBy(removed, (it) => (staying.has(keyOf(it)) ? "renamed" : "real"));
+  const kept = present.slice(0, listedMax).map((it) => ofBundle(it, naming, moved));
+  const twins = renamed.filter((app) => kept.some((it) => keyOf(it) === keyOf(app)));
+  return { named: [...kept, ...twins, ...real.slice(0, listedMax)], moreRemoved: Math.max(0, real.length - listedMax) };
 }
 
 function changedOrAdded(changes: Changes | undefined): readonly BundleChange[] {
@@ -68,14 +78,24 @@ function ofBundle(bundle: string, naming: Naming, moved: readonly BundleChange[]
   const found = rollout.targetBundles?.byName.get(bundle);
   const former = found ? undefined : (formerNameOf?.(bundle) ?? changes?.removed.find((it) => it.name === bundle)?.app);
   const app = { ...apps.nameOf(bundle, former), bundle };
+  const keepsResources = changes?.removed.find((it) => it.name === bundle)?.keepsResources;
+  if (isRemoved(bundle, naming)) return { ...app, isRemoved: true, ...(keepsResources && { keepsResources }) };
+  if (found === undefined || !found.isKnown || !found.isOnTarget) return app;
+  return withVersion(
+    app,
+    versionsOf(found.facts),
+    moved.filter((it) => it.name === bundle),
+  );
+}
+
+function isRemoved(bundle: string, { rollout, changes }: Naming): boolean {
+  const found = rollout.targetBundles?.byName.get(bundle);
   // A failed Job has made no Bundle of a new folder.
   const isUnmade = found === undefined && !rollout.applied;
   // If no cluster matches the GitRepo, its bundles are on none, although no change has removed them.
   const isUnmatched = found !== undefined && rollout.clusters.total === 0 && rollout.phase === "deploying";
-  if ((isUnmade || isUnmatched) && changes?.removed.some((it) => it.name === bundle) !== true) return app;
-  if (found === undefined || (found.isKnown && !found.isOnTarget)) return { ...app, isRemoved: true };
-  const own = moved.filter((it) => it.name === bundle);
-  return withVersion(app, found.isKnown ? versionsOf(found.facts) : [], own);
+  if ((isUnmade || isUnmatched) && changes?.removed.some((it) => it.name === bundle) !== true) return false;
+  return found === undefined || (found.isKnown && !found.isOnTarget);
 }
 
 /** Lists each app once. An app can have a bundle for each cluster, or a removed and a new bundle after its folder was moved. */

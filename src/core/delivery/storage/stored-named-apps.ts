@@ -43,6 +43,7 @@ const namedApp = z.object({
   bundle: text.optional(),
   ...version,
   isRemoved: z.literal(true).optional(),
+  keepsResources: z.literal(true).optional(),
   on: namedPlaces.optional(),
   byStage: z.array(z.object({ stages: texts, ...version })).optional(),
 } satisfies Shape<NamedApp>);
@@ -51,6 +52,7 @@ export const storedApps = z.object({
   commit: text,
   listed: z.array(namedApp).min(1),
   more: number.optional(),
+  moreRemoved: number.optional(),
   stage: text.optional(),
   on: namedPlaces.optional(),
   cluster: text.optional(),

@@ -4,20 +4,19 @@ import { cut } from "../../text/cut.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
 import {
   type AppsInStage,
-  type Statement,
   appText,
   clustersText,
   enumerated,
   namedClusters,
   placeNames,
-  statementText,
   withoutVersion,
 } from "../sentences/app-words.ts";
 import { type CommentRow, shownApps, waitOf } from "./comment-row.ts";
-import { appsOfRow, hasOneOwner, rowNaming } from "./comment-words.ts";
+import { type RowNaming, appsOfRow, hasOneOwner, rowNaming, stageNaming } from "./comment-words.ts";
 import { type VerdictKind, labelOf, verdictWords } from "../sentences/verdict-words.ts";
 import { lowered } from "../../text/letter-case.ts";
 import { companyText, rowVerdict, urgencyOf } from "./row-verdict.ts";
+import { type Statement, statementText } from "../sentences/statement.ts";
 
 /** What one row would say in the first line. */
 interface Clause extends AppsInStage {
@@ -90,7 +89,7 @@ interface Placing {
  */
 function statementOf(leading: readonly Clause[], all: readonly Clause[]): Statement {
   const [first] = leading as [Clause];
-  const { kind, row, more } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
+  const { kind, row, more, moreRemoved } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
   const prefix = row.previewOf !== undefined ? "The preview of " : isOfChange(row) ? "This change of " : "";
   for (const shown of [(app: NamedApp) => app, withoutVersion])
     for (const { placesOf, isOnClusters } of placings(leading, all)) {
@@ -99,9 +98,23 @@ function statementOf(leading: readonly Clause[], all: readonly Clause[]): Statem
       const places = [...new Set(leading.flatMap(placesOf))];
       const pairs = leading.flatMap((it) => it.apps.flatMap((app) => placesOf(it).map((one) => `${textOf(app)}\n${one}`)));
       if (new Set(pairs).size === apps.length * places.length && leading.every((it) => it.more === more))
-        return { prefix, apps, more, kind, places: places.filter(Boolean), isOnClusters };
+        return { prefix, apps, more, moreRemoved, kind, places: places.filter(Boolean), isOnClusters };
     }
-  return { apps: [{ name: "This pull request" }], more: 0, kind, places: leading.map((it) => it.name), isOnClusters: false };
+  const nameOf = stageNaming(all.map((it) => it.row));
+  const apps = [{ name: "This pull request" }, ...(prefix === "" && isSuccess(first) ? removedApps(leading, nameOf) : [])];
+  return { apps, more: 0, kind, places: leading.map((it) => nameOf(it.row)), isOnClusters: false };
+}
+
+/** The removed apps of rows that have different apps, each with its own places. */
+function removedApps(leading: readonly Clause[], nameOf: RowNaming): readonly NamedApp[] {
+  const found = leading.flatMap(({ row, apps, on }) =>
+    apps
+      .filter((it) => it.isRemoved)
+      .map((app) => ({ app, place: app.stage ?? (on ? enumerated(placeNames(on)) : nameOf(row)) })),
+  );
+  return [...Map.groupBy(found, (it) => it.app.name).values()].flatMap((same) =>
+    same.slice(0, 1).map(({ app }) => ({ ...app, stage: enumerated([...new Set(same.map((it) => it.place))]) })),
+  );
 }
 
 /** The ways to say where the rows are, the best first: by stage, or if there is none, by the names or the number of clusters. */

@@ -6,12 +6,13 @@ import { lowered } from "../../text/letter-case.ts";
 import { appsOfRow, commitText, nameText } from "./comment-words.ts";
 import { type ShownVerdict, type VerdictKind, labelOf, verdictWords } from "../sentences/verdict-words.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
-import { appText, enumerated, withoutFormerVersion } from "../sentences/app-words.ts";
+import { withoutFormerVersion } from "../sentences/app-words.ts";
 import { sharedWithText } from "../pull-request-view.ts";
 import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
 import { limits } from "../../limits.ts";
 import { offlineText } from "../sentences/progress.ts";
 import { writeCauseFirst } from "../sentences/cause-first.ts";
+import { statementText } from "../sentences/statement.ts";
 
 /** `✅ Deployed`, in Markdown, with all that the row waits for. Templates get this. */
 export function stateLabel(row: CommentRow): string {
@@ -99,12 +100,12 @@ function byText({ by }: CommentRow): string {
 
 /** What runs in place of a replaced change: `cart 2.0.0 is deployed`. If a version is not known, the commit is named instead. */
 function deployedInstead(row: CommentRow): string {
-  const { apps, more } = appsOfRow(row);
-  const { one, many } = verdictWords.deployed.verb ?? {};
+  const { apps, more, moreRemoved } = appsOfRow(row);
   const isKnown = (it: NamedApp) => it.isRemoved === true || (it.version ?? it.byStage) !== undefined;
-  if (row.apps?.commit !== row.commit || !apps.every(isKnown)) return `${commitText(row.commit)} ${one}`;
-  const subjects = apps.map((it) => appText(withoutFormerVersion(it)));
-  return escapeMarkdown(`${enumerated(subjects, more)} ${subjects.length + more > 1 ? many : one}`);
+  if (row.apps?.commit !== row.commit || !apps.every(isKnown))
+    return `${commitText(row.commit)} ${verdictWords.deployed.verb?.one}`;
+  const said = { apps: apps.map(withoutFormerVersion), more, moreRemoved, places: [], isOnClusters: false };
+  return escapeMarkdown(statementText({ ...said, kind: "deployed" }));
 }
 
 /** The verdicts that a first line may be about, the most urgent first. Any other verdict ranks between trouble and success. */

@@ -6,8 +6,6 @@ import type { MovedFolder } from "../../pull-requests/folders.ts";
 import type { NamedApp, NamedApps, NamedPlaces, StageVersion } from "../../verdict/bundles/named-apps.ts";
 import { cut } from "../../text/cut.ts";
 import { oneLine } from "../../text/one-line.ts";
-import { type VerdictKind, verdictWords } from "./verdict-words.ts";
-import { capitalised } from "../../text/letter-case.ts";
 
 // The words for apps and stages that the first lines of a comment and of a chat message share. All are plain text.
 
@@ -24,6 +22,7 @@ export interface AppsInStage {
   /** An app has its own `stage` only if the apps are not all in one stage. */
   readonly apps: readonly NamedApp[];
   readonly more: number;
+  readonly moreRemoved?: number | undefined;
   /** The stage or target that all the apps share; "" if none is known. */
   readonly stage: string;
   /** Where all the apps are, if `stage` does not say that: the stages of their clusters, or the clusters that were changed. */
@@ -32,6 +31,10 @@ export interface AppsInStage {
 
 /** The apps of a first line, and the stage that it says once for all of them. */
 export function appsInStage(deployed: Deployed): AppsInStage {
+  return { ...withSharedStage(deployed), moreRemoved: deployed.apps?.moreRemoved };
+}
+
+function withSharedStage(deployed: Deployed): AppsInStage {
   const { whole, target, apps: { more = 0, stage: ofAll = whole.stage, on: anywhere } = {} } = deployed;
   const { listed: apps, on } = withOwnPlaces({ listed: listedIn(deployed), on: anywhere });
   if (anywhere !== undefined) return { apps, more, stage: "", on };
@@ -85,9 +88,14 @@ export function stageVersionsText(byStage: readonly StageVersion[]): string {
   return texts.join(", ") + (byStage.some((it) => it.isSetInValues) ? ", set in values" : "");
 }
 
-export function withoutVersion({ name, stage, bundle, isRemoved, on }: NamedApp): NamedApp {
+export function withoutVersion({ name, stage, bundle, isRemoved, keepsResources, on }: NamedApp): NamedApp {
   const place = { ...(stage && { stage }), ...(on && { on }) };
-  return { name, ...place, ...(bundle !== undefined && { bundle }), ...(isRemoved && { isRemoved }) };
+  return {
+    name,
+    ...place,
+    ...(bundle !== undefined && { bundle }),
+    ...(isRemoved && { isRemoved, ...(keepsResources && { keepsResources }) }),
+  };
 }
 
 export function withoutFormerVersion({ before: _before, byStage, ...app }: NamedApp): NamedApp {
@@ -114,36 +122,11 @@ export function clustersText(count: number, total = count): string {
   return `${count === total ? "" : `${count} of `}${total} ${total === 1 ? "cluster" : "clusters"}`;
 }
 
-export interface Statement {
-  /** Words before the apps, such as `The preview of `. With a prefix, the verb stays in the singular. */
-  readonly prefix?: string;
-  readonly apps: readonly NamedApp[];
-  readonly more: number;
-  readonly kind: VerdictKind;
-  readonly places: readonly string[];
-  /** True if the places are clusters, and not stages. */
-  readonly isOnClusters: boolean;
-}
-
-/** `shop 2.4.1 is deployed to dev and test`. */
-export function statementText({ prefix = "", apps, more, kind, places, isOnClusters }: Statement): string {
-  const { one = "", many = "", preposition = "in" } = verdictWords[kind].verb ?? {};
-  const subject = prefix === "" ? subjectText(apps, more) : prefix + enumerated(apps.map(appText), more);
-  const where = `${isOnClusters && preposition === "in" ? "on" : preposition} ${enumerated(places.map(shortText))}`;
-  return [subject, prefix === "" && apps.length + more > 1 ? many : one, places.length > 0 && where].filter(Boolean).join(" ");
-}
-
-/** The apps at the start of a sentence. An app's name keeps its small first letter. */
-export function subjectText(apps: readonly NamedApp[], more: number): string {
-  const text = enumerated(apps.map(appText), more);
-  return apps[0]?.isRemoved === true ? capitalised(text) : text;
-}
-
 /** Explains why an app was uninstalled. A move out of the GitRepo's `paths` looks harmless in a diff. */
 export function movedOutText({ from, to }: MovedFolder, gitRepo: string): string {
   return `Its folder moved from ${shortText(from)} to ${shortText(to)}, which is outside the paths of the GitRepo ${gitRepo}`;
 }
 
-function shortText(text: string): string {
+export function shortText(text: string): string {
   return cut(oneLine(text), limits.nameInTextMax);
 }

@@ -67,6 +67,7 @@ export const verdictWords = {
 
   // The app is no longer there.
   removed: words("🗑️", "Removed", ["was removed", "were removed", "from"]),
+  removedByChange: words("✅", "Removed", ["is removed", "are removed", "from"]),
   removedInPart: words("⚠️", "Removed", ["was removed", "were removed", "from"]),
   movedOut: words("⚠️", "Uninstalled", ["was uninstalled", "were uninstalled", "from"]),
   kept: words("⚠️", "No longer managed"),

@@ -8,7 +8,6 @@ import {
   enumerated,
   namedClusters,
   placeNames,
-  statementText,
   withoutFormerVersion,
   withoutVersion,
 } from "./app-words.ts";
@@ -24,6 +23,7 @@ import { termsOf } from "../../fleet/helm-op.ts";
 import { wholeGitRepo } from "../../verdict/blanks.ts";
 import { limits } from "../../limits.ts";
 import { writeCauseFirst } from "./cause-first.ts";
+import { statementText } from "./statement.ts";
 
 /** What a first line says of its apps. */
 export interface AppVerdict extends ShownVerdict {
@@ -182,14 +182,17 @@ export function causeBelow(message: Message, said: AppVerdict & AppsInStage): st
   return writeCauseFirst(sentence, limits.summaryMax, said.stage === "" ? placesOf(message, said) : []);
 }
 
-function placesOf(message: Message, { count, stage, on }: AppVerdict & AppsInStage): readonly string[] {
+function placesOf(message: Message, { kind, count, stage, on }: AppVerdict & AppsInStage): readonly string[] {
   if (on !== undefined) return placeNames(on);
+  // Nothing shows any more which clusters a removed app had, unless its GitRepo has only one.
+  const isRemoval = kind === "uninstalled" || kind === "unmanaged";
+  if (isRemoval && stage === "") return [message.apps?.cluster ?? `the clusters of ${message.gitRepo.name}`];
   const hasOwnPlaces = message.apps?.on !== undefined;
   return stage === "" ? clustersIn(message, hasOwnPlaces ? 0 : count) : [stage];
 }
 
 function wholeStatementOf(message: Message, said: AppVerdict & AppsInStage): string {
-  const { prefix = "", kind, apps, more, stage, on } = said;
+  const { prefix = "", kind, apps, more, moreRemoved, stage, on } = said;
   const places = placesOf(message, said);
   // The version that runs again after a rollback must not read as the one that was rolled back.
   const isBack = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
@@ -197,7 +200,15 @@ function wholeStatementOf(message: Message, said: AppVerdict & AppsInStage): str
     if (isBack(it)) return withoutVersion({ ...it, isRemoved: undefined });
     return isLaterTrouble(message) ? withoutFormerVersion(it) : it;
   });
-  return statementText({ prefix, apps: shown, more, kind, places, isOnClusters: stage === "" && !on?.stages.length });
+  return statementText({
+    prefix,
+    apps: shown,
+    more,
+    moreRemoved,
+    kind,
+    places,
+    isOnClusters: stage === "" && !on?.stages.length,
+  });
 }
 
 /** The clusters by their names if they are few, and else by their number. */

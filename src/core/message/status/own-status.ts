@@ -15,6 +15,7 @@ import { type CommitState, commitState, leftStatus, lostLinesStatus } from "./st
 import { capitalised, lowered } from "../../text/letter-case.ts";
 import { verdictWords } from "../sentences/verdict-words.ts";
 import { unseen } from "../sentences/cause-text.ts";
+import { statementText } from "../sentences/statement.ts";
 // The texts of a status that is about the apps of one landing. They follow the landing's entry in the ledger, as a comment does.
 
 /** What an entry's status needs to know about the current rollout. */
@@ -65,12 +66,38 @@ function successText(entry: Entry): string {
   const start = word === "changed" ? `${verdictWords.replaced.label}${by === undefined ? "" : ` by ${namesText(by)}`}; ` : "";
   const onlyCluster = total === 1 && ready === 1 ? (entry.details.apps?.cluster ?? "") : "";
   const [places, counts] = [placesText(entry) || cut(onlyCluster, placesMax), `${ready}/${total} clusters`];
+  const tail = `${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
   const { label, verb } = verdictWords.deployed;
   const deployed = places === "" ? lowered(label) : verb?.[isPlural(entry) ? "many" : "one"];
   const where = places === "" ? counts : `${places}${ready < total ? ` (${counts})` : ""}`;
-  const end = ` ${deployed} to ${where}${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
+  const end = ` ${deployed} to ${where}${tail}`;
+  if (entry.details.apps?.listed.some((it) => it.isRemoved) === true)
+    return (
+      start +
+      withRemovalText(entry.details.apps, {
+        commit: entry.state.commit,
+        where,
+        max: limits.statusDescriptionMax - lengthOf(start + tail),
+      }) +
+      tail
+    );
   const apps = appsText(entry, { commit: entry.state.commit, max: limits.statusDescriptionMax - lengthOf(start + end) });
   return apps === "" ? start + (start === "" ? capitalised(end.trimStart()) : end.trimStart()) : start + apps + end;
+}
+
+/** `wiki 2.2.0 is deployed to prod, and kiosk is removed there`. To fit, it loses its versions, and then all but two names. */
+function withRemovalText(apps: NamedApps, { commit, where, max }: { commit: string; where: string; max: number }): string {
+  const [{ listed }, { more = 0, moreRemoved = 0 }] = [withOwnPlaces(apps), apps];
+  const names = listed.map(withoutVersion);
+  const few = [names.find((it) => !it.isRemoved), names.find((it) => it.isRemoved)].filter((it) => it !== undefined);
+  const removedCount = names.filter((it) => it.isRemoved).length;
+  const forms = [
+    { apps: apps.commit === commit ? listed.map(withoutFormerVersion) : names, more, moreRemoved },
+    { apps: names, more, moreRemoved },
+    { apps: few, more: more + names.length - few.length, moreRemoved: moreRemoved + removedCount - 1 },
+  ];
+  const texts = forms.map((it) => statementText({ ...it, kind: "deployed", places: [where], isOnClusters: false }));
+  return texts.find((it) => lengthOf(it) <= max) ?? texts.at(-1) ?? "";
 }
 
 /** The apps' names get only this many code points, because an error needs most of a description. */

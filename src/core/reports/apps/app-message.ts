@@ -44,7 +44,7 @@ export function appMessage(changes: readonly AppChange[], { base, pass, rule }: 
     ...base,
     event: first.event,
     rollout: shown?.rollout ?? { ...base.rollout, phase: "removed" },
-    apps: { ...(shown?.apps ?? plainApps(changes, base)), stage },
+    apps: { ...(shown?.apps ?? plainApps(changes, base)), ...(first.event === "AppRemoved" && onlyClusterOf(pass)), stage },
     appNews: {
       alertKey: "",
       listed: identities,
@@ -112,6 +112,12 @@ function landingsOf(
       .slice(-limits.namesInDescriptionMax)
       .map((commit) => ({ commit, ...reportedText(knowledge.commitText?.(commit) ?? { firstLine: "", author: "" }) })),
   };
+}
+
+function onlyClusterOf(pass: AppPass | undefined): Pick<NamedApps, "cluster"> {
+  const bundles = pass?.rollout.clusters.total === 1 ? [...pass.targetBundles.byName.values()] : [];
+  const [cluster] = bundles.find((it) => it.isOnTarget)?.clusters() ?? [];
+  return cluster === undefined ? {} : { cluster: cluster.name };
 }
 
 /** Names apps without their versions. */

@@ -9,6 +9,8 @@ export interface NamedApps {
   readonly listed: readonly NamedApp[];
   /** The number of further apps. */
   readonly more?: number | undefined;
+  /** How many of the further apps are removed. If any app is removed, `listed` has one. */
+  readonly moreRemoved?: number | undefined;
   /** The stage of the apps' GitRepo, if the GitRepo names a stage. */
   readonly stage?: string | undefined;
   /** The stages or clusters that the message concerns. Absent if it is about all clusters, and none of them gives a stage. */
@@ -44,6 +46,8 @@ export interface NamedApp extends AppName {
   /** See `Version.isSetInValues`. */
   readonly isSetInValues?: true | undefined;
   readonly isRemoved?: true | undefined;
+  /** Only with `isRemoved`: see `BundleChange.keepsResources`. */
+  readonly keepsResources?: true | undefined;
   /** Set if it differs from `NamedApps.on`. */
   readonly on?: NamedPlaces | undefined;
   /** Set in place of `version` if the stages have different versions. */

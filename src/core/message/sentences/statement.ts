@@ -1,0 +1,71 @@
+import { type VerdictKind, verdictWords } from "./verdict-words.ts";
+import { appText, enumerated, shortText } from "./app-words.ts";
+import { capitalised } from "../../text/letter-case.ts";
+import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
+
+/** What a first line says: of which apps, what, and where. */
+export interface Statement {
+  /** Words before the apps, such as `The preview of `. With a prefix, the verb stays in the singular. */
+  readonly prefix?: string;
+  readonly apps: readonly NamedApp[];
+  /** See `NamedApps.more` and `moreRemoved`. */
+  readonly more: number;
+  readonly moreRemoved?: number | undefined;
+  readonly kind: VerdictKind;
+  readonly places: readonly string[];
+  /** True if the places are clusters, and not stages. */
+  readonly isOnClusters: boolean;
+}
+
+/** `shop 2.4.1 is deployed to dev and test`, or `wiki is deployed to prod, and kiosk is removed there`. */
+export function statementText(statement: Statement): string {
+  const [first = statement, ...others] = clausesOf(statement);
+  return [clauseText(withPlaceOfApp(first)), ...others.map(withPlaceOfApp).map((it) => furtherText(it, statement))].join(
+    ", and ",
+  );
+}
+
+/** The places are said once. */
+function furtherText(clause: Statement, { places }: Statement): string {
+  return clause.places === places && places.length > 0 ? `${clauseText({ ...clause, places: [] })} there` : clauseText(clause);
+}
+
+/** Removed apps that all have the same place of their own are removed from that place, and not from all of the statement's. */
+function withPlaceOfApp(clause: Statement): Statement {
+  const { kind, apps } = clause;
+  const [stage, ...others] = new Set(apps.map((it) => it.stage));
+  if ((kind !== "removedByChange" && kind !== "unmanaged") || stage === undefined) return clause;
+  if (others.length > 0) return { ...clause, places: [] };
+  return { ...clause, apps: apps.map((it) => ({ ...it, stage: undefined })), places: [stage], isOnClusters: false };
+}
+
+/** A success says of a removed app that it is removed. Any other verdict is about "the removal of" the app. */
+function clausesOf(statement: Statement): readonly Statement[] {
+  const { prefix = "", apps, more, moreRemoved = 0, kind } = statement;
+  if (prefix !== "" || (kind !== "deployed" && kind !== "deployedEarlier")) return [statement];
+  const {
+    staying = [],
+    removed = [],
+    unmanaged = [],
+  } = Object.groupBy(apps, (it) => {
+    if (it.isRemoved !== true) return "staying";
+    return it.keepsResources === true ? "unmanaged" : "removed";
+  });
+  const plain = (some: readonly NamedApp[]) => some.map((it) => ({ ...it, isRemoved: undefined }));
+  const uncounted = staying.length > 0 ? moreRemoved : more;
+  const clauses: readonly Statement[] = [
+    { ...statement, apps: staying, more: more - uncounted },
+    { ...statement, apps: plain(removed), more: uncounted, kind: "removedByChange" },
+    { ...statement, apps: plain(unmanaged), more: removed.length > 0 ? 0 : uncounted, kind: "unmanaged" },
+  ];
+  return clauses.filter((it) => it.apps.length > 0);
+}
+
+function clauseText({ prefix = "", apps, more, kind, places, isOnClusters }: Statement): string {
+  const { one = "", many = "", preposition = "in" } = verdictWords[kind].verb ?? {};
+  const listed = prefix + enumerated(apps.map(appText), more);
+  // An app's name keeps its small first letter.
+  const subject = apps[0]?.isRemoved === true ? capitalised(listed) : listed;
+  const where = `${isOnClusters && preposition === "in" ? "on" : preposition} ${enumerated(places.map(shortText))}`;
+  return [subject, prefix === "" && apps.length + more > 1 ? many : one, places.length > 0 && where].filter(Boolean).join(" ");
+}
