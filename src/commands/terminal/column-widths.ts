@@ -1,7 +1,8 @@
-/** Names lose their middle, and texts their end. No other cell is ever cut: it moves below its row instead. */
+/** Names lose their middle, and texts and versions their end. No other cell is ever cut: it moves below its row instead. */
 export const nameColumns: ReadonlySet<string> = new Set(["NAMESPACE", "APP", "GITREPO", "STAGE", "TARGET", "FROM"]);
 export const textColumns: ReadonlySet<string> = new Set(["AUTHOR", "TITLE"]);
 
+export const versionColumn = "VERSION";
 /** Its sentences go on in the next line, so it must be the last column. */
 export const wrappedColumn = "DETAIL";
 
@@ -27,7 +28,7 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
     RUNS: 0,
     BRINGS: 0,
   },
-  { TITLE: 0, DETAIL: 0, APP: 16, SINCE: 0, VERSION: 9, STATE: 9 },
+  { TITLE: 0, DETAIL: 0, APP: 16, SINCE: 0, VERSION: 14, STATE: 9 },
   { NAMESPACE: 9, FROM: 10, GITREPO: 10, STAGE: 8, TARGET: 8, APP: 10 },
   {
     COMMIT: 0,
@@ -47,7 +48,7 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
 
 /** Whether the cells of this column can be made to fit any width. */
 export function isElastic(name: string): boolean {
-  return nameColumns.has(name) || textColumns.has(name) || name === wrappedColumn;
+  return nameColumns.has(name) || textColumns.has(name) || name === wrappedColumn || name === versionColumn;
 }
 
 export function totalOf(widths: ReadonlyMap<string, number>): number {

@@ -1,6 +1,16 @@
 import { oneLine } from "../../core/text/one-line.ts";
-import { columnWidths, gap, isElastic, minorColumns, nameColumns, textColumns, wrappedColumn } from "./column-widths.ts";
+import {
+  columnWidths,
+  gap,
+  isElastic,
+  minorColumns,
+  nameColumns,
+  textColumns,
+  versionColumn,
+  wrappedColumn,
+} from "./column-widths.ts";
 import { cutEnd, cutNames, widthOf, wrap } from "./width.ts";
+import { cutVersion } from "../../core/text/short-version.ts";
 
 export interface Row {
   /** The cells by the names of their columns. */
@@ -68,6 +78,7 @@ function columnOf(name: string, rows: readonly Cells[], width: number) {
   const shortNames = nameColumns.has(name) ? cutNames(whole, width) : undefined;
   const shortened = (text: string) => {
     if (name === wrappedColumn) return wrap(cutEnd(text, noteMax), width).join("\n");
+    if (name === versionColumn) return cutVersion(text, width);
     return shortNames?.get(text) ?? (textColumns.has(name) ? cutEnd(text, width) : moved);
   };
   const texts = whole.map((it) => (widthOf(it) <= width ? it : shortened(it)));

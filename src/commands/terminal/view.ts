@@ -5,6 +5,7 @@ import { versionText } from "../../core/history/recognised.ts";
 import type { Recognised, RolloutHistory } from "../../core/history/rollout-history.ts";
 import { cut } from "../../core/text/cut.ts";
 import { duration } from "../explain/duration.ts";
+import { withShortSha } from "../../core/text/short-version.ts";
 
 /** How an answer is shown. */
 export interface View {
@@ -60,5 +61,5 @@ export function versionsText({ versions = [] }: Recognised = {}): string {
 export function versionCell(app: string, known: Recognised | undefined, { width }: View): string {
   if (width === Infinity) return versionsText(known);
   const shown = appVersionOf(objectNameOf(app), known?.versions);
-  return shown === undefined ? "" : `${shown.of ?? ""} ${shown.version}${valuesRemark(shown)}`.trimStart();
+  return shown === undefined ? "" : `${shown.of ?? ""} ${withShortSha(shown.version)}${valuesRemark(shown)}`.trimStart();
 }

@@ -7,7 +7,7 @@ import type { NamedApp, NamedApps } from "../verdict/bundles/named-apps.ts";
 import type { BundleFacts, Rollout } from "../verdict/rollout.ts";
 import type { AppsOn } from "./apps-on.ts";
 import { failureOf } from "./health.ts";
-import { leadingVersionOf, ownerOf, withOwner } from "./version.ts";
+import { leadingVersionOf, namedLikeApp, ownerOf, withOwner } from "./version.ts";
 import { wholeGitRepo } from "../verdict/blanks.ts";
 
 interface Naming {
@@ -142,7 +142,10 @@ function withVersion(app: NamedApp, versions: readonly Version[], changes: reado
   // Only a version that replaced another counts. All versions of a new app are new, so none of them stands out.
   const component = versions.find((it) => moveTo(it)?.before && ownerOf(app.name, it) !== "");
   const isOwnNews = leading !== undefined && (leading.kind === "pin" || moveTo(leading) !== undefined);
-  const chosen = isOwnNews ? leading : (component ?? leading);
+  // The only image that git shows may be that of a helper, such as a nightly Job. Its number says nothing of a change that left it.
+  const isApps =
+    leading !== undefined && (leading.kind === "chart" || leading.name === "" || namedLikeApp(app.name, [leading]).length > 0);
+  const chosen = isOwnNews ? leading : (component ?? (isApps ? leading : undefined));
   const shown = chosen && withOwner(app.name, chosen, versions);
   const before = chosen && moveTo(chosen)?.before;
   return shown === undefined ? app : { ...app, ...shown, ...(before && { before }) };

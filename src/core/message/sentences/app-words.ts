@@ -6,6 +6,7 @@ import type { MovedFolder } from "../../pull-requests/folders.ts";
 import type { NamedApp, NamedApps, NamedPlaces, StageVersion } from "../../verdict/bundles/named-apps.ts";
 import { cut } from "../../text/cut.ts";
 import { oneLine } from "../../text/one-line.ts";
+import { cutVersion, withShortSha } from "../../text/short-version.ts";
 
 // The words for apps and stages that the first lines of a comment and of a chat message share. All are plain text.
 
@@ -77,9 +78,10 @@ export function appText(app: NamedApp): string {
   const { name, version, of, isRemoved } = app;
   const inStage = app.stage ? ` in ${shortText(app.stage)}` : "";
   if (isRemoved === true) return `the removal of ${shortText(name)}${inStage}`;
-  if (app.byStage !== undefined) return `${shortText(name)} (${stageVersionsText(app.byStage)})${inStage}`;
+  if (app.byStage !== undefined) return `${shortText(name)} (${withShortSha(stageVersionsText(app.byStage))})${inStage}`;
   if (version === undefined) return shortText(name) + inStage;
-  return `${shortText(name)} ${of === undefined ? versionText(app) : `(${versionText(app)})`}${valuesRemark(app)}${inStage}`;
+  const shown = withShortSha(versionText(app));
+  return `${shortText(name)} ${of === undefined ? shown : `(${shown})`}${valuesRemark(app)}${inStage}`;
 }
 
 /** `1.2 in dev, 1.1 in test and prod`. */
@@ -100,6 +102,15 @@ export function withoutVersion({ name, stage, bundle, isRemoved, keepsResources,
 
 export function withoutFormerVersion({ before: _before, byStage, ...app }: NamedApp): NamedApp {
   return byStage === undefined ? app : { ...app, byStage: byStage.map(({ before: _former, ...it }) => it) };
+}
+
+/** Long enough for `0.4.1-rc.121…`. */
+const shortVersionMax = 15;
+
+/** The app with only the start of its new version, for a line that has no room for more. */
+export function withShortVersion(whole: NamedApp): NamedApp {
+  const app = withoutFormerVersion(whole);
+  return app.version === undefined ? app : { ...app, version: cutVersion(app.version.split("@")[0] ?? "", shortVersionMax) };
 }
 
 export function versionText({ version = "", before, of }: Omit<StageVersion, "stages">): string {

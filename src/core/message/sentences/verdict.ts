@@ -8,6 +8,7 @@ import {
   enumerated,
   namedClusters,
   placeNames,
+  withShortVersion,
   withoutFormerVersion,
   withoutVersion,
 } from "./app-words.ts";
@@ -160,13 +161,14 @@ const statementMax = 200;
 const shortNameMax = 30;
 
 /**
- * `shop 2.4.0 → 2.4.1 is deployed to prod`. A long statement loses its versions, and then the ends of the apps' names. The
- * statement is not cut at its end, because the end says what has happened, and where.
+ * `shop 2.4.0 → 2.4.1 is deployed to prod`. A long statement loses its former versions, then the ends of the new ones, then
+ * those too, and at last the ends of the apps' names. The statement is not cut at its end, because the end says what has happened, and where.
  */
 export function statementOf(message: Message, said: AppVerdict & AppsInStage): string {
   const fits = (statement: string) => statement.length + (said.rest ?? "").length <= statementMax;
-  const whole = wholeStatementOf(message, said);
-  if (fits(whole)) return whole;
+  const withVersions = [said.apps, said.apps.map(withoutFormerVersion), said.apps.map(withShortVersion)];
+  const fitting = withVersions.map((it) => wholeStatementOf(message, { ...said, apps: it })).find(fits);
+  if (fitting !== undefined) return fitting;
   const apps = said.apps.map(withoutVersion);
   const bare = wholeStatementOf(message, { ...said, apps });
   if (fits(bare) || apps.length === 1) return bare;

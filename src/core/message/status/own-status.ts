@@ -4,7 +4,15 @@ import type { EntryState } from "../../pull-requests/entry-state.ts";
 import { isOpen, isGreen } from "../../pull-requests/ledger.ts";
 import { cut, lengthOf } from "../../text/cut.ts";
 import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
-import { appText, enumerated, placeNames, withOwnPlaces, withoutFormerVersion, withoutVersion } from "../sentences/app-words.ts";
+import {
+  appText,
+  enumerated,
+  placeNames,
+  withOwnPlaces,
+  withShortVersion,
+  withoutFormerVersion,
+  withoutVersion,
+} from "../sentences/app-words.ts";
 import { failureSentence } from "../sentences/failure-sentence.ts";
 import type { MessageRollout, OwnStatus } from "../message.ts";
 import { listNames, shortSha } from "../sentences/names.ts";
@@ -164,6 +172,7 @@ function appsText({ details: { apps } }: Entry, { commit, max }: { readonly comm
   const forms = [
     ...everyName,
     enumerated(versions, more),
+    enumerated(apps.commit === commit ? listed.map((it) => appText(withShortVersion(it))) : names, more),
     enumerated(names, more),
     enumerated(names.slice(0, 1), more + names.length - 1),
   ];
