@@ -17,7 +17,7 @@ const verbs = / (?:is|are|was|were|has|have|failed|deployed|crash|crashes|cannot
 
 /** The apps that a sentence is about: `cart 1 → 2`, `wiki (chart 2.2.0)`, `tickets 5 in dev`. No app begins with a capital. */
 export function subjectsOf(sentence: string): readonly Subject[] {
-  const plain = sentence.replaceAll(/[Tt]he removal of |This change of | \(set in values\)/g, "");
+  const plain = sentence.replaceAll(/[Tt]he removal of |(?:This|A part of this) change of | \(set in values\)/g, "");
   const end = plain.search(verbs);
   if (end === -1 || !/^[a-z\d]/.test(plain)) return [];
   const listed = plain.slice(0, end).replace(/ and \d+ more$/, "");

@@ -115,7 +115,12 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "⏳ shop 2.4.1 is not yet deployed to prod": prod(waiting),
   "⚠️ shop 2.4.1 is held up in prod by #6": [{ ...failedRow("prod"), by: "#6" }],
   "↩️ This change of shop was reverted in prod by #2": prod({ state: "reverted", by: "#2" }),
-  "↪️ This change of shop was replaced in prod by #2; shop 2.4.1 is deployed": prod({ state: "replaced", by: "#2" }),
+  "↪️ This change of shop was replaced in prod by #2; shop 2.4.1 is deployed": prod({
+    state: "replaced",
+    by: "#2",
+    remarks: { isSuperseded: true },
+  }),
+  "↪️ A part of this change of shop was replaced in prod by #2; shop 2.4.1 is deployed": prod({ state: "replaced", by: "#2" }),
   "⚠️ This change of shop is not confirmed in prod": prod({ state: "unconfirmed" }),
   [`↩️ shop was rolled back in prod to ${other}`]: prod({ state: "rolledBack", rolledBackTo: other }),
   [`⚠️ This change of shop in prod: History was rewritten: now ${other}`]: prod({ state: "rewritten", rolledBackTo: other }),

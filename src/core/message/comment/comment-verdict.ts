@@ -90,7 +90,7 @@ interface Placing {
 function statementOf(leading: readonly Clause[], all: readonly Clause[]): Statement {
   const [first] = leading as [Clause];
   const { kind, row, more, moreRemoved } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
-  const prefix = row.previewOf !== undefined ? "The preview of " : isOfChange(row) ? "This change of " : "";
+  const prefix = prefixOf(row, leading);
   for (const shown of [(app: NamedApp) => app, withoutVersion])
     for (const { placesOf, isOnClusters } of placings(leading, all)) {
       const textOf = (app: NamedApp) => appText(shown(app));
@@ -153,9 +153,11 @@ function areDistinct(clauses: readonly Clause[], placesOf: (clause: Clause) => r
   return new Set(keys).size === keys.length && hasOneOwner(clauses.map((it) => it.row));
 }
 
-/** True if the row's state describes only the change, and not the app: an app may run well after a revert. */
-function isOfChange({ state }: CommentRow): boolean {
-  return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state);
+/** Some states describe only the change, and not the app: an app may run well after a revert. */
+function prefixOf({ state, previewOf }: CommentRow, leading: readonly Clause[]): string {
+  if (previewOf !== undefined) return "The preview of ";
+  if (state === "replaced" && leading.every((it) => it.row.remarks?.isSuperseded !== true)) return "A part of this change of ";
+  return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state) ? "This change of " : "";
 }
 
 /** The number of clusters that the row's state is true of. It is 0 if Fleet cannot apply the commit. */

@@ -54,7 +54,6 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
     ...fitting(causeNotes([...shown], { nameOf, verdict }), "error"),
     ...(isUnfolded ? [...table, ""] : []),
     ...(concerned.some((it) => it.state === "unconfirmed") ? [unconfirmedNote] : []),
-    ...(concerned.some((it) => it.state === "replaced" && it.remarks?.isSuperseded !== true) ? [replacedNote] : []),
     ...fitting(formerCauseNotes([...shown], verdict), "error"),
     ...fitting(changeLists(concerned, nameOf), "rollout"),
     ...fitting(neighbourNotes(concerned, nameOf), "remark"),
@@ -81,8 +80,6 @@ function smallPrint(facts: readonly string[]): string {
 }
 
 const unconfirmedNote = "Signalman cannot show that this change runs. A later change may have removed it, or switched it off.\n";
-
-const replacedNote = "Later changes overwrote a part of this pull request before the rollout ended.\n";
 
 const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "removed"]);
 
