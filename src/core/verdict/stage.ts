@@ -1,5 +1,4 @@
 import type { DeploymentPlace } from "../fleet/record.ts";
-import { unnamedStage } from "./blanks.ts";
 
 // core/app/stage.ts has the rule, and core/state/staging.ts applies it to a GitRepo.
 
@@ -13,7 +12,7 @@ export interface Stage {
   readonly isOfCluster?: true | undefined;
 }
 
-export const unknownStage: Stage = { name: unnamedStage, isProduction: true };
+export const unknownStage: Stage = { name: "", isProduction: true };
 
 /** What a verdict asks about the stages of its GitRepo. */
 export interface StageFinder {

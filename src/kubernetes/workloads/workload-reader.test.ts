@@ -9,6 +9,7 @@ import { withFormerDetail } from "../../core/workloads/pod-cause.ts";
 import type { WorkloadRead } from "../../core/workloads/workload-reads.ts";
 import type { KubernetesObject } from "../kubernetes-object.ts";
 import { WorkloadReader } from "./workload-reader.ts";
+import { readCause } from "../../core/released/cause.ts";
 
 type Name = keyof typeof cases;
 interface Changes {
@@ -124,7 +125,7 @@ test("a status keeps the tag and the cause beside long names", async () => {
   const sentence = {
     opening: "0/40 clusters ready, 40 updating",
     names: ["berlin", "lisbon"],
-    reason: `platform-applications-apps-storefront-web: ${cause}`,
+    cause: readCause(`platform-applications-apps-storefront-web: ${cause}`),
   };
   expect(writeSentence(sentence, 140)).toBe(
     "0/40 clusters ready, 40 updating: web: image shop:2.4.l cannot be pulled: not found (seen on berlin)",

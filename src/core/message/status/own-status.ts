@@ -68,33 +68,41 @@ const placesMax = 60;
 
 /** `cart 1.2.0 is deployed to dev and prod`, or `cart 1.2.0 deployed to 3/3 clusters`. */
 function successText(entry: Entry): string {
-  const { word, by, ready, total, offline, sharedWith, changedSince } = entry.state;
+  const { word, by, commit, ready, total, offline, sharedWith, changedSince } = entry.state;
   const since = changedSince === undefined ? "" : `; changed since by ${changedSince}`;
   const clusters = { offline: offline?.count ?? 0, offlineNames: offline?.names ?? [] };
   const start = word === "changed" ? `${verdictWords.replaced.label}${by === undefined ? "" : ` by ${namesText(by)}`}; ` : "";
-  const onlyCluster = total === 1 && ready === 1 ? (entry.details.apps?.cluster ?? "") : "";
-  const [places, counts] = [placesText(entry) || cut(onlyCluster, placesMax), `${ready}/${total} clusters`];
-  const tail = `${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
-  const { label, verb } = verdictWords.deployed;
-  const deployed = places === "" ? lowered(label) : verb?.[isPlural(entry) ? "many" : "one"];
+  const end = `${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;
+  const [places, counts] = [successPlacesText(entry), `${ready}/${total} clusters`];
   const where = places === "" ? counts : `${places}${ready < total ? ` (${counts})` : ""}`;
-  const end = ` ${deployed} to ${where}${tail}`;
-  if (entry.details.apps?.listed.some((it) => it.isRemoved) === true)
-    return (
-      start +
-      withRemovalText(entry.details.apps, {
-        commit: entry.state.commit,
-        where,
-        max: limits.statusDescriptionMax - lengthOf(start + tail),
-      }) +
-      tail
-    );
-  const apps = appsText(entry, { commit: entry.state.commit, max: limits.statusDescriptionMax - lengthOf(start + end) });
-  return apps === "" ? start + (start === "" ? capitalised(end.trimStart()) : end.trimStart()) : start + apps + end;
+  const room = { commit, where, max: limits.statusDescriptionMax - lengthOf(start + end) };
+  const { apps } = entry.details;
+  const text = apps?.listed.some((it) => it.isRemoved) ? withRemovalText(apps, room) : deployedText(entry, room);
+  return start + (start === "" && apps === undefined ? capitalised(text) : text) + end;
+}
+
+/** An app on one cluster is deployed to that cluster, and not to "1/1 clusters". */
+function successPlacesText(entry: Entry): string {
+  const onlyCluster = entry.state.total === 1 ? entry.details.apps?.cluster : undefined;
+  return placesText(entry) || cut(onlyCluster ?? "", placesMax);
+}
+
+/** What the start of a success has to fit: the commit that runs, the text of its places, and its length. */
+interface Room {
+  readonly commit: string;
+  readonly where: string;
+  readonly max: number;
+}
+
+function deployedText(entry: Entry, { commit, where, max }: Room): string {
+  const { label, verb } = verdictWords.deployed;
+  const deployed = successPlacesText(entry) === "" ? lowered(label) : verb?.[isPlural(entry) ? "many" : "one"];
+  const end = ` ${deployed} to ${where}`;
+  return (appsText(entry, { commit, max: max - lengthOf(end) }) + end).trimStart();
 }
 
 /** `wiki 2.2.0 is deployed to prod, and kiosk is removed there`. To fit, it loses its versions, and then all but two names. */
-function withRemovalText(apps: NamedApps, { commit, where, max }: { commit: string; where: string; max: number }): string {
+function withRemovalText(apps: NamedApps, { commit, where, max }: Room): string {
   const [{ listed }, { more = 0, moreRemoved = 0 }] = [withOwnPlaces(apps), apps];
   const names = listed.map(withoutVersion);
   const few = [names.find((it) => !it.isRemoved), names.find((it) => it.isRemoved)].filter((it) => it !== undefined);
