@@ -27,10 +27,12 @@ interface Alone<Source> {
   readonly source: Source;
   readonly folder: AppFolder;
   readonly own: AppName;
+  /** True if `own` is the name of a Helm release, and not that of a folder. */
+  readonly isRelease: boolean;
 }
 
 /**
- * Groups bundles into apps, and names the apps. Bundles of one repository and tenant are one app if they share a name and are
+ * Groups bundles into apps, and names the apps. Bundles of one repository and tenant are one app if they share a name (`keysOf`) and are
  * deployed to different places. An app has a `stage` only if that differs from its GitRepo's stage.
  */
 export function groupedByBundle<Source extends BundleSource>(sources: readonly Source[]): Named<Source>[][] {
@@ -63,7 +65,11 @@ function namedAlone<Source extends BundleSource>(
   return [...rivals].flatMap(([wanted, same]) => {
     const clusters = same.length === 1 ? [] : same.flatMap((it) => [...new Set(it.source.clusterKeys())]);
     const isAmbiguous = new Set(clusters).size < clusters.length;
-    return same.map((it) => ({ ...it, own: withoutOwnStage(isAmbiguous ? it.folder.name : wanted, it.source) }));
+    return same.map((it) => ({
+      ...it,
+      own: withoutOwnStage(isAmbiguous ? it.folder.name : wanted, it.source),
+      isRelease: !isAmbiguous && it.source.bundle.releaseName !== undefined,
+    }));
   });
 }
 
@@ -74,14 +80,32 @@ function withoutOwnStage(name: string, { gitRepoApp }: BundleSource): AppName {
   return { name: parts.stem, stage: parts.stage };
 }
 
-/** Two bundles that have one of these keys in common may be stages of one app. */
-function keysOf({ source, folder, own }: Alone<BundleSource>): readonly string[] {
+/**
+ * Two bundles that have one of these keys in common may be stages of one app. Many products have a subfolder `database`, so a
+ * folder's name counts only together with something else that the bundles share.
+ */
+function keysOf({ source, folder, own, isRelease }: Alone<BundleSource>): readonly string[] {
   const word = stageWordIn(wordsOf(folder.name));
   const pattern = word && patternOf(word);
   const isOnlyStage = folder.name === "" || pattern === "*";
-  const names = [own.name, folder.name, isOnlyStage ? `* ${gitRepoOf(source)}` : pattern];
+  const names = [own.name, folder.name, isOnlyStage ? "" : (pattern ?? "")].filter(Boolean);
+  const keys = [
+    ...(isRelease && own.name !== "" ? [`release ${own.name}`] : []),
+    ...(isOnlyStage ? [`* ${gitRepoOf(source)}`] : []),
+    ...[...new Set(names)].flatMap((name) => surroundingsOf(source).map((it) => `${name} ${it}`)),
+  ];
   const repository = `${tenantOf(source)} ${repositoryKeyOf(source.repo) || gitRepoOf(source)}`;
-  return names.flatMap((name) => (name ? `${repository} ${name}` : []));
+  return keys.map((it) => `${repository} ${it}`);
+}
+
+/** The app of the bundle's GitRepo, its namespace without a stage, and its whole path. */
+function surroundingsOf({ gitRepo, gitRepoApp, bundle }: BundleSource): readonly string[] {
+  const { name, releaseNamespace = "" } = bundle;
+  return [
+    `of ${gitRepoApp.name}`,
+    `in ${parted(releaseNamespace)?.stem ?? releaseNamespace}`,
+    `at ${name.slice(gitRepo.length)}`,
+  ];
 }
 
 function commonName(same: readonly Alone<BundleSource>[]): string {
