@@ -9,6 +9,7 @@ import type { AppsOn } from "./apps-on.ts";
 import { failureOf } from "./health.ts";
 import { leadingVersionOf, namedLikeApp, ownerOf, withOwner } from "./version.ts";
 import { wholeGitRepo } from "../verdict/blanks.ts";
+import { hasChildAmong } from "../verdict/bundles/parent-bundle.ts";
 
 interface Naming {
   readonly rollout: Rollout;
@@ -126,7 +127,7 @@ function withoutParents({ bundles, rollout }: Naming, moved: readonly BundleChan
   const named = new Set(bundles);
   return bundles.filter((name) => {
     const bundle = rollout.targetBundles?.byName.get(name);
-    if (bundle?.record.below?.some((it) => it !== name && named.has(it)) !== true) return true;
+    if (bundle === undefined || !hasChildAmong(bundle.record, named)) return true;
     const hasMoved = moved.some((it) => it.name === name && (it.images !== undefined || chartMove(it).length > 0));
     return hasMoved || failureOf(bundle, rollout) !== undefined;
   });

@@ -10,6 +10,8 @@ import { movesIn, names, takenBy } from "./moves.ts";
 import { subjectOf } from "./present-health.ts";
 import type { BundleHistory } from "./rollout-history.ts";
 import { detailsOf } from "./rollouts-after.ts";
+import { isSameValue } from "../fleet/same-record.ts";
+import type { Version } from "../fleet/version.ts";
 
 interface Surroundings {
   /** The message about the whole GitRepo. */
@@ -25,7 +27,7 @@ export function messageAbout(report: BundleReport, surroundings: Surroundings): 
   const { names, versions, error } = report;
   const { phase, failure, clusters, waitingFor } = report.rollout;
   const { mergedMs, bundles } = detailsOf(message);
-  const landings = landingsOf(names.name, surroundings);
+  const landings = isOnlyOfChild(report, own) ? [] : landingsOf(names.name, surroundings);
   const brought = landings.filter((it) => takenBy(it, message) === undefined && it.copiedAs === undefined);
   const isBack = message.event === "GitRepoRolledBack" || message.rolledBackFrom !== "";
   const changes = message.rollout.phase === "ready" ? changesOf(names.name, message.rollout) : undefined;
@@ -55,6 +57,13 @@ export function messageAbout(report: BundleReport, surroundings: Surroundings): 
         message.pullRequestsPending ?? ((landings.length === 0 && !isBack && !(own && isRepeat(message, own))) || undefined),
     },
   };
+}
+
+/** True if a parent folder's bundle, which runs well, has only got the files of its child. */
+export function isOnlyOfChild({ followsChild, versions }: BundleReport, own: BundleHistory | undefined): boolean {
+  if (followsChild !== true || own?.current.state !== "deployed") return false;
+  const numbersOf = (all: readonly Version[] = []) => all.map((it) => it.version).sort();
+  return versions === undefined || isSameValue(numbersOf(versions), numbersOf(own.current.versions));
 }
 
 function eventOf(

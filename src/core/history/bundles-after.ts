@@ -5,7 +5,7 @@ import { differenceOfStamps } from "../verdict/bundles/bundle-difference.ts";
 import { readStamp } from "../verdict/bundles/stamp.ts";
 import { boundedBundles } from "./bounded.ts";
 import { historyOfBundle } from "./bundle-history.ts";
-import { messageAbout } from "./bundle-message.ts";
+import { isOnlyOfChild, messageAbout } from "./bundle-message.ts";
 import { hasOwnFailure, isRepeat } from "./content-after.ts";
 import { withLateMoves } from "./late-moves.ts";
 import { movesIn } from "./moves.ts";
@@ -129,10 +129,11 @@ function asBundleHistory(history: RolloutHistory, bundle: BundleNames): BundleHi
 }
 
 /** Whether the commit changed the bundle; undefined until Fleet shows that. `withOtherContent` finds changes without a commit. */
-function changeOf({ stamp, rollout }: BundleReport, own: BundleHistory | undefined, message: Message): ForHistory["change"] {
+function changeOf(report: BundleReport, own: BundleHistory | undefined, message: Message): ForHistory["change"] {
+  const { stamp, rollout } = report;
   if (stamp === undefined) return undefined;
   if (own?.stamp === undefined || own.deletedMs !== undefined) return "some";
-  if (isRepeat(message, own)) return "none";
+  if (isRepeat(message, own) || isOnlyOfChild(report, own)) return "none";
   const isRevised = readStamp(stamp).revision !== readStamp(own.stamp).revision;
   return differenceOfStamps(own.stamp, stamp) !== "none" || (isRevised && hasOwnFailure(rollout)) ? "some" : "none";
 }

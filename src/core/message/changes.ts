@@ -9,6 +9,7 @@ import { versionsReadOn } from "../verdict/bundles/running-images.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine } from "../text/one-line.ts";
 import { placesOfChange } from "../verdict/bundles/places.ts";
+import { hasChildAmong } from "../verdict/bundles/parent-bundle.ts";
 
 const listedBundlesMax = 10;
 export const imagesMax = 3;
@@ -22,7 +23,7 @@ export interface Baseline {
 /**
  * Compares a target's bundles with its baseline. Only a commit or a changed GitRepo gives a Bundle another revision. So a cluster
  * that joins or leaves changes no bundle, and neither does a restart that has lost the clusters' ids. Nor does another
- * stage's overlay.
+ * stage's overlay. A parent folder's bundle that has only changed along with a child is left out.
  */
 export function changesSince(
   { bundles, touched }: Baseline,
@@ -34,10 +35,15 @@ export function changesSince(
   const revised = bundles
     .map((before) => ({ before, now: byName.get(before.name) }))
     .filter(({ before, now }) => now?.facts.revision !== before.revision);
-  const changed = revised.filter(
+  const differing = revised.filter(
     ({ before, now }) => now?.isOnTarget === true && touchedNames.has(before.name) && isTouched(before, now, true),
   );
   const removed = revised.filter(({ now }) => now?.isOnTarget !== true);
+  const all = new Set([...added.map((it) => it.facts.name), ...[...differing, ...removed].map((it) => it.before.name)]);
+  const changed = differing.filter(
+    ({ before, now }) =>
+      now?.record === undefined || !hasChildAmong(now.record, all) || !isSameValue(before.versions, now.facts.versions),
+  );
   const withPlaces = (change: BundleChange): BundleChange => {
     const { before, now: { facts, clusters } = {} } = revised.find((it) => it.before.name === change.name) ?? {};
     const places = placesOfChange(before, facts && { facts, clusters: clusters ?? (() => []) });

@@ -65,6 +65,8 @@ export interface BundleReport extends Content {
   readonly error: string;
   /** Set if the bundle fails, but the failure is no verdict on Fleet's current commit (`Failed.during` in core/app/health.ts). */
   readonly failed?: { readonly verdict: FailureVerdict; readonly error: string } | undefined;
+  /** Set for the bundle of a parent folder if every landing that changed it has also changed one of its children. */
+  readonly followsChild?: true | undefined;
   /** See `TargetBundle.isSkipped`. */
   readonly isSkipped?: boolean;
   /** See `TargetBundle.runsWellMeanwhile`. */

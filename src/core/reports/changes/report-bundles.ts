@@ -12,12 +12,13 @@ import { placedClusters } from "../../message/history/placement.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { idOf, isEdited, isGreen, isOpen } from "../../pull-requests/ledger.ts";
 import { withoutCounts } from "../../released/pod-cause.ts";
-import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
+import type { Rollout, TargetBundle, TargetBundles } from "../../verdict/rollout.ts";
 import { runningImages, versionsOnCluster } from "../../verdict/bundles/running-images.ts";
 import { type Stamp, readDigest, writeStamp } from "../../verdict/bundles/stamp.ts";
 import { mayBeOnTarget } from "../../verdict/bundles/target-bundles.ts";
 import type { Draft } from "../pass.ts";
 import { numberPrefixOf } from "./pull-request-news.ts";
+import { changesWithChild, hasChildAmong } from "../../verdict/bundles/parent-bundle.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
@@ -52,6 +53,7 @@ export function bundlesReportOf(draft: Draft, landings: BundlesReport["landings"
         : { phase, failure: null, clusters: targetBundles.countsOf([name]), waitingFor: [] },
       error: wholeError(own?.failure ?? null),
       failed: failed && { verdict: reportedRollout(failed), error: wholeError(failed.failure) },
+      followsChild: (phase !== "failed" && followsChild(bundle, { landings, byName })) || undefined,
       isSkipped: bundle.isSkipped,
       runsWellMeanwhile: bundle.runsWellMeanwhile,
       isUnready: isUnready(bundle, rollout),
@@ -126,6 +128,17 @@ function sortedBundles({ targetBundles }: Rollout): readonly TargetBundle[] {
   const isThere = (it: TargetBundle) => (it.record.isStandIn === true ? it.isOnTarget : mayBeOnTarget(it));
   const bundles = [...(targetBundles?.byName.values() ?? [])].filter(isThere);
   return bundles.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
+}
+
+function followsChild(
+  bundle: TargetBundle,
+  { landings, byName }: Pick<BundlesReport, "landings"> & Pick<TargetBundles, "byName">,
+): boolean {
+  if (bundle.record.below === undefined) return false;
+  const own = landings.filter((it) => it.bundles?.includes(bundle.record.name) === true);
+  return own.length === 0
+    ? changesWithChild(bundle, byName)
+    : own.every((it) => hasChildAmong(bundle.record, new Set(it.bundles)));
 }
 
 function hasVariants({ record }: TargetBundle): boolean {

@@ -22,3 +22,8 @@ export function withOwnVersions(all: readonly BundleRecord[]): (bundle: BundleRe
 export function changesWithChild({ record, changedBy }: TargetBundle, byName: ReadonlyMap<string, TargetBundle>): boolean {
   return changedBy !== "" && record.below?.some((it) => byName.get(it)?.changedBy === changedBy) === true;
 }
+
+/** True if one of the bundle's children is among these bundles. */
+export function hasChildAmong({ name, below = [] }: Pick<BundleRecord, "name" | "below">, bundles: ReadonlySet<string>): boolean {
+  return below.some((it) => it !== name && bundles.has(it));
+}
