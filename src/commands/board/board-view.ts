@@ -12,6 +12,7 @@ import { changedTodayMs, isAsFirstSeen } from "./own-changes.ts";
 import { appAddressOf, leftOutOf, stageNow, stagesNow } from "./stages-now.ts";
 import type { BoardView, StageNow } from "./views.ts";
 import { blocksAmong, troubleBesideBlock } from "../../core/history/questions/blocks.ts";
+import { fewClustersOf } from "../../core/history/questions/stage-names.ts";
 
 /** What a stage lacks may be read from its rollouts, which take about 10 ms for each app to unpack. */
 const appsOnPage = 150;
@@ -41,11 +42,13 @@ export function boardView(
   const pages = Math.max(1, Math.ceil(sorted.length / appsOnPage));
   const page = Math.min(pages, Math.max(1, Number.parseInt(address.page ?? "", 10) || 1));
   const origins = originsOf(shown);
-  const apps = sorted.slice((page - 1) * appsOnPage, page * appsOnPage).map((app) => ({
+  const onPage = sorted.slice((page - 1) * appsOnPage, page * appsOnPage);
+  const named = cluster === undefined ? namingClusters(onPage) : new Set<string>();
+  const apps = onPage.map((app) => ({
     namespace: app.namespace,
     name: app.name,
     origin: origins.get(app),
-    stages: asCells(cellsOf(app, { isOfCluster: cluster !== undefined }), app),
+    stages: asCells(cellsOf(app, { isOfCluster: cluster !== undefined }), app, named),
     ...(changedMs.get(app) && { hasChangedToday: true as const }),
     ...(folded.has(app) && { isFolded: true as const }),
   }));
@@ -73,9 +76,20 @@ function inNamespace(apps: readonly App[], namespace: string): readonly App[] {
   return inTroubleOrder(apps.flatMap((app) => withStages(app, app.stages.filter(isWithin))));
 }
 
-function asCells(shown: readonly StageNow[], { name, stages }: App): readonly StageNow[] {
+/** The clusters that stand in for a stage of these apps. */
+function namingClusters(apps: readonly App[]): ReadonlySet<string> {
+  const stages = apps
+    .flatMap((app) => app.stages)
+    .filter((it) => (it.isCluster ?? it.name === "") && fewClustersOf(it.history) !== "");
+  return new Set(stages.flatMap(({ history }) => history.clusters ?? []).map((it) => it.name));
+}
+
+function asCells(shown: readonly StageNow[], { name, stages }: App, named: ReadonlySet<string>): readonly StageNow[] {
+  const namedOf = (stage: Stage | undefined) =>
+    named.size === 0 ? [] : (stage?.history.clusters ?? []).map((it) => it.name).filter((it) => named.has(it));
   return shown.map((it, index) => ({
     ...it,
+    clusters: [namedOf(stages[index])].find((some) => some.length > 0),
     ownVersion: appVersionOf(objectNameOf(name), it.current.versions),
     isAsFirstSeen: isAsFirstSeen((stages[index] as Stage).history) || undefined,
   }));

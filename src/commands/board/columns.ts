@@ -1,14 +1,17 @@
 import { stagePlaceOf, stageWordIn, wordsOf } from "../../core/fleet/stage-words.ts";
+import type { StageNow } from "./views.ts";
 
 interface Staged {
   readonly name: string;
-  readonly stages: readonly { readonly name: string; readonly target: string; readonly isCluster?: true | undefined }[];
+  readonly stages: readonly Pick<StageNow, "name" | "target" | "isCluster" | "clusters">[];
 }
 
 export interface Column {
   /** Equal for the usual names of one stage, such as `prod` and `production`. */
   readonly key: string;
   readonly title: string;
+  /** See `StageNow.clusters`. */
+  readonly clusters?: readonly string[];
 }
 
 /** Apps whose stages line up. In a table without columns, each cell names its stage. */
@@ -33,7 +36,8 @@ export function columnsOf({ name: app, stages }: Staged): readonly Column[] {
     titles.map((title) => ({ key: title, title })),
   ];
   const distinct = choices.find((columns) => new Set(columns.map((it) => it.key)).size === stages.length);
-  return distinct ?? stages.map(({ name }) => ({ key: name, title: name }));
+  const columns = distinct ?? stages.map(({ name }) => ({ key: name, title: name }));
+  return columns.map((it, index) => ({ ...it, ...(stages[index]?.clusters && { clusters: stages[index].clusters }) }));
 }
 
 /** Divides apps into tables, the longest first. The most usual stages choose first, so that one odd app cannot upset the rest. */
@@ -58,8 +62,9 @@ export function tablesOf<App extends Staged>(apps: readonly App[]): readonly Tab
     .filter((it) => it.apps.length > 0);
 }
 
-/** The columns of both, in the order of both; none if they share none, disagree on the order, or are too many. */
+/** The columns of both, in the order of both; none if they share none, disagree on the order, overlap, or are too many. */
 function merged(one: readonly Column[], other: readonly Column[]): readonly Column[] {
+  if (overlap(one, other) || overlap(other, one)) return [];
   const [left, right, all] = [[...one], [...other], [] as Column[]];
   const placeOf = ({ title }: Column) => stagePlaceOf(title);
   while (left[0] !== undefined && right[0] !== undefined) {
@@ -73,4 +78,10 @@ function merged(one: readonly Column[], other: readonly Column[]): readonly Colu
   }
   all.push(...left, ...right);
   return all.length <= columnsMax && all.length < one.length + other.length ? all : [];
+}
+
+/** True if an app of `one` would get an empty cell under a cluster that runs it. */
+function overlap(one: readonly Column[], other: readonly Column[]): boolean {
+  const clusters = new Set(one.flatMap((it) => it.clusters ?? []));
+  return other.some((it) => one.every(({ key }) => key !== it.key) && it.clusters?.some((name) => clusters.has(name)));
 }

@@ -77,6 +77,8 @@ export interface StageNow
   readonly troubledCommit?: string | undefined;
   /** Set if `name` is that of the stage's only cluster. */
   readonly isCluster?: true | undefined;
+  /** Only on the front page: those of its clusters that name some stage on that page. Absent if there are none. */
+  readonly clusters?: readonly string[] | undefined;
   /** Set if `name` only says that the stage has all the app's clusters. */
   readonly isUnnamed?: true | undefined;
   /** Set if the cause names fields that differ from git, for which the rollout's page has a remedy. */

@@ -12,6 +12,7 @@ import { type Answer, type View, agoText, authorText, versionCell, versionsText 
 import { type Apps, appsJson } from "./apps-json.ts";
 import { type Block, blocksAmong, troubleBesideBlock } from "../../core/history/questions/blocks.ts";
 import { enumerated } from "../../core/message/sentences/app-words.ts";
+import { fewClustersOf } from "../../core/history/questions/stage-names.ts";
 
 /** The table of apps and stages. Only `showsLacking` makes it unpack any rollouts, so it stays quick for many apps. */
 export function appsAnswer(apps: Apps, { showsLacking }: { readonly showsLacking: boolean }, view: View): Answer {
@@ -80,13 +81,17 @@ export function clusterAnswer(
   };
 }
 
-/** Returns the columns that say which stage a row is about. Only apps that would read the same say where they are from. */
+/**
+ * Returns the columns that say which stage a row is about. Only apps that would read the same say where they are from.
+ * Among apps with stages, an app without one shows its few clusters, as on the board.
+ */
 export function stageCellsAmong(apps: readonly App[], { showsNamespaces }: View): (app: App, stage: Stage) => Row["cells"] {
   const origins = originsOf(apps, (it) => (showsNamespaces ? `${it.namespace}/${it.name}` : it.name));
+  const hasStages = apps.some((app) => app.stages.some((it) => it.name !== ""));
   return (app, { name, history }) => ({
     NAMESPACE: showsNamespaces ? history.namespace : "",
     APP: app.name,
-    STAGE: name,
+    STAGE: name || (hasStages ? fewClustersOf(history) : ""),
     FROM: origins.get(app) ?? "",
   });
 }

@@ -19,7 +19,6 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
     VERSION: 18,
     APP: 24,
     GITREPO: 16,
-    STAGE: 12,
     TARGET: 12,
     NAMESPACE: 13,
     FROM: 20,
@@ -28,7 +27,7 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
     RUNS: 0,
     BRINGS: 0,
   },
-  { TITLE: 0, DETAIL: 0, APP: 16, SINCE: 0, VERSION: 14, STATE: 9 },
+  { TITLE: 0, DETAIL: 0, STAGE: 12, APP: 16, SINCE: 0, VERSION: 14, STATE: 9 },
   { NAMESPACE: 9, FROM: 10, GITREPO: 10, STAGE: 8, TARGET: 8, APP: 10 },
   {
     COMMIT: 0,
