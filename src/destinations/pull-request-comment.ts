@@ -21,6 +21,7 @@ import { templateFailed } from "./rendered.ts";
 import { type Told, isNews, nothingTold, toldAfter, toldIn, withTold } from "./told-failures.ts";
 import { writerKey } from "./writer-key.ts";
 import type { HostFailure, HostComments, CommentWrite } from "../ports/git-host.ts";
+import { isSameComment } from "../core/former/same-in-other-words.ts";
 
 /**
  * One comment on each pull request that a rollout adds or removes. It is created at an outcome or after a long wait, and then edited in place, which
@@ -205,8 +206,9 @@ async function find(writing: Writing): Promise<{ found: Omit<Known, "told"> | nu
   for await (const { id, body } of place.comments.own(place.pullRequest.number)) {
     if (found === null && hasCommentMarker(body, marker)) {
       told = toldIn(body);
-      const isCurrent = place.attempt.config.body === "" && isFormerLayoutOf(body, rows);
-      found = { id, hash: hashOf(isCurrent ? contentOf(writing, told).body : body) };
+      const wanted = contentOf(writing, told).body;
+      const isCurrent = isSameComment(body, wanted) || (place.attempt.config.body === "" && isFormerLayoutOf(body, rows));
+      found = { id, hash: hashOf(isCurrent ? wanted : body) };
     }
     // An announcement that the comment does not count yet was written just before a crash or an error.
     if (hasCommentMarker(body, announcementMarker) && toldIn(body).announcements > told.announcements) told = toldIn(body);

@@ -27,6 +27,7 @@ import { withdraw } from "../../delivery/stream/withdraw.ts";
 import { recordJournal, recordGate, recordMemory } from "../../delivery/stream/observed.ts";
 import { doubtShownText } from "../../delivery/stream/received.ts";
 import { unknownCommit, withCommitInDoubt } from "../../verdict/blanks.ts";
+import { isSameStatus } from "../../former/same-in-other-words.ts";
 
 interface Considered extends GateCheck {
   readonly memory: string;
@@ -118,7 +119,7 @@ function report(state: DeliveryState, pass: GatePass, now: number): Result {
   const { stream, rule, gate, observation } = pass;
   const message = messageOf(pass, now);
   const shown = surelyShown(stream, message);
-  if (shown === shownText(rule.config.type, message)) return idle;
+  if (isSameStatus(shown, shownText(rule.config.type, message))) return idle;
   if (shown.startsWith("pending ") && message.event === "GitRepoDeploying") {
     const wakeAtMs = stream.lastSentMs + (gate.messages - pendingPause.freeMessages) * pendingPause.stepMs;
     if (wakeAtMs > now) return { ...idle, wakeAtMs };

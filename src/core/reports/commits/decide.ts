@@ -28,6 +28,7 @@ import type { Draft, Pass } from "../pass.ts";
 import type { Journal } from "../../delivery/stream/journal.ts";
 import { withoutBlameForUnapplied } from "../changes/unapplied.ts";
 import { unknownCommit } from "../../verdict/blanks.ts";
+import { isSameStatus } from "../../former/same-in-other-words.ts";
 
 /**
  * Pending updates pause for at least this share of the rollout's age. A year then costs some 600 of a commit's 1,000 statuses.
@@ -188,7 +189,7 @@ function decideDraft(
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
   if (answer.kind === "no") return nothing("notAsked");
   // After a try with an unknown outcome, the text at the receiver is unknown.
-  const isShown = !stream.front.verify && shownText(rule.config.type, message) === received.shownText;
+  const isShown = !stream.front.verify && isSameStatus(received.shownText, shownText(rule.config.type, message));
   if (draft.isRestated && (isShown || rollout.awaitsCause === true) && draft.commitResults.length === 0) return nothing("said");
   // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
   const {
