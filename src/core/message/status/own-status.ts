@@ -81,10 +81,11 @@ function successText(entry: Entry): string {
   return start + (start === "" && apps === undefined ? capitalised(text) : text) + end;
 }
 
-/** An app on one cluster is deployed to that cluster, and not to "1/1 clusters". */
+/** An app on one cluster is deployed to its stage or to that cluster, and not to "1/1 clusters". */
 function successPlacesText(entry: Entry): string {
-  const onlyCluster = entry.state.total === 1 ? entry.details.apps?.cluster : undefined;
-  return placesText(entry) || cut(onlyCluster ?? "", placesMax);
+  const { listed = [], stage: ofGitRepo, cluster } = (entry.state.total === 1 ? entry.details.apps : undefined) ?? {};
+  const stage = listed.every((it) => it.stage === undefined) ? ofGitRepo : undefined;
+  return placesText(entry) || cut(stage ?? cluster ?? "", placesMax);
 }
 
 /** What the start of a success has to fit: the commit that runs, the text of its places, and its length. */
