@@ -54,23 +54,6 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
       'cause: house-apps-wiki on c1: the status says "Held up by #4, which failed in the same rollout", but the app is refused',
     acts: ["#4 wrongTag wiki; 0 ms", "#6 refuse wiki; 0 ms"],
   },
-  "cause-of-a-removed-app": {
-    async play() {
-      const names = ["a", "b", "c", "d", "e", "wiki"];
-      await using it = await startStory({ files: apps(...names) });
-      await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
-      await it.merge("All", Object.fromEntries(names.map((name) => [`apps/${name}/odd.yaml`, "a: 1\n"])), failsMs);
-      await it.merge(
-        "Remove",
-        { "apps/wiki/fleet.yaml": null, "apps/wiki/main.yaml": null, "apps/wiki/odd.yaml": null },
-        failsMs,
-      );
-      return [it.comment(2)];
-    },
-    wrong: /^> house-apps-wiki: /m,
-    finding: "name: house-apps-cart on c1: the comment has the Bundle's name house-apps-wiki",
-    acts: ["#2 shared ;", "#9 remove wiki;"],
-  },
   "deployed-with-the-next-change": {
     // No shorter story is known: the next commit must come after Fleet has applied this one, and before a poll confirms it.
     play: async () => (await playApps(7_100_094)).findings,

@@ -36,11 +36,6 @@ export const knownStoryFaults = {
     finding: /^cause: house-apps-([\w-]+) .* "Held up by #(\d+), which failed in the same rollout", but the app is refused$/,
     appliesTo: (story, [app, number]) => new RegExp(`#${number} wrongTag ${app};(?:(?!\\nrest)[^])* refuse ${app};`).test(story),
   },
-  "cause-of-a-removed-app": {
-    kind: "apps",
-    finding: /^name: .*: the comment has the Bundle's name house-apps-([\w-]+)$/,
-    appliesTo: (story, [app]) => new RegExp(`^#\\d+ shared[^]* remove ${app};`, "m").test(story),
-  },
   "deployed-with-the-next-change": {
     kind: "apps",
     finding: /^change: house in prod: the comment of (#\d+) says "✅ This pull request is deployed to staging and prod"$/,

@@ -107,10 +107,12 @@ export function withOwnChange(whole: CommentRow, stream: StreamState, number: nu
 function withNames(row: CommentRow, { app, ledger, journal }: StreamState): CommentRow {
   const nameIn = (known: readonly BundleFacts[] | undefined, bundle: string) =>
     known?.find((it) => it.name === bundle)?.app?.name;
+  const nameInEntries = (bundle: string) =>
+    ledger.entries.flatMap((it) => it.details.apps?.listed ?? []).find((it) => it.bundle === bundle)?.name;
   return {
     ...row,
     whole: app,
-    appNameOf: (bundle) => nameIn(ledger.bundles, bundle) ?? nameIn(journal.lastRun?.bundles, bundle),
+    appNameOf: (bundle) => nameIn(ledger.bundles, bundle) ?? nameIn(journal.lastRun?.bundles, bundle) ?? nameInEntries(bundle),
   };
 }
 
