@@ -64,7 +64,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
   expect(told.join("\n\n")).toMatchInlineSnapshot(`
     "docs/recipes/discord.yaml AppFailed
     POST ***?wait=true
-    {"content":"**❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters**\\n2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable\\nRaise the memory limit by ada · [open](<https://github.com/acme/shop/pull/12>)","allowed_mentions":{"parse":[]}}
+    {"content":"**❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters**\\nDeployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7)\\nRaise the memory limit by ada · [open](<https://github.com/acme/shop/pull/12>)","allowed_mentions":{"parse":[]}}
 
     docs/recipes/discord.yaml AppRecovered
     POST ***?wait=true
@@ -96,7 +96,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/mattermost.yaml AppFailed
     POST ***
-    {"username":"Fleet","text":"**❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters**\\n2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable\\n[Raise the memory limit](https://github.com/acme/shop/pull/12) by ada"}
+    {"username":"Fleet","text":"**❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters**\\nDeployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7)\\n[Raise the memory limit](https://github.com/acme/shop/pull/12) by ada"}
 
     docs/recipes/mattermost.yaml AppRecovered
     POST ***
@@ -104,7 +104,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/pagerduty.yaml AppFailed
     POST https://events.pagerduty.com/v2/enqueue
-    {"routing_key":"***","event_action":"trigger","dedup_key":"fleet/fleet-default/shop//shop-web","payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 failed on 2 of 40 clusters: 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
+    {"routing_key":"***","event_action":"trigger","dedup_key":"fleet/fleet-default/shop//shop-web","payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 failed on 2 of 40 clusters: Deployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7)","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
 
     docs/recipes/pagerduty.yaml AppRecovered
     POST https://events.pagerduty.com/v2/enqueue
@@ -112,7 +112,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/slack-api.yaml AppFailed
     POST https://slack.com/api/chat.postMessage
-    {"channel":"#deploys","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable"},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
+    {"channel":"#deploys","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · Deployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7) · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters","style":{"bold":true}},{"type":"text","text":"\\nDeployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7)"},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
     docs/recipes/slack-api.yaml AppRecovered
     POST https://slack.com/api/chat.postMessage
@@ -120,7 +120,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/slack.yaml AppFailed
     POST ***
-    {"text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable"},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
+    {"text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · Deployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7) · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters","style":{"bold":true}},{"type":"text","text":"\\nDeployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7)"},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
     docs/recipes/slack.yaml AppRecovered
     POST ***
@@ -128,7 +128,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/teams.yaml AppFailed
     POST ***
-    {"type":"message","summary":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","fallbackText":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable · Raise the memory limit by ada","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","weight":"Bolder","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Raise the memory limit","selectAction":{"type":"Action.OpenUrl","url":"https://github.com/acme/shop/pull/12"}},{"type":"TextRun","text":" by ada"}]}]}}]}
+    {"type":"message","summary":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · Deployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7) · Raise the memory limit by ada","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","fallbackText":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters · Deployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7) · Raise the memory limit by ada","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","weight":"Bolder","text":"❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Deployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7)"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Raise the memory limit","selectAction":{"type":"Action.OpenUrl","url":"https://github.com/acme/shop/pull/12"}},{"type":"TextRun","text":" by ada"}]}]}}]}
 
     docs/recipes/teams.yaml AppRecovered
     POST ***

@@ -18,7 +18,7 @@ test("every event in one line for a chat", () => {
       "fleet-default/shop: 4f2a91c degraded: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps "web": spec.selector: field is immutable",
       "fleet-default/shop: bundle shop-web on c7 runs 4f2a91c",
       "fleet-default/shop: bundle shop-web on c7 failed: Deployment.apps "web": spec.selector: field is immutable",
-      "fleet-default/shop: bundle shop-web on c7 was modified",
+      "fleet-default/shop: bundle shop-web on c7 was changed outside git",
       "cluster fleet-default/c7: offline; its agent's last check-in was on 2026-11-23 at 12:00 UTC",
       "cluster fleet-default/c7: its agent checks in again",
       "fleet-default/shop: Fleet cannot read the repository, and sees no new commits: authentication required: Repository not found.",
@@ -31,9 +31,9 @@ test("every event in one line for a chat", () => {
       "fleet-default/shop: web 2.4.0 → 2.4.1 is deployed to 40 clusters",
       "fleet-default/shop: web 2.4.0 → 2.4.1 was rolled back on 40 clusters to 1d0c3e2",
       "fleet-default/shop: web 2.4.0 → 2.4.1 crashes on 9 of 40 clusters: web crashes: exit code 1, 2 restarts (seen on c1)",
-      "fleet-default/shop: web 2.4.0 → 2.4.1 failed on 2 of 40 clusters: 2/40 clusters failed: c1, c7: Deployment.apps "web": spec.selector: field is immutable",
+      "fleet-default/shop: web 2.4.0 → 2.4.1 failed on 2 of 40 clusters: Deployment.apps "web": spec.selector: field is immutable (on c1, c7)",
       "fleet-default/shop: web 2.4.0 → 2.4.1 has stopped failing on 40 clusters",
-      "fleet-default/shop: web is uninstalled; the failure is over",
+      "fleet-default/shop: web is uninstalled from the clusters of shop; the failure is over",
     ]
   `);
 });
