@@ -16,7 +16,7 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
   { TITLE: 32, AUTHOR: 13, DETAIL: 40, VERSION: 25, APP: 32, GITREPO: 24, STAGE: 20, TARGET: 20, NAMESPACE: 20, FROM: 32 },
   { TITLE: 24, AUTHOR: 0, GATE: 0, TOOK: 0, DETAIL: 20 },
   {
-    VERSION: 18,
+    VERSION: 22,
     APP: 24,
     GITREPO: 16,
     TARGET: 12,

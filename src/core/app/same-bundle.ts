@@ -38,7 +38,7 @@ interface Alone<Source> {
 export function groupedByBundle<Source extends BundleSource>(sources: readonly Source[]): Named<Source>[][] {
   const shortNameOf = withUncutNames(sources);
   const all = [...Map.groupBy(sources, gitRepoOf).values()].flatMap((it) => namedAlone(it, shortNameOf));
-  return joined(all, keysOf)
+  return withOtherClusters(joined(all, keysOf))
     .flatMap(apart)
     .map((same) => {
       const name = commonName(same);
@@ -94,8 +94,23 @@ function keysOf({ source, folder, own, isRelease }: Alone<BundleSource>): readon
     ...(isOnlyStage ? [`* ${gitRepoOf(source)}`] : []),
     ...[...new Set(names)].flatMap((name) => surroundingsOf(source).map((it) => `${name} ${it}`)),
   ];
-  const repository = `${tenantOf(source)} ${repositoryKeyOf(source.repo) || gitRepoOf(source)}`;
+  const repository = repositoryOf(source);
   return keys.map((it) => `${repository} ${it}`);
+}
+
+/** Joins the groups that have only a folder's name in common if each has clusters of its own, as with a folder for each cluster. */
+function withOtherClusters<Member extends Alone<BundleSource>>(groups: readonly Member[][]): readonly Member[][] {
+  const keyOf = (group: readonly Member[]) =>
+    group[0]?.own.name && group.every((it) => !it.isRelease) ? `${repositoryOf(group[0].source)} ${group[0].own.name}` : group;
+  return [...Map.groupBy(groups, keyOf).values()].flatMap((same) => {
+    const each = same.length === 1 ? [] : same.map((group) => [...new Set(group.flatMap((it) => it.source.clusterKeys()))]);
+    const areApart = each.every((it) => it.length > 0) && new Set(each.flat()).size === each.flat().length;
+    return areApart ? [same.flat()] : same;
+  });
+}
+
+function repositoryOf(source: BundleSource): string {
+  return `${tenantOf(source)} ${repositoryKeyOf(source.repo) || gitRepoOf(source)}`;
 }
 
 /** The app of the bundle's GitRepo, its namespace without a stage, and its whole path. */

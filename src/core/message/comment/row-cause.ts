@@ -1,5 +1,5 @@
 import type { CommentRow } from "./comment-row.ts";
-import { bundleCause, causeAbout, causeText, unseen, withoutTime } from "../sentences/cause-text.ts";
+import { belowCrash, bundleCause, causeAbout, causeText, unseen, withoutTime } from "../sentences/cause-text.ts";
 import { waitOf } from "./comment-row.ts";
 import { type Sentence, causeIn, writeSentence } from "../sentences/sentence.ts";
 import { listNames } from "../sentences/names.ts";
@@ -81,18 +81,15 @@ interface Surroundings {
   readonly above: string;
 }
 
-/** The cause as plain text, without the app, the verb and the clusters that the lines above it have said. */
+/** The cause as plain text, without the verb and the clusters that the lines above it have said. */
 export function belowText(sentence: Sentence, { rows, above }: Surroundings): string {
   const words = new Set(above.split(/[\s,;:]+/));
   const isSaid = (word: string) => words.has(escapeMarkdown(word));
   const { cause, names = [] } = sentence;
-  const { name = "", isCrashing = false } = (cause?.app === undefined && cause?.workload) || {};
-  const isOwn = name !== "" && isSaid(name) && rows.every((row) => appsOfRow(row).apps.every((it) => it.name === name));
   const isCrashSaid = rows.every((row) => row.podFault === "crash");
-  const workload = isCrashing && !isCrashSaid ? { name: "", isCrashing } : undefined;
   // With only one cluster, nothing needs to say on which of them the Pods were read.
   const isOnlyCluster = cause?.seenOn !== undefined && rows.length === 1 && rows[0]?.total === 1;
   const clusters = names.length === 0 && isOnlyCluster ? { names: [cause.seenOn], count: 1 } : { names };
-  const shown = { ...sentence, ...clusters, cause: cause && { ...cause, ...(isOwn && { workload }) } };
+  const shown = { ...sentence, ...clusters, cause: cause && isCrashSaid ? belowCrash(cause) : cause };
   return writeCauseFirst(shown, limits.summaryMax, clusters.names.filter(isSaid));
 }

@@ -7,7 +7,7 @@ import { listNames } from "./names.ts";
 import { lowered } from "../../text/letter-case.ts";
 
 /** The most code points for the clusters and counts after a cause. */
-const placesMax = 120;
+const placesMax = 160;
 
 /**
  * Writes a sentence for the place below a line that has named the app: `exit code 1 (2 of 40 clusters: c1, c7)`. The cause comes
@@ -15,9 +15,9 @@ const placesMax = 120;
  */
 export function writeCauseFirst(whole: Sentence, max: number, saidClusters: readonly string[] = []): string {
   const sentence = plainSentence(whole);
-  const { opening, cause, isOpeningCause } = sentence;
+  const { opening, cause, isOpeningCause, remark = "" } = sentence;
   if (isOpeningCause === true || (cause === undefined && opening !== "")) return writeSentence(sentence, max);
-  const places = cut(placesText(sentence, saidClusters), placesMax);
+  const places = cut([placesText(sentence, saidClusters), lowered(remark)].filter(Boolean).join("; "), placesMax);
   if (cause === undefined) return places && `Not ready ${places}`;
   const end = places && ` (${places})`;
   return cutToCause(causeText(unseen(cause)), Math.min(max - lengthOf(end), causeMax), cause.seenOn !== undefined) + end;

@@ -34,7 +34,7 @@ export function causeAbout(cause: Cause, said: SaidApps, otherNameOf?: (bundle: 
     ...cause,
     bundle: undefined,
     app: app === only ? undefined : app,
-    workload: workload?.isCrashing === false && nameOf(workload.name) === only ? undefined : workload,
+    workload: workload !== undefined && nameOf(workload.name) === only ? { ...workload, name: "" } : workload,
     awaited: awaited?.map(nameOf),
     uninstalled: uninstalled && { ...uninstalled, names: uninstalled.names.map(nameOf) },
   };
@@ -45,12 +45,13 @@ export function causeText(cause: Cause): string {
   const { text, bundle, app = bundle, cluster, overdue, awaited, uninstalled, notReady, workload, restarts, seenOn } = cause;
   if (overdue !== undefined) return overdueText(overdue, cause);
   const lost = uninstalled && listNames(uninstalled.names, uninstalled.names.length + uninstalled.more);
+  const subject = [workload?.name, workload?.isCrashing && "crashes"].filter(Boolean).join(" ");
   const parts = [
     lost && `Fleet uninstalled ${lost} before this error: `,
     cluster && `on ${cluster}, `,
     app && `${app}: `,
     notReady && `not ready${notReady.since === undefined ? "" : ` since ${notReady.since} UTC`}: `,
-    workload && `${[workload.name, workload.isCrashing && "crashes"].filter(Boolean).join(" ")}: `,
+    subject && `${subject}: `,
     awaited === undefined ? text : `waiting for ${awaited.join(", ")}`,
     restarts !== undefined && `, ${restarts} ${restarts === 1 ? "restart" : "restarts"}`,
     seenOn && ` (seen on ${seenOn})`,
@@ -71,4 +72,9 @@ export function withoutTime(cause: Cause): Cause {
 /** The cause without the cluster on which it was seen. */
 export function unseen(cause: Cause): Cause {
   return { ...cause, seenOn: undefined };
+}
+
+/** The cause below a line that says that the app crashes. Only the name of another workload still needs that verb. */
+export function belowCrash(cause: Cause): Cause {
+  return cause.workload?.name === "" ? { ...cause, workload: undefined } : cause;
 }

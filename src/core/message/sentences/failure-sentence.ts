@@ -39,7 +39,7 @@ export function failureSentence(rollout: MessageRollout, { terms = gitTerms, app
     }
     case "deadline":
       if (!rollout.applied) return ofFleet(`Fleet did not apply this ${terms.commit} in time`);
-      return { opening: `${late}, ${countReady(rollout)}`, plainOpening: clusters.total === 1 ? late : undefined, cause };
+      return { ...ofFleet(`${late}, ${countReady(rollout)}`), plainOpening: clusters.total === 1 ? late : undefined };
     case "job":
       if (failure.uninstalled === undefined) return ofFleet(`Fleet ${unapplied}`);
       return ofFleet(`Fleet uninstalled ${listNames(failure.uninstalled.map(appNaming(apps)), 0)}, then ${unapplied}`);

@@ -17,6 +17,8 @@ export interface Sentence {
    * It is "" if the names and the cause say all.
    */
   readonly plainOpening?: string | undefined;
+  /** What `opening` says beyond `plainOpening`, and must not be lost: since when an older failure lasts. */
+  readonly remark?: string | undefined;
   /** Set if the opening is itself the start of the cause, as for a Job that has failed. */
   readonly isOpeningCause?: true;
   readonly names?: readonly string[];

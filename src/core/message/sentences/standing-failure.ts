@@ -55,12 +55,9 @@ export function failedCommit(message: Message): string | undefined {
 export function withoutBlame(message: Message, sentence: Sentence, terms?: Terms): Sentence {
   const standing = standingFailureIn(message);
   if (standing === undefined) return sentence;
-  return {
-    ...sentence,
-    opening: labelOf(standingVerdict(standing, terms)),
-    plainOpening: undefined,
-    cause: sentence.cause && withoutTime(sentence.cause),
-  };
+  const opening = labelOf(standingVerdict(standing, terms));
+  const plain = sentence.isOpeningCause === true ? { plainOpening: undefined } : { remark: opening };
+  return { ...sentence, opening, ...plain, cause: sentence.cause && withoutTime(sentence.cause) };
 }
 
 /** The message from the view of `commit`. A commit that is blamed for a standing failure sees an ordinary failure. */

@@ -25,6 +25,7 @@ import { wholeGitRepo } from "../../verdict/blanks.ts";
 import { limits } from "../../limits.ts";
 import { writeCauseFirst } from "./cause-first.ts";
 import { statementText } from "./statement.ts";
+import { belowCrash } from "./cause-text.ts";
 
 /** What a first line says of its apps. */
 export interface AppVerdict extends ShownVerdict {
@@ -38,7 +39,10 @@ export interface AppVerdict extends ShownVerdict {
 /** The verdict for a message's first line; undefined for an event that is about neither apps nor a rollout. */
 export function verdictIn(message: Message): AppVerdict | undefined {
   const verdict = verdictOfEvent(message);
-  return verdict?.cause === undefined ? verdict : { ...verdict, cause: sentenceAbout(verdict.cause, message.apps) };
+  if (verdict?.cause === undefined) return verdict;
+  const sentence = sentenceAbout(verdict.cause, message.apps);
+  const cause = verdict.kind === "crash" && sentence.cause ? belowCrash(sentence.cause) : sentence.cause;
+  return { ...verdict, cause: { ...sentence, cause } };
 }
 
 function verdictOfEvent(message: Message): AppVerdict | undefined {

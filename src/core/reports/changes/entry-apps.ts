@@ -98,7 +98,8 @@ function naming(entry: Entry, { bundles, before }: { bundles: readonly string[];
   const { word, changedSince, wasDeployed } = entry.state;
   const isEdited = changedSince !== undefined || (wasDeployed === true && entry.content !== "whole");
   const ownChanges = withRunningImages(entry, sources);
-  const changes = ownChanges ?? rolloutChanges(sources);
+  // A change that was replaced names the version that is deployed instead, which a later change has moved.
+  const changes = (word === "changed" ? rolloutChanges(sources) : undefined) ?? ownChanges ?? rolloutChanges(sources);
   const formerNameOf = (bundle: string) => formerName(bundle, { entry, before });
   const listedMax = word === "failed" ? failedAppsMax : undefined;
   const placed = placedAppsOf({ bundles, changes, formerNameOf, listedMax, ...concernOf(entry) }, sources);
@@ -106,7 +107,6 @@ function naming(entry: Entry, { bundles, before }: { bundles: readonly string[];
   const isGone = bundles.length > 0 && bundles.every((it) => sources.rollout.targetBundles?.byName.has(it) !== true);
   const on = placed.on ?? (isGone ? entry.details.apps?.on : undefined);
   const current = on === undefined ? placed : { ...placed, on };
-  // A change that was replaced names the version that is deployed instead.
   const hasLaterVersion = word !== "changed" && (isEdited || isOvertaken(entry, sources));
   const apps = hasLaterVersion ? withOwnVersions(current, entry) : current;
   return isSameValue([apps, ownChanges], [entry.details.apps, entry.details.changes])

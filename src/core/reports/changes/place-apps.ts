@@ -102,6 +102,6 @@ export function placeApps(named: NamedApps, { bundles, rollout, nameOn, ...conce
   return withPlaces({ ...named, listed }, { sites: isPlaced ? sites : [], sitesOf: (app) => sitesIn(bundlesOf(app)) });
 }
 
-function asRemoved({ name, stage, bundle }: NamedApp): NamedApp {
-  return { name, ...(stage && { stage }), bundle, isRemoved: true };
+function asRemoved({ name, stage, bundle, keepsResources }: NamedApp): NamedApp {
+  return { name, ...(stage && { stage }), bundle, isRemoved: true, ...(keepsResources && { keepsResources }) };
 }
