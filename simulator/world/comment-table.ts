@@ -23,6 +23,7 @@ const states: Readonly<Record<string, string>> = {
   replaced: "Replaced",
   "rolled back": "Rolled back",
   removed: "Removed",
+  "changed outside git": "Changed outside git",
   crashes: "Crashes",
   "cannot pull its image": "Cannot pull its image",
   "cannot start": "Cannot start",
@@ -30,7 +31,7 @@ const states: Readonly<Record<string, string>> = {
   "cannot be scheduled": "Cannot be scheduled",
 };
 const withVerb = new RegExp(`^[^:]*? (${Object.keys(states).join("|")})\\b(.*)`);
-const afterPlaces = /(?: by | since |; |, (?:after|with|which|then) | \((?:as|in one) ).*/;
+const afterPlaces = /(?: by | since |; |, (?:after|with|which) | \((?:as|in one) ).*/;
 
 /** A comment's first line; "" if it has none. */
 export function verdictOf(comment: string): string {
@@ -56,7 +57,9 @@ export function statesOf(comments: string, gitRepo: string): readonly string[] {
 
 function stateOf(verdict: string): string {
   const [, icon = "", words = ""] = /^(\S+) (.*?)(?: · .*)?$/.exec(verdict.replaceAll(/\bsha\d+:/g, "")) ?? [];
-  const [, verb, rest = ""] = withVerb.exec(words) ?? [];
+  // A green line about a removal says that the change is deployed.
+  const [, verb, rest = ""] =
+    withVerb.exec(icon === "✅" ? words.replace(/ (?:removed|no longer managed)\b/, " deployed") : words) ?? [];
   if (verb === undefined) return `${icon} ${words.slice(words.indexOf(": ") + 2)}`;
   return `${icon} ${states[verb]}${(verb === "rolled back" ? / to .*/ : afterPlaces).exec(rest)?.[0] ?? ""}`;
 }

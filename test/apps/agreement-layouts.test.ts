@@ -49,9 +49,9 @@ describe("names", () => {
     await using it = await startStory(town);
     const { sha } = await it.merge("Close a site", { "bundles/maintenance/sites/north/fleet.yaml": null }, deploysMs);
     expect((await it.agreed()).table("APP", "STATE")).toContain("blog-lighthouse | removed");
-    expect(it.headline(1)).toBe("✅ The removal of blog-lighthouse is deployed to c1");
+    expect(it.headline(1)).toBe("✅ blog-lighthouse is removed from c1");
     expect(it.comment(1)).toContain("removes `blog-lighthouse`");
-    expect(await it.stateOn(sha)).toBe("success: The removal of blog-lighthouse deployed to 1/1 clusters");
+    expect(await it.stateOn(sha)).toBe("success: blog-lighthouse is removed from c1");
   });
 
   test("an overlay is named by its app's folder", async () => {
@@ -104,7 +104,7 @@ describe("places", () => {
     await using it = await startStory({ files, gitRepos: [{ name: "museum", paths: ["envs"], cluster: "c1" }] });
     const { sha } = await it.merge("Five", bundles({ "envs/dev/tickets": "acme/tickets:5" }), deploysMs);
     expect((await it.agreed()).table("APP", "STAGE", "VERSION")).toEqual(["tickets | dev | 5", "tickets | prod | 4"]);
-    expect(await it.stateOn(sha)).toBe("success: tickets 5 in dev deployed to 1/1 clusters");
+    expect(await it.stateOn(sha)).toBe("success: tickets 5 in dev is deployed to c1");
   });
 });
 
@@ -142,7 +142,7 @@ describe("numbers", () => {
       tides: "chart 5.1.2",
       wiki: "chart 2.2.0",
     });
-    expect(await it.stateOn(sha)).toBe("success: diary (keystore 8-slim) deployed to 1/1 clusters");
+    expect(await it.stateOn(sha)).toBe("success: diary is deployed to c1");
     expect(it.chat()).toContainEqual(expect.stringContaining("✅ wiki (chart 2.1.0 → 2.2.0) is deployed to c1"));
     expect(it.headline(3)).toBe("✅ archive (dumper 0.6) is deployed to c1");
   });

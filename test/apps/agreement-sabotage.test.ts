@@ -37,7 +37,7 @@ test("the law finds nothing in the outputs as they are", () => {
 });
 
 test.each<[Question, keyof typeof outputs, RegExp, string]>([
-  ["name", "the board", /"cause":"1/g, '"cause":"house-apps-pay: 1'],
+  ["name", "the board", /"cause":"(?=\w)/g, '"cause":"house-apps-pay: '],
   ["name", "status", /cart/g, "kart"],
   ["name", "status -o json", /"app":"cart"/g, '"app":"kart"'],
   ["name", "the event", /"name":"cart"/g, '"name":"kart"'],
@@ -55,7 +55,7 @@ test.each<[Question, keyof typeof outputs, RegExp, string]>([
   ["version", "the comment", /cart 2/g, "cart 7"],
   ["version", "the commit status", /cart 2/g, "cart (redis 2)"],
   ["health", "the board", /"state":"failed"/g, '"state":"deployed"'],
-  ["health", "the board", /c2: /g, "c1: "],
+  ["health", "the board", /\(on c2\)/g, "(on c1)"],
   ["health", "status", /deployed/g, "degraded"],
   ["health", "status -o json", /"failed":1/g, '"failed":0'],
   ["health", "the event", /AppFailed/g, "AppRecovered"],

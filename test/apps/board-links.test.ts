@@ -103,11 +103,7 @@ test("apps that fail together link to their GitRepo, whose page has their cause 
   await it.merge("Rename the selector", Object.assign({}, ...names.map(broken)) as Record<string, string>, deploysMs);
   const link = it.lastLink();
   expect(link).toBe(`${boardUrl}?app=fleet-default%2Fhouse`);
-  expect(it.leadAt(link)).toEqual([
-    ...names.slice(0, 6).map((app) => `${app} 1 2 failed`),
-    "+3",
-    `2/2 clusters failed: c1, c2: ${immutable}`,
-  ]);
+  expect(it.leadAt(link)).toEqual([...names.slice(0, 6).map((app) => `${app} 1 2 failed`), "+3", immutable]);
 });
 
 test("the page of a failed Job names the app that Fleet cannot read", async () => {

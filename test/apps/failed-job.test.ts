@@ -114,7 +114,7 @@ describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
     expect(it.headline(2)).toBe("⚠️ wiki is held up by #1");
     await it.agreed();
     await it.merge("Repair", readable("cart"), deploysMs);
-    expect(it.headline(2)).toMatch(/^✅ The removal of wiki is deployed/);
+    expect(it.headline(2)).toMatch(/^✅ wiki is removed/);
   });
 });
 

@@ -34,7 +34,7 @@ test("an app that crashes beside a sick one has its own message and alert, with 
   await it.pass();
   expect([it.chat(), it.openAlerts()]).toEqual([["❌ pay 1 is no longer healthy in prod"], ["prod/pay", "prod/wiki"]]);
   expect(it.alerts.at(-1)?.summary).toMatch(
-    /^fleet-default\/house \(prod\): pay 1 is no longer healthy in prod: 1\/1 clusters failed: c2: not ready/,
+    /^fleet-default\/house \(prod\): pay 1 is no longer healthy in prod: not ready .* \(on c2\)$/,
   );
   it.setHealthy("pay", "c2", true);
   await it.pass(60_000);

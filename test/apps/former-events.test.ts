@@ -30,7 +30,7 @@ test("another failing app is news, once, with its own name and cause, and again 
     await it.stage.restart(failsMs);
     expect(it.newPosts("/slack").map(({ text }) => text)).toEqual([
       expect.stringMatching(
-        /^❌ pay 1 is no longer healthy on 1 of 2 clusters \(house\) · 1\/2 clusters failed: c2: not ready [^·]* · Begin by /,
+        /^❌ pay 1 is no longer healthy on 1 of 2 clusters \(house\) · not ready [^·]* \(on c2\) · Begin by /,
       ),
     ]);
     it.setHealthy("pay", "c2", true);
@@ -43,7 +43,7 @@ test("no message mixes the name, the cause and the author of two apps, and a ver
   await it.merge("Pay 2", image("pay", "acme/pay:2"), 120_000);
   expect(it.chat()).toEqual([
     expect.stringMatching(
-      /^⚠️ wiki 1 is failing on 1 of 2 clusters \(house\) · Change deployed; [^·]*c1: ConfigMap house\/cm-apps-wiki [^·]*$/,
+      /^⚠️ wiki 1 is failing on 1 of 2 clusters \(house\) · ConfigMap house\/cm-apps-wiki [^·]* \(on c1; change deployed; [^·]*$/,
     ),
   ]);
   await it.merge("Pay 3", image("pay", "acme/pay:3.l"), 0);

@@ -46,6 +46,9 @@ function redirected(name: string, spec: RecipeSpec, changes: object) {
   };
 }
 
+/** The cause below a failure or an edit on clusters. What Fleet itself could not do is no such cause. */
+const clustersCause = /^(❌ [^·]*?|⚠️ [^·]* changed outside git [^·]*?) · (?!Fleet |Not deployed in time)[^·]*?(?= · |$)/;
+
 /** The paging recipe as it was copied from 0.2.0, which also pages for an edit. */
 export function copiedPager() {
   const copy = copied("pagerduty", { when: "rollout.failure != null || endsFailure" });
@@ -119,12 +122,7 @@ export async function startOnCall(
     /** The new messages, without their causes, and with whom they mention. */
     chat: (path = "/slack") =>
       newPosts(path)
-        .map((it) =>
-          [
-            String(it["text"]).replace(/ · (?:\d+\/\d+ clusters|Deployed, then)[^·]*?(?= · |$)/, ""),
-            ...(JSON.stringify(it).match(/<@\w+>/g) ?? []),
-          ].join(" "),
-        )
+        .map((it) => [String(it["text"]).replace(clustersCause, "$1"), ...(JSON.stringify(it).match(/<@\w+>/g) ?? [])].join(" "))
         .sort(),
     openAlerts: (among = alerts) =>
       among

@@ -55,12 +55,9 @@ test("a failure that gets worse is posted and paged [gets-worse]", async () => {
   expect(
     it
       .newPosts("/slack")
-      .map((body) => String(body["text"]).replace(/: .*/, ""))
+      .map((body) => String(body["text"]).replace(/ · .* \(/, " ("))
       .sort(),
-  ).toEqual([
-    "❌ pay 1 is no longer healthy in prod · 3/3 clusters failed",
-    "❌ wiki 1 is no longer healthy in prod · 3/3 clusters failed",
-  ]);
+  ).toEqual(["❌ pay 1 is no longer healthy in prod (on c1, c2, c3)", "❌ wiki 1 is no longer healthy in prod (on c1, c2, c3)"]);
   expect([pages(it).sort(), it.alerts.length]).toEqual([["trigger prod/pay", "trigger prod/wiki"], 2]);
 });
 
@@ -69,10 +66,10 @@ test("one cluster more is no news, and a failure that has shrunk can grow again"
   const set = async (from: number, to: number, isHealthy: boolean) => {
     for (let index = from; index <= to; index += 1) it.setHealthy("pay", `c${index}`, isHealthy);
     await it.pass();
-    return it.newPosts("/slack").map((body) => /\d\/8/.exec(String(body["text"]))?.[0]);
+    return it.newPosts("/slack").map((body) => /\d of 8/.exec(String(body["text"]))?.[0]);
   };
-  expect([await set(2, 2, false), await set(3, 3, false), await set(4, 5, false)]).toEqual([["1/8"], [], ["4/8"]]);
-  expect([await set(3, 5, true), await set(3, 5, false)]).toEqual([[], ["4/8"]]);
+  expect([await set(2, 2, false), await set(3, 3, false), await set(4, 5, false)]).toEqual([["1 of 8"], [], ["4 of 8"]]);
+  expect([await set(3, 5, true), await set(3, 5, false)]).toEqual([[], ["4 of 8"]]);
   expect(it.alerts).toHaveLength(1);
 });
 

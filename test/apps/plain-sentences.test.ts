@@ -12,7 +12,7 @@ const onOne = [{ name: "house", paths: ["apps"], cluster: "c1" }];
 const appsNamed = (...names: readonly string[]) => bundles(Object.fromEntries(names.map((it) => [`apps/${it}`, `${it}:1`])));
 const without = (name: string) => ({ [`apps/${name}/fleet.yaml`]: null, [`apps/${name}/main.yaml`]: null });
 
-function chart(folder: string, version: string, more: { defaultNamespace?: string; releaseName?: string } = {}) {
+function chart(folder: string, version: string, more: { defaultNamespace?: string; releaseName?: string | undefined } = {}) {
   const helm = { releaseName: more.releaseName, repo: "https://charts.example.test", chart: "store", version };
   return { [`${folder}/fleet.yaml`]: stringify({ defaultNamespace: more.defaultNamespace, helm }) };
 }
@@ -47,6 +47,14 @@ describe("a removal", () => {
     expect(it.chat()).toContainEqual(expect.stringContaining("🗑️ kiosk is uninstalled from c1"));
   });
 
+  test("that keeps its resources is not called one", async () => {
+    const files = { ...appsNamed("kiosk", "wiki"), "apps/kiosk/fleet.yaml": "keepResources: true\n" };
+    await using it = await startStory({ files, hasLabels: true });
+    await it.merge("Hand the kiosk over", without("kiosk"), deploysMs);
+    const sentence = "kiosk is no longer managed in staging and prod";
+    expect(await it.toldTo(1)).toEqual([`✅ ${sentence}`, `success: ${sentence}`]);
+  });
+
   test("is named beside many changed apps", async () => {
     const names = ["a", "b", "c", "d", "e", "f"];
     await using it = await startStory({ files: appsNamed(...names, "zoo"), gitRepos: onOne });
@@ -68,7 +76,7 @@ describe("a version", () => {
     await it.merge("Sell return tickets", app("ferry", `ferry:${after}`), deploysMs);
     expect(await it.toldTo(1)).toEqual(["✅ ferry b81d5e2 is deployed to c1", "success: ferry b81d5e2 is deployed to c1"]);
     expect(it.chat()).toEqual([expect.stringContaining("✅ ferry 3f9a1c0 → b81d5e2 is deployed to c1")]);
-    expect(it.status().text()).toMatch(/^ferry +b81d5e2 /m);
+    expect(it.status({ view: { width: 100 } }).text()).toMatch(/^ferry +b81d5e2 /m);
   });
 
   test("that is long keeps its start in the chat, in the status and in its row", async () => {
@@ -76,12 +84,12 @@ describe("a version", () => {
     const charts = (version: string) =>
       Object.assign({}, ...names.map((it) => chart(`apps/${it}`, version))) as Record<string, string>;
     await using it = await startStory({
-      files: charts("0.4.1-rc.118.a-new-layout-for-the-first-page-of-the-portal.5c1e7a90"),
+      files: charts("0.4.1-rc.118.some-new-layout-for-the-first-page-of-the-portal.5c1e7a90"),
       gitRepos: onOne,
     });
     const { sha } = await it.merge(
       "Show the tides",
-      charts("0.4.1-rc.121.a-new-layout-for-the-first-page-of-the-portal.e04b66d3"),
+      charts("0.4.1-rc.121.some-new-layout-for-the-first-page-of-the-portal.e04b66d3"),
       deploysMs,
     );
     for (const text of [it.chat().join(), await it.stateOn(sha)]) expect(text).toContain("north (chart 0.4.1-rc.121…) and");
@@ -118,17 +126,19 @@ describe("facts", () => {
   });
 
   test("a parent folder does not take its child's change", async () => {
-    const files = { "apps/market/fleet.yaml": "{}\n", ...bundles({ "apps/market/scales": "scales:1", "apps/wiki": "wiki:1" }) };
+    const files = { ...chart("apps/market", "1.0.0"), ...bundles({ "apps/market/scales": "scales:1", "apps/wiki": "wiki:1" }) };
     await using it = await startStory({ files, gitRepos: onOne });
     await it.merge("Weigh in grams", bundles({ "apps/market/scales": "scales:2" }), deploysMs);
     await it.merge("Add a till", bundles({ "apps/market/till": "till:1" }), deploysMs);
     expect([1, 2].map(it.comment).join()).not.toContain("`market`");
-    const titleOf = async (name: string) =>
-      (await gather(it)).board.find((one) => one.name === name)?.stages[0]?.running?.lastChange?.title;
-    expect(await titleOf("market-scales")).toContain("Weigh in grams");
-    expect((await titleOf("market")) ?? "").not.toMatch(/grams|till/);
-    await it.merge("Label the market", { "apps/market/fleet.yaml": "defaultNamespace: market\n" }, deploysMs);
-    expect(await titleOf("market")).toContain("Label the market");
+    const titleOf = (name: string) => {
+      const all = it.stage.histories.all.flatMap((history) => history.bundles ?? []);
+      return all.find((one) => one.bundle.shortName === name)?.running?.lastChange?.title;
+    };
+    expect(titleOf("market-scales")).toContain("Weigh in grams");
+    expect(titleOf("market") ?? "").not.toMatch(/grams|till/);
+    await it.merge("Raise the market", chart("apps/market", "1.1.0"), deploysMs);
+    expect(titleOf("market")).toContain("Raise the market");
   });
 
   test("an app on two clusters has no empty cell under one of them, and status names every place", async () => {

@@ -33,7 +33,7 @@ test.each(['app.name == "pay"', 'app.labels["team"] == "pay"', 'app.namespace ==
       "✅ pay 1 is deployed to c1 and c2; the failure is over · Mend by author2",
       "✅ pay 1 is deployed to c1 and c2 · Shared by author3",
       "❌ pay 1 is no longer healthy on 1 of 2 clusters (house)",
-      "🗑️ pay is uninstalled; the failure is over · Drop by author4",
+      "🗑️ pay is uninstalled from the clusters of house; the failure is over · Drop by author4",
     ]);
   },
 );

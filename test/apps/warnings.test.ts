@@ -57,7 +57,7 @@ test.each([
     for (const [index, seconds] of recordedDips.entries()) {
       await crash(it, { restartCount: index + 1, downMs: seconds * 1_000 });
       await it.pass(45_000);
-      const warning = "⚠️ cart 1.1.0 crashes in prod · cart crashes: exit code 1, 1 restart (seen on c2) · Cart 1.1.0 by author1";
+      const warning = "⚠️ cart 1.1.0 crashes in prod · exit code 1, 1 restart (on c2) · Cart 1.1.0 by author1";
       if (index === 5) break;
       expect([ofProd(it), headline(it), it.alerts]).toEqual([index === 0 ? [warning] : [], "⚠️ cart 1.1.0 crashes in prod", []]);
       if (index === 2) await it.stage.restart(0);
@@ -152,7 +152,7 @@ test("a fault of Pods during a rollout is posted once, and is a reply to a messa
   );
   await it.merge("Typo", app("cart", "acme/cart:1.1.l"), 90_000);
   expect(ofProd(it)).toEqual([
-    "⚠️ cart 1.0.0 → 1.1.l cannot pull its image in prod · image acme/cart:1.1.l cannot be pulled: not found (seen on c2) · Typo by author1",
+    "⚠️ cart 1.0.0 → 1.1.l cannot pull its image in prod · image acme/cart:1.1.l cannot be pulled: not found (on c2) · Typo by author1",
   ]);
   await it.stage.restart(400_000);
   expect([it.chat(), it.chat("/mattermost"), it.alerts]).toEqual([[], [], []]);

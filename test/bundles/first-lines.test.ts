@@ -24,7 +24,7 @@ test("a failure names only the app that fails, and its version is never called d
   await it.merge("Setting", { "apps/shop/note.txt": "one\n" }, 0);
   await it.merge("Both", bundles({ "apps/shop": "nowhere/shop:2.4.l", "apps/pay": "acme/pay:2" }), failsMs);
   expect(verdictOf(it.comment(2))).toBe("❌ shop 2.4.l failed on c1 and c2 (in one rollout with #1)");
-  expect(chatOf(it).at(-1)).toMatch(/^❌ shop 2.4.l failed on c1 and c2 · 2\/2 clusters failed: .*Both by author2$/);
+  expect(chatOf(it).at(-1)).toMatch(/^❌ shop 2.4.l failed on c1 and c2 · not ready since .*Both by author2$/);
   await it.merge("Typo", bundles({ "apps/shop": "acme/shop:2.4.1" }));
   // The version 2.4.1 is that of #3, so #1 names none.
   expect(verdictOf(it.comment(1))).toBe("✅ shop is deployed to c1 and c2, after #3");
@@ -39,8 +39,8 @@ test("the stages of GitRepos come from their names, and a removed app is not cal
   ];
   await using it = await startEstate({ files, gitRepos });
   await it.merge("Drop", { "apps/pay/fleet.yaml": null, "apps/pay/main.yaml": null }, 120_000);
-  expect(verdictOf(it.comment(1))).toBe("✅ The removal of pay is deployed to dev and prod");
-  expect(chatOf(it)).toContain("✅ The removal of pay is deployed to prod · Drop by author1");
+  expect(verdictOf(it.comment(1))).toBe("✅ pay is removed from dev and prod");
+  expect(chatOf(it)).toContain("✅ pay is removed from prod · Drop by author1");
 });
 
 test("the comment of a Modified bundle offers the lines for its fleet.yaml", async () => {

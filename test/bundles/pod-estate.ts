@@ -52,4 +52,5 @@ export async function apply(it: Estate, files: Record<string, string>): Promise<
   while (![...it.stage.fleet.runs("c1", "house").values()].some((live) => live.sha === sha)) await it.stage.pass(500);
 }
 
-export const seen = (text: string) => plain(text).replaceAll("seen on c2", "seen on c1");
+export const seen = (text: string) =>
+  plain(text).replaceAll(/\((?:[^()]*: )?seen on c[12](?:, also on c[12])?\)/g, "(seen on c1)");

@@ -34,7 +34,7 @@ async function requestsOf(name: string, event: string): Promise<readonly unknown
 const fieldsOf = (names: readonly string[]) => Object.fromEntries(names.map((it) => [it, `answer.${it}`]));
 const failed = expect.stringMatching(/^fleet-default\/shop: web 2.4.0 → 2.4.1 failed on /) as string;
 const headline = "❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters";
-const cause = '2/40 clusters failed: c1, c7: Deployment.apps "web": spec.selector: field is immutable';
+const cause = 'Deployment.apps "web": spec.selector: field is immutable (on c1, c7)';
 const [title, url] = ["Raise the memory limit", "https://github.com/acme/shop/pull/12"];
 
 test("Slack: a post, an edit, and for a failure a reply in the channel", async () => {

@@ -27,7 +27,7 @@ test("not-owned: a resource of another owner is an edit, and pages nobody", asyn
   changePay(it, { isWhole: false, hasLostOwnership: true });
   await it.pass();
   const [post, ...others] = it.newPosts("/slack");
-  expect(post?.["text"]).toMatch(/^⚠️ pay 2 was changed outside git .* ConfigMap \S+ has another owner$/);
+  expect(post?.["text"]).toMatch(/^⚠️ pay 2 was changed outside git .* ConfigMap \S+ has another owner \(on c2\)$/);
   expect([others, it.alerts, it.gauge()]).toEqual([[], [], ["prod pay edited"]]);
 });
 

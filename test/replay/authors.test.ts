@@ -96,7 +96,7 @@ test("busy: #6 was deployed, #12 keeps its text, and #23 is only about coupons",
   `);
   expect(texts("comment #23")).toMatchInlineSnapshot(`
     [
-      "✅ The removal of coupons is deployed to dev, test and prod ⏎ Rollout: 🗑️ **removes \`coupons\`**",
+      "✅ coupons is removed from dev, test and prod ⏎ Rollout: 🗑️ **removes \`coupons\`**",
     ]
   `);
   expect(all.filter((it) => it.second > 1_080 && it.text.includes("postman"))).toEqual([]);

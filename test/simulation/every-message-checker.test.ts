@@ -34,6 +34,7 @@ function findings({
     commit,
     rollout: {},
     pullRequests: [],
+    commitResults: [],
   }));
   for (const waiting of [queue, []]) {
     const streams = [storeStream({ ...stream, dropped, queue: waiting as unknown as Message[] })];

@@ -127,7 +127,7 @@ test("a change whose app a later change removes still names its stages", async (
   await it.merge("Odd", { "apps/wiki/odd.yaml": "kind: Nothing\n" }, failsMs);
   await it.merge("Drop", { "apps/wiki/fleet.yaml": null, "apps/wiki/main.yaml": null, "apps/wiki/odd.yaml": null }, failsMs);
   expect((await it.toldTo(1))[0]).toContain(" in dev, test and prod");
-  expect((await it.toldTo(2))[0]).toBe("✅ The removal of wiki is deployed to dev, test and prod");
+  expect((await it.toldTo(2))[0]).toBe("✅ wiki is removed from dev, test and prod");
 });
 
 test("an event about several apps says which of them it concerns in which stage", async () => {

@@ -111,15 +111,15 @@ test.each(presetNames)("whatever the names, each request of %s fits its receiver
 });
 
 function failureOf(names: readonly string[]): Message {
-  const listed = names.map((it) => ({ name: it, bundle: it, before: "a".repeat(40), version: "b".repeat(40) }));
+  const listed = names.map((it) => ({ name: it, bundle: it, before: `1.0-${"x".repeat(60)}`, version: `1.1-${"y".repeat(60)}` }));
   return sampleMessage("AppFailed", { target: "prod", apps: { commit: "", listed } });
 }
 
-test("tags that are commit ids leave the first line before the verdict, the stage or the cause does", () => {
+test("the ends of long tags leave the first line before the verdict, the stage or the cause does", () => {
   const message = failureOf(["api", "worker", "gateway"]);
-  expect(briefOf(message).headline).toBe("❌ api, worker and gateway failed in prod");
-  expect(summary(message)).toMatch(/api, worker and gateway failed in prod: .*field is immutable$/);
-  expect(briefOf(failureOf(["api"])).headline).toMatch(/^❌ api a{40} → b{40} failed in prod$/);
+  expect(briefOf(message).headline).toBe("❌ api 1.1…, worker 1.1… and gateway 1.1… failed in prod");
+  expect(summary(message)).toMatch(/gateway 1\.1… failed in prod: .*field is immutable /);
+  expect(briefOf(failureOf(["api"])).headline).toMatch(/^❌ api 1\.0-x+… → 1\.1-y+… failed in prod$/);
 });
 
 test("the longest names still leave room for the verdict", () => {

@@ -65,7 +65,7 @@ describe("what a person reads", () => {
 
   test("a commit that drifted or failed later is shown as deployed", () => {
     const drifted = { waitingFor: [on("Modified", { message: "ConfigMap shop/web differs in data.color" })] };
-    expect(say(drifted, "deploying", true)).toContain("deployed, and changed on the clusters since;");
+    expect(say(drifted, "deploying", true)).toContain("deployed, then changed outside git;");
     expect(say(drifted)).toContain("not deployed yet;");
     expect(say({ waitingFor: [on("NotReady")] }, "failed", true)).toContain("deployed, and failed since;");
     expect(say({ waitingFor: [on("NotReady")] })).toContain("not deployed yet;");

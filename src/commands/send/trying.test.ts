@@ -5,10 +5,9 @@ import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { ApiClient } from "../../../test/contract/api-client.ts";
 import { runCommand } from "../../../test/docs/run-command.ts";
 import { type SendStage, startSendStage } from "../../../test/samples/send-stage.ts";
-import { recipe } from "../../../test/samples/recipe.ts";
+import { send } from "../send.ts";
 import { presetNames } from "../../core/notification/presets/presets.ts";
 import { render } from "../render.ts";
-import { send } from "../send.ts";
 
 const at = { nowMs: 0, namespace: "fleet-default" };
 let stage: SendStage;
@@ -125,7 +124,7 @@ describe("a team's filter", () => {
     await tried({ when, spec: { targets } }, ...pay);
     expect(keys()).toEqual(["fleet/fleet-default/shop//shop-pay_trial", "fleet/fleet-default/shop/prod/shop-pay_trial"]);
     const { stdout } = await tried({ when, command: render }, ...pay);
-    expect(stdout).toContain("pay 2.4.0 → 2.4.1 failed in prod: 2/40 clusters failed: c1, c7: Deployment");
+    expect(stdout).toContain("pay 2.4.0 → 2.4.1 failed in prod: Deployment");
   });
 
   test.each([

@@ -27,14 +27,18 @@ describe.each([160, 100, 80, 45])("in %i columns", (width) => {
     expect(widerThan(width, answer.text())).toEqual([]);
   });
 
-  test("140 apps on one cluster have distinct names and whole versions, and each has its state", () => {
+  test("140 apps on one cluster have distinct names, and each has its version and its state in its row", () => {
     const answer = askHistory("status", oneCluster, { view });
     const text = answer.text();
     expect(widerThan(width, text)).toEqual([]);
     expect(new Set(columnsOf(answer, "APP")).size).toBe(140);
-    // Only a version that is longer than a line goes on in the next.
-    for (const [version, apps] of Map.groupBy(crowdedApps, (it) => it.version))
-      expect((version.length > width - 6 ? text.replaceAll("\n    ", "") : text).split(version)).toHaveLength(apps.length + 1);
+    expect(text).not.toMatch(/^ {2}VERSION /m);
+    const versions = columnsOf(answer, "VERSION").map((it) => it.replace(/…$/, ""));
+    expect(
+      versions.filter(
+        (it) => !/\d/.test(it) || crowdedApps.every(({ version }) => !version.startsWith(it.replace(/^chart /, ""))),
+      ),
+    ).toEqual([]);
     expect(columnsOf(answer, "STATE")).toEqual(Array.from({ length: 140 }, () => "deployed"));
   });
 

@@ -91,7 +91,7 @@ describe("the default comment", () => {
     ["", "Fleet gave no reason.", false],
   ])("the error %j stands unfolded as %j; the whole is folded: %s", (failureMessage, cause, isFolded) => {
     const [unfolded, folded] = commentBody({ marker, rows: [{ ...failedRow, failureMessage }] }).split("<details>");
-    expect(unfolded).toContain(`\n**2 clusters failed: c1, c7**\n> ${cause}\n`);
+    expect(unfolded).toContain(`\n\n> ${cause} (on c1, c7)\n`);
     expect(folded?.includes(failureMessage) ?? false).toBe(isFolded);
   });
 
