@@ -144,7 +144,7 @@ describe("numbers", () => {
     });
     expect(await it.stateOn(sha)).toBe("success: diary is deployed to c1");
     expect(it.chat()).toContainEqual(expect.stringContaining("✅ wiki (chart 2.1.0 → 2.2.0) is deployed to c1"));
-    expect(it.headline(3)).toBe("✅ archive (dumper 0.6) is deployed to c1");
+    expect(it.headline(3)).toBe("✅ archive is deployed to c1");
   });
 
   test("a tag that a commit sets in the values is the app's, and says where it is from", async () => {

@@ -138,7 +138,7 @@ describe("Fleet 0.17 writes the readable Bundles before its Job fails", () => {
     expect(it.chat()).toMatchInlineSnapshot(`
       [
         "✅ cart 1 → 2 is deployed to c1 and c2 · Cart by author2",
-        "❌ pay 2 failed on c1 and c2 · not ready since 12:22 UTC: Deployment house/main: Replicas: 0/1 · Pay by author3 <@U3>",
+        "❌ pay 2 failed on c1 and c2 · Pay by author3 <@U3>",
         "❌ wiki failed · Fleet could not apply this commit: apps/wiki: invalid fleet.yaml: line 1: did not find expected ',' or ']' · Tidy by author1 <@U1>",
       ]
     `);

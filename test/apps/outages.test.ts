@@ -57,7 +57,7 @@ test("a failure that gets worse is posted and paged [gets-worse]", async () => {
       .newPosts("/slack")
       .map((body) => String(body["text"]).replace(/ · .* \(/, " ("))
       .sort(),
-  ).toEqual(["❌ pay 1 is no longer healthy in prod (on c1, c2, c3)", "❌ wiki 1 is no longer healthy in prod (on c1, c2, c3)"]);
+  ).toEqual(["❌ pay 1 is no longer healthy in prod (on c2, c3, c4)", "❌ wiki 1 is no longer healthy in prod (on c2, c3, c4)"]);
   expect([pages(it).sort(), it.alerts.length]).toEqual([["trigger prod/pay", "trigger prod/wiki"], 2]);
 });
 

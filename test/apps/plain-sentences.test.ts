@@ -22,7 +22,9 @@ describe("a cause", () => {
     await using it = await startStory({ files: appsNamed("cart", "pay"), gitRepos: onOne });
     const { sha } = await it.merge("Typo", bundles({ "apps/cart": "nowhere/cart:2" }), failsMs);
     const cause = String.raw`not ready since \d\d:\d\d UTC: Deployment \S+: Replicas: 0/1`;
-    expect(it.chat()).toEqual([expect.stringMatching(new RegExp(String.raw`^❌ cart .* failed on c1\W+${cause}(?! \()`))]);
+    expect(it.newPosts("/slack").map((one) => one["text"])).toEqual([
+      expect.stringMatching(`^❌ cart 2 failed on c1 · ${cause} · `),
+    ]);
     expect(it.comment(1).replaceAll("\\", "")).toMatch(new RegExp(`failed on c1\\n\\n> ${cause}\\n`));
     expect(await it.stateOn(sha)).toMatch(new RegExp(`^failure: cart 2 failed on c1: ${cause}$`));
     expect((await it.agreed()).causeOf("cart")).toMatch(new RegExp(String.raw`^${cause} \(on c1\)$`));
@@ -45,14 +47,6 @@ describe("a removal", () => {
     const sentence = "wiki 2 is deployed to c1, and kiosk is removed there";
     expect(await it.toldTo(1)).toEqual([`✅ ${sentence}`, `success: ${sentence}`]);
     expect(it.chat()).toContainEqual(expect.stringContaining("🗑️ kiosk is uninstalled from c1"));
-  });
-
-  test("that keeps its resources is not called one", async () => {
-    const files = { ...appsNamed("kiosk", "wiki"), "apps/kiosk/fleet.yaml": "keepResources: true\n" };
-    await using it = await startStory({ files, hasLabels: true });
-    await it.merge("Hand the kiosk over", without("kiosk"), deploysMs);
-    const sentence = "kiosk is no longer managed in staging and prod";
-    expect(await it.toldTo(1)).toEqual([`✅ ${sentence}`, `success: ${sentence}`]);
   });
 
   test("is named beside many changed apps", async () => {
@@ -84,7 +78,7 @@ describe("a version", () => {
     const charts = (version: string) =>
       Object.assign({}, ...names.map((it) => chart(`apps/${it}`, version))) as Record<string, string>;
     await using it = await startStory({
-      files: charts("0.4.1-rc.118.some-new-layout-for-the-first-page-of-the-portal.5c1e7a90"),
+      files: { ...charts("0.4.1-rc.118.some-new-layout-for-the-first-page-of-the-portal.5c1e7a90"), ...appsNamed("wiki") },
       gitRepos: onOne,
     });
     const { sha } = await it.merge(

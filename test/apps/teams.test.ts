@@ -28,7 +28,7 @@ test.each(['app.name == "pay"', 'app.labels["team"] == "pay"', 'app.namespace ==
     await it.pass();
     await it.stage.restart();
     await it.merge("Drop", Object.fromEntries(["fleet", "main", "odd", "limits"].map((name) => [`apps/pay/${name}.yaml`, null])));
-    expect(it.newPosts("/pay").map(({ text }) => String(text).replace(/ · \d.*?(?= · |$)/, ""))).toEqual([
+    expect(it.newPosts("/pay").map(({ text }) => String(text).replace(/(?<=^❌[^·]*) · .*?(?= · |$)/, ""))).toEqual([
       "❌ pay 1 failed on c1 and c2 · Break by author1",
       "✅ pay 1 is deployed to c1 and c2; the failure is over · Mend by author2",
       "✅ pay 1 is deployed to c1 and c2 · Shared by author3",

@@ -5,9 +5,10 @@ import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { ApiClient } from "../../../test/contract/api-client.ts";
 import { runCommand } from "../../../test/docs/run-command.ts";
 import { type SendStage, startSendStage } from "../../../test/samples/send-stage.ts";
-import { send } from "../send.ts";
+import { recipe } from "../../../test/samples/recipe.ts";
 import { presetNames } from "../../core/notification/presets/presets.ts";
 import { render } from "../render.ts";
+import { send } from "../send.ts";
 
 const at = { nowMs: 0, namespace: "fleet-default" };
 let stage: SendStage;

@@ -3,6 +3,8 @@ export const nameColumns: ReadonlySet<string> = new Set(["NAMESPACE", "APP", "GI
 export const textColumns: ReadonlySet<string> = new Set(["AUTHOR", "TITLE"]);
 
 export const versionColumn = "VERSION";
+/** Enough for `1.1.0 (set in values)`. */
+export const versionWidth = 22;
 /** Its sentences go on in the next line, so it must be the last column. */
 export const wrappedColumn = "DETAIL";
 
@@ -16,7 +18,7 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
   { TITLE: 32, AUTHOR: 13, DETAIL: 40, VERSION: 25, APP: 32, GITREPO: 24, STAGE: 20, TARGET: 20, NAMESPACE: 20, FROM: 32 },
   { TITLE: 24, AUTHOR: 0, GATE: 0, TOOK: 0, DETAIL: 20 },
   {
-    VERSION: 22,
+    VERSION: versionWidth,
     APP: 24,
     GITREPO: 16,
     TARGET: 12,
@@ -27,7 +29,7 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
     RUNS: 0,
     BRINGS: 0,
   },
-  { TITLE: 0, DETAIL: 0, STAGE: 12, APP: 16, SINCE: 0, VERSION: 14, STATE: 9 },
+  { TITLE: 0, DETAIL: 0, STAGE: 12, APP: 16, SINCE: 0, STATE: 9 },
   { NAMESPACE: 9, FROM: 10, GITREPO: 10, STAGE: 8, TARGET: 8, APP: 10 },
   {
     COMMIT: 0,

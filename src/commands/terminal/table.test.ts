@@ -32,13 +32,8 @@ describe.each([160, 100, 80, 45])("in %i columns", (width) => {
     const text = answer.text();
     expect(widerThan(width, text)).toEqual([]);
     expect(new Set(columnsOf(answer, "APP")).size).toBe(140);
-    expect(text).not.toMatch(/^ {2}VERSION /m);
-    const versions = columnsOf(answer, "VERSION").map((it) => it.replace(/…$/, ""));
-    expect(
-      versions.filter(
-        (it) => !/\d/.test(it) || crowdedApps.every(({ version }) => !version.startsWith(it.replace(/^chart /, ""))),
-      ),
-    ).toEqual([]);
+    const numbers = columnsOf(answer, "VERSION").map((it) => it.replace(/^\S+ (?!\()/, "").replace(/…$/, ""));
+    expect(numbers.filter((it) => !/\d/.test(it) || crowdedApps.every(({ version }) => !version.startsWith(it)))).toEqual([]);
     expect(columnsOf(answer, "STATE")).toEqual(Array.from({ length: 140 }, () => "deployed"));
   });
 

@@ -6,6 +6,7 @@ import type { Recognised, RolloutHistory } from "../../core/history/rollout-hist
 import { cut } from "../../core/text/cut.ts";
 import { duration } from "../explain/duration.ts";
 import { withShortSha } from "../../core/text/short-version.ts";
+import { versionWidth } from "./column-widths.ts";
 
 /** How an answer is shown. */
 export interface View {
@@ -57,9 +58,15 @@ export function versionsText({ versions = [] }: Recognised = {}): string {
   return [...new Set(versions.map(versionText))].join(", ");
 }
 
+const ownerWidthMin = 9;
+
 /** The app's version: `2.4.1`, `chart 1.2.0`, `redis 7.4`. `-o wide` shows all. */
 export function versionCell(app: string, known: Recognised | undefined, { width }: View): string {
   if (width === Infinity) return versionsText(known);
   const shown = appVersionOf(objectNameOf(app), known?.versions);
-  return shown === undefined ? "" : `${shown.of ?? ""} ${withShortSha(shown.version)}${valuesRemark(shown)}`.trimStart();
+  if (shown === undefined) return "";
+  const version = withShortSha(shown.version) + valuesRemark(shown);
+  // A table cuts a cell at its end, so a long owner gives way to the number.
+  const owner = cut(shown.of ?? "", Math.max(ownerWidthMin, versionWidth - version.length - 1));
+  return `${owner} ${version}`.trimStart();
 }

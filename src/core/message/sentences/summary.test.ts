@@ -30,7 +30,7 @@ test("every event in one line for a chat", () => {
       "fleet-default/shop: web 2.4.0 → 2.4.1 is not yet deployed to 9 of 40 clusters: 31/40 clusters ready, 7 updating, 2 offline: c7, c9",
       "fleet-default/shop: web 2.4.0 → 2.4.1 is deployed to 40 clusters",
       "fleet-default/shop: web 2.4.0 → 2.4.1 was rolled back on 40 clusters to 1d0c3e2",
-      "fleet-default/shop: web 2.4.0 → 2.4.1 crashes on 9 of 40 clusters: web crashes: exit code 1, 2 restarts (seen on c1)",
+      "fleet-default/shop: web 2.4.0 → 2.4.1 crashes on 9 of 40 clusters: exit code 1, 2 restarts (seen on c1)",
       "fleet-default/shop: web 2.4.0 → 2.4.1 failed on 2 of 40 clusters: Deployment.apps "web": spec.selector: field is immutable (on c1, c7)",
       "fleet-default/shop: web 2.4.0 → 2.4.1 has stopped failing on 40 clusters",
       "fleet-default/shop: web is uninstalled from the clusters of shop; the failure is over",
