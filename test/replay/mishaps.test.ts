@@ -83,3 +83,10 @@ test("hpa: the page about an autoscaler has no remark about a resource that is w
   expect(texts("slack").at(-1)).toContain("HorizontalPodAutoscaler hpa-prod/web: the HPA was unable to");
   expect(all.filter((it) => it.text.includes("Resource is current"))).toEqual([]);
 });
+
+test("keep: an app whose resources stay is not called removed", async () => {
+  const { all } = await heard("keep");
+  expect(headlines(all.map((it) => it.text)).filter((it) => /\bold (?:is|was) (?:removed|no longer)/.test(it!))).toEqual(
+    expect.arrayContaining(["✅ old is no longer managed in staging", "success: old is no longer managed in staging"]),
+  );
+});

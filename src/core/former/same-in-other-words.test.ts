@@ -42,6 +42,8 @@ test.each([
   ["pending 0/1 clusters ready, 1 updating: c1: x", "pending 0/1 clusters ready, 1 failing: c1: x", false],
   ["success shop deployed to 1/1 clusters", "success shop is deployed to c1", true],
   ["success The removal of pay is deployed to prod", "success pay is removed from prod", true],
+  ["success a is deployed to prod (2/3 clusters); offline: c3", "success a is deployed to prod", false],
+  ["success a and b deployed to 2/2 clusters", "success a (chart 0.4…) and b deployed to 2/2 clusters", true],
   ["success Deployed to 2/3 clusters", "success Deployed to 3/3 clusters", false],
 ])("%j and %j say the same: %s", (shown, text, isSame) => {
   expect(isSameStatus(shown, text)).toBe(isSame);

@@ -10,7 +10,7 @@ const formerPhrases = [
   /removal of /,
   /Later changes overwrote/,
   /^(?:success |failure |pending |### )[^\n]*[0-9a-f]{20}/m,
-  /^(?:success |failure |pending |### )[^\n]* \(\S+ [^ ()]+\)/m,
+  /^(?:success |failure |pending |### )[^\n]* \((?!as )[a-z][-\w.]* [^ ()]+\)/m,
 ];
 const formerNote = "Later changes overwrote a part of this pull request before the rollout ended.";
 
@@ -23,11 +23,12 @@ const rewordedWords = new Set(
 /** True if `text` is `shown`, or only says in other words what 0.3.0 has written there. Both are texts of `shownText`. */
 export function isSameStatus(shown: string, text: string): boolean {
   if (shown === text) return true;
-  // A success has no cause that could have changed. It may have got its cluster's name, or a short version.
-  if (shown.startsWith("success ") && text.startsWith("success "))
-    return isReworded(shown, text) || (text.includes("…") && !shown.includes("…"));
-  if (!isReworded(shown, text)) return false;
+  const isSuccess = shown.startsWith("success ") && text.startsWith("success ");
+  const hasShortVersion = isSuccess && text.includes("…") && !shown.includes("…");
+  if (!isReworded(shown, text) && !hasShortVersion) return false;
   const [before, after] = [factsIn(withoutOthersVersions(shown, text)), factsIn(text)];
+  // A success has no cause that could have changed. It may have got its cluster's name, or a short version.
+  if (isSuccess) return before.marks === after.marks;
   // A text that was cut has less of its cause than the new text, whose opening is shorter.
   return (
     before.marks === after.marks &&
@@ -55,7 +56,7 @@ function isReworded(shown: string, text: string): boolean {
 
 /** 0.3.0 also named a version of another image, which the change had not moved: `archive (tablebase 15.2)`. */
 function withoutOthersVersions(shown: string, text: string): string {
-  const version = / \(\S+ [^ ()]+\)/g;
+  const version = / \((?!as |on )[a-z][-\w.]* [^ ()]+\)/g;
   return text.search(version) === -1 ? shown.replaceAll(version, "") : shown;
 }
 

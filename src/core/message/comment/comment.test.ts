@@ -256,3 +256,11 @@ test("hundreds of unchanged GitRepos are one line, without a table", () => {
   const rows = Array.from({ length: 500 }, (_, index) => row({ gitRepo: `a/app${index}`, changed: false }));
   expect(commentBody({ marker, rows })).toContain("\n500 GitRepos were not changed by the latest commit.\n");
 });
+
+test("stages of one cluster each that wait for the same share a note, which names both clusters", () => {
+  const rows = ["dev", "prod"].map((target) => {
+    const detail = waitingDetail({ opening: "", names: [`${target}1`], cause: { text: "no quota" } });
+    return row({ target, state: "inProgress", ready: 0, total: 1, detail });
+  });
+  expect(commentBody({ marker, rows }).match(/^> .*/gm)).toEqual(["> no quota (on dev1, prod1)"]);
+});

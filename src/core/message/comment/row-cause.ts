@@ -2,7 +2,6 @@ import type { CommentRow } from "./comment-row.ts";
 import { belowCrash, bundleCause, causeAbout, causeText, unseen, withoutTime } from "../sentences/cause-text.ts";
 import { waitOf } from "./comment-row.ts";
 import { type Sentence, causeIn, writeSentence } from "../sentences/sentence.ts";
-import { listNames } from "../sentences/names.ts";
 import { errorLine } from "../errors/error-text.ts";
 import { limits } from "../../limits.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
@@ -63,16 +62,19 @@ export function errorOf({ failed, failureMessage }: CommentRow): { bundle: strin
 export function sharedSentence(rows: readonly [CommentRow, ...CommentRow[]]): Sentence {
   const forms = rows.map((it) => generalForms(it).map(formText));
   const form = generalForms(rows[0]).find((_, index) => forms.every((it) => it[index] === forms[0]?.[index]));
-  return withSeenOn(
-    aboutApps(form ?? { opening: "" }, rows[0]),
-    rows.flatMap((it) => whyOf(it) ?? []),
-  );
+  const each = rows.flatMap((it) => whyOf(it) ?? []);
+  const sentence = aboutApps(form ?? { opening: "" }, rows[0]);
+  // Without counts, nothing ties the sentence to one row, so it has the clusters of all.
+  const names = [...new Set(each.flatMap((it) => (it.opening === "" ? (it.names ?? []) : [])))];
+  return withSeenOn(sentence.opening === "" ? { ...sentence, names, count: names.length } : sentence, each);
 }
 
-/** The sentence with all clusters on which the causes of `each` were seen. */
+/** The sentence with the first cluster on which a cause of `each` was seen. Without counts, it lists the other such clusters. */
 export function withSeenOn(sentence: Sentence, each: readonly Sentence[]): Sentence {
   const clusters = [...new Set(each.flatMap((it) => it.cause?.seenOn ?? []))];
-  return { ...sentence, cause: sentence.cause && { ...sentence.cause, seenOn: listNames(clusters, 0) || undefined } };
+  const names = [...new Set([...(sentence.names ?? []), ...clusters])];
+  const listed = sentence.opening === "" && clusters.length > 1 && { names, count: names.length };
+  return { ...sentence, ...listed, cause: sentence.cause && { ...sentence.cause, seenOn: clusters[0] } };
 }
 
 interface Surroundings {
