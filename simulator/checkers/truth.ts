@@ -43,7 +43,7 @@ function statusLie(world: ObservedWorld, status: Status): Violation[] {
 
 /** Drift is no success, but it claims that the commit once ran unchanged. */
 function saysDrift({ description }: Status): boolean {
-  return description.includes(", then changed outside git on ");
+  return /(?:^C|, then c)hanged outside git on /.test(description);
 }
 
 /** How many clusters a success leaves out by its own count: 1 for "9/10 clusters". Infinity if it has no count. */

@@ -54,7 +54,7 @@ function* missingChange(truth: TrueApp, { events }: Outputs): Iterable<string> {
 function* foreignOutcome(report: Reported, { reported }: Outputs): Iterable<string> {
   const { number, bundles, target, status: { description = "" } = {} } = report;
   if (bundles.length > 0) return;
-  if (/deployed to|failed on/i.test(description) && !caveat.test(description))
+  if (/deployed to|removed from|failed on/i.test(description) && !caveat.test(description))
     yield `the commit status of #${number} says "${description}"`;
   const isIdleInStage = reported.every((it) => it.number !== number || it.target !== target || it.bundles.length === 0);
   const headline = headlineOf(report);

@@ -61,7 +61,7 @@ function judgeSize(it: OnCall, { app, stage }: TrueHealth, down: number): string
   const last = pages.findLast(
     (text) => text.includes(`/${stage}/`) && text.includes(`"name":"${app}"`) && /"trigger".*clusters/.test(text),
   );
-  const counted = Number(/(\d+)\/\d+ clusters/.exec(last ?? "")?.[1] ?? Infinity);
+  const counted = clustersCountedIn(last ?? "");
   return down > 2 * counted ? [`its growth is unheard: ${app} in ${stage} is down on ${down}, and ${counted} were told`] : [];
 }
 
@@ -101,4 +101,11 @@ export async function playAlerts(seed: number, sabotage = (_it: OnCall) => {}) {
     if (findings.length > 0) return { story, findings, posts: it.posts };
   }
   return { story, findings: [], posts: it.posts };
+}
+
+/** How many clusters a page says fail: by its count, or else by its names. Infinity if it has neither. */
+function clustersCountedIn(summary: string): number {
+  const counted = /(\d+) of \d+ clusters/.exec(summary)?.[1];
+  const [, names, more = 0] = /\(on ([^()]*?)(?: and (\d+) more)?\)$/.exec(summary) ?? [];
+  return Number(counted ?? (names === undefined ? Infinity : names.split(", ").length + Number(more)));
 }

@@ -37,7 +37,11 @@ test.each([
   ["an outage is not paged", dropping(/"trigger".*no longer healthy/s), /^no alert: .* is down/],
   ["an alert is not resolved", dropping(/"event_action": "resolve"/), /^an alert is left open/, 5],
   ["an outage goes under the key of an edit", altering(/\+down/, ""), /^copied: nobody was called/],
-  ["a page counts too few clusters", altering(/\d\/4 clusters/, "1/4 clusters"), /^its growth is unheard/],
+  [
+    "a page counts too few clusters",
+    altering(/\((?:\d of 4 clusters: |on c\d, )[^()]*\)/, "(1 of 4 clusters: c2)"),
+    /^its growth is unheard/,
+  ],
   ["the gauge lacks a series", withGauge((series) => series.slice(1)), /^a series is missing/],
   ["the gauge keeps a series", withGauge((series) => [...series, "prod wiki down"]), /^a series is left over/],
 ])("sabotage at night: it is found if %s", async (_, sabotage, finding, first?: number) => {

@@ -10,7 +10,7 @@ test("hotfix: a merge behind a broken fleet.yaml hears who holds it up, and call
   expect([...texts("status #4 (prod)"), ...texts("comment #4"), ...texts("mention #4")]).toMatchInlineSnapshot(`
     [
       "failure: Held up by 4f79af5, which Fleet cannot apply: invalid fleet.yaml: line 18: found character that cannot start any token",
-      "success: cart 1.3.0 deployed to 1/1 clusters",
+      "success: cart 1.3.0 is deployed to prod1",
       "⚠️ cart is held up in prod by 4f79af5 ⏎ **Fleet could not apply this commit** ⏎ > invalid fleet.yaml: line 18: found character that cannot start any token",
       "✅ cart 1.3.0 is deployed to prod ⏎ Rollout: image cart \`1.2.0\` → \`1.3.0\`",
     ]
@@ -25,9 +25,9 @@ test("storm: a change that breaks five apps names them all, and a later failure 
     expect(texts(where).at(-1)).toMatch(/^failure: cart, gateway, mailer, search, wiki failed/);
   expect([...texts("comment #1").slice(1), texts("comment #4")[0]]).toMatchInlineSnapshot(`
     [
-      "❌ cart 1.0.0, gateway 1.0.0, mailer 1.0.0 and 2 more failed in prod ⏎ Failed: cart, gateway, mailer, search, wiki ⏎ **1 cluster failed: prod1** ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0 ⏎ Rollout: ⏎ - changes \`cart\` ⏎ - changes \`gateway\` ⏎ - changes \`mailer\` ⏎ - changes \`search\` ⏎ - changes \`wiki\`",
+      "❌ cart 1.0.0, gateway 1.0.0, mailer 1.0.0 and 2 more failed in prod ⏎ Failed: cart, gateway, mailer, search, wiki ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0 (on prod1) ⏎ Rollout: ⏎ - changes \`cart\` ⏎ - changes \`gateway\` ⏎ - changes \`mailer\` ⏎ - changes \`search\` ⏎ - changes \`wiki\`",
       "🗑️ cart, gateway, mailer and 2 more were removed from prod ⏎ **What was wrong** ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0",
-      "❌ cart 1.0.0 failed in prod ⏎ **1 cluster failed: prod1** ⏎ > Deployment.apps "cart": spec.template.metadata.labels: \`selector\` does not match template \`labels\` • spec.selector: field is immutable",
+      "❌ cart 1.0.0 failed in prod ⏎ > Deployment.apps "cart": spec.template.metadata.labels: \`selector\` does not match template \`labels\` • spec.selector: field is immutable (on prod1)",
     ]
   `);
   expect(texts("mention #1")).toEqual([]);
@@ -83,7 +83,7 @@ test("busy: #6 was deployed, #12 keeps its text, and #23 is only about coupons",
     };
   };
   const { all, texts } = await heardIn("busy", { access: everyCluster, reader: { read } });
-  expect(texts("status #6 (prod)")).toEqual(["success: search 1.1.0 deployed to 1/1 clusters"]);
+  expect(texts("status #6 (prod)")).toEqual(["success: search 1.1.0 is deployed to prod1"]);
   expect(texts("comment #6").at(-1)).toContain("| prod | ✅ Deployed |");
   expect(texts("comment #10").join()).toContain("cannot be pulled");
   expect(all.filter((it) => /#6\b/.test(it.where) && /cannot be pulled|fail/i.test(it.text))).toEqual([]);

@@ -26,7 +26,7 @@ test("over: with stages, the first text of a comment is complete, and the chat d
   const texts = played.requests.flatMap((it) => (it.request.body as { text?: string }).text ?? []);
   expect(texts.filter((it) => it.endsWith("1.1.0 on dev")).sort()).toEqual([
     "✅ over (app 1.0.0 → 1.1.0) is deployed to dev · 1.1.0 on dev",
-    "➖ over (app 1.0.0) has no changes in prod · 1.1.0 on dev",
-    "➖ over (app 1.0.0) has no changes in test · 1.1.0 on dev",
+    "➖ over has no changes in prod · 1.1.0 on dev",
+    "➖ over has no changes in test · 1.1.0 on dev",
   ]);
 });

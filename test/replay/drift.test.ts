@@ -2,11 +2,11 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { besideGitea } from "./beside-gitea.ts";
 
-test("after `kubectl scale`, the last pull request is told that it was deployed and changed since, until a sync undoes that", async () => {
+test("after `kubectl scale`, the last pull request is told that it was changed outside git, until a sync undoes that", async () => {
   const { requests, versions } = await besideGitea("drift");
   expect(versions[1]).toEqual([
     ["drift | ✅ Deployed | a49f427 | 1/1"],
-    ["drift | ⚠️ Deployed, then changed on 1 cluster | a49f427 | 0/1"],
+    ["drift | ⚠️ Changed outside git | a49f427 | 0/1"],
     ["drift | ✅ Deployed | a49f427 | 1/1"],
   ]);
   const outcomes = (sha: string) =>

@@ -33,7 +33,7 @@ test("bundle: a Bundle that was deleted by hand pages, and Force Update ends tha
   const { all, texts } = await heard("bundle");
   expect(texts("slack").slice(2)).toEqual([
     expect.stringMatching(
-      /^❌ pay 1\.1\.0 is no longer healthy in prod · .* its Bundle was deleted, although git still has it\. [^·]*$/,
+      /^❌ pay 1\.1\.0 is no longer healthy in prod · its Bundle was deleted, although git still has it\. [^·]*$/,
     ),
     "✅ pay 1.1.0 has stopped failing in prod",
   ]);
@@ -57,15 +57,15 @@ test.each([true, false])(
 
 test("owned: a ConfigMap that another bundle has adopted is not missing, and pages nobody", async () => {
   const { texts } = await heard("owned");
-  expect(texts("slack").at(-1)).toMatch(/^⚠️ cart 1\.0\.0 .* ConfigMap owned-prod\/shared has another owner$/);
+  expect(texts("slack").at(-1)).toMatch(/^⚠️ cart 1\.0\.0 .* ConfigMap owned-prod\/shared has another owner \(on prod1\)$/);
   expect(texts("pagerduty")).toEqual([]);
 });
 
 test("lapse: an outage beside a failed Job is news, updates the alert, and is named first", async () => {
   const { texts } = await heard("lapse");
   expect(texts("slack").slice(1)).toEqual([
-    expect.stringContaining("dev1: Job lapse-dev/a-warm: "),
-    expect.stringMatching(/dev1: Deployment lapse-dev\/gateway: .* Available: 0\/1; Job lapse-dev\/a-warm: /),
+    expect.stringContaining("in dev · Job lapse-dev/a-warm: "),
+    expect.stringMatching(/in dev · Deployment lapse-dev\/gateway: .* Available: 0\/1; Job lapse-dev\/a-warm: /),
   ]);
   expect(texts("pagerduty")).toEqual(Array(2).fill("trigger fleet/fleet-default/lapse//lapse-apps-gateway"));
 });

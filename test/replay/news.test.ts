@@ -50,7 +50,7 @@ describe("events about one bundle on one cluster", () => {
       [
         "BundleDeployed · fleet-default/s12: bundle s12-a on display-d1 runs 212dcf4",
         "BundleDeployed · fleet-default/s12: bundle s12-a on display-d2 runs 212dcf4",
-        "BundleDrifted · fleet-default/s12: bundle s12-a on display-d1 was modified: ConfigMap s12/cm-a differs in data.value",
+        "BundleDrifted · fleet-default/s12: bundle s12-a on display-d1 was changed outside git: ConfigMap s12/cm-a differs in data.value",
         "BundleDeployed · fleet-default/s12: recovered: bundle s12-a on display-d1 runs 212dcf4",
       ]
     `);

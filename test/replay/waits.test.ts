@@ -25,7 +25,9 @@ test("shops: the long wait for edge names its last check-in, and costs no furthe
   const played = await besideGitea("shops", "audit");
   const wait = "2/3 clusters ready, 1 updating: edge: last check-in at 04:23 UTC on 26 Dec";
   const waiting = played.requests.filter((it) => it.event === "GitRepoWaiting").map((it) => it.request.body);
-  expect(waiting).toContainEqual({ body: expect.stringContaining(wait) as unknown });
+  expect(waiting).toContainEqual({
+    body: expect.stringContaining("last check-in at 04:23 UTC on 26 Dec (2/3 clusters ready, 1 updating: edge)") as unknown,
+  });
   expect(waiting.flatMap((it) => (it as { data?: EventData }).data?.summary ?? [])).toEqual([
     `fleet-default/shops: 3fb88f4 is still waiting: ${wait}`,
   ]);
@@ -36,7 +38,7 @@ test("shops: the long wait for edge names its last check-in, and costs no furthe
 
 test("web: two minutes into a bad image tag, the comment and the chat name the cause, and no other webhook hears of it", async () => {
   const { requests, versions, webhooks } = await besideGitea("web", "audit", "slack");
-  const cause = "0/3 clusters ready, 3 updating: prod1, prod2, stg: Deployment web-prod1/shop: new Pods are not ready";
+  const cause = "Deployment web-prod1/shop: new Pods are not ready (0/3 clusters ready, 3 updating: prod1, prod2, stg)";
   const ofBadTag = requests.filter((it) => it.commit.startsWith("09ed33b"));
   const early = ofBadTag.filter((it) => it.event.endsWith("Waiting"));
   expect(early.map((it) => it.request.url.split("/").at(-1) ?? "").toSorted()).toEqual(["chat.update", "comments"]);

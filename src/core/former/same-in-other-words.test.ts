@@ -27,16 +27,8 @@ test.each([
     "failure pay was changed outside git in prod: c1: it is missing",
     true,
   ],
-  [
-    "failure Deployed, then changed on 1/3 clusters: c1: x",
-    "failure Deployed, then changed outside git on 1/3 clusters: c1: x",
-    true,
-  ],
-  [
-    "failure Deployed, then changed on 1/3 clusters: c1: x",
-    "failure Deployed, then changed outside git on 2/3 clusters: c1: x",
-    false,
-  ],
+  ["failure Deployed, then changed on 1/3 clusters: c1: x", "failure Changed outside git on 1/3 clusters: c1: x", true],
+  ["failure Deployed, then changed on 1/3 clusters: c1: x", "failure Changed outside git on 2/3 clusters: c1: x", false],
   ["pending cart: 0/1 clusters ready, 1 updating: c1: no quota", "pending cart is on the way to c1: no quota", true],
   ["pending cart: 0/1 clusters ready, 1 updating: c1", "failure cart failed on c1", false],
   ["pending 0/1 clusters ready, 1 updating: c1: x", "pending 0/1 clusters ready, 1 failing: c1: x", false],

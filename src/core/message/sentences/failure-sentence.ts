@@ -10,7 +10,7 @@ import { type Terms, gitTerms } from "../../fleet/helm-op.ts";
 import type { Cause } from "../../released/cause.ts";
 import { clustersText } from "./app-words.ts";
 import { verdictWords } from "./verdict-words.ts";
-import { lowered } from "../../text/letter-case.ts";
+import { capitalised, lowered } from "../../text/letter-case.ts";
 
 /** How a sentence names things. By default it speaks of a GitRepo's commits, and names Bundles. */
 export interface Naming {
@@ -33,7 +33,7 @@ export function failureSentence(rollout: MessageRollout, { terms = gitTerms, app
       const named = failure.clusters.map((it) => it.cluster);
       const names = [...new Set(named.length > 0 ? named : clusters.failedNames)];
       const opening =
-        failure.isDrift === true ? `Deployed, ${driftText(rollout)}` : `${clusters.failed}/${clusters.total} clusters failed`;
+        failure.isDrift === true ? capitalised(driftText(rollout)) : `${clusters.failed}/${clusters.total} clusters failed`;
       const plainOpening = clusters.failed >= clusters.total ? "" : clustersText(clusters.failed, clusters.total);
       return { opening, plainOpening, names, count: clusters.failed, cause };
     }
@@ -55,9 +55,9 @@ export function failureCause({ kind, clusters, message }: Failure): Cause | unde
   return (kind === "cluster" ? clusters : []).map(bundleCause).find((it) => it !== undefined) ?? causeIn(errorLine(message));
 }
 
-/** `then changed outside git on 1/40 clusters`. */
+/** `changed outside git on 1/40 clusters`. */
 export function driftText({ clusters }: MessageRollout): string {
-  return `then ${lowered(verdictWords.edited.label)} on ${clusters.failed}/${clusters.total} clusters`;
+  return `${lowered(verdictWords.edited.label)} on ${clusters.failed}/${clusters.total} clusters`;
 }
 
 /** Describes the problem of a commit that was deployed before: the failure, or the clusters that are no longer ready. */

@@ -114,7 +114,7 @@ export function resultDescription({ commit, result, hasFailed, by }: CommitResul
 function failedStatus({ commit, hasFailed }: { commit: string; hasFailed: boolean }, message: Message): CommitState {
   const now = currentShortSha(message);
   const hasOnlyDrifted = message.rollout.failure?.isDrift === true && !hasFailed;
-  if (hasOnlyDrifted) return commitState("failure", { opening: `${deployedWithText(now)}, ${driftText(message.rollout)}` });
+  if (hasOnlyDrifted) return commitState("failure", { opening: `${deployedWithText(now)}, then ${driftText(message.rollout)}` });
   const showsStandingFailure = standingFailureIn(message) !== undefined && (hasFailed || !isBeforeCause(commit, message));
   if (showsStandingFailure) return statusDescription(asSeenBy(commit, message));
   return commitState("failure", {
