@@ -59,7 +59,7 @@ function troubleOf(it: OnCall, app: string, clusters: readonly string[]) {
 function judgeSize(it: OnCall, { app, stage }: TrueHealth, down: number): string[] {
   const pages = it.posts.flatMap(({ path, body }) => (path === "/pagerduty" ? JSON.stringify(body) : []));
   const last = pages.findLast(
-    (text) => text.includes(`/${stage}/`) && text.includes(`"name":"${app}"`) && /"trigger".*clusters/.test(text),
+    (text) => text.includes(`/${stage}/`) && text.includes(`"name":"${app}"`) && /"trigger".*(?:clusters|\(on )/.test(text),
   );
   const counted = clustersCountedIn(last ?? "");
   return down > 2 * counted ? [`its growth is unheard: ${app} in ${stage} is down on ${down}, and ${counted} were told`] : [];
@@ -104,8 +104,8 @@ export async function playAlerts(seed: number, sabotage = (_it: OnCall) => {}) {
 }
 
 /** How many clusters a page says fail: by its count, or else by its names. Infinity if it has neither. */
-function clustersCountedIn(summary: string): number {
-  const counted = /(\d+) of \d+ clusters/.exec(summary)?.[1];
-  const [, names, more = 0] = /\(on ([^()]*?)(?: and (\d+) more)?\)$/.exec(summary) ?? [];
+function clustersCountedIn(page: string): number {
+  const counted = /(\d+) of \d+ clusters/.exec(page)?.[1];
+  const [, names, more = 0] = /\(on ([^()]*?)(?: and (\d+) more)?\)"/.exec(page) ?? [];
   return Number(counted ?? (names === undefined ? Infinity : names.split(", ").length + Number(more)));
 }

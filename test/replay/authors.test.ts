@@ -89,8 +89,8 @@ test("busy: #6 was deployed, #12 keeps its text, and #23 is only about coupons",
   expect(all.filter((it) => /#6\b/.test(it.where) && /cannot be pulled|fail/i.test(it.text))).toEqual([]);
   expect(texts("status #12 (dev)")).toMatchInlineSnapshot(`
     [
-      "pending: catalog: 0/1 clusters ready, 1 updating: dev1",
-      "pending: catalog v1.1.0 (set in values): 0/1 clusters ready: image registry.example.test/acme/shop:3.1 cannot be pulled (seen on dev1)",
+      "pending: catalog is on the way to dev1",
+      "pending: catalog v1.1.0 (set in values) is on the way to dev1: image registry.example.test/acme/shop:3.1 cannot be pulled",
       "failure: Failed, and replaced by #15",
     ]
   `);

@@ -42,7 +42,7 @@ test("over: a change of one overlay is no change of the other stages", async () 
   expect([1, 2, 3, 4].map((number) => wordsOf(it, number))).toEqual([
     "dev ✅ Deployed; changed since by #2",
     "dev ✅ Deployed; changed since by #4, test ✅ Deployed, prod ✅ Deployed",
-    "prod ↪️ Replaced by #5; over (app 1.1.0) is deployed",
+    "prod ↪️ Replaced by #5; 450bad7 is deployed",
     "dev ✅ Deployed",
   ]);
   expect([3, 4].map((number) => statesOf(it, number))).toEqual(["no change,no change,overwritten", "runs,no change,no change"]);

@@ -16,7 +16,7 @@ test("after `kubectl scale`, the last pull request is told that it was changed o
       .map(({ state, description }) => `${state}: ${description}`);
   const expected = [
     "success: Deployed to 1/1 clusters",
-    "failure: Deployed, then changed on 1/1 clusters: stg: drift-app: Deployment drift-stg/web differs in spec.replicas",
+    "failure: Changed outside git on 1/1 clusters: stg: drift-app: Deployment drift-stg/web differs in spec.replicas",
     "success: Deployed to 1/1 clusters",
   ];
   expect({ merge: outcomes("a49f427"), head: outcomes("e5b4c93") }).toEqual({ merge: expected, head: expected });
