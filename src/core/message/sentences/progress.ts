@@ -118,7 +118,8 @@ function clusterGroups(rollout: MessageRollout): Sentence {
   const last = groups.at(-1);
   if (last === undefined || (last.isUpdating === true && last.count > limits.namesInDescriptionMax)) return { opening };
   const ofOne = last.isUpdating === true ? "" : capitalised(last.word);
-  return { opening, plainOpening: clusters.total === 1 ? ofOne : undefined, names: last.names, count: last.count };
+  const isOne = clusters.total === 1 && last.names.length === 1;
+  return { opening, plainOpening: isOne ? ofOne : undefined, names: last.names, count: last.count };
 }
 
 /** Tells a reader without access to the clusters what a pending commit waits for; undefined if the counts say it all. */

@@ -165,8 +165,8 @@ const statementMax = 200;
 const shortNameMax = 30;
 
 /**
- * `shop 2.4.0 → 2.4.1 is deployed to prod`. A long statement loses its former versions, then the ends of the new ones, then
- * those too, and at last the ends of the apps' names. The statement is not cut at its end, because the end says what has happened, and where.
+ * `shop 2.4.0 → 2.4.1 is deployed to prod`. A long statement loses its former versions, then the ends of the new ones, then the
+ * new ones, and at last the ends of the apps' names. It is not cut at its end, because that says what has happened, and where.
  */
 export function statementOf(message: Message, said: AppVerdict & AppsInStage): string {
   const fits = (statement: string) => statement.length + (said.rest ?? "").length <= statementMax;
@@ -182,9 +182,9 @@ export function statementOf(message: Message, said: AppVerdict & AppsInStage): s
 /** The line below the statement: why the apps fail or wait, without the clusters and the count that the statement has. */
 export function causeBelow(message: Message, said: AppVerdict & AppsInStage): string {
   if (said.cause === undefined) return "";
-  const isCounted =
-    said.on === undefined && said.stage === "" && said.cause.plainOpening !== undefined && message.rollout.failure !== null;
-  const sentence = isCounted && said.cause.names !== undefined ? { ...said.cause, plainOpening: "" } : said.cause;
+  // Without a stage or places of their own, the statement counts the failed clusters itself.
+  const isCounted = said.on === undefined && said.stage === "" && message.rollout.failure?.kind === "cluster";
+  const sentence = isCounted ? { ...said.cause, plainOpening: "" } : said.cause;
   return writeCauseFirst(sentence, limits.summaryMax, said.stage === "" ? placesOf(message, said) : []);
 }
 

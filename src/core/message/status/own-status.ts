@@ -127,8 +127,8 @@ function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Se
   const later = wait
     ? waitSentenceOf(wait)
     : { opening: "On the way with a later commit", cause: causeIn(entry.details.cause?.text) };
+  if (isCurrent && !verdict.applied) return progress(verdict);
   const sentence = plainSentence(isCurrent ? progress(verdict) : later);
-  if (isCurrent && !verdict.applied) return sentence;
   const { opening, names = [], cause } = sentenceAbout(sentence, entry.details.apps);
   if (opening !== "") return { ...sentence, cause, opening: apps === "" ? opening : `${apps}: ${lowered(opening)}` };
   const { one, many } = verdictWords.underWay.verb ?? {};
