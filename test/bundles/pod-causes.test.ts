@@ -113,7 +113,7 @@ test.each(["c1", "c2"])("if %s refuses, the other cluster is read, and named", a
 test("each stage reads a cluster of its own, and the comment says a shared cause once", async () => {
   await using it = await start({ files: one, hasStages: true });
   await it.merge("Typo", typo);
-  expect(it.comment(1).match(/cannot be pulled.*/g)).toEqual(["cannot be pulled: not found (seen on c1, c2)"]);
+  expect(it.comment(1).match(/cannot be pulled.*/g)).toEqual(["cannot be pulled: not found (seen on c1, also on c2)"]);
 });
 
 test("a workspace that the operator has not named is not read", async () => {

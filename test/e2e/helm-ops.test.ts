@@ -99,7 +99,7 @@ test("a selected HelmOp is reported as deployed, failed, drifted, downgraded and
   await helmOp.deploy({ version: "1.2.4" });
   await told(": 1.2.4 deployed to 2/2 clusters");
   await helmOp.drift();
-  await told("bundle shop on lisbon was modified");
+  await told("bundle shop on lisbon was changed outside git");
   await told("Deployment shop/web differs in spec.replicas");
   await helmOp.deploy({ version: "1.2.3" });
   await until(

@@ -47,7 +47,7 @@ describe("some scenario shows", () => {
     ["No longer reported", /error "No longer reported"/],
     ["a row that is deployed", /comment .* ✅ Deployed b 2\/2/],
     ["in progress", /comment .* ⏳ In progress b 0\/2/],
-    ["failed, and which clusters", /comment .* ❌ Failed c 0\/2 \(.* \(on c1, c2\)\)/],
+    ["failed, and which clusters", /comment .* ❌ Failed c 0\/2 \(.* \(on c1, c2, c3\)\)/],
     ["rolled back", /comment .* ↩️ Rolled back to a b 2\/2/],
     ["of a history that was rewritten", /comment .* ⚠️ History was rewritten: now d c 2\/2/],
     ["folded, as nothing of it was changed", /comment .* \(1 GitRepo was not changed by the latest commit\)/],
