@@ -98,8 +98,8 @@ test("the page sets up a kubeconfig, whose role reads workloads and Pods and not
   }
 });
 
-test.each(allCases)("%s: the status and the comment name the cause", async (name, { cause }) => {
-  const said = new RegExp(`${cause.source}(?! \\(seen on)`);
+test.each(allCases)("%s: the status and the comment name the cause, and the cluster", async (name, { cause }) => {
+  const said = new RegExp(`${cause.source} \\((?:[^()]*: )?seen on berlin[,)]`);
   const patience = { timeout: 150_000, interval: 500 };
   await expect.poll(() => stage.status(name, commits.get(name)!), patience).toMatch(said);
   // A comment leaves the restarts out, because each would cost an edit.
