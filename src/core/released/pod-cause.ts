@@ -21,9 +21,9 @@ export function isPodCause(text: string): boolean {
   return readPodCause(text).seenOn !== undefined;
 }
 
-/** Removes the count of restarts from a Pod's cause, which may be anywhere in `text`. */
+/** Removes the count of restarts from a Pod's cause, which may be anywhere in `text`. A status for one cluster ends with that count. */
 export function withoutRestarts(text: string): string {
-  return text.replace(/, \d+ restarts?(?= \(seen on )/, "");
+  return text.replace(/, \d+ restarts?(?= \(seen on |$)/, "");
 }
 
 /** Removes the counts of Pods and of restarts, which change all the time, so that two texts about the same cause are equal. */
