@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { capitalised } from "../../text/letter-case.ts";
 import { nearest } from "../../text/suggest.ts";
 import { limits } from "../../limits.ts";
 import { formerEventsNames } from "./former-events.ts";
@@ -79,7 +80,7 @@ function problemsOf(issue: Issue, place: Place): readonly Problem[] {
       if (!Array.isArray(value)) return [];
       return [problem("TooMany", `${value.length} entries; at most ${String(issue.maximum)} are allowed. Remove some.`)];
     default:
-      return [problem("UnknownValue", `${capitalized(found(value))} is not allowed here: ${issue.message}.`)];
+      return [problem("UnknownValue", `${capitalised(found(value))} is not allowed here: ${issue.message}.`)];
   }
 }
 
@@ -174,10 +175,6 @@ function unknownValue(value: unknown, allowed: readonly string[]): string {
   const meant = typeof value === "string" ? nearest(value, allowed) : null;
   const suggestion = meant === null ? "" : ` Did you mean "${meant}"?`;
   return `Found ${found(value)}; expected ${oneOf(allowed)}.${suggestion}`;
-}
-
-function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function valueAt(raw: unknown, path: Path): unknown {
