@@ -1,14 +1,15 @@
-import { globSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { wrapProse } from "./wrap/wrap-prose.ts";
+import { writtenFiles } from "./wrap/written-files.ts";
 
-/** `npm run format` wraps the prose of the docs. With `--check` this only lists files with long lines, and then exits with 1. */
+/** `npm run format` wraps the prose of every Markdown file. With `--check` this only lists files with long lines, and then exits with 1. */
 
 const root = join(import.meta.dirname, "..");
 const isCheck = process.argv.includes("--check");
 const named = process.argv.slice(2).filter((it) => !it.startsWith("--"));
-const generated = ["docs/reference/{events,notification,settings}.md"];
-const files = named.length > 0 ? named : ["README.md", ...globSync("docs/**/*.md", { cwd: root, exclude: generated })];
+const generated = new Set(["events", "notification", "settings"].map((it) => `docs/reference/${it}.md`));
+const files = named.length > 0 ? named : writtenFiles("*.md").filter((it) => !generated.has(it));
 
 for (const file of files) {
   const before = readFileSync(join(root, file), "utf8");

@@ -1,9 +1,16 @@
-import { existsSync, globSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join, normalize } from "node:path/posix";
 import { expect, test } from "vitest";
+import { writtenFiles } from "../../scripts/wrap/written-files.ts";
 import { type Document, parseDocument, readDocuments, root } from "./markdown.ts";
 
 const documents = readDocuments();
+
+test("the pages beside the code and the tests are read too, and none of a library", () => {
+  const files = documents.map((it) => it.file);
+  expect(files).toEqual(expect.arrayContaining(["README.md", "docs/architecture.md", "test/recordings/beside-gitea/README.md"]));
+  expect(files.filter((it) => it.includes("node_modules"))).toEqual([]);
+});
 
 test("every link leads to a file of the repository, and to a heading that is there", () => {
   expect(documents.flatMap((it) => brokenLinks(it, documents))).toEqual([]);
@@ -24,9 +31,9 @@ test("the index has every document", () => {
 });
 
 test("every source file that a page names exists", () => {
-  const files = globSync("{src,simulator,test,scripts,bench,lint}/**/*.ts", { cwd: root }).map((it) => `/${it}`);
+  const files = writtenFiles("*.{ts,tsx}").map((it) => `/${it}`);
   const missing = documents.flatMap(({ file, prose, blocks }) => {
-    const named = [...prose, ...blocks].flatMap(({ text }) => text.match(/(?<=^|[\s`])\w[\w./-]*\.ts\b/g) ?? []);
+    const named = [...prose, ...blocks].flatMap(({ text }) => text.match(/(?<=^|[\s`])\w[\w./-]*\.tsx?\b/g) ?? []);
     return named.filter((name) => !files.some((it) => it.endsWith(`/${name}`))).map((it) => `${file}: ${it}`);
   });
   expect(missing).toEqual([]);

@@ -1,5 +1,6 @@
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { writtenFiles } from "../../scripts/wrap/written-files.ts";
 
 /** The repository's root. Document paths are relative to it. */
 export const root = join(import.meta.dirname, "../..");
@@ -32,10 +33,9 @@ export interface Document {
   readonly prose: readonly { readonly line: number; readonly text: string }[];
 }
 
-/** Every document for readers: those at the root and all below docs/. */
+/** Every Markdown file of the repository: the manual, and the pages that lie beside the code and the tests. */
 export function readDocuments(): readonly Document[] {
-  const files = globSync(["{README,CONTRIBUTING,SECURITY}.md", "docs/**/*.md"], { cwd: root }).toSorted();
-  return files.map((file) => parseDocument(file, readFileSync(join(root, file), "utf8")));
+  return writtenFiles("*.md").map((file) => parseDocument(file, readFileSync(join(root, file), "utf8")));
 }
 
 export function parseDocument(file: string, text: string): Document {

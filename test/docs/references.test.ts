@@ -1,47 +1,69 @@
-import { globSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
+import { join } from "node:path/posix";
 import { expect, test } from "vitest";
-import { readDocuments, root } from "./markdown.ts";
+import { writtenFiles } from "../../scripts/wrap/written-files.ts";
+import { type Document, readDocuments, root } from "./markdown.ts";
 
-const documents = new Map(readDocuments().map((it) => [it.file, it]));
-const folders = ["src", "simulator", "test", "bench", "scripts", "lint"];
+const documents = readDocuments();
 
-test("the document sections that comments cite exist", () => {
+test("the pages and sections that comments cite exist", () => {
   // The tests of documents have documents of their own.
-  const files = folders.flatMap((it) => globSync(`${it}/**/*.{ts,js}`, { cwd: root, exclude: ["test/docs/**"] }));
-  const references = files.flatMap((file) => {
-    const lines = readFileSync(join(root, file), "utf8").split("\n");
-    return referencesIn(lines.map((it) => it.replace(/^\s*(?:\*|\/\/)/, "")).join(" ")).map((it) => `${file}: ${it}`);
-  });
+  const files = [...writtenFiles("*.{ts,tsx,js,sh,yaml}"), ".ci/run", ".ci/long"].filter((it) => !it.startsWith("test/docs/"));
+  const references = files.flatMap((file) =>
+    referencesIn(readFileSync(join(root, file), "utf8")).map((reference) => ({ file, reference })),
+  );
   expect(references.length).toBeGreaterThan(100);
-  expect(references.filter((it) => !leadsSomewhere(it.slice(it.indexOf(": ") + 2)))).toEqual([]);
+  expect(references.filter((it) => !leadsSomewhere(it.reference)).map((it) => `${it.file}: ${it.reference}`)).toEqual([]);
 });
 
 test("a reference that leads nowhere is found", () => {
-  const text =
-    "(fleet-facts §1.3, §9.9) (design §7) (docs/guarantees.md#order, docs/guarantees.md#lies) (docs/no.md) (RFC 9110 §9.3.6)";
+  const text = [
+    "// (fleet-facts §1.3, §9.9) (design §7) (RFC 9110 §9.3.6) (CONTRIBUTING.md#a-release, CONTRIBUTING.md#lies)",
+    " * See test/README.md, simulator/no.md, fleet-facts.md and no-facts.md.",
+    'const files = ["data.md", "docs/architecture.md", "docs/no.md"]; // beside.md',
+  ].join("\n");
   expect(referencesIn(text).filter((it) => !leadsSomewhere(it))).toEqual([
     "fleet-facts §9.9",
     "design §7",
-    "docs/guarantees.md#lies",
+    "CONTRIBUTING.md#lies",
+    "simulator/no.md",
+    "no-facts.md",
+    "beside.md",
     "docs/no.md",
   ]);
 });
 
-/** "fleet-facts §1.3" for each section of ours that is named, and "docs/guarantees.md#order". Sections of standards are not ours. */
-function referencesIn(text: string): string[] {
-  const sections = text.matchAll(/\b(design|\w+-facts)((?:[, ]+(?:§[\d.]*\d|step \d|W\d))+)/g);
+/**
+ * "fleet-facts §1.3" for each section of ours that is named, and "docs/guarantees.md#order" for each page. Sections of standards are
+ * not ours. Outside of comments only a path below docs/ counts, because the tests' repositories have Markdown files too.
+ */
+function referencesIn(source: string): string[] {
+  const text = source.replaceAll(/\n\s*(?:\*|\/\/)/g, " ");
+  const sections = text.matchAll(/\b(design|\w+-facts)(?:\.md`?)?((?:[, ]+(?:§[\d.]*\d|step \d|W\d))+)/g);
   const named = [...sections].flatMap(([, name = "", all = ""]) =>
     [...all.matchAll(/§[\d.]*\d/g)].map(([it]) => `${name} ${it}`),
   );
-  const places = [...text.matchAll(/(?<![\w/])docs\/[\w/-]+\.md(?:#[\w-]+)?/g)].map(([it]) => it);
-  return [...named, ...places];
+  const comments = source.match(/(?:^\s*(?:\*|#)|(?:^|\s)\/[/*]).*/gm) ?? [];
+  const pages = [...pagesIn(comments.join("\n")), ...pagesIn(source).filter((it) => it.startsWith("docs/"))];
+  return [...named, ...new Set(pages)];
+}
+
+function pagesIn(text: string): readonly string[] {
+  return text.match(/(?<![\w/.-])\w[\w/.-]*\.md\b(?:#[\w-]+)?/g) ?? [];
 }
 
 function leadsSomewhere(reference: string): boolean {
-  const [file = "", anchor = ""] = reference.split("#");
-  if (file.startsWith("docs/")) return anchor === "" ? documents.has(file) : documents.get(file)?.anchors.has(anchor) === true;
-  const [name = "", section = ""] = reference.split(" §");
-  const lines = documents.get(`docs/internals/${name}.md`)?.prose ?? [];
-  return lines.some(({ text }) => /^#+ ([\d.]*\d)\.? /.exec(text)?.[1] === section);
+  const [name = "", section] = reference.split(" §");
+  if (section !== undefined) return pagesCalled(`${name}.md`).some((it) => hasSection(it, section));
+  const [file = "", anchor] = reference.split("#");
+  return pagesCalled(file).some((it) => anchor === undefined || it.anchors.has(anchor));
+}
+
+/** A comment may leave out the first folders of a page's path, as it does for a source file. */
+function pagesCalled(name: string): readonly Document[] {
+  return documents.filter((it) => `/${it.file}`.endsWith(`/${name}`));
+}
+
+function hasSection({ prose }: Document, section: string): boolean {
+  return prose.some(({ text }) => /^#+ ([\d.]*\d)\.? /.exec(text)?.[1] === section);
 }
