@@ -10,7 +10,7 @@ test.each([
   [{ ready: 2 }, ["PATCH"]],
   [{ failureMessage: "quota exceeded" }, ["PATCH"]],
   [{ state: "deployed" }, ["PATCH"]],
-] as const)("a comment in the layout of 6f65138b is edited only for news: %j", async (news, edits) => {
+] as const)("a comment in the layout of build 5 of 0.1.0 is edited only for news: %j", async (news, edits) => {
   const under = await destinationUnderTest();
   onTestFinished(() => under.close());
   const { number, title, headSha } = await under.github.shop.openPullRequest({ title: "Change" }, { file: "x" });

@@ -10,7 +10,7 @@ import type { Rollout } from "../../src/core/verdict/rollout.ts";
 import { listing } from "../samples/landings.ts";
 import { sampleRollout, sampleRule } from "../samples/rollout.ts";
 
-// 18933d9d has no ledger. These tests take the streams that it stored to their first outcome after the upgrade.
+// Build 4 of 0.1.0 has no ledger. These tests take the streams that it stored to their first outcome after the upgrade.
 
 const texts = readFileSync(join(import.meta.dirname, "stored/0.1.0-18933d9.jsonl"), "utf8")
   .trimEnd()
@@ -73,10 +73,10 @@ test("a waiting message still tells the pull requests that it reverts", () => {
   expect(concernedBy(message!).at(-1)).toMatchObject({ number: 999, state: { word: "reverted", by: ["#2"] } });
 });
 
-test.each(["6f65138", "200a25b"])(
-  "the outcomes that %s has told are no news, also of changes that have lost lines since",
-  (commit) => {
-    const lines = readFileSync(join(import.meta.dirname, `stored/0.1.0-${commit}.jsonl`), "utf8")
+test.each(["0.1.0-6f65138.jsonl", "0.1.0-200a25b.jsonl"])(
+  "the outcomes that were told in %s are no news, also of changes that have lost lines since",
+  (file) => {
+    const lines = readFileSync(join(import.meta.dirname, "stored", file), "utf8")
       .trimEnd()
       .split("\n");
     const streams = lines

@@ -117,7 +117,7 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
   });
 });
 
-describe("what 9134bb0 stored of apps", () => {
+describe("what 0.2.0 stored of apps", () => {
   const streams = linesOf("0.2.0-9134bb0.jsonl").map(withPlainLists);
   const histories = linesOf("histories", "0.2.0-9134bb0.jsonl");
 

@@ -3,8 +3,9 @@ import { fedBySecret } from "../record/strip-object.ts";
 import type { Recording } from "./recording.ts";
 
 /**
- * Counts a bundle as fed if the recording cannot show that it is not. Up to 18933d9d, `record` left `valuesFrom` out, which concerns
- * all bundles. Up to 6f65138b, it left the Clusters' `templateValues` out, which concerns those with Helm values.
+ * Counts a bundle as fed if the recording cannot show that it is not. Up to build 4 of 0.1.0, `record` left `valuesFrom` out, which
+ * concerns all bundles. Up to build 5, it left the Clusters' `templateValues` out, which concerns those with Helm values.
+ * test/upgrade/README.md lists the builds.
  */
 export function withAssumedSecrets(recording: Recording): Recording {
   const doubted = bundlesWithUnknownValues(recording.changes.map((it) => objectOf(it.object)));

@@ -8,8 +8,8 @@ import { companyText, rowVerdict } from "../message/comment/row-verdict.ts";
 import type { VerdictKind } from "../message/sentences/verdict-words.ts";
 
 /**
- * True if `body` has the layout of releases up to 6f65138b, and says what the rows say. A comment is not edited only to change
- * its layout.
+ * True if `body` has the layout of 0.1.0 up to build 5 (test/upgrade/README.md), and says what the rows say. A comment is not
+ * edited only to change its layout.
  */
 export function isFormerLayoutOf(body: string, rows: readonly CommentRow[]): boolean {
   if (!/^### (?:Deployments|Previews) of this pull request/m.test(body)) return false;

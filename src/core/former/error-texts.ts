@@ -2,7 +2,8 @@ import { deploymentSourceOf } from "../fleet/errors/error-source.ts";
 import { readError, safeText } from "../fleet/errors/read-error.ts";
 
 /*
- * Versions up to 18933d9d stored Fleet's errors unfiltered, inside Signalman's sentences. This file filters those stored texts.
+ * Up to build 4 (test/upgrade/README.md), 0.1.0 stored Fleet's errors unfiltered, inside Signalman's sentences. This file filters
+ * those stored texts.
  * Nothing stored says whether a bundle took values from a Secret, so each error of a cluster is treated as if it could quote a
  * Secret. Signalman's own words around the error stay.
  */
