@@ -4,6 +4,7 @@ import { hasRealServer } from "./api-server.ts";
 import { measureBurst } from "./burst.ts";
 import { compiledProgram } from "./compiled.ts";
 import { percentile } from "./figure.ts";
+import { measureMostBundles } from "./figures/bundles.ts";
 import { largeFleet } from "./figures/scale.ts";
 import { describeMachine } from "./machine.ts";
 import { measureScale } from "./scale.ts";
@@ -11,9 +12,9 @@ import { measureScale } from "./scale.ts";
 /**
  * Runs one figure with several versions of Signalman in turns, so that all meet the same load, and prints the medians.
  *
- *   node bench/compare.ts scale|burst CLONE…     each CLONE is a folder in which `npm ci` has run
- *   --rounds 9                                   how often each program runs
- *   --simulated                                  the burst on the simulated API server, even if a real one is available
+ *   node bench/compare.ts scale|bundles|burst CLONE…   each CLONE is a folder in which `npm ci` has run
+ *   --rounds 9                                         how often each program runs
+ *   --simulated                                        the burst on the simulated API server, even if a real one is available
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -24,13 +25,27 @@ type Result = Readonly<Record<string, number>>;
 const figures: Readonly<Record<string, (program: string) => Promise<Result>>> = {
   async scale(program) {
     const it = await measureScale(largeFleet, program);
-    return { "µs an event": it.cpuMicrosPerEvent, "MB synced": it.rssSyncedMb, "MB after": it.rssAfterMb };
+    return {
+      "µs an event": it.cpuMicrosPerEvent,
+      "MB synced": it.rssSyncedMb,
+      "MB after": it.rssAfterMb,
+      "requests a rollout": it.gitHubCallsPerRollout,
+    };
+  },
+  async bundles(program) {
+    const measures = await measureMostBundles(program);
+    return Object.fromEntries(measures.map(({ what, unit, value }) => [`${what} ${unit}`.trim(), value]));
   },
   async burst(program) {
     const server = hasRealServer() && !values.simulated ? "real" : "simulated";
     const it = await measureBurst({ server, count: 1_000, receivers: 1, expected: 1_000, prepare: () => {} }, program);
     const { cpuMsPerMessage: cpuMs, floorCpuMsPerMessage: floorMs } = it;
-    return { "µs a message": cpuMs * 1_000, "µs of the floor": floorMs * 1_000, "times the floor": cpuMs / floorMs };
+    return {
+      "µs a message": cpuMs * 1_000,
+      "µs of the floor": floorMs * 1_000,
+      "times the floor": cpuMs / floorMs,
+      "writes for 1,000": it.writesPerMessage * 1_000,
+    };
   },
 };
 
@@ -38,7 +53,7 @@ const [name = "", ...paths] = positionals;
 const measure = figures[name];
 const rounds = Number(values.rounds);
 if (measure === undefined || paths.length === 0 || !Number.isInteger(rounds) || rounds < 1) {
-  console.error("Name a figure and the clones: node bench/compare.ts scale|burst [--rounds 9] [--simulated] CLONE…");
+  console.error("Name a figure and the clones: node bench/compare.ts scale|bundles|burst [--rounds 9] [--simulated] CLONE…");
   process.exit(2);
 }
 

@@ -11,8 +11,10 @@ import { accepted, create, createNamespace, pathOf, pinTo } from "../write-objec
 const group = `/apis/signalman.dev/v1alpha1/namespaces/${workspace}`;
 const withinMs = 280_000;
 
+const largest: Size = { bundles: 1_500, clusters: 3 };
+
 export const manyBundles = figureOf("bundles", { bundles: 150, clusters: 150 });
-export const mostBundles = figureOf("most-bundles", { bundles: 1_500, clusters: 3 });
+export const mostBundles = figureOf("most-bundles", largest);
 
 interface Size {
   readonly bundles: number;
@@ -23,19 +25,28 @@ function figureOf(name: string, size: Size): Figure {
   return {
     name,
     title: `One GitRepo of ${size.bundles.toLocaleString("en")} bundles on ${size.clusters} clusters; a pull request changes one`,
-    run: async ({ isQuick }) => ({
-      setting: "a status, a comment and a history; simulated API server that floods",
-      measures: await withStand((stand) => measure(stand, isQuick ? { bundles: 3, clusters: 2 } : size)),
-    }),
+    run: ({ isQuick }) =>
+      withStand(async (stand) => {
+        const played = isQuick ? { bundles: 3, clusters: 2 } : size;
+        return {
+          setting: "a status, a comment and a history; simulated API server that floods",
+          measures: [...(await measureRollout(stand, played)), ...(await ofReaders(stand, played))],
+        };
+      }),
   };
 }
 
-async function measure(stand: Stand, size: Size): Promise<readonly Measure[]> {
+/** The rollout over 1,500 bundles, with the compiled `program` of any version. */
+export function measureMostBundles(program: string): Promise<readonly Measure[]> {
+  return withStand((stand) => measureRollout(stand, largest, program));
+}
+
+async function measureRollout(stand: Stand, size: Size, program?: string): Promise<readonly Measure[]> {
   const { api, github } = stand;
   const repository = await github.createRepository("acme/house");
   const first = partsOf(await repository.git.commit({ "a/wiki/main.yaml": "image: wiki:1\n" }, { message: "Begin" }), size, "1");
   await prepare(stand, first);
-  const product = startProductOn(api.kubeconfigPath, stand.gitHubUrl);
+  const product = startProductOn(api.kubeconfigPath, stand.gitHubUrl, program);
   try {
     await product.ready(withinMs);
     await untilRunning(stand, first[0]);
@@ -57,7 +68,6 @@ async function measure(stand: Stand, size: Size): Promise<readonly Measure[]> {
     const kilobytesOf = async (kind: string) =>
       JSON.stringify((await api.client.get(`${group}/${kind}`)).body.items).length / 1_000;
     return [
-      ...(await ofReaders(stand, size)),
       measureOf("RSS of `run` after the rollout", [rssMb, "MB"], 294),
       measureOf("CPU of the rollout", [(cpuSeconds - before.cpuSeconds) * 1_000, "ms"]),
       measureOf("longest hold", [longestHoldMs, "ms"]),
