@@ -68,9 +68,9 @@ async function deploy(name: string, manifest: string, outcome: BundleOutcome): P
 }
 
 test("the page sets up a kubeconfig, whose role reads workloads and Pods and nothing else", async () => {
-  await page.runs("deploy/workload-reader.yaml");
   const file = join(folder, "kubeconfig");
-  await page.runs("service-account-token", { FILE: file, NAME: "berlin", SERVER: node.server });
+  const printed = await page.runs("deploy/workload-kubeconfig.sh", { FILE: file, NAME: "berlin", SERVER: node.server });
+  expect(printed).toContain(`${file} can now read the workloads of berlin.`);
   token = parse(await readFile(file, "utf8")).users[0].user.token;
   await page.runs("kubeconfigSecretName", { FILE: file });
   for (const action of [
@@ -81,10 +81,10 @@ test("the page sets up a kubeconfig, whose role reads workloads and Pods and not
     "watch pods",
     "delete pods",
   ]) {
-    const printed = await shell(
+    const answer = await shell(
       `kubectl auth can-i --as=system:serviceaccount:signalman-workloads:signalman-workload-reader ${action} || true`,
     );
-    expect(printed.trim(), action).toBe("no");
+    expect(answer.trim(), action).toBe("no");
   }
   for (const [name, { kind, pod, formerPod }] of allCases) {
     if (formerPod !== undefined) {
@@ -125,7 +125,7 @@ test("through a proxy with Rancher's paths, a success shows the image that runs,
     metadata: { name: "rancher", namespace },
     data: { "ca.crt": authority.certificate },
   });
-  await shell(`helm upgrade signalman deploy/chart --namespace=${namespace} --reuse-values \
+  await shell(`helm upgrade signalman deploy/chart --namespace=${namespace} --reset-then-reuse-values \
     --set workloads.kubeconfigSecretName=,workloads.rancherUrl=${rancher.url},certificateAuthorities.configMapName=rancher`);
   await page.runs("rancherTokenSecretName", { RANCHER_URL: rancher.url, TOKEN: token });
   await applyIn("shop", manifestOf(healthyPod));
