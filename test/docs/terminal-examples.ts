@@ -12,7 +12,6 @@ const shown = (call: string, answer: Answer) => `$ bin/signalman ${call}\n${answ
 /** Calls of `status` and `history`, each with what it prints for the sample histories. */
 export const terminalExamples = {
   whatRunsWhere: () => shown("status --pull-request 59", status({ pullRequest: 59 })),
-  appsAndStages: () => shown("status", status({})),
   lackingChanges: () => shown("status website", status({ name: "website" })),
   rollouts: () => shown("history shop.staging", askHistory("history", stagedHistories, { name: "shop.staging", view })),
 };

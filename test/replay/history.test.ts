@@ -96,7 +96,7 @@ function gitRepository() {
     return head();
   };
   const commits = async () => {
-    const page = readFileSync(join(import.meta.dirname, "../../docs/reference/recordings.md"), "utf8");
+    const page = readFileSync(join(import.meta.dirname, "../../src/commands/replay/README.md"), "utf8");
     execFileSync("sh", ["-c", /^git log [^]*?> commits\.jsonl$/m.exec(page)?.[0] ?? "false"], { cwd, env });
     return await readCommits(join(cwd, "commits.jsonl"));
   };
