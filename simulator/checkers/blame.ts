@@ -18,7 +18,7 @@ export const blame: Checker<SimulatedWorld> = (world) => {
     const repository = repositoryWith(world.find(gitRepoOf(context)), sha);
     // A status on a pull request's head is about the merge commit.
     const isHead = [...repository.commits.values()].some((it) => it.pullRequest?.headSha === sha);
-    // If the commit's Job cloned another commit, that one fails under this commit's name (docs/reference/guarantees-in-detail.md).
+    // If the commit's Job cloned another commit, that one fails under this commit's name (src/core/verdict/README.md#failed).
     const strays = world.fleet.strayClones.filter((it) => it.gitRepo === gitRepoOf(context) && it.commit === sha && it.ms <= ms);
     const isRefused = (it: string) => repository.commits.get(it)?.isGood !== true;
     if (isHead || isRefused(sha) || strays.some((it) => isRefused(it.sha))) return [];

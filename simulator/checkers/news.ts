@@ -87,7 +87,7 @@ function wasSo(world: SimulatedWorld, { hook, type, timestampMs, gitRepo, commit
   });
 }
 
-/** If a Job cloned a later commit than its own, that content fails under the earlier commit's SHA (docs/reference/guarantees-in-detail.md). */
+/** If a Job cloned a later commit than its own, that content fails under the earlier commit's SHA (src/core/verdict/README.md#failed). */
 function laterFails({ commits }: RepositoryTruth, { commit, path }: { commit: string; path: string }): boolean {
   const later = [...commits.values()].filter((it) => it.sha !== commit && it.contains.has(commit));
   return later.some(({ tree }) => (releaseOf(tree, path)?.outcome.kind ?? "ok") !== "ok");

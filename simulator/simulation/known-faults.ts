@@ -6,7 +6,7 @@ import type { SimulatedWorld } from "./simulated-world.ts";
 import { outcomesOf } from "../world/fleet-content.ts";
 import type { TrueCommit } from "./repository-truth.ts";
 
-/** An open fault. Its story is the file of its name in test/scenarios/known-faults. The guarantees say what a user can meet. */
+/** An open fault. Its story is the file of its name in test/scenarios/known-faults. The README there or the manual describes it. */
 interface KnownFault {
   readonly promise: string;
   /** Whether the violation comes from the story's situation. In another situation it is a new fault. */

@@ -10,7 +10,10 @@ const plain = await playVirtually({ ...trunk, rounds: [[change("plain", "cart", 
 test.each(Object.entries(knownFaults))("the story %s is expected to fail, for its own fault alone", async (name, fault) => {
   const played = await playVirtually(fault.story, 1, simulatedHosts[fault.host ?? "github"]);
   const { findings } = played;
-  expect(findings, "It is fixed. Move its story to known-stories.ts, and take it out of guarantees-in-detail.md").not.toEqual([]);
+  expect(
+    findings,
+    "It is fixed. Move its story to known-stories.ts, and take it out of README.md or guarantees-in-detail.md",
+  ).not.toEqual([]);
   expect(new Set(findings.map((it) => knownFaultOf(it, played))), complaintLines(played).join("\n")).toEqual(new Set([name]));
 
   // The fault covers neither another finding about that pull request, nor the same one about a plain change.

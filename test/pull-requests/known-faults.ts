@@ -7,7 +7,7 @@ import { laterThan } from "./standing.ts";
 import type { Act, Story } from "./story.ts";
 import { says } from "./words.ts";
 
-/** An open fault of Signalman. The guarantees say what a user can meet. */
+/** An open fault of Signalman. README.md or the manual describes it. */
 interface KnownFault {
   /** The shortest story that shows it. known-faults.test.ts fails once it has no finding. */
   readonly story: Story;

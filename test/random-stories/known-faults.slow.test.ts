@@ -149,7 +149,7 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
 };
 
 test.each(Object.entries(shown))("the story %s is expected to fail", async (_, { play, wrong }) => {
-  const remedy = "It is fixed. Make its story a test, and take it out of known-faults.ts and guarantees-in-detail.md";
+  const remedy = "It is fixed. Make its story a test, and take it out of known-faults.ts, and README.md or the manual";
   expect((await play()).join("\n"), remedy).toMatch(wrong);
 });
 

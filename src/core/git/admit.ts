@@ -16,7 +16,7 @@ export interface Candidate {
 }
 
 /**
- * The verdict of the order table (docs/reference/guarantees-in-detail.md#order) on a candidate.
+ * The verdict of the order table (src/core/git/README.md#the-order-table) on a candidate.
  *
  * - admit: report it. `relation` is its relation to the commit `base`, which is "" if nothing was reported before.
  * - awaitGit: a relation is not known yet.
