@@ -15,11 +15,12 @@ import { Stage } from "./stage.ts";
 const file = "docs/guide/first-hour.md";
 const blocks = readDocuments().find((it) => it.file === file)?.blocks ?? [];
 const [shownStatus, shownMessage] = blocks.filter(({ info }) => info === "text").map(({ text }) => text);
+const rancher = new Reader("docs/guide/rancher.md", "Rancher");
 
 let stage: Stage;
 let page: Reader;
 let folder: string;
-/** The kubeconfig of a member of the page's team, who has no rights at first. */
+/** The kubeconfig of a member of the team in rancher.md, who has no rights at first. */
 let tenant: string;
 let firstCommit: string;
 beforeAll(async () => {
@@ -57,6 +58,7 @@ test("the page leads from the README's install to a status and a comment", async
   await readme.runs("bin/signalman setup");
   stage.github.install("acme/shop");
   await readme.runs("helm upgrade --install");
+  page.skips("npm run demo");
   await page.runs("kubectl wait");
   firstCommit = await merge(1);
   expect(await page.runs("bin/signalman explain")).toContain(firstCommit.slice(0, 7));
@@ -65,7 +67,7 @@ test("the page leads from the README's install to a status and a comment", async
 test("it leads on to a Slack message, with a tenant's rights for the Notification", async () => {
   await page.runs("kubectl create secret");
   expect(await refusal(`KUBECONFIG=${tenant} kubectl create -f docs/recipes/slack.yaml`)).toContain("Forbidden");
-  await page.runs("kubectl create rolebinding");
+  await rancher.runs("kubectl create rolebinding");
   await page.runs("kubectl apply", { KUBECONFIG: tenant });
   await merge(2);
   await until("Slack has a message", () => chat().length > 0);
@@ -96,7 +98,6 @@ test("an editor writes only the Notifications of the workspace, and a viewer onl
 });
 
 test("restored into a cluster with new uids, it edits its comments and repeats nothing", async () => {
-  const rancher = new Reader("docs/guide/rancher.md", "Rancher and OpenShift");
   await rancher.runs("kubectl label secret");
   rancher.isDone();
   const values = await shell(`helm get values signalman --namespace=${namespace} --output=yaml`);
@@ -129,7 +130,7 @@ test("the board opens through the service proxy, with all namespaces, and its ac
   await shell(`kubectl create namespace team-b
     kubectl get rollouthistory shop --namespace=${workspace} --output=yaml |
       sed 's/^  namespace: .*/  namespace: team-b/; /^  resourceVersion:/d; /^  uid:/d' | kubectl create --filename=-`);
-  const guide = new Reader("docs/reference/board-in-cluster.md", "The board in the cluster");
+  const guide = new Reader("docs/reference/board.md", "The board in the cluster");
   expect(await guide.runs("board.enabled=true")).toContain("The board is closed");
   // A policy never shuts out a Pod's own node, and there is only one. So its effect cannot be seen here.
   const sources = `kubectl get networkpolicy signalman-board --namespace=${namespace} --output=jsonpath='{.spec.ingress[*].from[*].ipBlock.cidr}'`;

@@ -74,7 +74,7 @@ async function upgrade(): Promise<void> {
 /** Sets `recommended=byApp`, and checks that the next commit gets the status of its app. */
 async function switchToRecommended(): Promise<void> {
   const before = await settings();
-  const guide = new Reader(page, "Switch to the recommended settings");
+  const guide = new Reader("docs/reference/install.md", "Switch to the recommended settings");
   expect(await guide.runs("recommended=byApp")).not.toContain("override");
   guide.isDone();
   await shell(rolledOut);

@@ -42,6 +42,11 @@ export class Reader {
     return printed;
   }
 
+  /** Passes over the next block, which must contain `subject`. It is for a command that needs no cluster and has its own tests. */
+  skips(subject: string): void {
+    expect(this.#blocks.shift(), `the next command of ${this.#section}`).toContain(subject);
+  }
+
   /** Fails where commands are left that no test ran. */
   isDone(): void {
     expect(this.#blocks, `commands of ${this.#section} that no test runs`).toEqual([]);
