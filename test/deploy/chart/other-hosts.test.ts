@@ -10,8 +10,12 @@ import { podsOf, render, variablesOf } from "./render.ts";
 
 const guide = (name: string) => readFileSync(join(root, `docs/guide/${name}.md`), "utf8");
 
+/** The page also has an install for hosts that take no token, in a section of its own. */
+const sections = guide("other-hosts").split(/^## /m);
+const install = sections.find((it) => it.startsWith("Install\n")) ?? "";
+
 describe.each(["gitea", "gitlab"])("the guide's install for %s", (host) => {
-  const page = guide("other-hosts").replaceAll("gitea", host);
+  const page = install.replaceAll("gitea", host);
   const set = [...page.matchAll(/--set '?([^\s']+)/g)].map(([, value = ""]) => value);
   const [, secretName, namespace] = /create secret generic (\S+) --namespace (\S+)/.exec(page) ?? [];
 
