@@ -1,7 +1,7 @@
 # Bitbucket Cloud: a build status for every GitRepo, in the repository that it names.
 # The Secret "bitbucket" has an account's e-mail address as username, and an API token that may read repositories.
 # A key has at most 40 characters, so it is a hash. A status needs a link: you may put your board there.
-# No real server was tried. docs/guide/azure-and-bitbucket.md has the steps and the limits.
+# No real server was tried. docs/guide/other-hosts.md has the steps and the limits.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

@@ -1,7 +1,7 @@
 # Bitbucket Data Center: a build status for every GitRepo on one server (here bitbucket.example.com, twice).
 # The Secret "bitbucket" has an HTTP access token that may read the repositories.
 # A status needs a link: you may put your board there.
-# No real server was tried. docs/guide/azure-and-bitbucket.md has the steps and the limits.
+# No real server was tried. docs/guide/other-hosts.md has the steps and the limits.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

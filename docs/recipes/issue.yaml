@@ -1,4 +1,4 @@
-# The Secret "issues" has a token that may write issues under the key "token".
+# The Secret "issues" has a token under the key "token". It needs write:issue on Gitea, or "Issues: write" on GitHub.
 # The URL is Gitea's. For GitHub, write https://api.github.com/repos/acme/operations/issues.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification

@@ -1,4 +1,5 @@
-// The table in docs/guide/chat-and-paging.md as a check. It reads what receivers got and what the clusters ran, and imports no product.
+// The table in docs/reference/webhooks.md#what-a-chat-and-a-pager-get as a check.
+// It reads what receivers got and what the clusters ran, and imports no product.
 
 /** What one stage's cluster really had of one app, from time to time. */
 export interface AppTruth {

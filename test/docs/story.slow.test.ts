@@ -13,7 +13,7 @@ import { PlayedFleet, repoOf } from "../e2e/played-fleet.ts";
 import { FaultyNetwork, type KnownAnswers } from "../faults/faulty-network.ts";
 import { Reporting } from "../faults/reporting.ts";
 
-const page = resolve(import.meta.dirname, "../../docs/reference/story.md");
+const page = resolve(import.meta.dirname, "story.md");
 const at = { namespace: "fleet-default", nowMs: Date.UTC(2026, 10, 23, 12) };
 
 const answers: KnownAnswers = new Map();
@@ -96,7 +96,7 @@ class Page {
   next(info: string): { readonly text: string; readonly start: number } {
     const fence = `\n\`\`\`${info}\n`;
     const at = this.#text.indexOf(fence, this.#position);
-    if (at < 0) throw new Error(`docs/reference/story.md has no further block "${info}"`);
+    if (at < 0) throw new Error(`test/docs/story.md has no further block "${info}"`);
     const start = at + fence.length;
     this.#position = this.#text.indexOf("```", start);
     return { text: this.#text.slice(start, this.#position), start };
@@ -127,7 +127,7 @@ function byStream(...requests: readonly [HttpRequest, HttpRequest]): number {
   return Number(one > other) - Number(one < other);
 }
 
-test("docs/reference/story.md shows the real messages about a GitRepo, its bundles and its clusters, in three stages", async () => {
+test("test/docs/story.md shows the real messages about a GitRepo, its bundles and its clusters, in three stages", async () => {
   const story = new Page();
   const object = objects.create(kinds.notification, parse(story.next("yaml story").text), at);
   reporting.feed({ kind: "notification", change: { kind: "put", object } }, { kind: "synced" });
