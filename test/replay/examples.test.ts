@@ -17,8 +17,12 @@ const exampleOf = (file: string) => examples.find((it) => it.file === file)?.tex
 const greenContexts = ({ requests }: Played) =>
   new Set(requests.map(bodyOf).flatMap((it) => (it.state === "success" ? (it.context ?? []) : [])));
 
-/** A recording ends, so a gate would look for a check-in for a whole day. */
-const withoutGate = (example: string) => example.replace(/ +destinations:\n +- name: gate\n.*\n.*\n/, "");
+/** The guide's stages inherit these destinations from the install. Alone, or under another name, they need their own. */
+const stagesWithDestinations = `${exampleOf("docs/guide/stages.md")}
+  destinations:
+    - { name: status, github: { commitStatus: { scope: apps } } }
+    - { name: pr, github: { pullRequestComment: {} } }
+`;
 
 /** What a reader who copied the example would not want. */
 function faultsOf({ requests, problems }: Played): readonly string[] {
@@ -44,7 +48,7 @@ test("a dispatch that calls a failure deployed would be found", async () => {
 });
 
 describe("the stages under a name of their own", () => {
-  const renamed = exampleOf("docs/guide/stages.md").replace("name: deployments", "name: stages");
+  const renamed = stagesWithDestinations.replace("name: deployments", "name: stages");
 
   test("double the comment, but contest no status while every cluster is in a target", async () => {
     expect(faultsOf(await playBesideInstall(renamed, "failure"))).toEqual(["a second comment"]);
@@ -93,7 +97,7 @@ test.each([
 ])("%s.md quotes what the guide's stages say in the recording %s: %s", async (page, name, words) => {
   const path = `test/recordings/stages/${name}`;
   const args = [`${path}.jsonl.gz`, "--commits", `${path}.commits.jsonl`, "--github-confirms", "--notification", "-"];
-  const { stdout } = await runCommand(replay, args, withoutGate(exampleOf("docs/guide/stages.md")));
+  const { stdout } = await runCommand(replay, args, stagesWithDestinations);
   expect(textOf(`docs/guide/${page}.md`)).toContain(words);
   expect(stdout.match(/"description":.*/g)?.join("\n")).toContain(words);
 });
