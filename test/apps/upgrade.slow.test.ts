@@ -69,7 +69,7 @@ describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
 
   test("begins with open alerts of each kind, and with failures on the git host", () => {
     const kinds = [/^\/checker .*canary-checker$/, /^\/pagerduty .*canary-checker$/, /cart$/, /\/shop-dev\//, /\/shop-prod\//];
-    for (const kind of [...kinds, /harbour$/, /disks\+/]) expect(open).toContainEqual(expect.stringMatching(kind));
+    for (const kind of [...kinds, /harbour$/, /disks(@prod)?\+/]) expect(open).toContainEqual(expect.stringMatching(kind));
     const written = JSON.stringify(left.writes);
     for (const text of ['"state":"failure"', "### ❌"]) expect(written).toContain(text);
   });
@@ -128,7 +128,8 @@ test.each(readdirSync(join(folder, "../blocked")))(
       JSON.stringify(it.body).includes("scanner 1.1") ? "corrections" : "others",
     );
     expect({ posts: world.posts, others }).toEqual({ posts: [], others: [] });
-    expect(JSON.stringify(corrections.at(-1))).toContain("✅ scanner 1.1 is deployed");
+    if (file === "0.3.0.jsonl") expect(JSON.stringify(corrections.at(-1))).toContain("✅ scanner 1.1 is deployed");
+    else expect(corrections).toEqual([]);
     await unblock(world);
     expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
   },
