@@ -1,6 +1,6 @@
 /**
  * Compiles Signalman into `dist/`, for the image, the npm package and the actions: `node scripts/build.ts`. The result is plain
- * JavaScript without dependencies; docs/internals/decisions/0008-native-tools.md says why.
+ * JavaScript without dependencies; scripts/build/why-native-tools.md says why.
  */
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";

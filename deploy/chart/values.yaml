@@ -137,7 +137,7 @@ board:
   url: ""
   # The only sources that may reach it, as a NetworkPolicy's `from`: the API servers, or your proxy. Empty: it is closed.
   # On k3s and RKE2 an API server comes from its node's tunnel address, not from the node's own: the first address of the node's
-  # podCIDR, such as [{ ipBlock: { cidr: 10.42.0.0/32 } }]. Other networks: docs/reference/board-in-cluster.md.
+  # podCIDR, such as [{ ipBlock: { cidr: 10.42.0.0/32 } }]. Other networks: docs/reference/board.md.
   from: []
   resources:
     requests:

@@ -1,7 +1,7 @@
 import type { PatchedFile } from "./git-commit-diff.ts";
 import { branchName, resolveReference, type GitCommit, type GitComparison, type GitHistory } from "./git-history.ts";
 
-/** A commit as a recording's first line has it (docs/reference/recordings.md#the-format). */
+/** A commit as a recording's first line has it (src/commands/replay/README.md#the-format). */
 export interface RecordedCommit {
   readonly sha: string;
   readonly parents: readonly string[];

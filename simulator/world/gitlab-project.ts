@@ -67,7 +67,7 @@ export interface GitLabDeployment {
   status: string;
 }
 
-/** A project on GitLab, with the rules of GitLab's source (docs/internals/host-facts.md). It was never compared with a server. */
+/** A project on GitLab, with the rules of GitLab's source (simulator/host-facts.md). It was never compared with a server. */
 export class GitLabProject {
   readonly id = 42;
   /** The current path first, then the former ones. */

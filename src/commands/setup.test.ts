@@ -294,7 +294,7 @@ test("keys that cannot be stored are kept nowhere, and it says what to do", asyn
   expect(await exitCode).toBe(1);
   expect(stable(terminal.text)).toMatchInlineSnapshot(`
     "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
-    signalman setup: Signalman acme is registered (https://github.com/apps/signalman), but its keys could not be stored in Secret signalman/signalman-github-app: secrets "signalman-github-app" already exists. The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/github.md#the-github-app), or delete the GitHub App and run setup again.
+    signalman setup: Signalman acme is registered (https://github.com/apps/signalman), but its keys could not be stored in Secret signalman/signalman-github-app: secrets "signalman-github-app" already exists. The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/git-hosts.md#the-github-app), or delete the GitHub App and run setup again.
     "
   `);
 });

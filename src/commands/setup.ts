@@ -107,7 +107,7 @@ function failed({ trouble, remedy, mayPass }: { trouble: string; remedy: string;
 }
 
 const byHand =
-  "The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/github.md#the-github-app), " +
+  "The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/git-hosts.md#the-github-app), " +
   "or delete the GitHub App and run setup again.";
 
 const keepsAsking = "Nothing is lost yet: the page in your browser asks again every few seconds. Press Ctrl-C to give up.";

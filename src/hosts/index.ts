@@ -14,12 +14,12 @@ import { environment } from "./gitlab/environment.ts";
 import { gitlab } from "./gitlab/gitlab.ts";
 import type { Dialect } from "./shared/rest-host.ts";
 
-/** The hosts that are reached by an address and a token (docs/internals/adding-a-host.md). */
+/** The hosts that are reached by an address and a token (src/hosts/adding-a-host.md). */
 export const dialects: Readonly<Record<Exclude<HostName, "github">, Dialect>> = { gitea, gitlab };
 
 type Destinations = { readonly [Type in DestinationConfig["type"]]: Destination<Extract<DestinationConfig, { type: Type }>> };
 
-/** Every destination (docs/internals/adding-a-destination.md). The schema allows one from a host's folder only for that host. */
+/** Every destination (src/destinations/adding-a-destination.md). The schema allows one from a host's folder only for that host. */
 export const destinations: Destinations = {
   commitStatus,
   checkRun,

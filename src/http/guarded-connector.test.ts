@@ -126,7 +126,7 @@ describe("the egress guard checks each connection", () => {
   });
 });
 
-describe("the egress guard also applies through a proxy (docs/internals/decisions/0009)", () => {
+describe("the egress guard also applies through a proxy (src/http/why-a-proxy-is-given-addresses.md)", () => {
   let authority: Authority;
   beforeAll(() => {
     authority = createAuthority("receivers");

@@ -17,7 +17,7 @@ export interface ConnectorOptions {
 }
 
 /**
- * An undici connector that checks the address before it connects, with or without a proxy (docs/internals/decisions/0009). undici does not
+ * An undici connector that checks the address before it connects, with or without a proxy (src/http/why-a-proxy-is-given-addresses.md). undici does not
  * call `lookup` for IP literals (github-facts §6.3), so those are checked here. A name is resolved once, and the connection uses
  * the checked address. A proxy also gets that address, unless `--allow-egress` allows the name.
  */

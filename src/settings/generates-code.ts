@@ -1,6 +1,6 @@
 /**
  * True if this process can generate code from strings. `run` then refuses to start, because templates come from tenants and must
- * never become code (docs/internals/decisions/0006-templates-without-code.md). Node's `--disallow-code-generation-from-strings` turns it
+ * never become code (src/core/template/why-templates-run-no-code.md). Node's `--disallow-code-generation-from-strings` turns it
  * off.
  */
 export function generatesCode(): boolean {

@@ -33,8 +33,8 @@ test("every destination is in the list, and every type has one", () => {
   expect(Object.keys(destinations).toSorted()).toEqual([...hostKindNames, "webhook", "history"].toSorted());
 });
 
-test("every type has a row in docs/reference/github.md, its test, and a place in the reference", () => {
-  const page = readFileSync(join(root, "docs/reference/github.md"), "utf8");
+test("every type has a row in docs/reference/git-hosts.md, its test, and a place in the reference", () => {
+  const page = readFileSync(join(root, "docs/reference/git-hosts.md"), "utf8");
   const reference = readFileSync(join(root, "docs/reference/notification.md"), "utf8");
   const tests = folders.flatMap((it) => readdirSync(join(root, it))).map((it) => it.replace(".test.ts", ".ts"));
   for (const name of Object.keys(hosts.github.kinds)) {

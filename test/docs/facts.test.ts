@@ -86,7 +86,7 @@ test("notification.md has the defaults of timing", () => {
   }
 });
 
-describe("github.md", () => {
+describe("git-hosts.md", () => {
   test("the App's permissions are those of app.yml", () => {
     const app = parse(readFileSync(join(root, "app.yml"), "utf8")) as { default_permissions: Record<string, string> };
     const words: Record<string, string> = {
@@ -97,7 +97,7 @@ describe("github.md", () => {
       contents: "Contents",
       metadata: "Metadata",
     };
-    const text = textOf("docs/reference/github.md").replaceAll("\n", " ");
+    const text = textOf("docs/reference/git-hosts.md").replaceAll("\n", " ");
     const told = [...text.matchAll(/\*\*([A-Z][a-z ]+)\*\* \((read|read and write)\)/g)].map(([, name, right]) => [name, right]);
     // `setup --with checks` adds the `checks` permission to the defaults.
     const wanted = Object.entries({ ...app.default_permissions, checks: "write" }).map(([name, right]) => [
@@ -108,7 +108,7 @@ describe("github.md", () => {
   });
 
   test("`run` accepts each documented way to authenticate to GitHub", () => {
-    const text = textOf("docs/reference/github.md");
+    const text = textOf("docs/reference/git-hosts.md");
     const ways = [...text.matchAll(/^\| (?:a GitHub App|a token|not at all)[^|]*\| ([^|]*)\|$/gm)];
     expect(ways).toHaveLength(4);
     const values: Readonly<Record<string, string>> = { APP_ID: "1", PRIVATE_KEY: samplePrivateKey };
@@ -125,7 +125,7 @@ describe("github.md", () => {
   });
 
   test("where GitHub's webhooks go", () => {
-    expect(textOf("docs/reference/github.md")).toContain(hooksPath);
+    expect(textOf("docs/reference/git-hosts.md")).toContain(hooksPath);
   });
 });
 
@@ -191,15 +191,8 @@ test("webhooks.md documents every helper", () => {
   expect(new Set(told)).toEqual(new Set(helperNames));
 });
 
-test("demo.md: the demo's output comes from its story", () => {
-  const blocks = documents.get("docs/guide/demo.md")?.blocks ?? [];
-  const told = blocks.find(({ info, text }) => info === "text" && text.includes("  Fleet  "));
-  const title = told?.text.split("\n")[0] ?? "?";
-  expect(readFileSync(join(root, "simulator/story/demo-story.ts"), "utf8")).toContain(JSON.stringify(title));
-});
-
-test("the Secret that setup creates, and that github.md creates by hand, is the one that the Deployment reads", () => {
-  const blocks = documents.get("docs/reference/github.md")?.blocks ?? [];
+test("the Secret that setup creates, and that git-hosts.md creates by hand, is the one that the Deployment reads", () => {
+  const blocks = documents.get("docs/reference/git-hosts.md")?.blocks ?? [];
   expect(blocks.flatMap(({ text }) => /create secret generic (\S+)/.exec(text)?.[1] ?? [])).toEqual([secretName]);
   expect(readFileSync(join(root, "deploy/signalman.yaml"), "utf8")).toContain(`name: ${secretName}`);
 });

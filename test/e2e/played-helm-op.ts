@@ -9,7 +9,7 @@ interface Chart {
 const namespace = "fleet-default";
 const apiVersion = "fleet.cattle.io/v1alpha1";
 
-/** The objects that Fleet 0.16 has for a HelmOp, by its source (docs/internals/fleet-facts.md §3): the HelmOp, one Bundle of its name, and a BundleDeployment for each cluster. */
+/** The objects that Fleet 0.16 has for a HelmOp, by its source (simulator/fleet-facts.md §3): the HelmOp, one Bundle of its name, and a BundleDeployment for each cluster. */
 export class PlayedHelmOp {
   readonly #player: ObjectPlayer;
   readonly #name: string;

@@ -11,7 +11,7 @@ test.each(Object.keys(knownFaults))("the scenario %s is expected to fail", async
   const played = await playScenario(parseScenario(readFileSync(file, "utf8")));
   const wrong = /^# Wrong: (.+)$/m.exec(played)![1]!;
   const received = played.split("\n").filter((it) => it.startsWith(receivedMark));
-  const remedy = "It is fixed. Move its file up a folder, and take it out of known-faults.ts and guarantees-in-detail.md";
+  const remedy = "It is fixed. Move its file up a folder, and take it out of known-faults.ts, and README.md or the manual";
   expect(received.join("\n"), remedy).toContain(wrong);
   await expect(played).toMatchFileSnapshot(file);
 });

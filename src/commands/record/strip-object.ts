@@ -27,7 +27,7 @@ const specFields: Readonly<Record<string, string>> = {
 };
 
 /**
- * Keeps what a replay and a bug report need of an object (docs/reference/recordings.md#make-one). A field that is not named here
+ * Keeps what a replay and a bug report need of an object (src/commands/replay/README.md#what-a-recording-keeps). A field that is not named here
  * is left out, so a new field of Fleet's cannot bring values into a recording.
  */
 export function stripObject(raw: unknown, secretValueUsers = new SecretValueUsers()): unknown {

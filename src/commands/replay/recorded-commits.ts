@@ -12,7 +12,7 @@ const pullRequest = z.looseObject({
 });
 const numberOrMore = z.preprocess((it) => (typeof it === "number" ? { number: it } : it), pullRequest);
 
-/** One line of `--commits FILE`, or one entry of a recording's `meta.git` (docs/reference/recordings.md#the-commits-file). */
+/** One line of `--commits FILE`, or one entry of a recording's `meta.git` (src/commands/replay/README.md#the-commits-file). */
 export const recordedCommit = z.looseObject({
   sha: z.string(),
   parents: z.array(z.string()),

@@ -31,7 +31,7 @@ const gunzipAsync = promisify(gunzip);
 const types = new Set(["ADDED", "MODIFIED", "DELETED"]);
 
 /**
- * Reads a recording (docs/reference/recordings.md#the-format): gzipped or plain JSON lines, beginning with `{"meta": …}`. Skips lines that
+ * Reads a recording (src/commands/replay/README.md#the-format): gzipped or plain JSON lines, beginning with `{"meta": …}`. Skips lines that
  * are not changes, such as `act` and `truth` from tests.
  *
  * Throws an Error with the file and line if the first line has no `meta` or a line is not JSON.

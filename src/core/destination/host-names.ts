@@ -1,5 +1,5 @@
 /**
- * Every kind of git host, by its field in a destination (docs/internals/adding-a-host.md). The names are not in hosts.ts, because
+ * Every kind of git host, by its field in a destination (src/hosts/adding-a-host.md). The names are not in hosts.ts, because
  * each command reads them, and few need the hosts' schemas and Handlebars.
  */
 export const hostNames = ["github", "gitea", "gitlab"] as const;

@@ -8,7 +8,7 @@ import { pullRequestComment } from "./kinds/pull-request-comment.ts";
 import { repositoryDispatch } from "./kinds/repository-dispatch.ts";
 import type { WebhookConfig } from "./kinds/webhook-config.ts";
 
-/** Every kind of destination on a git host, by its stored name. To add one, see docs/internals/adding-a-destination.md. */
+/** Every kind of destination on a git host, by its stored name. To add one, see src/destinations/adding-a-destination.md. */
 export const hostKinds = { commitStatus, checkRun, pullRequestComment, deployment, environment, repositoryDispatch } as const;
 
 export type HostKindName = keyof typeof hostKinds;

@@ -36,7 +36,7 @@ export type Admitted = Extract<Admission, { kind: "admit" }>;
 
 /**
  * Compares a candidate with every position that the receiver may have seen. Using only the acknowledged position would break the
- * order after a crash or a lost answer (docs/internals/decisions/0002-possible-is-stored-before-the-send.md).
+ * order after a crash or a lost answer (src/core/delivery/storage/why-intents-are-stored-first.md).
  *
  * `seen` is in the order of sending. `relationTo(base)` returns the candidate's relation to `base`.
  */

@@ -3,7 +3,7 @@ import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 
 /**
  * A GitRepo moves between shards when its shard label changes
- * (docs/internals/decisions/0013-a-git-repo-takes-its-streams-along.md).
+ * (src/core/shards/why-streams-move-along.md).
  *
  * The former shard (`leave`) sends nothing more about the GitRepo. Requests in flight finish, then its streams are stored as
  * **moved**.

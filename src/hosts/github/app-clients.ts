@@ -101,7 +101,7 @@ export class AppClients implements GitHubClients {
       if (statusOf(error) !== 404) throw error;
       const remedy =
         `Install it there, or name another repository. If the GitHub App is private and ${owner} does not own it, ` +
-        "first make it public or internal, or use a second GitHub App with auth.appSecretRef (docs/guide/organizations.md)";
+        "first make it public or internal, or use a second GitHub App with auth.appSecretRef (docs/reference/install.md#several-organizations)";
       throw new NotInstalledError(`the GitHub App is not installed on ${owner}/${name}. ${remedy}`, { cause: error });
     }
   }

@@ -42,7 +42,7 @@ function resultsOf({ destinationType }: StreamState, { event, commit, commitResu
   return isMarked ? [...commitResults, { commit, result: "rolledBack" }] : commitResults;
 }
 
-/** A message is sent only if a stored intent covers it (docs/internals/decisions/0002-possible-is-stored-before-the-send.md). */
+/** A message is sent only if a stored intent covers it (src/core/delivery/storage/why-intents-are-stored-first.md). */
 export function isIntentStored(stream: StreamState, message: Message): boolean {
   if (traitsOf(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
   // Store a new mark name before using it, so that its marks can be closed after a crash.
