@@ -26,7 +26,7 @@ async function startRancher(route: object, set: readonly string[]) {
   return {
     ...monitoring,
     mails: mailbox.mails,
-    /** Each once, as "payments@example.com FleetAppFailing pay". */
+    /** Each once, as "on-call@example.com FleetAppFailing pay". */
     pages: () => [
       ...new Set(mailbox.mails.map(({ to, lines }) => [to, ...named(lines, "alertname"), ...named(lines, "app")].join(" "))),
     ],
@@ -44,7 +44,7 @@ async function startMetrics() {
   await listen(server, { host: "127.0.0.1", port: 0 });
   return {
     url: urlOf(server),
-    fail: (app: string, labels: string) => lines.push(`signalman_app_failing{app="${app}",production="true",${labels}} 1`),
+    fail: (app: string, labels: string) => lines.push(`signalman_app_failing{app="${app}",${labels}} 1`),
     [Symbol.asyncDispose]: () => closed(server),
   };
 }
@@ -55,7 +55,7 @@ describe.each([
   ["an AlertmanagerConfig", rancher.routeWithConfig()],
   ["Alertmanager's own file", rancher.routeWithFile()],
 ])("with the guide's route in %s", (_, route) => {
-  test("each alert reaches its team by itself, and Watchdog reaches nobody", async () => {
+  test("only a failure in production reaches whoever is on call, and Watchdog reaches nobody", async () => {
     await using monitoring = await startRancher(route, install);
     await using metrics = await startMetrics();
     const arrives = (page: string) => until(page, () => monitoring.pages().includes(page));
@@ -63,22 +63,24 @@ describe.each([
     monitoring.scrape([metrics.url]);
     // Any worse alert would lift Rancher's inhibition.
     await until("the scrape works", async () => (await monitoring.count('ALERTS{severity="critical"}')) === 0);
-    metrics.fail("wiki", 'stage="prod",app_namespace="docs",harm="edited"');
+    metrics.fail("wiki", 'production="true",stage="prod",app_namespace="docs",harm="edited"');
     await arrives("platform@example.com FleetAppEdited wiki");
-    metrics.fail("billing", 'stage="production",app_namespace="payments",harm="down"');
-    await arrives("payments@example.com FleetAppFailing billing");
+    metrics.fail("billing", 'production="true",stage="production",app_namespace="payments",harm="down"');
+    await arrives("on-call@example.com FleetAppFailing billing");
+    metrics.fail("cart", 'production="false",stage="dev",app_namespace="payments",harm="down"');
+    await arrives("platform@example.com FleetAppFailing cart");
     expect((await monitoring.openAlerts()).map((it) => it.labels["alertname"])).toContain("Watchdog");
-    expect(monitoring.pages()).toHaveLength(3);
+    expect(monitoring.pages()).toHaveLength(4);
   });
 });
 
-test("the guide's trial pages the team, although no app fails", async () => {
+test("the guide's trial pages, although no app fails", async () => {
   await using monitoring = await startRancher(rancher.routeWithConfig(), [...install, ...trial]);
   await using metrics = await startMetrics();
   await until("nothing is scraped", () => monitoring.pages().length > 0);
   expect(monitoring.pages()).toEqual([nobodyWorks]);
   monitoring.scrape([metrics.url]);
-  await until("the trial arrives", () => monitoring.pages().includes("payments@example.com FleetAppFailing trial"));
+  await until("the trial arrives", () => monitoring.pages().includes("on-call@example.com FleetAppFailing trial"));
   expect(monitoring.mails.flatMap((it) => it.lines)).toContain("summary = This is a trial. No app fails.");
 });
 
@@ -95,7 +97,7 @@ test("the link in the mail leads to the app and its cause", async () => {
     message: 'Deployment.apps "web" is invalid: spec.selector: field is immutable',
   });
   stage.addGitRepo("pay");
-  await until("the mail arrives", () => monitoring.pages().includes("platform@example.com FleetAppFailing pay"));
+  await until("the mail arrives", () => monitoring.pages().includes("on-call@example.com FleetAppFailing pay"));
   const description = monitoring.mails.flatMap((it) => it.lines).find((it) => it.includes(board.url));
   expect(description).toBe(`description = The clusters and the cause: ${board.url}?app=fleet-default%2Fpay&bundle=pay-app`);
   const asked = description!.split(" ").at(-1)!.replace("?", "view.json?");

@@ -107,6 +107,6 @@ export function alertmanagerFile(route: object, smarthost: string): object {
     // An inhibiting alert comes one evaluation after the one that it holds back.
     route: { ...route, group_wait: "4s", group_interval: "2s" },
     inhibit_rules: inhibitRules,
-    receivers: [{ name: "null" }, byMail("platform"), byMail("payments")],
+    receivers: [{ name: "null" }, byMail("platform"), byMail("on-call")],
   };
 }

@@ -11,6 +11,8 @@ export class Reader {
   readonly #section: string;
   readonly #blocks: string[];
   readonly #env: Readonly<Record<string, string>>;
+  /** Where the commands run. A reader who saves files needs another folder than the clone. */
+  folder = root;
 
   constructor(file: string, heading: string, env: Readonly<Record<string, string>> = {}) {
     this.#section = `${file}, "${heading}"`;
@@ -24,7 +26,7 @@ export class Reader {
     expect(block, `the next command of ${this.#section}`).toContain(subject);
     const path = [join(import.meta.dirname, "bin"), process.env["PATH"]].join(":");
     const child = spawn("bash", ["-euo", "pipefail", "-c", block], {
-      cwd: root,
+      cwd: this.folder,
       timeout: commandMs,
       env: { ...process.env, ...this.#env, ...env, PATH: path },
     });
