@@ -11,6 +11,7 @@ import { type PresetName, presetNames, presets } from "../../src/core/notificati
 import { resolveRules } from "../../src/core/notification/resolving/resolve.ts";
 import type { Rule, WebhookConfig } from "../../src/core/notification/rule.ts";
 import { eventTypes } from "../../src/core/event-schema/event-types.ts";
+import { version } from "../../src/telemetry/version.ts";
 import { root } from "../docs/markdown.ts";
 import { runCommand } from "../docs/run-command.ts";
 import { gitRepo, notification } from "../notifications/make-notification.ts";
@@ -77,6 +78,12 @@ test.each(copiedNames)("the preset %s gives the same requests as the recipe with
   expect(metadataIn("docs/recipes", name)).toEqual(metadataIn("test/upgrade/recipes", name));
 });
 
+test.each(["discord", "discord-one-message"])("%s names this program and its version in Discord's form", async (name) => {
+  const { sent } = await behaviourOf(recipeSpec(name));
+  const agents = new Set(sent.flat().map((it) => it.headers["user-agent"]));
+  expect(agents).toEqual(new Set([`DiscordBot (pkg:generic/signalman, ${version})`]));
+});
+
 describe.each(presetNames)("the preset %s", (name) => {
   test("is printed as a Notification that needs no preset, and continues the recipe's streams", async () => {
     const { stdout } = await runCommand(preset, [name]);
@@ -85,6 +92,10 @@ describe.each(presetNames)("the preset %s", (name) => {
     expect(spec.destinations[0].webhook).not.toHaveProperty("preset");
     expect(await behaviourOf(spec)).toEqual(await behaviourOf(recipeSpec(name)));
     expect(metadata).toEqual(metadataIn("docs/recipes", name));
+  });
+
+  test("has no placeholder and no website outside the example that a user fills in", () => {
+    expect(JSON.stringify(presets[name].webhook)).not.toMatch(/YOUR|example\.|signalman\.dev/);
   });
 
   test("has a recipe of at most 16 lines", () => {

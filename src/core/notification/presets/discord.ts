@@ -1,3 +1,4 @@
+import manifest from "../../../../package.json" with { type: "json" };
 import { needsAttention, outcomeEvents, type Preset, progressEvents } from "./preset.ts";
 
 // A title is written outside its link, because Discord escapes nothing in a link's label and shows the backslashes.
@@ -23,8 +24,8 @@ export const discord: Preset = {
   webhook: {
     // Without this, Discord answers before it has saved the message. It then reports no error, and gives no id for an edit.
     query: { wait: "true" },
-    // Discord requires a User-Agent of this form.
-    headers: { "User-Agent": "DiscordBot (https://signalman.dev, 1)" },
+    // Discord requires the form "DiscordBot (URL, VERSION)". Signalman has no website, so a package URL names it.
+    headers: { "User-Agent": `DiscordBot (pkg:generic/signalman, ${manifest.version})` },
     body,
   },
   example: { urlSecretRef: { name: "discord", key: "url" } },
