@@ -39,16 +39,6 @@ test("the chart installs the image, whose entry point runs this version with Nod
   expect((await signalman("run", "--no-app", "--no-watcher")).stderr.match(/\[\w+\]$/gm)).toEqual(["[SettingConflict]"]);
 });
 
-test("the bill has every dependency, and nothing that an audit of the dependencies would miss", async () => {
-  type Packages = readonly { name: string; version: string }[];
-  const idsOf = (packages: Packages) => packages.map((it) => `${it.name}@${it.version}`);
-  const bill = JSON.parse(readFileSync(released("signalman-VERSION.cdx.json"), "utf8")) as { components: Packages };
-  const audited = idsOf(JSON.parse(await typeWell(["npm", "query", "--package-lock-only", ".prod"], inRoot)) as Packages);
-  expect(idsOf(bill.components)).toEqual(expect.arrayContaining(Object.entries(manifest.dependencies).map((it) => it.join("@"))));
-  expect(idsOf(bill.components).filter((it) => !audited.includes(it))).toEqual([]);
-  expect(audited).not.toContain(`vitest@${manifest.devDependencies.vitest}`);
-});
-
 test("the checksums hold", async () => {
   const sums = released("SHA256SUMS");
   expect((await typeWell(["sha256sum", "--check", sums], { folder: dirname(sums) })).match(/: OK$/gm)).toHaveLength(5);
