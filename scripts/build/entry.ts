@@ -2,6 +2,7 @@
  * The start of the built program. It adds what the program and its libraries use and Node 20 lacks, because Debian ships that
  * Node. On a newer Node it changes nothing.
  */
+import { setMaxListeners } from "node:events";
 import workerThreads from "node:worker_threads";
 import zlib from "node:zlib";
 
@@ -30,6 +31,17 @@ function groupInObject(...call: Parameters<typeof groupInMap<PropertyKey>>): unk
   return Object.setPrototypeOf(Object.fromEntries(groupInMap(...call)), null);
 }
 
+/**
+ * Each request that is under way listens to the signal that stops the program, and stops listening when it ends. So one signal
+ * rightly has many listeners. Node 24 sets no limit for a signal, but Node 20 takes the eleventh listener for a leak and warns.
+ * Other kinds of event sources keep their limit.
+ */
+function listenWithoutLimit(this: AbortSignal, ...call: Parameters<EventTarget["addEventListener"]>): void {
+  setMaxListeners(Infinity, this);
+  EventTarget.prototype.addEventListener.apply(this, call);
+}
+
+if (Number.parseInt(process.versions.node) < 24) AbortSignal.prototype.addEventListener = listenWithoutLimit;
 addMissing(Promise, "withResolvers", withResolvers);
 addMissing(Map, "groupBy", groupInMap);
 addMissing(Object, "groupBy", groupInObject);

@@ -1,4 +1,5 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { getEventListeners } from "node:events";
 import { createServer, type RequestListener, type Server } from "node:http";
 import { type AddressInfo, createServer as createTcpServer, type Server as TcpServer, type Socket } from "node:net";
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
@@ -87,6 +88,13 @@ async function failure(promise: Promise<unknown>): Promise<HttpError | EgressRef
   }
   throw new Error("it was answered");
 }
+
+test("a request that is answered or fails leaves no listener on its signal", async () => {
+  const { signal } = new AbortController();
+  await client().request(post(await receiver((_, response) => response.end())), signal);
+  await failure(client().request(post(await receiver((request) => request.socket.destroy())), signal));
+  expect(getEventListeners(signal, "abort")).toEqual([]);
+});
 
 describe("a response is returned whatever its status", () => {
   test("method, path, headers and body arrive; status, headers and body come back", async () => {

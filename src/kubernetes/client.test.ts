@@ -1,3 +1,4 @@
+import { getEventListeners } from "node:events";
 import { gzipSync } from "node:zlib";
 import { Agent } from "undici";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -54,6 +55,13 @@ describe("the client", () => {
       message: 'bundles.fleet.cattle.io "a" not found',
       isUnknown: false,
     });
+  });
+
+  test("leaves no listener on the signal of a request that is answered or refused", async () => {
+    const options = { signal: new AbortController().signal };
+    await cluster().client.create(bundles, object("a"), options);
+    await failureOf(cluster().client.get(bundle("missing"), options));
+    expect(getEventListeners(options.signal, "abort")).toEqual([]);
   });
 
   test("reports whether a failed request was refused, was disconnected, timed out or was aborted", async () => {

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, type TestContext, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
@@ -26,6 +26,8 @@ test.concurrent.for([
   const folder = emptyFolder();
   const surroundings = { folder, path: [oldestNode] };
   await typeWell(["npm", "install", "--prefer-offline", "--no-audit", "--no-fund", source], surroundings);
+  const installed = JSON.parse(readFileSync(join(folder, "node_modules/.package-lock.json"), "utf8")) as { packages: object };
+  expect(Object.keys(installed.packages)).toEqual(["node_modules/signalman"]);
   copyFileSync(join(root, "deploy/example-notification.yaml"), join(folder, "notification.yaml"));
   copyFileSync(join(root, "test/recordings/0.16.1-02-second-commit.jsonl.gz"), join(folder, "fleet.jsonl.gz"));
   const signalman = (...args: string[]) => type(["npx", "--no", "--", "signalman", ...args], surroundings);
@@ -46,26 +48,35 @@ test.concurrent.for([
   expect(withoutNode(replayed.stdout)).toBe(withoutNode(fromTheClone));
   expect(fromTheClone).toContain("s02 deployed to 2/2 clusters");
 
+  expect((await signalman("preset", "slack")).stdout).toContain("kind: Notification");
   expect(await servedScript(folder)).toContain("What runs where");
 
   const ending = expect.stringContaining("every promise was kept") as string;
   expect(await signalman("demo", "--once")).toEqual({ status: 0, stdout: ending, stderr: "" });
 
-  await reportsRollout(join(folder, "node_modules/.bin/signalman"), context);
+  await reportsRollouts(join(folder, "node_modules/.bin/signalman"), context);
 });
 
-/** `run` reports a rollout, and stops on SIGTERM. */
-async function reportsRollout(program: string, context: TestContext): Promise<void> {
+/** `run` reports rollouts, and stops on SIGTERM. With so many, more than ten requests listen to one signal at the same time. */
+async function reportsRollouts(program: string, context: TestContext): Promise<void> {
   const stage = await SimulatedStage.start({ program });
   context.onTestFinished(async () => void (await stage.stop()));
   await stage.product.ready(patienceMs);
-  stage.notify("shop", { destinations: [{ name: "status", github: { commitStatus: {} } }, stage.webhook("shop")] });
-  await until("the Notification is accepted", () => stage.condition("shop", "Ready").startsWith("True"));
-  const sha = await stage.commit("shop");
-  stage.addGitRepo("shop");
-  await until("the status is green", () => stage.status("shop", sha) === "success Deployed to 2/2 clusters");
-  await until("the receiver is told", () => stage.hooks("shop").some((it) => it.body.includes(sha)));
+  const commits = new Map<string, string>();
+  for (const name of Array.from({ length: 20 }, (_, index) => `shop-${index}`)) {
+    stage.notify(name, { destinations: [{ name: "status", github: { commitStatus: {} } }, stage.webhook(name)] });
+    commits.set(name, await stage.commit(name));
+  }
+  const isAccepted = (name: string) => stage.condition(name, "Ready").startsWith("True");
+  await until("the Notifications are accepted", () => [...commits.keys()].every(isAccepted));
+  for (const name of commits.keys()) stage.addGitRepo(name);
+  for (const [name, sha] of commits) {
+    await until("the status is green", () => stage.status(name, sha) === "success Deployed to 2/2 clusters");
+    await until("the receiver is told", () => stage.hooks(name).some((it) => it.body.includes(sha)));
+  }
   context.expect(await stage.product.stop()).toBe(0);
+  // Signalman logs JSON. Any other line is a warning from Node.
+  context.expect(stage.product.log.filter((line) => !line.startsWith("{"))).toEqual([]);
 }
 
 /** The page's script, as the installed board serves it. */
