@@ -14,6 +14,12 @@ const blindTexts = {
 } as const;
 
 /**
+ * A gate with a shorter soak time names no time of day. That time has minutes to spare, and beside a few seconds it would
+ * look like a mistake.
+ */
+const timedFromMs = 60_000;
+
+/**
  * The status of Fleet's current commit. It shows no progress, so that a healthy commit costs three writes.
  * Hosts cut the text, so the time or the cause comes first.
  */
@@ -36,7 +42,10 @@ export function currentStatus(gate: Gate, check: GateCheck): CommitState {
     return commitState("pending", {
       opening: causeOf(gate, check) ?? `Passes once it has been healthy on every cluster for ${duration}`,
     });
-  const opening = `Passes by ${minuteAfter(announcedMs + announcedSlackMs + observation.checkinMaxMs)} if ${clusters} stay healthy (${duration})`;
+  const opening =
+    healthyForMsOf(rule) < timedFromMs
+      ? `Passes when ${clusters} have stayed healthy for ${duration} and have checked in`
+      : `Passes by ${minuteAfter(announcedMs + announcedSlackMs + observation.checkinMaxMs)} if ${clusters} stay healthy (${duration})`;
   if (own === undefined) return commitState("pending", { opening });
   const remedy = own.wasDip && unreadyGraceMsOf(rule) === 0 ? "; any unready Pod does that without unreadyGrace" : "";
   return commitState("pending", { opening: `${opening}. Restarted ${own.count === 1 ? "once" : `${own.count} times`}${remedy}` });

@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { sampleRollout } from "../../../test/samples/rollout.ts";
+import type { Rule } from "../notification/rule.ts";
+import { currentStatus } from "./gate-status.ts";
+import type { Gate } from "./gate.ts";
+import type { Observation } from "./observation.ts";
+
+/** The status of a gate whose soak time began at noon, with Fleet's default interval between check-ins. */
+function countingStatus(healthyForMs: number): string {
+  const gate = { passed: {}, deployedCommit: "b", announcedMs: Date.parse("2026-11-23T12:00Z") + healthyForMs } as Gate;
+  const observation = { silentNames: [], checkinMaxMs: 17 * 60_000 } as unknown as Observation;
+  const rule = { config: { healthyForMs } } as Rule;
+  return currentStatus(gate, { rule, rollout: sampleRollout("b", "ready"), observation }).description;
+}
+
+test("a gate of seconds says what it waits for, and only a longer one names a time of day", () => {
+  expect(countingStatus(3_000)).toMatch(/^Passes when \d+\/\d+ clusters have stayed healthy for 3s and have checked in$/);
+  expect(countingStatus(60_000)).toMatch(/^Passes by 2026-11-23 12:23 UTC if /);
+});
