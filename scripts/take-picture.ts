@@ -1,35 +1,62 @@
 /**
- * Updates the README's screenshot: `node scripts/take-picture.ts`. Plays the demo's story (about 45 s) and
- * captures the page's first screen. Needs Chromium (`CHROMIUM`, or /usr/bin/chromium) and a font with emoji.
+ * Updates the README's pictures of the demo and of the chat: `node scripts/take-picture.ts`. Plays the opening of the demo's
+ * story. Needs Chromium (`CHROMIUM`, or /usr/bin/chromium) and a font with emoji.
  */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
+import type { Page } from "playwright-core";
+import { demoStory } from "../simulator/story/demo-story.ts";
+import { playStory } from "../simulator/story/play-story.ts";
+import { type Stage, startStage } from "../src/commands/demo/start-stage.ts";
 import { startChromium } from "../test/page/chromium.ts";
+import { patienceMs } from "../test/patience.ts";
 
-const root = join(import.meta.dirname, "..");
-const path = join(root, "docs/pictures/demo.png");
-const demo = spawn(join(root, "bin/signalman"), ["demo", "--port=0"], { stdio: ["ignore", "pipe", "inherit"] });
-const ended = once(demo, "exit");
-try {
-  let url = "";
-  for await (const line of createInterface({ input: demo.stdout })) {
-    url ||= /^Page +(\S+)/.exec(line)?.[1] ?? "";
-    if (line.startsWith("Not as promised")) throw new Error("The story did not keep its promises: no picture of that.");
-    if (line.startsWith("The story came to its end")) break;
-  }
-  const browser = await startChromium({ colorScheme: "light", viewport: { width: 1_280, height: 1_000 } });
-  const page = await browser.context.newPage();
-  await page.goto(url);
-  await page.locator("#explain", { hasText: "deployed" }).waitFor({ timeout: 10_000 });
-  await page.locator("#pull .comment", { hasText: "is deployed" }).waitFor({ timeout: 20_000 });
-  await page.locator("#explain", { hasText: "deployed; clusters: 2/3 ready" }).waitFor({ timeout: 20_000 });
-  await page.locator("#pull-title").hover();
-  await page.screenshot({ path });
-  await browser.close();
-  console.log(path);
-} finally {
-  demo.kill("SIGTERM");
-  await ended;
+const pictures = join(import.meta.dirname, "../docs/pictures");
+const { signal } = new AbortController();
+const story = demoStory(null);
+
+/** Plays the steps from `start` up to `end`, without that one. */
+async function play(stage: Stage, start: number, end: number): Promise<void> {
+  await playStory(stage.world, story.slice(start, end), { onStep: (title) => stage.page?.step(title), patienceMs, signal });
 }
+
+/** The first screen, while a change runs in staging and production waits for it. */
+async function takeDemo(page: Page): Promise<void> {
+  await page.locator("#pull .comment", { hasText: "is deployed to staging;" }).waitFor();
+  await page.locator("#chat", { hasText: "2.4.1 is deployed to staging" }).waitFor();
+  const controls = await page.locator("#controls").boundingBox();
+  const clip = { x: 0, y: 0, width: 1_240, height: (controls?.y ?? 0) + (controls?.height ?? 0) - 1 };
+  await page.screenshot({ path: join(pictures, "demo.png"), clip });
+}
+
+/** The channel, cropped to two messages about production: a deployment and a failure. */
+async function takeChat(page: Page): Promise<void> {
+  await page.locator("#chat", { hasText: "failed in production" }).waitFor();
+  await page.locator("#chat", { hasText: "failed in staging" }).waitFor();
+  await page.locator("#chat").evaluate((chat) => {
+    for (const it of chat.querySelectorAll(".message")) {
+      if (!/→ .* production/.test(it.querySelector(".bold")?.textContent ?? "")) it.remove();
+    }
+    chat.style.height = "auto";
+    chat.style.width = "660px";
+  });
+  await page.locator("#chat").screenshot({ path: join(pictures, "chat.png") });
+}
+
+const stage = await startStage({ port: 0, logLevel: "info", stderr: process.stderr, signal });
+try {
+  const browser = await startChromium({ colorScheme: "light", viewport: { width: 1_240, height: 900 } });
+  try {
+    const page = await browser.context.newPage();
+    await page.goto(stage.page?.url ?? "");
+    await play(stage, 0, 2);
+    await takeDemo(page);
+    await play(stage, 2, 4);
+    await page.setViewportSize({ width: 800, height: 900 });
+    await takeChat(page);
+  } finally {
+    await browser.close();
+  }
+} finally {
+  await stage.close();
+}
+console.log(`${join(pictures, "demo.png")}\n${join(pictures, "chat.png")}`);

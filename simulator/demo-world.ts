@@ -36,6 +36,8 @@ export const demoNames = {
   repository: "acme/shop",
   repo: "https://github.com/acme/shop.git",
   clusters: ["berlin", "lisbon", "tokyo"],
+  /** The label `env` of each cluster. Signalman finds the stages there. */
+  stages: { berlin: "staging", lisbon: "production", tokyo: "production" },
 } as const;
 
 /** The common layout: one GitRepo, and a folder for each app. */
@@ -52,7 +54,7 @@ const firstFiles: Files = {
 
 /**
  * The product's environment, simulated on this machine: a management cluster with Fleet and three downstream clusters, GitHub
- * with one repository, and a webhook receiver. Each has an HTTP server on its own port. Fleet's time follows the clock.
+ * with one repository, a webhook receiver, and Slack. Each has an HTTP server on its own port. Fleet's time follows the clock.
  */
 export class DemoWorld {
   readonly objects: KubernetesObjects;
@@ -60,6 +62,8 @@ export class DemoWorld {
   readonly gitHub: GitHubWorld;
   readonly repository: GitHubRepository;
   readonly receiver: ReceiverWorld;
+  /** An incoming webhook of Slack. */
+  readonly slack: ReceiverWorld;
   readonly kubernetes: KubernetesApi;
   readonly urls: DemoUrls;
   /** The text of a kubeconfig file for the management cluster. */
@@ -76,6 +80,7 @@ export class DemoWorld {
     this.gitHub = parts.gitHub;
     this.repository = parts.repository;
     this.receiver = parts.receiver;
+    this.slack = parts.slack;
     this.kubernetes = parts.kubernetes;
     this.urls = parts.urls;
     this.kubeconfig = parts.kubernetes.kubeconfig;
@@ -88,6 +93,7 @@ export class DemoWorld {
     });
     this.gitHub.onRequest(() => this.#changed());
     this.receiver.onRequest(() => this.#changed());
+    this.slack.onRequest(() => this.#changed());
     this.gitHub.onOutage(() => this.#changed());
     this.receiver.onBehaviour(() => this.#changed());
     this.#letTimePass();
@@ -133,6 +139,14 @@ export class DemoWorld {
    */
   clustersWith(sha: string, change = ""): number {
     return demoNames.clusters.filter((name) => this.#runs(name, sha, { change, needsLines: false })).length;
+  }
+
+  /** The apps of the commit of which the cluster runs other content, or none. */
+  appsBehind(cluster: string, sha: string): readonly string[] {
+    const wanted = [...(this.#git.tree(demoNames.repo, sha) ?? [])];
+    const isRunning = (app: string, manifest: string) =>
+      this.fleet.runs(cluster, demoNames.gitRepo).get(app)?.manifest === manifest;
+    return wanted.filter(([app, { manifest }]) => !isRunning(app, manifest)).map(([app]) => app);
   }
 
   /**
@@ -213,6 +227,7 @@ export class DemoWorld {
 export interface DemoUrls {
   readonly gitHub: string;
   readonly receiver: string;
+  readonly slack: string;
   readonly kubernetes: string;
 }
 
@@ -222,6 +237,7 @@ interface DemoParts {
   readonly gitHub: GitHubWorld;
   readonly repository: GitHubRepository;
   readonly receiver: ReceiverWorld;
+  readonly slack: ReceiverWorld;
   readonly kubernetes: KubernetesApi;
   readonly urls: DemoUrls;
   readonly git: LearntGit;
@@ -240,18 +256,21 @@ export async function startDemoWorld(options: DemoWorldOptions = {}): Promise<De
   await git.learn(await repository.git.commit(firstFiles, { message: "Begin" }));
 
   const receiver = createReceiverWorld({ now });
+  const slack = createReceiverWorld({ now });
+  slack.behave({ kind: "status", status: 200, body: "ok" });
   const objects = new KubernetesObjects({ nowMs: startMs });
   for (const name of [demoNames.namespace, "signalman"]) {
     objects.create(kinds.namespace, { metadata: { name } }, { nowMs: startMs });
   }
   const written = fleetObjectsIn(objects, now);
   const fleet = new Fleet({ startMs, git, timings, objects: written, random: seededRandom(seed) });
-  for (const name of demoNames.clusters) fleet.addCluster({ name, labels: { city: name } });
+  for (const name of demoNames.clusters) fleet.addCluster({ name, labels: { city: name, env: demoNames.stages[name] } });
 
-  const [kubernetes, gitHubFace, receiverFace] = await Promise.all([
+  const [kubernetes, gitHubFace, receiverFace, slackFace] = await Promise.all([
     startKubernetesApi(objects, { now, isTls: true, port: options.kubernetesPort ?? 0 }),
     startGitHubApi(gitHub, { port: options.gitHubPort ?? 0, validate: options.validatesGitHub ?? false }),
     startWebhookReceiver(receiver, { port: options.receiverPort ?? 0 }),
+    startWebhookReceiver(slack),
   ]);
   return new DemoWorld({
     objects,
@@ -259,10 +278,11 @@ export async function startDemoWorld(options: DemoWorldOptions = {}): Promise<De
     gitHub,
     repository,
     receiver,
+    slack,
     git,
     now,
     kubernetes,
-    urls: { gitHub: gitHubFace.url, receiver: receiverFace.url, kubernetes: kubernetes.url },
-    faces: [kubernetes, gitHubFace, receiverFace],
+    urls: { gitHub: gitHubFace.url, receiver: receiverFace.url, slack: slackFace.url, kubernetes: kubernetes.url },
+    faces: [kubernetes, gitHubFace, receiverFace, slackFace],
   });
 }

@@ -1,7 +1,7 @@
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import type { ProductProcess } from "../product-process.ts";
 import { shownByFleet } from "../story/expectation.ts";
-import { workload } from "../world/fleet-tree-of-files.ts";
+import type { Files } from "../world/git-repository.ts";
 import { headOf, pinnedTo } from "./observed.ts";
 
 /** A button's action. Resolves when done; throws with a message for the user if the action is not possible now. */
@@ -27,9 +27,8 @@ export function demoActs({ world, product }: ActsOn): ReadonlyMap<string, DemoAc
     },
     breakOrFix: async () => {
       pushable();
-      const isBroken = world.isBroken(headOf(world));
-      const change = isBroken ? brokenFilesGone : { "web/nothing.yaml": "kind: Nothing\n" };
-      await world.push(change, { message: isBroken ? "Fix the web bundle" : "Add a kind that no cluster knows" });
+      if (world.isBroken(headOf(world))) await world.push(await mendingFiles(world), { message: "Fix the bundle" });
+      else await world.push({ "web/nothing.yaml": "kind: Nothing\n" }, { message: "Add a kind that no cluster knows" });
     },
     rollBack: async () => rollBackOrFollow(world),
     forcePush: async () => {
@@ -52,21 +51,23 @@ export function demoActs({ world, product }: ActsOn): ReadonlyMap<string, DemoAc
   return new Map(Object.entries(acts));
 }
 
-const brokenFilesGone = {
-  "cart/deployment.yaml": workload("cart", "ghcr.io/acme/cart:1.7.2"),
-  "web/nothing.yaml": null,
-  "web/fleet.yaml": "defaultNamespace: shop\n",
-};
+/** The newest commit before `sha` that has no broken bundle. */
+function workingBefore(world: DemoWorld, sha: string): string | undefined {
+  const parent = world.repository.git.lookup(sha)?.parents[0];
+  return parent !== undefined && world.isBroken(parent) ? workingBefore(world, parent) : parent;
+}
+
+/** The change that gives the branch the files of its newest working commit, whichever step or button has broken it. */
+async function mendingFiles(world: DemoWorld): Promise<Files> {
+  const { git } = world.repository;
+  const head = headOf(world);
+  const [present, working] = await Promise.all([git.files(head), git.files(workingBefore(world, head) ?? head)]);
+  return { ...Object.fromEntries([...present.keys()].map((path) => [path, null])), ...Object.fromEntries(working) };
+}
 
 /** Pins the GitRepo to the newest working commit before the current one. If it is already pinned, removes the pin. */
 function rollBackOrFollow(world: DemoWorld): void {
-  const parentOf = (sha: string) => world.repository.git.lookup(sha)?.parents[0];
-  let revision = "";
-  if (pinnedTo(world) === "") {
-    let before = parentOf(shownByFleet(world)?.commit ?? "");
-    while (before !== undefined && world.isBroken(before)) before = parentOf(before);
-    if (before === undefined) throw new Error("There is no older commit to roll back to. Make a commit first.");
-    revision = before;
-  }
+  const revision = pinnedTo(world) === "" ? workingBefore(world, shownByFleet(world)?.commit ?? "") : "";
+  if (revision === undefined) throw new Error("There is no older commit to roll back to. Make a commit first.");
   world.act((fleet) => fleet.setRevision(demoNames.gitRepo, revision));
 }

@@ -1,3 +1,5 @@
+import type { SlackText } from "../story/slack-message.ts";
+
 /**
  * The whole content of the demo's page, as one JSON text: made by `observe-demo.ts`, sent as server-sent events, drawn by
  * `browser/`. Times are milliseconds since the demo began. Each list is bounded by the code that makes it.
@@ -14,10 +16,8 @@ export interface DemoView {
   readonly clusters: readonly ClusterView[];
   /** Newest first. */
   readonly pullRequests: readonly PullRequestView[];
-  /** Newest first. */
-  readonly deployments: readonly DeploymentView[];
-  /** The check run of the commit that Fleet shows; null until there is one. */
-  readonly checkRun: CheckRunView | null;
+  /** What Slack has got, oldest first. */
+  readonly chat: readonly ChatMessageView[];
   /** Newest first. */
   readonly webhooks: readonly WebhookView[];
   /** Newest first. */
@@ -54,37 +54,28 @@ export interface FleetView {
 
 export interface ClusterView {
   readonly name: string;
-  readonly isOnline: boolean;
-  /** The commit that its content was cloned from; "" if it runs nothing. */
-  readonly runs: string;
-  /** False while a resource is unhealthy or differs from the manifest. */
-  readonly isWhole: boolean;
+  readonly stage: string;
+  /** "unwell": a resource is unhealthy or differs from its manifest. */
+  readonly state: "offline" | "unwell" | "behind" | "healthy";
+  /** The apps that it does not run as they are in the commit that Fleet shows. */
+  readonly behind: readonly string[];
+  /** What really runs there, such as "web 2.4.1". */
+  readonly apps: readonly string[];
 }
 
 export interface PullRequestView {
   readonly number: number;
   readonly title: string;
   readonly author: string;
-  readonly headBranch: string;
-  readonly headSha: string;
   readonly mergeCommitSha: string | null;
+  /** Those of its head commit. */
   readonly statuses: readonly StatusView[];
   readonly comments: readonly CommentView[];
 }
 
-export interface DeploymentView {
-  readonly id: number;
-  readonly sha: string;
-  readonly environment: string;
-  readonly state: "pending" | "success" | "failure" | "error" | "inactive";
-  readonly description: string;
+export interface ChatMessageView {
   readonly atMs: number;
-}
-
-export interface CheckRunView extends Omit<StatusView, "context"> {
-  readonly name: string;
-  readonly sha: string;
-  readonly page: readonly MarkdownNode[];
+  readonly texts: readonly SlackText[];
 }
 
 export interface CommentView {
@@ -133,10 +124,10 @@ export interface PromisesView {
   /** How often "deployed" was reported, and how often that was wrong. */
   readonly naive: { readonly said: number; readonly wrong: number };
   readonly signalman: { readonly said: number; readonly wrong: number };
-  readonly overtakenCount: number;
   /** The newest commit that was overtaken by a newer one. */
   readonly overtaken: OvertakenView | null;
-  readonly delivered: { readonly count: number; readonly twice: number; readonly outOfOrder: number };
+  /** `waiting` counts the webhooks that the receiver has turned away, and not accepted since. */
+  readonly delivered: { readonly count: number; readonly waiting: number; readonly twice: number; readonly outOfOrder: number };
   readonly crashes: readonly CrashView[];
 }
 
@@ -145,8 +136,6 @@ export interface OvertakenView {
   readonly commit: string;
   readonly subject: string;
   readonly description: string;
-  /** The naive reader's report on the commit in the meantime. */
-  readonly naive: SaidView | null;
 }
 
 export interface CrashView {

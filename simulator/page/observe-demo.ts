@@ -1,23 +1,16 @@
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { eventOf, shownByFleet } from "../story/expectation.ts";
 import type { PullRequest } from "../world/github-pull-request.ts";
+import { slackTexts } from "../story/slack-message.ts";
+import { manifestWorkloads } from "../world/manifest-workloads.ts";
 import { commentNodes } from "./comment-nodes.ts";
-import type {
-  CheckRunView,
-  ClusterView,
-  CommitView,
-  DemoView,
-  DeploymentView,
-  FleetView,
-  PullRequestView,
-  WebhookView,
-} from "./demo-view.ts";
+import type { ChatMessageView, ClusterView, CommitView, DemoView, FleetView, PullRequestView, WebhookView } from "./demo-view.ts";
 import { gateContext } from "../story/gate-step.ts";
 import { headOf, type Observed, pinnedTo, statusesOf, subjectOf } from "./observed.ts";
 import { observePromises, observeWords } from "./observe-promises.ts";
 
 /** How many of the newest entries the page shows. Users would not read more. */
-const shown = { commits: 12, pullRequests: 5, deployments: 4, webhooks: 12 } as const;
+const shown = { commits: 12, pullRequests: 12, chat: 12, webhooks: 12 } as const;
 
 /** Everything that the page shows, as the worlds are now. */
 export function observeDemo(observed: Observed): DemoView {
@@ -35,8 +28,7 @@ export function observeDemo(observed: Observed): DemoView {
       .slice(-shown.pullRequests)
       .toReversed()
       .map((it) => pullRequest(observed, it)),
-    deployments: deployments(observed),
-    checkRun: checkRun(world),
+    chat: chat(observed),
     webhooks: webhooks(observed),
     words: observeWords(observed),
     promises: observePromises(observed),
@@ -78,25 +70,23 @@ function fleet(world: DemoWorld): FleetView {
   return { commit, isReady, pinnedTo: pinnedTo(world) ?? "" };
 }
 
-function cluster(world: DemoWorld, name: string): ClusterView {
-  const live = pinnedTo(world) === null ? undefined : world.fleet.runs(name, demoNames.gitRepo);
-  return {
-    name,
-    isOnline: world.fleet.isOnline(name),
-    // Every act of the demo changes this app. The others stay at the first commit.
-    runs: live?.get("web")?.sha ?? "",
-    isWhole: [...(live?.values() ?? [])].every(({ isHealthy, isWhole }) => isHealthy && isWhole),
-  };
+function cluster(world: DemoWorld, name: (typeof demoNames.clusters)[number]): ClusterView {
+  const live = pinnedTo(world) === null ? [] : [...world.fleet.runs(name, demoNames.gitRepo).values()];
+  const workloads = live.flatMap(({ manifest }) => manifestWorkloads(manifest));
+  const apps = workloads.map((it) => `${it.name} ${it.image.split(":").at(-1)}`).toSorted();
+  const behind = world.appsBehind(name, fleet(world).commit);
+  const known = { name, stage: demoNames.stages[name], apps, behind };
+  if (!world.fleet.isOnline(name)) return { ...known, state: "offline" };
+  if (live.some(({ isHealthy, isWhole }) => !isHealthy || !isWhole)) return { ...known, state: "unwell" };
+  return { ...known, state: live.length > 0 && behind.length === 0 ? "healthy" : "behind" };
 }
 
 function pullRequest({ world, startMs }: Observed, it: PullRequest): PullRequestView {
-  const { number, title, author, headBranch, headSha, mergeCommitSha } = it;
+  const { number, title, author, headSha, mergeCommitSha } = it;
   return {
     number,
     title,
     author: author.login,
-    headBranch,
-    headSha,
     mergeCommitSha,
     statuses: statusesOf(world, headSha),
     comments: world.gitHub.comments(demoNames.repository, number).map(({ author, body, createdMs, updatedMs }) => ({
@@ -108,22 +98,9 @@ function pullRequest({ world, startMs }: Observed, it: PullRequest): PullRequest
   };
 }
 
-function deployments({ world, startMs }: Observed): readonly DeploymentView[] {
-  const newest = world.repository.deployments.list({ sha: null, task: null, environment: null }).slice(0, shown.deployments);
-  return newest.map(({ id, sha, environment, statuses: [status], createdMs }) => {
-    const { state = "pending", description = "" } = status ?? {};
-    const isOpen = state === "in_progress" || state === "queued";
-    const atMs = (status?.createdMs ?? createdMs) - startMs;
-    return { id, sha, environment, state: isOpen ? "pending" : state, description, atMs };
-  });
-}
-
-function checkRun(world: DemoWorld): CheckRunView | null {
-  const [run] = world.repository.checkRuns.list(shownByFleet(world)?.commit ?? "");
-  if (run === undefined) return null;
-  const { name, sha, conclusion, title, summary } = run;
-  const state = conclusion === null ? "pending" : conclusion === "success" || conclusion === "failure" ? conclusion : "error";
-  return { name, sha, state, description: title ?? "", page: commentNodes(summary ?? "") };
+function chat({ world, startMs }: Observed): readonly ChatMessageView[] {
+  const newest = world.slack.accepted().slice(-shown.chat);
+  return newest.map(({ atMs, body }) => ({ atMs: atMs - startMs, texts: slackTexts(body) }));
 }
 
 function webhooks({ world, startMs }: Observed): readonly WebhookView[] {

@@ -44,14 +44,15 @@ export function observePromises(observed: Observed): PromisesView {
   const overtaken = overtakenCommits(observed);
   const accepted = world.receiver.accepted();
   const ids = accepted.map(({ headers }) => headers["webhook-id"] ?? "");
+  const tried = world.receiver.requests.map(({ headers }) => headers["webhook-id"] ?? "");
   return {
     clusterCount,
     naive: { said: chronicle.naive.length, wrong: wrong(chronicle.naive) },
     signalman: { said: successes.length, wrong: wrong(successes) },
-    overtakenCount: overtaken.length,
     overtaken: overtaken.at(-1) ?? null,
     delivered: {
       count: accepted.length,
+      waiting: new Set(tried.filter((id) => !ids.includes(id))).size,
       twice: ids.length - new Set(ids).size,
       outOfOrder: webhooksOutOfOrder(world).length,
     },
@@ -68,11 +69,10 @@ export function observePromises(observed: Observed): PromisesView {
   };
 }
 
-function overtakenCommits({ world, chronicle, startMs }: Observed): readonly OvertakenView[] {
+function overtakenCommits({ world, chronicle }: Observed): readonly OvertakenView[] {
   return [...chronicle.overtaken].map((commit) => {
     const description = statusesOf(world, commit).find((it) => it.context !== gateContext)?.description ?? "";
-    const claim = chronicle.naive.find((it) => it.commit === commit);
-    return { commit, subject: subjectOf(world, commit), description, naive: claim === undefined ? null : said(claim, startMs) };
+    return { commit, subject: subjectOf(world, commit), description };
   });
 }
 

@@ -13,7 +13,9 @@ const files: ReadonlyMap<string, string> = new Map([
   ["/", "page.html"],
   ["/page.css", "page.css"],
   ["/icon.svg", "icon.svg"],
-  ...["page", "element", "git", "pull-request", "promises", "said", "controls"].map((it) => [`/${it}.ts`, `${it}.ts`] as const),
+  ...["page", "element", "git", "pull-request", "chat", "promises", "said", "controls"].map(
+    (it) => [`/${it}.ts`, `${it}.ts`] as const,
+  ),
 ]);
 
 const contentTypes: Readonly<Record<string, string>> = {

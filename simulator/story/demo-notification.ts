@@ -2,28 +2,56 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { kinds } from "../world/kubernetes-kind.ts";
 
 /** The destinations that the chart installs with `recommended=byApp`. They are written out, because the npm package has no chart. */
-const installed = [
-  { name: "status", unchanged: "skip", github: { commitStatus: { scope: "apps" } } },
-  { name: "pr", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
-  { name: "history", history: {} },
-];
+const installed = {
+  status: { name: "status", unchanged: "skip", github: { commitStatus: { scope: "apps" } } },
+  comment: { name: "pr", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
+  history: { name: "history", history: {} },
+};
+
+/** The waits are short, because people watch. The defaults are right for a real cluster. */
+export const demoWaits = { settleMs: 500, errorGraceMs: 10_000 } as const;
+
+/** All of the demo's Notifications judge alike. Otherwise `explain` would give several verdicts on one commit. */
+export const demoJudging = {
+  timing: { settle: `${demoWaits.settleMs}ms`, errorGrace: `${demoWaits.errorGraceMs}ms` },
+  maxOffline: 1,
+};
 
 /**
- * Applies the demo's Notification: the README's install, and also check runs, deployments and two webhooks. `settle` is
- * short, since people watch; 15 s, the default, is right for a real cluster.
+ * Applies the README's install with its Slack preset, and two webhooks that prove the promises.
+ *
+ * The comment, Slack and the history have the stages as `targets`, so they tell of staging while production still waits. The
+ * status and the webhooks are about all clusters, because the proof compares them with Fleet's `Ready`, which is too.
  */
 export function demoNotification({ objects, urls }: DemoWorld): void {
-  const spec = {
-    timing: { settle: "500ms", errorGrace: "10s", notReadyDeadline: "1m" },
-    maxOffline: 1,
+  const { namespace, stages } = demoNames;
+  const secret = {
+    metadata: { name: "slack", namespace, labels: { "signalman.dev/secret": "true" } },
+    data: { url: btoa(`${urls.slack}/services/deploys`) },
+  };
+  objects.create(kinds.secret, secret, { nowMs: Date.now() });
+  const apply = (name: string, spec: object) =>
+    objects.create(
+      kinds.notification,
+      { metadata: { name, namespace }, spec: { ...demoJudging, ...spec } },
+      { nowMs: Date.now() },
+    );
+  apply("deployments", {
     destinations: [
-      ...installed,
-      { name: "checks", github: { checkRun: {} } },
-      { name: "environment", github: { deployment: { environment: "the three clusters" } } },
-      { name: "chat", webhook: { url: `${urls.receiver}/deploys` } },
+      installed.status,
+      { name: "events", webhook: { url: `${urls.receiver}/deploys` } },
       { name: "on-call", events: ["AppFailed", "AppRecovered", "AppRemoved"], webhook: { url: `${urls.receiver}/alerts` } },
     ],
-  };
-  const metadata = { name: "deployments", namespace: demoNames.namespace };
-  objects.create(kinds.notification, { metadata, spec }, { nowMs: Date.now() });
+  });
+  apply("stages", {
+    targets: [...new Set(Object.values(stages))].map((env) => ({
+      name: env,
+      match: { clusterSelector: { matchLabels: { env } } },
+    })),
+    destinations: [
+      installed.comment,
+      installed.history,
+      { name: "slack", webhook: { preset: "slack", urlSecretRef: { name: "slack", key: "url" } } },
+    ],
+  });
 }

@@ -1,7 +1,11 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { parse } from "yaml";
 import { demoNames, startDemoWorld, type DemoWorld } from "../demo-world.ts";
 import { kinds } from "../world/kubernetes-kind.ts";
-import { demoNotification } from "./demo-notification.ts";
+import { demoNotification, demoWaits } from "./demo-notification.ts";
+import { demoStory } from "./demo-story.ts";
 import { gateContext } from "./gate-step.ts";
 import { expectClusters, expectStatus, shownByFleet, statusContext } from "./expectation.ts";
 import { Narrator } from "./narrator.ts";
@@ -75,11 +79,25 @@ describe("the world of the demo", () => {
   });
 });
 
-test("the demo has the destinations of the README's install, and no other status, comment or history", () => {
+test("the demo has the destinations of the README's install, and its Slack preset, and writes nothing else to GitHub", () => {
   demoNotification(world);
-  const { destinations } = world.objects.list(kinds.notification).items[0]!.spec as { destinations: object[] };
-  const same = destinations.filter((it) => /"(?:commitStatus|pullRequestComment|history)":/.test(JSON.stringify(it)));
+  const specs = world.objects.list(kinds.notification).items.map((it) => it.spec as { destinations: object[] });
+  const destinations = specs.flatMap((it) => it.destinations);
+  const same = destinations.filter((it) => /"(?:github|history)":/.test(JSON.stringify(it)));
   expect(same).toEqual(readmeInstall().spec.destinations);
+  const recipe = parse(readFileSync(join(import.meta.dirname, "../../docs/recipes/slack.yaml"), "utf8")) as {
+    spec: { destinations: object[] };
+  };
+  expect(destinations).toEqual(expect.arrayContaining(recipe.spec.destinations));
+});
+
+test("the story plans to show the failure within 45 s, which leaves Fleet and Signalman 15 s of the first minute for their work", () => {
+  const steps = demoStory(null);
+  const breaking = steps.findIndex(({ title }) => title.includes("breaks"));
+  const before = steps.slice(0, breaking);
+  expect(before.map(({ title }) => /It reaches (\w+)/.exec(title)?.[1])).toEqual([undefined, "staging", "production"]);
+  const waitsMs = before.reduce<number>((sum, { readingMs = 0 }) => sum + demoWaits.settleMs + readingMs, demoWaits.errorGraceMs);
+  expect(waitsMs).toBeLessThanOrEqual(45_000);
 });
 
 describe("a story", () => {

@@ -1,5 +1,4 @@
-import { setTimeout } from "node:timers/promises";
-import { demoNames, type DemoWorld } from "../demo-world.ts";
+import { demoNames } from "../demo-world.ts";
 import { workload } from "../world/fleet-tree-of-files.ts";
 import {
   deployed,
@@ -10,92 +9,40 @@ import {
   expectFleetShows,
   expectStatus,
   expectTurnedAway,
-  type Expectation,
 } from "./expectation.ts";
 import { gateStep } from "./gate-step.ts";
+import { type Opened, openingSteps, prices } from "./opening-steps.ts";
+import type { StoryStep } from "./play-story.ts";
 import { sickAppSteps } from "./sick-app-steps.ts";
 
-/** One step of a story: an action, and the results that must be visible before the next step. */
-export interface StoryStep {
-  readonly title: string;
-  /** Performs the action and returns the expected results. */
-  readonly act: (world: DemoWorld) => Promise<readonly Expectation[]>;
-}
-
 /** The results of earlier steps that later steps need. */
-interface Known {
-  /** The commit that the repository begins with. */
-  first: string;
-  pullRequest: { readonly number: number; readonly sha: string; readonly headSha: string };
-  broken: Known["pullRequest"];
+interface Known extends Opened {
+  broken: Opened["pullRequest"];
   /** The first of the two quick commits. */
   slow: string;
   newest: string;
 }
 
-const prices = (text: string) => ({ "web/prices.yaml": `kind: ConfigMap\ndata: { prices: ${text} }\n` });
-
 /**
- * The story that `demo` plays: a first deployment, a pull request, two quick commits while a cluster is offline, a rollback and
- * the way back, a force-push while the webhook's receiver is down, a broken pull request and its revert, a wrong tag, a good change and a second
- * failure beside a sick app, and a cluster that is away for long.
+ * The story that `demo` plays. Its opening shows what people get. The rest tries the promises: two quick commits while a cluster
+ * is offline, a rollback and the way back, a force-push while the webhook's receiver is down, a gate, a broken pull request and its
+ * revert, a wrong tag, a good change and a second failure beside a sick app, and a cluster that is away for long.
  *
  * During the outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
- * The wrong tag's cause stays for `readingMs`, so that people can read it on the page.
  */
-export function demoStory({
-  crash,
-  readingMs,
-}: {
-  readonly crash: (() => Promise<void>) | null;
-  readonly readingMs: number;
-}): readonly StoryStep[] {
+export function demoStory(crash: (() => Promise<void>) | null): readonly StoryStep[] {
   const none = { number: 0, sha: "", headSha: "" };
-  const known: Known = { first: "", pullRequest: none, broken: none, slow: "", newest: "" };
+  const known: Known = { first: "", pullRequest: none, last: "", broken: none, slow: "", newest: "" };
   return [
-    ...deployments(known),
-
+    ...openingSteps(known),
     ...quickCommits(known),
     ...rollback(known),
     ...forcePush(known, crash),
     gateStep,
     ...failure(known),
-    ...wrongTag(readingMs),
+    ...wrongTag(),
     ...sickAppSteps,
     ...clusterAway(),
-  ];
-}
-
-function deployments(known: Known): readonly StoryStep[] {
-  return [
-    {
-      title: "A GitRepo is added; Fleet deploys its apps web, cart and search to three clusters",
-      act: async (world) => {
-        known.first = world.repository.git.head(world.repository.defaultBranch) ?? "";
-        const { gitRepo: name, repo } = demoNames;
-        world.act((fleet) => fleet.addGitRepo({ name, repo, pollingIntervalMs: 1_000 }));
-        return [
-          expectStatus(known.first, "success", deployed("cart", "search", "web")),
-          expectEvent("GitRepoReady", known.first),
-        ];
-      },
-    },
-    {
-      title: "A pull request is merged",
-      act: async (world) => {
-        known.pullRequest = await world.mergeChange("Show prices", {
-          ...prices("{ tea: 3 }"),
-          "web/deployment.yaml": workload("web", "ghcr.io/acme/web:2.4.1"),
-        });
-        const { number, sha, headSha } = known.pullRequest;
-        return [
-          expectStatus(sha, "success", deployed("web 2.4.1")),
-          expectStatus(headSha, "success", deployed("web 2.4.1")),
-          expectComment(number, /✅ web 2.4.1 is deployed.* image web `2.4.0` → `2.4.1`/s),
-          expectEvent("GitRepoReady", sha),
-        ];
-      },
-    },
   ];
 }
 
@@ -121,7 +68,7 @@ function failure(known: Known): readonly StoryStep[] {
           body,
         );
         return [
-          expectStatus(sha, "success", /3\/3 clusters/),
+          expectStatus(sha, "success", deployed("web")),
           expectComment(broken.number, new RegExp(`was reverted .* by #${number}`)),
           expectStatus(broken.headSha, "failure", new RegExp(`^Reverted by #${number}$`)),
           expectEvent("GitRepoReady", sha),
@@ -131,18 +78,18 @@ function failure(known: Known): readonly StoryStep[] {
   ];
 }
 
-function wrongTag(readingMs: number): readonly StoryStep[] {
+function wrongTag(): readonly StoryStep[] {
   const cart = (tag: string) => ({ "cart/deployment.yaml": workload("cart", `ghcr.io/acme/cart:${tag}`) });
-  const cause = /1\.8\.l cannot be pulled: not found \(seen on \w+\)/;
+  const cause = /1\.8\.l cannot be pulled: not found \(seen on \w+/;
   return [
     {
-      title: "A tag has a typo. Fleet says only that Pods are not ready; after 15 s Signalman reads the cause from one cluster",
+      title: "A tag has a typo. Fleet says only that Pods are not ready; after 15 s Signalman reads the cause from the Pods",
+      readingMs: 6_000,
       act: async (world) => {
         const { number, sha } = await world.mergeChange("Update cart", cart("1.8.l"));
         return [expectStatus(sha, "pending", cause), expectComment(number, cause)];
       },
     },
-    { title: "Its author reads the cause in the pull request", act: () => setTimeout(readingMs, []) },
     {
       title: "It is reverted",
       act: async (world) => {
@@ -165,7 +112,7 @@ function clusterAway(): readonly StoryStep[] {
         world.act((fleet) => fleet.setClusterAway("lisbon", 3_600_000));
         const { number, sha, headSha } = await world.mergeChange("Sell coffee", prices("{ tea: 2, coffee: 3 }"));
         return [
-          expectStatus(sha, "success", /^web\b.* deployed to 2\/3 clusters; offline: lisbon$/),
+          expectStatus(sha, "success", /^web\b.* deployed to .*\(2\/3 clusters\); offline: lisbon$/),
           expectStatus(headSha, "success", /offline: lisbon/),
           expectComment(number, /offline: lisbon/),
           expectEvent("GitRepoReady", sha),
@@ -207,7 +154,7 @@ function rollback(known: Known): readonly StoryStep[] {
   const rolledBack = /^Rolled back to/;
   return [
     {
-      title: "A rollback: spec.revision is pinned to the first commit, from before the pull request",
+      title: "A rollback: spec.revision is pinned to the first commit, from before the pull requests",
       act: async (world) => {
         const { number, headSha } = known.pullRequest;
         world.act((fleet) => fleet.setRevision(demoNames.gitRepo, known.first));
@@ -227,10 +174,10 @@ function rollback(known: Known): readonly StoryStep[] {
         world.act((fleet) => fleet.setRevision(demoNames.gitRepo, ""));
         return [
           // Fleet may first run a Job for the pinned commit, which clones the branch. The newest commit then changes nothing.
-          expectStatus(known.newest, "success", /3\/3 clusters/),
-          expectStatus(known.slow, "success", /3\/3 clusters/),
+          expectStatus(known.newest, "success", deployed("web")),
+          expectStatus(known.slow, "success", deployed("web")),
           // The first quick commit has changed its prices.
-          ...[sha, headSha].map((it) => expectStatus(it, "success", /deployed to 3\/3 clusters; changed since by /)),
+          ...[sha, headSha].map((it) => expectStatus(it, "success", /deployed to staging and production; changed since by /)),
           expectComment(number, /web was deployed .*; changed since by /),
           expectFleetShows(known.newest),
         ];
@@ -242,10 +189,12 @@ function rollback(known: Known): readonly StoryStep[] {
 function forcePush(known: Known, crash: (() => Promise<void>) | null): readonly StoryStep[] {
   return [
     {
-      title: "The receiver goes down; a force-push replaces everything after the pull request",
+      title: "The receiver goes down; a force-push replaces the two quick commits",
+      // Signalman stores in this time that Slack has its messages. After a crash before that, it would send them again.
+      readingMs: 5_000,
       act: async (world) => {
         world.receiver.behave({ kind: "status", status: 503 });
-        await world.rewriteTo(known.pullRequest.sha);
+        await world.rewriteTo(known.last);
         known.newest = await world.push(prices("{ tea: 2 }"), { message: "Lower prices instead" });
         return [expectStatus(known.newest, "success", deployed("web")), expectTurnedAway()];
       },

@@ -1,5 +1,6 @@
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { kinds as demoKinds } from "../world/kubernetes-kind.ts";
+import { slackText } from "./slack-message.ts";
 
 /** Something that must be visible in the worlds before a story goes on. */
 export interface Expectation {
@@ -10,9 +11,11 @@ export interface Expectation {
 
 export const statusContext = `fleet/${demoNames.namespace}/${demoNames.gitRepo}`;
 
-/** The text of a success that names exactly these apps, with or without their versions, on all clusters. */
+/** The text of a success that names exactly these apps, with or without their versions, in both stages. */
 export function deployed(...apps: readonly string[]): RegExp {
-  return new RegExp(`^${apps.map((it) => `${it}(?: [\\d.]+)?`).join("(?:, | and )")} deployed to 3/3 clusters`);
+  return new RegExp(
+    `^${apps.map((it) => `${it}(?: [\\d.]+)?`).join("(?:, | and )")} (?:is |are )?deployed to staging and production`,
+  );
 }
 
 /** GitHub shows this status on the commit, for the demo's GitRepo. */
@@ -51,6 +54,14 @@ export function expectAnnouncement(number: number, words: RegExp): Expectation {
 /** The line of a comment that announces a failure; "" for any other comment. */
 export function announcementOf(comment: string): string {
   return /^<!-- signalman:v1 \S+%2Ffailure -->\n(?:<!--.*\n)*(.*)/.exec(comment)?.[1] ?? "";
+}
+
+/** A message in Slack matches `words`. */
+export function expectChat(words: RegExp): Expectation {
+  return {
+    text: `a message in Slack says ${words.source}`,
+    holds: ({ slack }) => slack.accepted().some(({ body }) => words.test(slackText(body))),
+  };
 }
 
 /** The receiver has accepted this event about this commit. */

@@ -1,15 +1,16 @@
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { kinds } from "../world/kubernetes-kind.ts";
+import { demoJudging } from "./demo-notification.ts";
 import type { Expectation } from "./expectation.ts";
 
 export const gateContext = `gate/${demoNames.namespace}/${demoNames.gitRepo}`;
 
 /** Adds a gate, and waits until it opens for the commit that runs. A real one takes minutes or days. */
 export const gateStep = {
-  title: "A gate is added: production may have a commit once it has run healthy here for 3 s",
+  title: "A gate is added: a status that turns green once the commit has run healthy on every cluster for 3 s",
   act: async ({ objects, repository }: DemoWorld): Promise<readonly Expectation[]> => {
     const spec = {
-      timing: { settle: "500ms" },
+      ...demoJudging,
       destinations: [{ name: "gate", github: { commitStatus: { healthyFor: "3s" } } }],
     };
     objects.create(

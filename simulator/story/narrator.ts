@@ -4,6 +4,7 @@ import type { GitHubRequest } from "../world/github.ts";
 import type { ReceivedRequest } from "../world/receiver.ts";
 import { announcementOf, eventOf, shownByFleet } from "./expectation.ts";
 import { gateContext } from "./gate-step.ts";
+import { slackText } from "./slack-message.ts";
 
 export interface NarratorOptions {
   /** Gets one line at a time, without line end. */
@@ -36,6 +37,7 @@ export class Narrator {
       world.onChange(() => this.#tellClaim()),
       world.gitHub.onRequest((request) => this.#tellGitHub(request)),
       world.receiver.onRequest((request) => this.#tellReceiver(request)),
+      world.slack.onRequest(({ body }) => this.#line("Signalman", "magenta", `Slack: ${slackText(body).split("\n")[0]}`)),
     ];
   }
 
@@ -49,14 +51,18 @@ export class Narrator {
     for (const end of this.#endings) end();
   }
 
-  /** Every request that GitHub and the receiver got, in order. */
+  /** Every request that GitHub, Slack and the receiver got, in order. */
   tellRequests(): void {
-    const { gitHub, receiver } = this.#world;
+    const { gitHub, receiver, slack } = this.#world;
     this.step(`What GitHub got (${gitHub.requests.length} requests)`);
     for (const { status, method, path, query, body } of gitHub.requests) {
       this.#options.print(
         `  ${status} ${method} ${path}${query}${body === undefined ? "" : ` ${cut(JSON.stringify(body), 400)}`}`,
       );
+    }
+    this.step(`What Slack got (${slack.requests.length} requests)`);
+    for (const { status, method, path, body } of slack.requests) {
+      this.#options.print(`  ${status} ${method} ${path} ${cut(body.replaceAll(/\s+/g, " "), 400)}`);
     }
     this.step(`What the receiver got (${receiver.requests.length} requests)`);
     for (const { status, method, path, headers, body } of receiver.requests) {

@@ -1,10 +1,20 @@
 import type { DemoWorld } from "../demo-world.ts";
-import type { StoryStep } from "./demo-story.ts";
 import type { Expectation } from "./expectation.ts";
+
+/** One step of a story: an action, and the results that must be visible before the next step. */
+export interface StoryStep {
+  readonly title: string;
+  /** Performs the action and returns the expected results. */
+  readonly act: (world: DemoWorld) => Promise<readonly Expectation[]>;
+  /** How long the results then stay, so that people can read them. Absent: the story goes on at once. */
+  readonly readingMs?: number;
+}
 
 export interface PlayOptions {
   /** Called before each step. */
   readonly onStep: (title: string) => void;
+  /** Called when the results of a step with `readingMs` are there. The story waits for it. Absent: nobody reads. */
+  readonly read?: (readingMs: number) => Promise<void>;
   /** How long a step's expectations may stay unmet, in milliseconds. */
   readonly patienceMs: number;
   readonly signal: AbortSignal;
@@ -12,11 +22,12 @@ export interface PlayOptions {
 
 /** Plays a story to its end. Rejects if it is aborted, or if a step times out; that error lists the unmet expectations. */
 export async function playStory(world: DemoWorld, steps: readonly StoryStep[], options: PlayOptions): Promise<void> {
-  for (const { title, act } of steps) {
+  for (const { title, act, readingMs } of steps) {
     options.signal.throwIfAborted();
     options.onStep(title);
     const expectations = await act(world);
     await met(world, expectations, { title, ...options });
+    if (readingMs !== undefined) await options.read?.(readingMs);
   }
 }
 

@@ -9,7 +9,7 @@ export const sickAppSteps = [
     title: "A pull request breaks search with a kind that no cluster knows, and nobody fixes it",
     act: async (world: DemoWorld) => {
       const { sha } = await world.mergeChange("Index the shop", { "search/index.yaml": "kind: Nothing\n" });
-      return [expectAppEvent("AppFailed", "search"), expectStatus(sha, "failure", /^search\b.* failed on /)];
+      return [expectAppEvent("AppFailed", "search"), expectStatus(sha, "failure", /^search\b.* failed in /)];
     },
   },
   {

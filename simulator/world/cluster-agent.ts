@@ -23,13 +23,13 @@ import { type ManifestWorkload, manifestWorkloads } from "./manifest-workloads.t
  * - If the ID is already applied, the agent only checks the live resources, whatever the commit label says. So after the revert
  *   of a partly applied commit, it applies nothing and reports modified resources (fleet-facts §1.5).
  * - If a dependency of the bundle is not ready, the agent applies nothing and retries later.
- * - If the agent is offline or the BundleDeployment is paused, nothing happens.
+ * - If the agent is offline or busy, or the BundleDeployment is paused, nothing happens.
  */
 export function* agentPass(context: FleetContext, deployment: BundleDeploymentState): Process {
   const { agenda, timings } = context;
   const { cluster } = deployment;
   const key = liveKey(deployment.bundle.gitRepo, deployment.bundle.path);
-  while (cluster.isOnline) {
+  while (cluster.isOnline && !cluster.isBusy) {
     if (deployment.isGone) {
       uninstall(context, cluster, key);
       return;

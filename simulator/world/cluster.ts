@@ -33,6 +33,7 @@ export function createCluster(
     displayName,
     labels,
     isOnline: true,
+    isBusy: false,
     status: {
       agent: { lastSeen: timestamp(context.agenda.nowMs), namespace: "cattle-fleet-system" },
       conditions: withCondition([], { type: "Processed", status: "True" }, timestamp(context.agenda.nowMs)),

@@ -1,4 +1,5 @@
 import { noticeLater } from "./cluster-agent.ts";
+import { deploymentsOf } from "./cluster.ts";
 import { removeBundle } from "./fleet-bundle.ts";
 import { type ClusterState, type FleetContext, type GitRepoState, liveKey } from "./fleet-model.ts";
 import type { LiveContent } from "./live-contents.ts";
@@ -30,6 +31,14 @@ export class Mishaps {
     const start = `failed to process bundle: failed reading resources for "${path}": failed to add directory for chart`;
     if (fault === null) this.#context.chartErrors.delete(path);
     else this.#context.chartErrors.set(path, `${start}: failed to resolve URL of ${address}: ${chartFaults[fault]}`);
+  }
+
+  /** A busy agent applies nothing, although its cluster is online. It catches up when it is free again. */
+  setAgentBusy(name: string, isBusy: boolean): void {
+    const cluster = clusterNamed(this.#context, name);
+    if (cluster.isBusy === isBusy) return;
+    cluster.isBusy = isBusy;
+    if (!isBusy) for (const deployment of deploymentsOf(this.#context, cluster)) this.#context.wake.agent(deployment);
   }
 
   /** Changes what a bundle's live resources are like on one cluster. The agent sees it a little later. */

@@ -155,6 +155,8 @@ export interface ClusterState {
   readonly displayName: string;
   labels: Readonly<Record<string, string>>;
   isOnline: boolean;
+  /** True while the agent checks in, but takes up no BundleDeployment. */
+  isBusy: boolean;
   status: Readonly<Record<string, unknown>>;
   checkins: Running | null;
   readonly live: LiveContents;

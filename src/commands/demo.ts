@@ -1,18 +1,20 @@
 import events from "node:events";
+import { setTimeout } from "node:timers/promises";
 import { demoStory } from "../../simulator/story/demo-story.ts";
 import { Narrator } from "../../simulator/story/narrator.ts";
+import { keepBusy } from "../../simulator/story/opening-steps.ts";
 import { playStory } from "../../simulator/story/play-story.ts";
 import { Promises } from "../../simulator/story/promises.ts";
 import { type Stage, startStage } from "./demo/start-stage.ts";
 import { type Call, command, messageOf } from "./command.ts";
 
-/** A step of the story takes about 3 s. A step that takes this long is stuck. */
+/** Most steps of the story take about 3 s. A step that takes this long is stuck. */
 const patienceMs = 60_000;
 
 /**
  * `demo`: runs Signalman as a child process against a cluster, Fleet and GitHub that this process simulates. Shows the story in
  * the terminal and on a web page, then keeps running until SIGINT so that the user can experiment. With `--once` it serves no
- * page, prints every request that GitHub and the receiver got, and exits.
+ * page, prints every request that GitHub, Slack and the receiver got, and exits.
  * Exit codes: 0 if the story finished with every promise kept, or the user took over; otherwise 1.
  */
 export const demo = command("demo", play, messageOf);
@@ -23,8 +25,9 @@ async function play({ settings: { once, port, logLevel }, stdout, stderr, signal
   const colours = (stdout as { isTTY?: boolean }).isTTY === true;
   const stage = await startStage({ port: once ? null : port, logLevel, stderr, signal });
   try {
-    const { world, product, page, kubeconfig } = stage;
-    if (page !== null) print(`Page        ${page.url}`);
+    const { world, product, page, board, kubeconfig } = stage;
+    if (page !== null) print(`Page        ${page.url}  ← open this in a browser`);
+    if (board !== null) print(`Board       ${board.url}`);
     print(`Kubernetes  KUBECONFIG=${kubeconfig}`);
     print(`GitHub      ${world.urls.gitHub}`);
     print(`Receiver    ${world.urls.receiver}`);
@@ -76,14 +79,18 @@ async function playDemoStory(
   };
   try {
     // A message that may have been sent is checked 10 s after a crash (`unknownOutcomeMs`). That is too slow for `--once`.
-    const steps = demoStory(
-      page === null ? { crash: null, readingMs: 0 } : { crash: () => product.crash(Date.now), readingMs: 6_000 },
-    );
-    await playStory(world, steps, { onStep, patienceMs, signal: AbortSignal.any([signal, takenOver]) });
+    const steps = demoStory(page === null ? null : () => product.crash(Date.now));
+    const stop = AbortSignal.any([signal, takenOver]);
+    const read = async (readingMs: number) => {
+      if (page !== null) await setTimeout(readingMs, undefined, { signal: stop });
+    };
+    await playStory(world, steps, { onStep, read, patienceMs, signal: stop });
     return [];
   } catch (error) {
     return takenOver.aborted ? null : [messageOf(error)];
   } finally {
+    // The user may take over while the story keeps production waiting.
+    keepBusy(world);
     page?.step(null);
   }
 }

@@ -81,7 +81,10 @@ export async function tabThrough(page: Page, count: number): Promise<readonly { 
     stops.push(
       await page.evaluate(() => {
         const focused = document.activeElement ?? document.body;
-        return { name: (focused.textContent ?? "").trim(), outline: getComputedStyle(focused).outlineStyle };
+        return {
+          name: (focused.getAttribute("aria-label") ?? focused.textContent ?? "").trim(),
+          outline: getComputedStyle(focused).outlineStyle,
+        };
       }),
     );
   }

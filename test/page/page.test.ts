@@ -24,7 +24,7 @@ beforeAll(async () => {
   page.on("console", (message) => complaints.push(`${message.type()}: ${message.text()}`));
   page.on("pageerror", (error) => complaints.push(error.message));
   await page.goto(stage.page?.url ?? "");
-  await shows("#git", "deployed to 3/3 clusters");
+  await shows("#git", "deployed to staging and production");
 });
 afterAll(async () => {
   await browser.close();
@@ -56,6 +56,11 @@ async function acted(button: Locator): Promise<void> {
   await Promise.all([page.waitForResponse(/\/acts\//), button.click()]);
 }
 
+/** Follows the link in this tab, although it would open another. */
+async function openBoard(): Promise<void> {
+  await page.goto((await page.getByRole("link", { name: "Open the board" }).getAttribute("href")) ?? "");
+}
+
 function head(): string {
   return stage.world.repository.git.head("main") ?? "";
 }
@@ -68,7 +73,10 @@ function status(sha = head()): string {
 
 /** Waits until GitHub and the page show the branch's head as deployed to every cluster. */
 async function headIsDeployed(): Promise<void> {
-  await shows("#git li.head", new RegExp(`${head().slice(0, 7)} (.* deployed to|No changes;) 3/3 clusters`));
+  await shows(
+    "#git li.head",
+    new RegExp(`${head().slice(0, 7)} (.* deployed to staging and production|No changes; 3/3 clusters)`),
+  );
   expect(stage.world.clustersWith(head())).toBe(3);
   expect(status()).toMatch(/^success: /);
 }
@@ -83,39 +91,37 @@ describe("the page of demo, in a browser", () => {
     await headIsDeployed();
     await shows("#pull", "Set the price of tea to 11");
     await shows("#pull .comment", "✅ web 2.4.0 is deployed");
-    await shows("#pull .checks", "All checks have passed");
-    await shows("#check summary", "Deployed to 3/3 clusters");
-    await shows("#deployments", "the three clusters");
-    await shows("#deployments li:first-child", "Deployed to 3/3 clusters");
-    await shows("#clusters", "Set the price of tea to 11 (#1)");
+    await shows("#checks", "All checks have passed");
+    await shows("#chat .message", /deployed to production.*Set the price of tea to 11/s);
+    await expect.poll(() => page.locator("#clusters .healthy").count()).toBe(3);
     expect(stage.world.clustersWith(head())).toBe(3);
-    expect(status()).toBe("success: web 2.4.0 deployed to 3/3 clusters");
+    expect(status()).toBe("success: web 2.4.0 is deployed to staging and production");
     expect(stage.takenOver.aborted).toBe(true);
   });
 
   test("each naive report is shown with the real cluster count and Signalman's report", async () => {
     await shows("#words td.wrong", /deployed: wrong.*ran on 0 of 3/);
-    await shows("#true", "0 of 2 wrong");
+    await shows("#true", /^True2 of 2 reports of “deployed” were true.*Fleet’s own Ready came too early for [12] of 2/);
     expect(await page.locator("#words td.wrong[data-label=Signalman]").count()).toBe(0);
   });
 
   test("`Break a bundle` shows a failure on all clusters; the same button fixes it", async () => {
     await press("Break a bundle");
     await shows("#git li.head", /failed/);
-    expect(status()).toMatch(/^failure: web 2.4.0 failed on [1-3]\/3 clusters: .*no matches for kind/);
+    expect(status()).toMatch(/^failure: web 2.4.0 failed in .*no matches for kind/);
     await press("Fix the bundle");
     await headIsDeployed();
   });
 
   test("the link to the board leads to the demo's own history, and to the clusters of its newest rollout", async () => {
-    await page.getByRole("link", { name: "open the board" }).click();
+    await openBoard();
     await shows(".cell", /Deployed/);
     await page.getByRole("link", { name: "web", exact: true }).click();
-    await shows(".stage", /Deployed.*3\/3 ready/s);
+    await shows(".stage", /production.*Deployed.*2\/2 ready/s);
     await shows("#rollouts tr", /Deployed.*Set the price of tea to 11/s);
     await shows("#rollouts tr", /Failed.*no matches for kind/s);
     await page.locator("#rollouts tbody a").first().click();
-    await shows("#clusters", /deployed; clusters: 3\/3 ready.*berlin.*lisbon.*tokyo/s);
+    await shows("#clusters", /deployed; clusters: (1\/1 ready.*berlin|2\/2 ready.*lisbon.*tokyo)/s);
     await page.goto(stage.page?.url ?? "");
     await headIsDeployed();
   });
@@ -123,7 +129,7 @@ describe("the page of demo, in a browser", () => {
   test("the board leads from a Modified app to the lines for its fleet.yaml", async () => {
     const edited = { gitRepo: "shop", path: "cart", cluster: "berlin" };
     stage.world.act((fleet) => fleet.setWhole(edited, false));
-    await page.getByRole("link", { name: "open the board" }).click();
+    await openBoard();
     await page.getByRole("link", { name: "How to let Fleet ignore these fields" }).click();
     await shows("#remedies", /not suit a person's edit.*fleet.yaml of shop-cart:.*comparePatches:.*- \/data\//s);
     stage.world.act((fleet) => fleet.setWhole(edited, true));
@@ -168,9 +174,9 @@ describe("the page of demo, in a browser", () => {
     const older = head();
     await expect.poll(() => status(older)).toMatch(/^pending/);
     await press("Merge a pull request");
-    await shows("#order", /1 older commit overtaken/);
+    await shows("#order", `A newer commit overtook ${older.slice(0, 7)}`);
     await flip("tokyo");
-    await expect.poll(() => status(older)).toMatch(/^success: Replaced by #\d+; web .*deployed to 3\/3 clusters$/);
+    await expect.poll(() => status(older)).toMatch(/^success: Replaced by #\d+; web .*deployed to staging and production$/);
   });
 
   test("while GitHub is offline, pushes fail and the page says so; afterwards everything continues", async () => {
@@ -189,6 +195,7 @@ describe("the page of demo, in a browser", () => {
     await shows("[data-act=receiver][aria-checked=false]", "receiver");
     await press("Merge a pull request");
     await shows("#webhooks li:first-child .answer-code.refused", "503");
+    await shows("#lost", "Waiting for the receiver");
     const { pid } = stage.product;
     await press("Crash Signalman");
     await expect.poll(() => stage.product.crashes.at(-1)?.upMs ?? null).not.toBeNull();
@@ -233,7 +240,7 @@ describe("accessibility of the demo's page", () => {
     expect(await page.evaluate(findUnnamed)).toHaveLength(1);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeGreaterThan(360);
     await page.reload();
-    await shows("#git", "3/3 clusters");
+    await shows("#git", "deployed to staging and production");
   });
 
   test("everything that can be operated has a name, one h1, and headings without gaps", async () => {
@@ -245,10 +252,12 @@ describe("accessibility of the demo's page", () => {
 
   test("the keyboard reaches every button in the order of the page, and shows where it is", async () => {
     await page.setViewportSize({ width: 1_280, height: 900 });
-    const stops = await tabThrough(page, 12);
+    const stops = await tabThrough(page, 14);
     expect(stops.map(({ name }) => name)).toEqual([
       "To the buttons",
-      "open the board",
+      "Open the board",
+      "Clusters",
+      "Messages in Slack",
       "Merge a pull request",
       "Break a bundle",
       "Roll back",

@@ -8,7 +8,7 @@ export function connectControls(): void {
 /** Updates the buttons' labels and switches in place, so that the focus is kept. */
 export function updateControls({ world, clusters, fleet }: DemoView): void {
   const switches: Record<string, boolean> = { gitHub: world.isGitHubUp, receiver: world.isReceiverUp };
-  for (const { name, isOnline } of clusters) switches[`cluster-${name}`] = isOnline;
+  for (const { name, state } of clusters) switches[`cluster-${name}`] = state !== "offline";
   const names: Record<string, string> = {
     breakOrFix: world.isBroken ? "Fix the bundle" : "Break a bundle",
     rollBack: fleet.pinnedTo === "" ? "Roll back" : "Follow main again",

@@ -2,8 +2,8 @@ import type { ClusterView, CommitView, DemoView } from "../demo-view.ts";
 import { element, mark, sha, time } from "./element.ts";
 
 /** The clusters, and what each of them really runs, whatever Fleet says. */
-export function clusters({ clusters, commits, fleet }: DemoView): readonly HTMLElement[] {
-  const cards = clusters.map((it) => cluster(it, commits));
+export function clusters({ clusters, fleet }: DemoView): readonly HTMLElement[] {
+  const cards = clusters.map(cluster);
   const claim = fleet.isReady ? "Ready" : "not Ready";
   const shown =
     fleet.commit === ""
@@ -19,15 +19,13 @@ export function clusters({ clusters, commits, fleet }: DemoView): readonly HTMLE
   return [element("ul", { class: "clusters" }, ...cards), shown];
 }
 
-function cluster({ name, isOnline, runs, isWhole }: ClusterView, commits: readonly CommitView[]): HTMLElement {
-  const subject = commits.find((it) => it.sha === runs)?.subject ?? "";
+function cluster({ name, stage, state, behind, apps }: ClusterView): HTMLElement {
   return element(
     "li",
-    { class: isOnline ? "online" : "offline" },
-    element("strong", {}, name),
-    element("span", { class: "state" }, isOnline ? (isWhole ? "online" : "unwell") : "offline"),
-    runs === "" ? element("span", { class: "note" }, "nothing yet") : sha(runs),
-    element("span", { class: "subject" }, subject),
+    { class: state },
+    element("p", {}, element("strong", {}, name), " ", element("span", { class: "note" }, stage)),
+    element("p", { class: "state" }, state === "behind" && behind.length > 0 ? `behind with ${behind.join(", ")}` : state),
+    element("p", { class: "apps note" }, ...(apps.length === 0 ? ["nothing yet"] : apps).map((it) => element("span", {}, it))),
   );
 }
 

@@ -1,31 +1,33 @@
 import type { DemoView } from "../demo-view.ts";
+import { chat } from "./chat.ts";
 import { connectControls, updateControls } from "./controls.ts";
 import { draw, element } from "./element.ts";
 import { clusters, history } from "./git.ts";
 import { nothingLost, order, truth } from "./promises.ts";
-import { checkRun, deployments, pullRequest } from "./pull-request.ts";
+import { belowComment, pullRequest } from "./pull-request.ts";
 import { explanation, webhooks, words } from "./said.ts";
 
 let latest: DemoView | null = null;
-/** The pull request that the user selected in the history; null for the newest. */
+/** The pull request that the user selected in the history, until another one is merged; null for the newest. */
 let chosen: number | null = null;
 
 function show(view: DemoView): void {
+  if (view.pullRequests[0]?.number !== latest?.pullRequests[0]?.number) chosen = null;
   latest = view;
+  document.getElementById("board")?.setAttribute("href", view.boardUrl);
   draw("story", { step: view.step, isLost: false }, () => [
-    view.step === null
-      ? element("span", {}, "It is yours now: press a button, or ", element("a", { href: view.boardUrl }, "open the board"), ".")
-      : element("span", {}, element("b", {}, "The story plays. "), view.step),
+    element("span", {}, view.step ?? "It is yours now: press one of the buttons below."),
   ]);
   const { promises } = view;
   draw("true", promises, () => truth(view));
   draw("order", promises, () => order(view));
   draw("lost", promises, () => nothingLost(view));
-  draw("clusters", [view.clusters, view.fleet, view.commits], () => clusters(view));
+  draw("clusters", [view.clusters, view.fleet], () => clusters(view));
   draw("git", view.commits, () => history(view));
-  draw("pull", view.pullRequests.find(({ number }) => number === chosen) ?? view.pullRequests[0] ?? null, pullRequest);
-  draw("check", view.checkRun, checkRun);
-  draw("deployments", view.deployments, deployments);
+  const shown = view.pullRequests.find(({ number }) => number === chosen) ?? view.pullRequests[0] ?? null;
+  draw("pull", shown, pullRequest);
+  draw("checks", shown, belowComment);
+  draw("chat", view.chat, chat);
   draw("words", view.words, () => words(view));
   draw("webhooks", view.webhooks, () => webhooks(view));
   draw("explain", view.world.explanation, () => explanation(view));
@@ -38,6 +40,7 @@ document.addEventListener("click", ({ target }) => {
   if (number === null || number === undefined || latest === null) return;
   chosen = Number(number);
   show(latest);
+  document.getElementById("pull-title")?.scrollIntoView();
 });
 
 const events = new EventSource("/events");

@@ -1,76 +1,53 @@
-import type { CrashView, DemoView, OvertakenView, PromisesView } from "../demo-view.ts";
-import { element, sha, time } from "./element.ts";
+import type { CrashView, DemoView, OvertakenView } from "../demo-view.ts";
+import { type Child, element, sha, time } from "./element.ts";
 
-/** The "True" card: the wrong reports of a naive reader of Fleet's `Ready`, and those of Signalman. */
+/** The "True" card: how often the clusters bore Signalman's "deployed" out. Fleet's `Ready` is only the comparison. */
 export function truth({ promises: { naive, signalman } }: DemoView): readonly HTMLElement[] {
   return [
     element("h2", {}, "True"),
+    figure({ kept: signalman.said - signalman.wrong, of: signalman.said }, "reports of “deployed” were true"),
     element(
-      "div",
-      { class: "figures" },
-      figure({ wrong: naive.wrong, of: naive.said, who: "Fleet’s Ready" }),
-      figure({ wrong: signalman.wrong, of: signalman.said, who: "Signalman" }),
+      "p",
+      { class: "note" },
+      `For comparison, Fleet’s own Ready came too early for ${naive.wrong} of ${naive.said} commits.`,
     ),
-    element("p", { class: "note" }, "“Deployed” that was said while a cluster still ran something else."),
   ];
 }
 
-function figure({ wrong, of, who }: { readonly wrong: number; readonly of: number; readonly who: string }): HTMLElement {
+/** The figure of a card always counts the times that Signalman kept its promise. */
+function figure({ kept, of }: { readonly kept: number; readonly of: number }, what: string): HTMLElement {
   return element(
     "p",
-    { class: of === 0 ? "figure" : wrong > 0 ? "figure bad" : "figure good" },
-    element("strong", {}, String(wrong)),
-    element("span", {}, ` of ${of} wrong`),
-    element("em", {}, who),
+    { class: kept === of ? "figure good" : "figure bad" },
+    element("strong", {}, `${kept} of ${of}`),
+    " ",
+    element("em", {}, what),
   );
 }
 
 /** The "In git order" card: the order of the webhooks, and the newest commit that was overtaken. */
 export function order({ promises }: DemoView): readonly HTMLElement[] {
   const { count, outOfOrder } = promises.delivered;
-  const { overtaken: newest, overtakenCount } = promises;
   return [
     element("h2", {}, "In git order"),
-    element(
-      "div",
-      { class: "figures" },
-      element(
-        "p",
-        { class: outOfOrder === 0 ? "figure good" : "figure bad" },
-        element("strong", {}, String(overtakenCount)),
-        element("span", {}, overtakenCount === 1 ? " older commit overtaken" : " older commits overtaken"),
-        element("em", {}, `${outOfOrder} of ${count} webhooks out of order`),
-      ),
-    ),
-    newest === null
+    figure({ kept: count - outOfOrder, of: count }, "webhooks came in order"),
+    promises.overtaken === null
       ? element("p", { class: "note" }, "Merge two pull requests quickly: the first one is overtaken.")
-      : overtaken(newest, promises),
+      : overtaken(promises.overtaken),
   ];
 }
 
-function overtaken({ commit, subject, description, naive }: OvertakenView, { clusterCount }: PromisesView): HTMLElement {
-  const claim =
-    naive === null ? null : `Fleet’s Ready had it deployed at ${time(naive.atMs)}, really on ${naive.held} of ${clusterCount}. `;
-  return element("p", { class: "note" }, sha(commit), ` “${subject}”. `, claim, `Its status: “${description}”.`);
+function overtaken({ commit, subject, description }: OvertakenView): HTMLElement {
+  return element("p", { class: "note" }, "A newer commit overtook ", sha(commit), ` “${subject}”. Its status: “${description}”.`);
 }
 
-/** The "Nothing lost" card: the messages that were pending when Signalman was killed, and those that have arrived since. */
-export function nothingLost({ promises: { crashes, delivered } }: DemoView): readonly HTMLElement[] {
+/** The "Nothing lost" card: the webhooks that arrived, and what became of the messages that were pending at a crash. */
+export function nothingLost({ promises: { crashes, delivered } }: DemoView): readonly Child[] {
   const [newest] = crashes;
-  const survived = crashes.reduce((sum, { survivors }) => sum + survivors.length, 0);
   return [
     element("h2", {}, "Nothing lost"),
-    element(
-      "div",
-      { class: "figures" },
-      element(
-        "p",
-        { class: delivered.twice === 0 ? "figure good" : "figure bad" },
-        element("strong", {}, String(survived)),
-        element("span", {}, survived === 1 ? " message survived a crash" : " messages survived a crash"),
-        element("em", {}, `${delivered.twice} webhooks arrived twice`),
-      ),
-    ),
+    figure({ kept: delivered.count - delivered.twice, of: delivered.count }, "webhooks reached the receiver once"),
+    delivered.waiting === 0 ? null : element("p", { class: "note" }, `Waiting for the receiver: ${delivered.waiting} more.`),
     newest === undefined
       ? element("p", { class: "note" }, "Take the receiver offline, merge, crash Signalman, bring the receiver back.")
       : crash(newest),

@@ -1,86 +1,29 @@
-import type { CheckRunView, CommentView, DeploymentView, MarkdownNode, PullRequestView, StatusView } from "../demo-view.ts";
-import { element, mark, sha, time } from "./element.ts";
+import type { CommentView, MarkdownNode, PullRequestView } from "../demo-view.ts";
+import { element, mark, time } from "./element.ts";
 
-/** A pull request as GitHub would show it: its title, the App's comment, and the checks of its newest commit. */
+/** A pull request as GitHub would show it: its title, and the comment that Signalman keeps up to date. */
 export function pullRequest(shown: PullRequestView | null): readonly HTMLElement[] {
-  if (shown === null) return [element("p", { class: "empty" }, "No pull request yet. The story’s second step merges one.")];
-  const { number, title, author, headBranch, headSha, mergeCommitSha, statuses, comments } = shown;
+  if (shown === null) return [element("p", { class: "empty" }, "No pull request yet. The story merges one in a moment.")];
+  const { number, title, author, mergeCommitSha, comments } = shown;
+  const [first] = comments;
   const isMerged = mergeCommitSha !== null;
   return [
     element(
-      "article",
+      "div",
       { class: "pull" },
       element("h3", {}, `${title} `, element("span", { class: "number" }, `#${number}`)),
-      element(
-        "p",
-        { class: "merged" },
-        element("span", { class: isMerged ? "badge merged" : "badge" }, isMerged ? "Merged" : "Open"),
-        element(
-          "span",
-          {},
-          element("strong", {}, author),
-          isMerged ? " merged 1 commit into " : " wants to merge 1 commit into ",
-          code("main"),
-          " from ",
-          code(headBranch),
-        ),
-      ),
-      ...comments.map(comment),
-      checks(headSha, statuses),
+      element("span", { class: isMerged ? "badge merged" : "badge" }, isMerged ? "Merged" : "Open"),
+      element("span", { class: "note" }, `by ${author}`),
     ),
+    first === undefined ? element("p", { class: "empty" }, "Signalman comments when a stage has an outcome.") : comment(first),
   ];
 }
 
-function code(text: string): HTMLElement {
-  return element("code", { class: "branch" }, text);
-}
-
-/** The page of the check run on the commit that Fleet shows. */
-export function checkRun(shown: CheckRunView | null): readonly HTMLElement[] {
+/** The rest of a pull request: the comments that announce a failure, and its checks. */
+export function belowComment(shown: PullRequestView | null): readonly HTMLElement[] {
   if (shown === null) return [];
-  const { name, sha: commit, state, description, page } = shown;
-  return [
-    element(
-      "details",
-      { class: "check", "data-key": "check" },
-      element(
-        "summary",
-        {},
-        mark(state),
-        element("strong", {}, name),
-        element("span", { class: "note" }, " — ", description, " · ", sha(commit)),
-      ),
-      element("div", { class: "markdown" }, ...page.map(wideMarkdown)),
-    ),
-  ];
-}
-
-/** The repository's deployments, newest first; the newest that succeeded is what the environment runs. */
-export function deployments(shown: readonly DeploymentView[]): readonly HTMLElement[] {
-  if (shown.length === 0) return [];
-  const rows = shown.map(({ sha: commit, environment, state, description, atMs }) =>
-    element(
-      "li",
-      {},
-      mark(state),
-      element(
-        "div",
-        {},
-        element("strong", {}, environment),
-        " ",
-        sha(commit),
-        element("span", { class: "note" }, ` — ${state === "inactive" ? "inactive" : description || state}, ${time(atMs)}`),
-      ),
-    ),
-  );
-  return [
-    element(
-      "section",
-      { class: "checks", "aria-label": "Deployments" },
-      element("p", { class: "headline" }, "Deployments"),
-      element("ul", {}, ...rows),
-    ),
-  ];
+  const announcements = shown.comments.slice(1).map(comment);
+  return shown.statuses.length === 0 ? announcements : [...announcements, checks(shown)];
 }
 
 function comment({ author, isEdited, atMs, body }: CommentView): HTMLElement {
@@ -117,8 +60,7 @@ const headlines: Readonly<Record<string, string>> = {
   failure: "Some checks were not successful",
 };
 
-function checks(headSha: string, statuses: readonly StatusView[]): HTMLElement {
-  if (statuses.length === 0) return element("p", { class: "empty" }, "No checks on ", sha(headSha), " yet.");
+function checks({ statuses }: PullRequestView): HTMLElement {
   const worst = ["failure", "error", "pending"].find((state) => statuses.some((it) => it.state === state)) ?? "success";
   const rows = statuses.map(({ context, state, description }) =>
     element(

@@ -1,0 +1,24 @@
+import type { ChatMessageView } from "../demo-view.ts";
+import { element, time } from "./element.ts";
+
+/** The messages that Slack has got, drawn as a channel. A link only looks like one, because the simulated GitHub has no pages. */
+export function chat(messages: readonly ChatMessageView[]): readonly HTMLElement[] {
+  if (messages.length === 0) return [element("p", { class: "empty" }, "No message yet.")];
+  return [element("ol", {}, ...messages.map(message))];
+}
+
+function message({ atMs, texts }: ChatMessageView): HTMLElement {
+  return element(
+    "li",
+    { class: "message" },
+    element("img", { src: "/icon.svg", alt: "", width: "32", height: "32" }),
+    element(
+      "p",
+      { class: "by" },
+      element("strong", {}, "Signalman"),
+      element("span", { class: "pill" }, "app"),
+      element("time", {}, time(atMs)),
+    ),
+    element("p", { class: "text" }, ...texts.map(({ text, look }) => element("span", { class: look }, text))),
+  );
+}
