@@ -54,7 +54,7 @@ describe("the page's server", () => {
       expect(module.text).not.toMatch(/: (?:string|DemoView)\b/);
       for (const [, name] of module.text.matchAll(/from "\.(\/[a-z-]+\.ts)"/g)) seen.add(name ?? "");
     }
-    expect(seen.size).toBe(7);
+    expect(seen.size).toBe(8);
   });
 
   test("serves no other file", async () => {

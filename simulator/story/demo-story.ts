@@ -23,6 +23,9 @@ interface Known extends Opened {
   newest: string;
 }
 
+/** A success on all clusters, also that of a commit which changes nothing there. */
+const everywhere = /deployed to staging and production|3\/3 clusters/;
+
 /**
  * The story that `demo` plays. Its opening shows what people get. The rest tries the promises: two quick commits while a cluster
  * is offline, a rollback and the way back, a force-push while the webhook's receiver is down, a gate, a broken pull request and its
@@ -68,7 +71,7 @@ function failure(known: Known): readonly StoryStep[] {
           body,
         );
         return [
-          expectStatus(sha, "success", deployed("web")),
+          expectStatus(sha, "success", everywhere),
           expectComment(broken.number, new RegExp(`was reverted .* by #${number}`)),
           expectStatus(broken.headSha, "failure", new RegExp(`^Reverted by #${number}$`)),
           expectEvent("GitRepoReady", sha),
@@ -174,8 +177,8 @@ function rollback(known: Known): readonly StoryStep[] {
         world.act((fleet) => fleet.setRevision(demoNames.gitRepo, ""));
         return [
           // Fleet may first run a Job for the pinned commit, which clones the branch. The newest commit then changes nothing.
-          expectStatus(known.newest, "success", deployed("web")),
-          expectStatus(known.slow, "success", deployed("web")),
+          expectStatus(known.newest, "success", everywhere),
+          expectStatus(known.slow, "success", everywhere),
           // The first quick commit has changed its prices.
           ...[sha, headSha].map((it) => expectStatus(it, "success", /deployed to staging and production; changed since by /)),
           expectComment(number, /web was deployed .*; changed since by /),

@@ -101,7 +101,7 @@ describe("the page of demo, in a browser", () => {
 
   test("each naive report is shown with the real cluster count and Signalman's report", async () => {
     await shows("#words td.wrong", /deployed: wrong.*ran on 0 of 3/);
-    await shows("#true", /^True2 of 2 reports of “deployed” were true.*Fleet’s own Ready came too early for [12] of 2/);
+    await shows("#true", /^True2 of 2 reports of “deployed” were true.*Fleet’s own Ready came too early [12] of 2/);
     expect(await page.locator("#words td.wrong[data-label=Signalman]").count()).toBe(0);
   });
 

@@ -6,11 +6,7 @@ export function truth({ promises: { naive, signalman } }: DemoView): readonly HT
   return [
     element("h2", {}, "True"),
     figure({ kept: signalman.said - signalman.wrong, of: signalman.said }, "reports of “deployed” were true"),
-    element(
-      "p",
-      { class: "note" },
-      `For comparison, Fleet’s own Ready came too early for ${naive.wrong} of ${naive.said} commits.`,
-    ),
+    element("p", { class: "note" }, `For comparison, Fleet’s own Ready came too early ${naive.wrong} of ${naive.said} times.`),
   ];
 }
 
