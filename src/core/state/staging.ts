@@ -25,8 +25,6 @@ export class Staging implements StageFinder {
   readonly #sources: StagingSources;
   /** By the cluster's stage, then by the target and the app's own stage. */
   readonly #known = new Map<ClusterStage, Map<string, Stage>>();
-  /** The stages on the unnamed target, which each verdict asks for. */
-  #byDeployment = new WeakMap<DeploymentPlace, Stage>();
   /** True if the clusters give too many names, as with `env: prod-117`. Each then counts only with its usual word. */
   #isCoarse = false;
   readonly #appStage: string;
@@ -48,7 +46,6 @@ export class Staging implements StageFinder {
     this.#stages = this.#survey();
     if (this.of("").filter((it) => it.isOfCluster).length > stagesMax) {
       this.#isCoarse = true;
-      this.#byDeployment = new WeakMap();
       for (const it of [this.#known, this.#ofTargets]) it.clear();
       this.#stages = this.#survey();
     }
@@ -64,13 +61,7 @@ export class Staging implements StageFinder {
 
   stageOn(deployment: DeploymentPlace, asked: string): Stage {
     // A target from `withStageTargets` is a part of the unnamed one.
-    if (asked !== "" && this.#written.has(asked)) return this.#find(deployment, asked);
-    let stage = this.#byDeployment.get(deployment);
-    if (stage === undefined) this.#byDeployment.set(deployment, (stage = this.#find(deployment, "")));
-    return stage;
-  }
-
-  #find(deployment: DeploymentPlace, target: string): Stage {
+    const target = this.#written.has(asked) ? asked : "";
     const cluster = this.#sources.clusters.on(deployment);
     const named = this.#sources.view.gitRepo.bundleApps?.byName.get(deployment.bundleName)?.stage ?? this.#appStage;
     const known = this.#known.get(cluster) ?? new Map<string, Stage>();

@@ -30,3 +30,20 @@ test.each<[string, Partial<Health>, ...Look[]]>([
   }
   expect(health).toMatchObject(expected);
 });
+
+test("objects that one pass sees alike share their spells, so that a large fleet needs no more memory for them", () => {
+  const seenAt = (now: number, more: { hasOutage?: true } = {}) => {
+    const health = newHealth();
+    const resources = { resourceError: false, ...more };
+    follow(health, { found: null, isSound: true, isNewWork: false, isPermanent: false, isBack: false, resources }, now);
+    return health;
+  };
+  const [one, other, down, later] = [seenAt(1), seenAt(1), seenAt(1, { hasOutage: true }), seenAt(2)];
+  expect(other.lack).toBe(one.lack);
+  expect(other.outage).toBe(one.outage);
+  expect([one.outage, down.outage, later.outage]).toEqual([
+    { isOn: false, sinceMs: 1 },
+    { isOn: true, sinceMs: 1 },
+    { isOn: false, sinceMs: 2 },
+  ]);
+});

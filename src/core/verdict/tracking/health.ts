@@ -58,8 +58,14 @@ export interface Spell {
 
 const unseen: Spell = { isOn: false, sinceMs: Infinity };
 
+/** A cache of the newest spells. One pass begins the same spell for thousands of BundleDeployments, and they share one object. */
+const newest = { on: unseen, off: unseen };
+
 function spellAfter(before: Spell, isOn: boolean, now: number): Spell {
-  return before.isOn === isOn && before !== unseen ? before : { isOn, sinceMs: now };
+  if (before.isOn === isOn && before !== unseen) return before;
+  const kind = isOn ? "on" : "off";
+  if (newest[kind].sinceMs !== now) newest[kind] = { isOn, sinceMs: now };
+  return newest[kind];
 }
 
 /** Since when all resources exist and are ready, even if some of their fields differ; Infinity if not. */
