@@ -61,11 +61,14 @@ describe("the scripts, subcommands, flags and paths in commands exist", () => {
 });
 
 /** Lists the npm scripts, subcommands, flags and repository paths that a code block names and that do not exist. */
-function wrongIn({ text }: Block): string[] {
+function wrongIn({ file, text }: Block): string[] {
+  // A page can tell its reader to save an example as a file.
+  const prose = documents.find((it) => it.file === file)?.prose.map((it) => it.text) ?? [];
+  const isSaved = (word: string) => prose.join(" ").includes(`Save this as \`${word}\``);
   const commands = text.replaceAll("\\\n", " ").split(/\n|&&|\||;/);
   return commands.flatMap((command) => {
     const words = command.trim().split(/\s+/);
-    return [...wrongScript(words), ...wrongSubcommand(words), ...wrongPath(words)];
+    return [...wrongScript(words), ...wrongSubcommand(words), ...wrongPath(words, isSaved)];
   });
 }
 
@@ -92,7 +95,7 @@ function wrongSubcommand(words: readonly string[]): string[] {
 }
 
 /** Reports repository paths and `kubectl apply` files that do not exist. `-` means standard input. */
-function wrongPath(words: readonly string[]): string[] {
+function wrongPath(words: readonly string[], isSaved: (word: string) => boolean): string[] {
   const [program, subcommand] = words;
   const isApplied = program === "kubectl" && subcommand === "apply";
   return words
@@ -100,6 +103,6 @@ function wrongPath(words: readonly string[]): string[] {
       (it, index) =>
         /^(deploy|test|src|docs|simulator)\//.test(it) || (isApplied && ["-k", "-f"].includes(words[index - 1] ?? "")),
     )
-    .filter((it) => it !== "-" && !it.includes("*") && !existsSync(join(root, it)))
+    .filter((it) => it !== "-" && !it.includes("*") && !isSaved(it) && !existsSync(join(root, it)))
     .map((it) => `there is no ${it}`);
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readDocuments } from "../docs/markdown.ts";
 import { until } from "../e2e/until.ts";
-import { root, shell, workspace } from "./cluster.ts";
+import { refusal, root, shell, workspace } from "./cluster.ts";
 import { Reader } from "./reader.ts";
 import { Stage } from "./stage.ts";
 
@@ -65,13 +65,13 @@ test("a commit that fails everywhere pages only for production, says why it is r
   await until("the status is red", () => stage.status("shop", broken).startsWith("failure"));
   await until("somebody is paged", () => pages().length > 2);
   expect(stage.status("shop", broken)).toContain("field is immutable");
-  expect(await shell(`bin/signalman explain ${workspace}/shop`)).toContain("field is immutable");
+  // `explain` ends with exit code 1 for a failed commit.
+  expect(await refusal(`bin/signalman explain ${workspace}/shop`)).toContain("field is immutable");
 
   const fixed = await stage.fleet.commit("shop");
   await until("the status is green", () => stage.status("shop", fixed).startsWith("success"));
   await until("the alert is resolved", () => pages().at(-1)?.event_action === "resolve");
   expect(pages().map((it) => it.event_action)).toEqual(["trigger", "resolve", "trigger", "resolve"]);
-  console.log(bodiesAt("/pagerduty").slice(2), bodiesAt("/slack"), stage.status("shop", broken));
   expect(bodiesAt("/pagerduty")[2]).toContain("berlin");
   expect(bodiesAt("/pagerduty")[2]).not.toContain("lisbon");
   expect(bodiesAt("/slack").slice(1).join()).toContain("lisbon");
