@@ -23,11 +23,9 @@ export interface FigureResult {
   /** The conditions that the reader must know: the server and the sizes. */
   readonly setting: string;
   readonly measures: readonly Measure[];
-  /** Points of a curve, for the growth figure. */
-  readonly curve?: Readonly<Record<string, readonly number[]>>;
 }
 
-/** One figure of docs/reference/performance.md. */
+/** One figure of the bench. */
 export interface Figure {
   readonly name: string;
   readonly title: string;

@@ -1,44 +1,46 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { sizingRows } from "./sizing.ts";
 import { cellsOf, type Report } from "./table.ts";
 
 /**
- * Writes benchmark reports into docs/reference/performance.md, between its markers:
+ * Writes a report of the bench into the documents, between their markers. The figures for sizing go to
+ * docs/reference/performance.md, and the others to bench/figures.md, so that each stands once.
  *
- *   node bench/write-document.ts REPORT.json…
+ *   node bench/write-document.ts REPORT.json
  */
-const file = resolve(import.meta.dirname, "../docs/reference/performance.md");
 const marks = /<!-- bench -->\n[\s\S]*<!-- \/bench -->/;
-const barWidth = 40;
 
-const reports = process.argv.slice(2).map((path) => JSON.parse(readFileSync(path, "utf8")) as Report);
-const document = readFileSync(file, "utf8");
-if (reports.length === 0 || !marks.test(document))
-  throw new Error(`name the reports; ${file} must have <!-- bench --> … <!-- /bench -->`);
-const machines = new Set(reports.map(({ machine }) => `Node ${machine.node}, ${machine.cores} cores (${machine.processor}).`));
-const text = [...machines, ...reports.flatMap(sectionsOf)].join("\n\n");
-writeFileSync(
-  file,
-  document.replace(marks, () => `<!-- bench -->\n\n${text}\n\n<!-- /bench -->`),
-);
+const [path] = process.argv.slice(2);
+if (path === undefined) throw new Error("Name the report that `npm run bench -- --json REPORT.json` wrote.");
+const { machine, results } = JSON.parse(readFileSync(path, "utf8")) as Report;
+const machineText = `Measured with Node ${machine.node} on ${machine.cores} cores (${machine.processor}).`;
 
-function sectionsOf({ machine, results }: Report): readonly string[] {
-  return results.map(({ title, result }) => {
-    const { setting, measures, curve } = result;
-    const rows = measures.map(cellsOf).map((cells) => `| ${cells.slice(0, 3).join(" | ")} |`);
-    const table = ["| | measured | floor |", "|---|--:|--:|", ...rows].join("\n");
-    const where = `${setting}. Load ${machine.load}.`;
-    return [`### ${title}`, where, table, ...(curve === undefined ? [] : [plot(curve)])].join("\n\n");
-  });
+write("../docs/reference/performance.md", [sizingTable(), machineText]);
+write("figures.md", [machineText, ...results.map(sectionOf)]);
+
+function write(name: string, parts: readonly string[]): void {
+  const file = resolve(import.meta.dirname, name);
+  const document = readFileSync(file, "utf8");
+  if (!marks.test(document)) throw new Error(`${file} must have <!-- bench --> … <!-- /bench -->`);
+  writeFileSync(
+    file,
+    document.replace(marks, () => `<!-- bench -->\n\n${parts.join("\n\n")}\n\n<!-- /bench -->`),
+  );
 }
 
-/** RSS over the number of BundleDeployments, as bars. */
-function plot({ bundleDeployments = [], rssMb = [] }: Readonly<Record<string, readonly number[]>>): string {
-  const most = Math.max(...rssMb);
-  const lines = bundleDeployments.map((count, index) => {
-    const value = rssMb[index] ?? 0;
-    const bar = "█".repeat(Math.round((value / most) * barWidth));
-    return `${count.toLocaleString("en-US").padStart(7)}  ${bar} ${value.toFixed(0)} MB`;
+function sizingTable(): string {
+  const rows = sizingRows.map(({ figure, what, label }) => {
+    const measure = results.find((it) => it.name === figure)?.result.measures.find((it) => it.what === what);
+    if (measure === undefined) throw new Error(`${path} lacks "${what}" of the figure ${figure}. Add that figure to --only.`);
+    return `| ${label} | ${cellsOf(measure)[1]} |`;
   });
-  return `\`\`\`text\n${lines.join("\n")}\n\`\`\``;
+  return ["| what | measured |", "|---|--:|", ...rows].join("\n");
+}
+
+function sectionOf({ name, title, result }: Report["results"][number]): string {
+  const { setting, measures } = result;
+  const others = measures.filter(({ what }) => !sizingRows.some((it) => it.figure === name && it.what === what));
+  const rows = others.map(cellsOf).map((cells) => `| ${cells.slice(0, 3).join(" | ")} |`);
+  return [`## ${title}`, `${setting}.`, ["| | measured | floor |", "|---|--:|--:|", ...rows].join("\n")].join("\n\n");
 }

@@ -46,7 +46,6 @@ export const growth: Figure = {
           aim: atMost(steady, 1.5, "1.5: it does not grow with the fleet"),
         },
       ],
-      curve: { bundleDeployments: sizes, rssMb: rss, cpuMicros: micros },
     };
   },
 };
