@@ -140,16 +140,22 @@ describe("the page does not contradict itself:", () => {
     await play(sickAppSteps.slice(2, 3));
     const card = page.locator("#clusters li", { hasText: "tokyo" });
     await shows(card, "unwell");
-    const colourOf = (mark: string) =>
-      page
-        .locator(mark)
-        .first()
-        .evaluate((it) => getComputedStyle(it).color);
-    expect(await card.evaluate((it) => getComputedStyle(it).borderTopColor)).toBe(await colourOf(".mark.failure"));
-    const dot = await page
-      .getByRole("switch", { name: "tokyo" })
-      .evaluate((it) => getComputedStyle(it, "::before").backgroundColor);
-    expect(dot).not.toBe(await colourOf(".mark.success"));
+    // The page replaces its elements at each update, and one that was replaced has no colour. So all are read in one step.
+    const colours = await page.evaluate(() => {
+      const styleOf = (selector: string, text = "", part?: string) => {
+        const found = [...document.querySelectorAll(selector)].find((it) => it.textContent.includes(text));
+        return getComputedStyle(found!, part);
+      };
+      return {
+        card: styleOf("#clusters li", "tokyo").borderTopColor,
+        dot: styleOf("[role=switch]", "tokyo", "::before").backgroundColor,
+        failure: styleOf(".mark.failure").color,
+        success: styleOf(".mark.success").color,
+      };
+    });
+    expect(Object.values(colours)).not.toContain("");
+    expect(colours.card).toBe(colours.failure);
+    expect(colours.dot).not.toBe(colours.success);
   });
 });
 
