@@ -59,7 +59,7 @@ const clusterNotification: CustomResource = {
   singular: "clusternotification",
   isNamespaced: false,
   description:
-    "Defines which GitRepo events are sent to which destinations, for all namespaces. A Notification of the same name overrides it for the GitRepos that it selects.",
+    "Defines which GitRepo events are sent to which destinations, for all namespaces. A Notification overrides it for the GitRepos that it selects, if it has the same name or names it in spec.overrides.",
   spec: withFormerEvents(clusterNotificationSpecSchema),
   status,
   columns: notificationColumns,

@@ -1,13 +1,16 @@
-import { checkSource, type Finding } from "./check/check-source.ts";
+import { checkSource, type Finding, validOf } from "./check/check-source.ts";
 import { checkTenancy } from "./check/check-tenancy.ts";
 import { checkDoubts, checkTogether } from "./check/check-together.ts";
 import { formatFindings } from "./check/format-findings.ts";
 import { readSources, type Unreadable } from "./check/source.ts";
 import { command } from "./command.ts";
+import { mergedRulesOf } from "./check/field-origins.ts";
+import { originsJson, originsText, ruleTitle } from "./explain/rule-origins.ts";
 
 /**
  * `check FILE…`: validates Notifications without a cluster: schema, URLs, headers, templates and incomplete destinations. Prints
- * errors and suggestions in the format of `--output` (see `formatFindings`).
+ * errors and suggestions in the format of `--output` (see `formatFindings`). Without errors, it also shows where the fields of
+ * overridden destinations come from: in text on standard error, because scripts read one finding from each line of the output.
  * Exit codes: 0 no errors; 1 errors; 2 wrong usage or an unreadable file.
  */
 export const check = command("check", async ({ settings, operands, stdin, stdout, stderr, signal, misuse }) => {
@@ -23,7 +26,11 @@ export const check = command("check", async ({ settings, operands, stdin, stdout
   const placeOf = ({ file }: Finding) => order.get(file) ?? 0;
   findings.sort((one, other) => placeOf(one) - placeOf(other) || one.line - other.line || one.column - other.column);
   const reported = [...findings, ...unreadable.map(unreadableFile)];
-  stdout.write(formatFindings(reported, { output: settings.output, notifications: notifications.length, suggestions }));
+  const merged = findings.length > 0 ? [] : mergedRulesOf(notifications.flatMap((it) => validOf(it) ?? []));
+  if (settings.output === "text")
+    for (const { rule, traced } of merged) stderr.write(`${ruleTitle(rule)}\n${originsText(traced, "  ")}\n`);
+  const rules = merged.map((it) => originsJson(it));
+  stdout.write(formatFindings(reported, { output: settings.output, notifications: notifications.length, suggestions, rules }));
   const suggested = suggestions.length === 0 ? "" : `; suggestions: ${suggestions.length}`;
   stderr.write(`Notifications checked: ${notifications.length}; errors: ${findings.length}${suggested}\n`);
   if (unreadable.length > 0) return 2;

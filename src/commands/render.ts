@@ -1,10 +1,11 @@
 import { oneLine } from "../core/text/one-line.ts";
-import type { Settings } from "../settings/settings.ts";
+import { traceRule } from "../core/notification/resolving/trace-rule.ts";
+import { isMerged, originsJson, originsText } from "./explain/rule-origins.ts";
 import type { ShownRequest } from "./assumed-io.ts";
 import { codeOf, renderTrial } from "./render/render-trial.ts";
 import { shownRequest } from "./render/shown-request.ts";
 import { titleOf, type Trial } from "./render/trial.ts";
-import { withTrials } from "./render/with-trials.ts";
+import { type TrialCall, withTrials } from "./render/with-trials.ts";
 
 /**
  * `render FILE… --event E`: prints the HTTP requests that Notifications would send for a sample rollout, or for the rollout of
@@ -12,11 +13,11 @@ import { withTrials } from "./render/with-trials.ts";
  * Exit codes: 0 success; 1 a Notification is invalid or a request cannot be built; 2 wrong usage or an unreadable file.
  */
 export const render = withTrials("render", async (call) => {
-  const { trials, settings, stdout, say } = call;
+  const { trials, stdout, say } = call;
   let exitCode = 0;
   for (const trial of trials) {
     const { requests, silence, failure } = await renderTrial(trial, call);
-    for (const request of requests) stdout.write(shown(request, { trial, settings }));
+    for (const request of requests) stdout.write(shown(request, trial, call));
     if (silence !== "") say(`${titleOf(trial)} sends nothing: ${oneLine(silence)}`);
     if (failure === null) continue;
     say(`${titleOf(trial)}: ${oneLine(failure.reason)} [${codeOf(failure)}]`);
@@ -25,9 +26,13 @@ export const render = withTrials("render", async (call) => {
   return exitCode;
 });
 
-/** As a block of an `.http` file, or as one line of JSON. */
-function shown(request: ShownRequest, { trial, settings }: { trial: Trial; settings: Settings }): string {
-  if (settings.renderOutput === "text") return shownRequest(request, trial);
-  const { notification, destination, target } = trial.rule;
-  return `${JSON.stringify({ notification, destination, target, event: settings.event, request })}\n`;
+/** As a block of an `.http` file, or as one line of JSON. A destination that is written in several places shows them. */
+function shown(request: ShownRequest, trial: Trial, { settings, notifications }: TrialCall): string {
+  const { rule } = trial;
+  const traced = traceRule(rule, notifications);
+  const showsOrigins = isMerged({ rule, traced });
+  if (settings.renderOutput === "text") return shownRequest(request, trial, showsOrigins ? originsText(traced, "# ") : "");
+  const { notification, destination, target } = rule;
+  const origins = showsOrigins && originsJson({ rule, traced });
+  return `${JSON.stringify({ notification, destination, target, event: settings.event, request, ...origins })}\n`;
 }

@@ -41,6 +41,7 @@ import { takePush, touchGitRepos, touchRepository } from "./reconcile/wake-git-r
 import { orphanStreams } from "./active-rules/orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
 import type { WorkloadAnswer, WorkloadRead } from "./workloads/workload-reads.ts";
+import { keepLastLabels } from "./state/rule-for-deleted-git-repo.ts";
 
 /** The delay of the status after a Notification changed: short because its author is watching, but enough to batch changes. */
 const reportSoonMs = 500;
@@ -231,6 +232,7 @@ function takeGitRepo(state: CoreState, uid: string, now: number): void {
   if (isIdlePoll(state, before, after)) return;
   state.toJudge.add(uid);
   if (before === null && after !== null) arrive(state, after, now);
+  if (before !== null && after === null) keepLastLabels(state, before);
   recheckSiblings(state, before, after);
 }
 

@@ -16,6 +16,8 @@ import type { Source } from "./source.ts";
 import { unreadableCharacter, type YamlError, yamlErrors } from "./yaml-errors.ts";
 import { objectOf } from "../../core/fleet/raw-value.ts";
 import { lostValues } from "./lost-values.ts";
+import { familyNameOf, isClusterWide } from "../../core/notification/resolving/chains.ts";
+import { selectsAll } from "../../core/notification/resolving/match.ts";
 
 /** One line of what `check` prints. */
 export interface Finding extends Position {
@@ -105,7 +107,10 @@ function newNames({ object, place }: CheckedNotification): readonly Finding[] {
 function repeated({ parsed, place }: CheckedNotification, before: readonly CheckedNotification[]): readonly Finding[] {
   const name = nameOf(identityOf(parsed));
   if (identityOf(parsed).name === "" || !before.some((it) => nameOf(identityOf(it.parsed)) === name)) return [];
-  const message = `${name} is in this file twice; only the last one would be kept. Remove one of the two.`;
+  const own = parsed.kind === "valid" ? parsed.notification : null;
+  const mayOverride = own !== null && !isClusterWide(own) && !selectsAll(own);
+  const hint = mayOverride ? ` If both are overrides, rename one, and write "overrides: ${familyNameOf(own)}" in its spec.` : "";
+  const message = `${name} is in this file twice; only the last one would be kept. Remove one of the two.${hint}`;
   return [place({ code: "DuplicateName", path: ["metadata", "name"], message })];
 }
 

@@ -4,7 +4,9 @@ import type { Notification } from "../../core/notification/schema/notification.t
 import { keyOf } from "../../core/state/notification-set.ts";
 import { type CheckedNotification, type Finding, validOf } from "./check-source.ts";
 import { doubtsWithoutGrant } from "./doubts-without-grant.ts";
-import { anyGitRepo, unknownNamespace, withNamespace } from "./placed-anywhere.ts";
+import { anyGitRepo, sampleNamesOf, unknownNamespace, withNamespace } from "./placed-anywhere.ts";
+import { familyNameOf, isClusterWide, levelsAbove } from "../../core/notification/resolving/chains.ts";
+import { matcherWithoutLabels, type SelectedGitRepo } from "../../core/notification/resolving/match.ts";
 
 /**
  * Finds contexts that belong to others, and changes of final destinations. A context is an error if it names a namespace of the
@@ -12,7 +14,6 @@ import { anyGitRepo, unknownNamespace, withNamespace } from "./placed-anywhere.t
  */
 export function checkTenancy(checked: readonly CheckedNotification[]): { findings: Finding[]; suggestions: Finding[] } {
   const valid = checked.map(validOf).filter((it) => it !== null);
-  const upper = valid.filter((it) => it.identity.kind === "ClusterNotification");
   const named = new Set(valid.flatMap(namespacesOf));
   const [findings, suggestions]: [Finding[], Finding[]] = [[], []];
   const doubts = doubtsWithoutGrant(valid);
@@ -20,9 +21,9 @@ export function checkTenancy(checked: readonly CheckedNotification[]): { finding
     const notification = validOf(one);
     if (notification === null) continue;
     suggestions.push(...doubts.filter((it) => it.notification === notification.identity).map((it) => one.place(it.problem)));
-    const certain = problemsOf(notification, { upper, isWorkspace: (it) => named.has(it) });
+    const certain = problemsOf(notification, { valid, isWorkspace: (it) => named.has(it) });
     findings.push(...[...certain.values()].map(one.place));
-    for (const [key, problem] of problemsOf(notification, { upper, isWorkspace: () => true })) {
+    for (const [key, problem] of problemsOf(notification, { valid, isWorkspace: () => true })) {
       if (!certain.has(key))
         suggestions.push(one.place({ ...problem, message: `If that namespace is in use: ${problem.message}` }));
     }
@@ -33,16 +34,21 @@ export function checkTenancy(checked: readonly CheckedNotification[]): { finding
 /** Resolves the Notification for GitRepos that it could select. Returns one problem for each place, by its path. */
 function problemsOf(
   written: Notification,
-  { upper, isWorkspace }: { upper: readonly Notification[]; isWorkspace: (namespace: string) => boolean },
+  { valid, isWorkspace }: { valid: readonly Notification[]; isWorkspace: (namespace: string) => boolean },
 ): ReadonlyMap<string, Problem> {
   const notification = withNamespace(written, unknownNamespace);
   const { identity } = notification;
-  const levels = identity.kind === "ClusterNotification" ? [notification] : [...upper, notification];
-  const resolution = resolveRules(levels.map(withoutLabels), { isWorkspace });
-  const patterns = levels.filter((it) => it.identity.name === identity.name).flatMap((it) => it.spec.gitRepos?.names ?? []);
-  const names = [anyGitRepo.name, ...patterns.map((it) => it.replaceAll(/[*?]/g, "X"))];
+  const others = isClusterWide(written) ? [] : new Set([...valid.filter(isClusterWide), ...levelsAbove(written, valid)]);
+  const levels = [...[...others].map((it) => withNamespace(it, unknownNamespace)), notification];
+  const resolution = resolveRules(levels, { isWorkspace });
+  const problemsFor = (gitRepo: SelectedGitRepo) => {
+    const selecting = resolution.levels.in(gitRepo.namespace).filter((it) => matcherWithoutLabels(it)(gitRepo));
+    return resolution.rulesUnder(selecting, gitRepo).problems;
+  };
+  const family = levels.filter((it) => familyNameOf(it) === familyNameOf(notification));
+  const names = [anyGitRepo.name, ...family.flatMap(sampleNamesOf)];
   const found = namespacesOf(notification)
-    .flatMap((namespace) => names.flatMap((name) => resolution.rulesOf({ ...anyGitRepo, namespace, name }).problems))
+    .flatMap((namespace) => names.flatMap((name) => problemsFor({ ...anyGitRepo, namespace, name })))
     .filter((it) => keyOf(it.notification) === keyOf(identity))
     .map((it) => it.problem)
     .filter(
@@ -56,9 +62,4 @@ function namespacesOf({ identity, spec: { gitRepos = {} } }: Notification): read
   if (identity.kind === "Notification") return [identity.namespace];
   const patterns = "namespaces" in gitRepos ? (gitRepos.namespaces as readonly string[]) : [];
   return patterns.filter((it) => !/[*?]/.test(it));
-}
-
-function withoutLabels(notification: Notification): Notification {
-  const { selector: _selector, ...gitRepos } = notification.spec.gitRepos ?? {};
-  return { ...notification, spec: { ...notification.spec, gitRepos } };
 }

@@ -4,34 +4,36 @@ import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import { doubtsOf } from "../../core/notification/resolving/doubts.ts";
 import { type CheckedNotification, type Finding, validOf } from "./check-source.ts";
 import { tryTemplates } from "./try-templates.ts";
-import { anyGitRepo, unknownNamespace, withNamespace, withoutSelection } from "./placed-anywhere.ts";
+import { anyGitRepo, unknownNamespace, withNamespace, standingAlone } from "./placed-anywhere.ts";
 import { stagesInFiles, unknownStagesOf } from "../../core/notification/resolving/unknown-stages.ts";
+import { familyNameOf, isClusterWide, levelsAbove } from "../../core/notification/resolving/chains.ts";
+import { lostAuthOf } from "../../core/notification/resolving/lost-auth.ts";
+import { unknownDefault } from "../../core/notification/resolving/override-problems.ts";
+import { overrideConflicts } from "./override-conflicts.ts";
 
 /**
  * Finds the problems that depend on all files:
- * - a destination lacks a field, and no ClusterNotification of the same name provides it
+ * - a destination lacks a field, and no higher level provides it
  * - a template does not render for one of the destination's events
  *
- * A Notification is skipped if the ClusterNotification of the same name is invalid.
+ * A Notification is skipped if what it overrides is invalid, or is named in `overrides` and in no file.
  */
 export function checkTogether(checked: readonly CheckedNotification[]): readonly Finding[] {
-  const upper = checked.flatMap((it) => validOf(it) ?? []).filter((it) => it.identity.kind === "ClusterNotification");
-  const broken = new Set(
-    checked.flatMap(({ parsed }) =>
-      parsed.kind === "invalid" && parsed.identity.kind === "ClusterNotification" ? [parsed.identity.name] : [],
-    ),
-  );
+  const { valid, invalid } = sorted(checked);
+  const upper = valid.filter(isClusterWide);
+  const broken = new Set(invalid.filter((it) => it.kind === "ClusterNotification").map((it) => it.name));
   return checked.flatMap((one) => {
     const notification = validOf(one);
     if (notification === null) return [];
-    const isCluster = notification.identity.kind === "ClusterNotification";
-    if (!isCluster && broken.has(notification.identity.name)) return [];
-    const { problems } = resolveRules(isCluster ? [notification] : [...upper, notification]);
+    const isCluster = isClusterWide(notification);
+    if (!isCluster && broken.has(familyNameOf(notification))) return [];
+    if (unknownDefault(notification, { valid, invalid }).length > 0) return tryTemplates(notification, []).map(one.place);
+    const above = levelsAbove(notification, valid);
+    const { problems } = resolveRules(isCluster ? [notification] : [...new Set([...upper, ...above]), notification]);
     const ofNotification = problems.filter((it) => it.notification === notification.identity).map(({ problem }) => problem);
     // The Notification that has the targets need not be in any file.
     const isOfTargets = ({ path }: Problem) => path.at(-1) === "targetsFrom" || path.at(-1) === "match";
     const own = ofNotification.filter((it) => notification.spec.targetsFrom === undefined || !isOfTargets(it));
-    const above = isCluster ? null : (upper.find((it) => it.identity.name === notification.identity.name) ?? null);
     // Such an override has nothing to check above it, and the chart's ClusterNotification is in no file.
     const found = overridesOnlySettings(notification) ? own.filter((it) => it.path.join(".") !== "spec.destinations") : own;
     return [...found, ...ownConflicts(notification), ...tryTemplates(notification, above)].map((it) => one.place(it));
@@ -40,15 +42,32 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
 
 /** Finds likely mistakes, such as a name that a `when` waits for in vain. They are no errors. */
 export function checkDoubts(checked: readonly CheckedNotification[]): readonly Finding[] {
-  const valid = checked.flatMap((it) => validOf(it) ?? []);
-  const invalid = checked.flatMap(({ parsed }) => (parsed.kind === "invalid" ? parsed.identity : []));
+  const { valid, invalid } = sorted(checked);
+  const conflicts = overrideConflicts(valid);
   const stages = stagesInFiles(valid);
   return checked.flatMap((one) => {
     const notification = validOf(one);
     if (notification === null) return [];
     const doubts = doubtsOf(notification, { valid, invalid, isComplete: false });
-    return [...doubts, ...unknownStagesOf(notification, stages)].map(one.place);
+    const ofOverride = [
+      ...unknownDefault(notification, { valid, invalid }).map(asUnchecked),
+      ...lostAuthOf(notification, valid),
+      ...conflicts.filter((it) => it.notification === notification.identity).map((it) => it.problem),
+    ];
+    return [...doubts, ...ofOverride, ...unknownStagesOf(notification, stages)].map(one.place);
   });
+}
+
+/** The default may be in the cluster and in no file, as the chart's is. */
+function asUnchecked(problem: Problem): Problem {
+  return { ...problem, message: `What it inherits is not checked. In these files: ${problem.message}` };
+}
+
+function sorted(checked: readonly CheckedNotification[]) {
+  return {
+    valid: checked.flatMap((it) => validOf(it) ?? []),
+    invalid: checked.flatMap(({ parsed }) => (parsed.kind === "invalid" ? parsed.identity : [])),
+  };
 }
 
 /** True if the Notification has no destinations, but does more than select GitRepos. */
@@ -61,7 +80,7 @@ function overridesOnlySettings({ spec }: Notification): boolean {
  * different GitRepos, or be for different clusters.
  */
 function ownConflicts(notification: Notification): readonly Problem[] {
-  const anywhere = withoutSelection(withNamespace(notification, unknownNamespace));
+  const anywhere = standingAlone(withNamespace(notification, unknownNamespace));
   const namespace = notification.identity.namespace || unknownNamespace;
   const { problems } = resolveRules([anywhere]).rulesOf({ ...anyGitRepo, namespace });
   return problems.map((it) => it.problem).filter((it) => it.code === "ContextConflict");

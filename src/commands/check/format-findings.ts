@@ -1,6 +1,14 @@
 import type { checkOutputs } from "../../settings/subcommand-settings.ts";
 import type { Finding } from "./check-source.ts";
 
+interface Report {
+  readonly output: (typeof checkOutputs)[number];
+  readonly notifications: number;
+  readonly suggestions?: readonly Finding[];
+  /** The origins of fields. Only `json` has them, and only if there are some. */
+  readonly rules?: readonly object[];
+}
+
 /**
  * Formats all findings, with the errors before the `suggestions`:
  *
@@ -12,18 +20,19 @@ import type { Finding } from "./check-source.ts";
  */
 export function formatFindings(
   findings: readonly Finding[],
-  {
-    output,
-    notifications,
-    suggestions = [],
-  }: { output: (typeof checkOutputs)[number]; notifications: number; suggestions?: readonly Finding[] },
+  { output, notifications, suggestions = [], rules = [] }: Report,
 ): string {
   switch (output) {
     case "text":
       return [...findings, ...suggestions].map(textLine).join("");
     case "json":
       return `${JSON.stringify(
-        { notifications, findings: findings.map(jsonEntry), suggestions: suggestions.map(jsonEntry) },
+        {
+          notifications,
+          findings: findings.map(jsonEntry),
+          suggestions: suggestions.map(jsonEntry),
+          ...(rules.length > 0 && { rules }),
+        },
         null,
         2,
       )}\n`;

@@ -13,7 +13,12 @@ export function withNamespace(notification: Notification, namespace: string): No
   return { ...notification, identity: { ...identity, namespace: identity.namespace || namespace } };
 }
 
-export function withoutSelection(notification: Notification): Notification {
-  const { gitRepos: _gitRepos, ...spec } = notification.spec;
-  return { ...notification, spec };
+/** The Notification for all GitRepos, and without what it overrides. */
+export function standingAlone(notification: Notification): Notification {
+  return { ...notification, spec: { ...notification.spec, gitRepos: undefined, overrides: undefined } };
+}
+
+/** A name of a GitRepo for each pattern in `gitRepos.names`. */
+export function sampleNamesOf({ spec }: Notification): readonly string[] {
+  return (spec.gitRepos?.names ?? []).map((it) => it.replaceAll(/[*?]/g, "X"));
 }

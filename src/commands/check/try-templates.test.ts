@@ -17,7 +17,7 @@ function problemOf(body: string, events?: readonly string[], when?: string): str
     },
   });
   if (parsed.kind === "invalid") throw new Error(parsed.problems[0]?.message);
-  const [problem] = tryTemplates(parsed.notification, null);
+  const [problem] = tryTemplates(parsed.notification, []);
   return problem === undefined ? "" : `${problem.path.join(".")}: ${problem.message}`;
 }
 

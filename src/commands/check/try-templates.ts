@@ -20,10 +20,10 @@ import { placedDestinations } from "../../core/notification/schema/placed-destin
 
 /**
  * Finds bodies that do not render for one of their destination's events. A template may produce valid JSON for most events, but
- * not for a list with two entries. `above` is the ClusterNotification of the same name.
+ * not for a list with two entries. `above` are the levels that the Notification builds on.
  */
-export function tryTemplates({ spec }: Notification, above: Notification | null): readonly Problem[] {
-  const levels = { spec, above: above?.spec ?? null };
+export function tryTemplates({ spec }: Notification, above: readonly Notification[]): readonly Problem[] {
+  const levels = [...above.map((it) => it.spec), spec];
   return webhooksIn(spec).flatMap(({ destination, target, path, written }) => {
     const whole = wholeDestination(levels, { target, destination });
     if (whole === null || incompletenessOf(whole).length > 0) return [];

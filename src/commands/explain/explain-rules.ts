@@ -3,7 +3,7 @@ import { project } from "../../core/fleet/project.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { compileMatcher } from "../../core/notification/resolving/match.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
-import { readStages } from "../../core/notification/schema/read-stages.ts";
+import { readSelection, readStages } from "../../core/notification/schema/read-stages.ts";
 import { parseNotification } from "../../core/notification/schema/parse-notification.ts";
 import {
   knownPolicy,
@@ -12,8 +12,8 @@ import {
   repositoryPolicy,
 } from "../../core/notification/resolving/repository-policy.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
-import type { NotificationIdentity, Rule } from "../../core/notification/rule.ts";
-import { type TracedRule, traceRule } from "../../core/notification/resolving/trace-rule.ts";
+import { type NotificationIdentity, notificationsOf } from "../../core/notification/rule.ts";
+import { traceRule } from "../../core/notification/resolving/trace-rule.ts";
 import { doubtsWithoutGrant } from "../check/doubts-without-grant.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { listEach } from "../../kubernetes/list-each.ts";
@@ -21,11 +21,13 @@ import { fleetKinds } from "../../kubernetes/watch-fleet.ts";
 import { type GitRepoName, MissingGitRepoError } from "../missing-git-repo-error.ts";
 import { writtenNotifications } from "../written-notifications.ts";
 import type { StageSources } from "../../core/notification/resolving/stages.ts";
+import { isSameValue } from "../../core/fleet/same-record.ts";
+import type { ExplainedRule } from "./rule-origins.ts";
 
 /** The messages that Notifications send for a GitRepo, and why. */
 export interface ExplainedRules {
   readonly gitRepo: GitRepoRecord;
-  readonly rules: readonly { readonly rule: Rule; readonly traced: TracedRule }[];
+  readonly rules: readonly ExplainedRule[];
   /** Problems that make a Notification invalid, or prevent it from sending for this GitRepo. */
   readonly problems: readonly NotificationProblem[];
   /** Valid Notifications that are in scope but do not select the GitRepo. */
@@ -65,7 +67,9 @@ function resolved(
   const valid = parsed.flatMap((it) => (it.kind === "valid" ? [it.notification] : []));
   const invalid = parsed.flatMap((it) => (it.kind === "invalid" ? [it] : []));
   const identities = parsed.flatMap((it, index) =>
-    it.kind === "invalid" ? { ...it.identity, stages: readStages(written[index], it.identity) } : [],
+    it.kind === "invalid"
+      ? { ...it.identity, stages: readStages(written[index], it.identity), selection: readSelection(written[index], it.identity) }
+      : [],
   );
   const resolution = resolveRules(valid, { policy: knownPolicy(grants) }, identities);
   const { rules, problems } = resolution.rulesOf(gitRepo);
@@ -83,32 +87,19 @@ function resolved(
   return {
     gitRepo,
     rules: rules.map((rule) => {
-      const traced = traceRule(rule, levelsOf(rule, valid.filter(isSelecting)));
+      const traced = traceRule(rule, valid);
       const muting = invalid
-        .filter(({ identity }) => isOverride(identity, rule))
+        .filter(({ identity }) => rule.suspended && notificationsOf(rule).some((it) => isSameValue(it, identity)))
         .map((it) => ({ notification: it.identity, path: [] }));
       return { rule, traced: { ...traced, suspendedBy: [...traced.suspendedBy, ...muting] } };
     }),
     problems: [
       ...invalid.flatMap((it) => it.problems.map((problem) => ({ notification: it.identity, problem }))),
       ...resolution.problems,
-      ...problems,
+      ...problems.filter((it) => !it.isWarning),
     ],
     stageSources: resolution.stageSourcesOf(gitRepo),
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
     remarks: [...(lacksGrant ? [grantRemark] : []), ...doubts, ...ungranted.map((it) => it.problem.message)],
   };
-}
-
-/** True if the Notification, from the GitRepo's namespace, overrides the rule's ClusterNotification. */
-function isOverride({ kind, name }: NotificationIdentity, { notification, isFinal }: Rule): boolean {
-  return !isFinal && kind === "Notification" && notification.kind === "ClusterNotification" && notification.name === name;
-}
-
-/** The Notifications with the rule's name. An override has the same name as its ClusterNotification. */
-function levelsOf({ notification: { name } }: Rule, selecting: readonly Notification[]) {
-  const named = (kind: NotificationIdentity["kind"]) => {
-    return selecting.find(({ identity }) => identity.kind === kind && identity.name === name) ?? null;
-  };
-  return { upper: named("ClusterNotification"), lower: named("Notification") };
 }

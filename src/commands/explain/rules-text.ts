@@ -1,8 +1,7 @@
 import { sourceKindOf } from "../../core/fleet/helm-op.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { formatPath, formatProblem } from "../../core/notification/schema/problem.ts";
-import type { Origin, Rule } from "../../core/notification/rule.ts";
-import type { TracedField, TracedRule } from "../../core/notification/resolving/trace-rule.ts";
+import { type ExplainedRule, notInheritedLines, originLines, originsJson, ruleTitle } from "./rule-origins.ts";
 import { cut } from "../../core/text/cut.ts";
 import { oneLine } from "../../core/text/one-line.ts";
 import type { ExplainedRules } from "./explain-rules.ts";
@@ -36,36 +35,20 @@ export function rulesText({ gitRepo, rules, problems, notSelecting, remarks }: E
   ].join("\n");
 }
 
-function ruleText({ rule, traced }: { rule: Rule; traced: TracedRule }): string {
-  const { fields, notInherited, suspendedBy } = traced;
-  const rows = fields.flatMap(({ field, value, from }) => {
-    return from === null ? [] : [[formatPath(field), cut(shownValue(value), valueMax), shownOrigin(from)] as const];
-  });
-  const defaults = fields.filter((it) => it.from === null).map((it) => `${formatPath(it.field)} ${shownValue(it.value)}`);
-  const [nameWidth, valueWidth] = [0, 1].map((column) => Math.max(0, ...rows.map((row) => row[column]?.length ?? 0)));
-  const lost = Map.groupBy(notInherited, (it) => nameOf(it.from.notification));
-  return [
-    `${titleOf(rule)}\n`,
-    ...suspendedBy.map((it) => `  muted by ${shownOrigin(it)}\n`),
-    ...rows.map(([name, value, from]) => `  ${name.padEnd(nameWidth ?? 0)}  ${value.padEnd(valueWidth ?? 0)}  ${from}\n`),
-    ...(defaults.length === 0 ? [] : [`  by default: ${defaults.join("; ")}\n`]),
-    ...[...lost].map(([owner, its]) => `  not inherited from ${owner}: ${its.map((it) => formatPath(it.field)).join(", ")}\n`),
-  ].join("");
-}
-
-function titleOf({ notification, destination, target, config }: Rule): string {
-  return `${nameOf(notification)}, destination "${destination}" (${config.type})${target === "" ? "" : `, target "${target}"`}`;
+function ruleText({ rule, traced }: ExplainedRule): string {
+  const defaults = traced.fields.filter((it) => it.from === null).map((it) => `${formatPath(it.field)} ${shownValue(it.value)}`);
+  const lines = [
+    ...originLines(traced, (it) => [cut(shownValue(it.value), valueMax)]),
+    ...(defaults.length === 0 ? [] : [`by default: ${defaults.join("; ")}`]),
+    ...notInheritedLines(traced),
+  ];
+  return `${ruleTitle(rule, ` (${rule.config.type})`)}\n${lines.map((it) => `  ${it}\n`).join("")}`;
 }
 
 function shownValue(value: unknown): string {
   const isNames = Array.isArray(value) && value.every((it) => typeof it === "string");
   const text = typeof value === "string" ? value : isNames ? value.join(", ") : JSON.stringify(value);
   return oneLine(text);
-}
-
-function shownOrigin(from: Origin): string {
-  // An empty path means that the Notification mutes the rule because it is invalid.
-  return `${nameOf(from.notification)}${from.path.length === 0 ? ", which is invalid" : `: ${formatPath(from.path)}`}`;
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {
@@ -75,19 +58,9 @@ function section(title: string, lines: readonly string[]): readonly string[] {
 /** The rules as one JSON object. Paths are strings that follow the YAML structure. */
 export function rulesJson({ gitRepo, rules, problems, notSelecting, remarks }: ExplainedRules): string {
   const { namespace, name, suspended } = gitRepo;
-  const origin = (from: Origin | null) => (from === null ? null : { ...from.notification, path: formatPath(from.path) });
-  const field = (it: TracedField) => ({ field: formatPath(it.field), value: it.value, from: origin(it.from) });
   const json = {
     gitRepo: { namespace, name, suspended },
-    rules: rules.map(({ rule, traced }) => ({
-      notification: rule.notification,
-      destination: rule.destination,
-      type: rule.config.type,
-      target: rule.target,
-      suspendedBy: traced.suspendedBy.map(origin),
-      fields: traced.fields.map(field),
-      notInherited: traced.notInherited.map(field),
-    })),
+    rules: rules.map((it) => originsJson(it, { hasValues: true })),
     problems: problems.map(({ notification, problem: { code, path, message } }) => {
       return { notification, code, path: formatPath(path), message };
     }),

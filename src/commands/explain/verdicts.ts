@@ -1,6 +1,6 @@
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { timingDefaults } from "../../core/notification/resolving/defaults.ts";
-import type { Rule } from "../../core/notification/rule.ts";
+import { type Rule, authorOf } from "../../core/notification/rule.ts";
 import { judge, type Judgement } from "../../core/verdict/judge.ts";
 import type { Rollout } from "../../core/verdict/rollout.ts";
 import { liveJudgement, type Snapshot, storedOutcome } from "../live-rollout.ts";
@@ -22,7 +22,7 @@ export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly
     // A destination that has sent nothing about the commit may have stored nothing about it.
     const { rollout, judged, eachCluster } = worstOf(same.map((it) => liveJudgement(it, snapshot)));
     const outcomes = same.flatMap((it) => storedOutcome(it, rollout, cluster) ?? []);
-    const notifications = [...new Set(same.map((it) => nameOf(it.notification)))];
+    const notifications = [...new Set(same.map((it) => nameOf(authorOf(it))))];
     const hasRun = outcomes.length === 0 ? null : outcomes.some((it) => it === "ran" || it === "ill");
     return { rollout, judged, eachCluster, notifications, hasRun };
   });

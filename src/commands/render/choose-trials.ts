@@ -2,12 +2,13 @@ import { eventDocument } from "../../core/message/event-document.ts";
 import { nearest } from "../../core/text/suggest.ts";
 import type { Settings } from "../../settings/settings.ts";
 import type { Trial } from "./trial.ts";
+import { notificationsOf } from "../../core/notification/rule.ts";
 
 const appOf = ({ message }: Trial) => eventDocument(message).app.name;
 
 /** The flags that choose among the trials, each with the name that it is compared with. */
 const choices = [
-  { what: "Notification", setting: "notificationName", nameOf: (it: Trial) => it.rule.notification.name },
+  { what: "Notification", setting: "notificationName", nameOf: (it: Trial) => notificationsOf(it.rule).at(-1)?.name ?? "" },
   { what: "destination", setting: "destination", nameOf: (it: Trial) => it.rule.destination },
   { what: "app", setting: "triedApp", nameOf: appOf },
   { what: "stage", setting: "triedStage", nameOf: (it: Trial) => eventDocument(it.message).stage },

@@ -85,7 +85,7 @@ export async function liveTrials(
     );
   const installation = new Installation(await clusterUid(client, signal));
   for (const delivery of cluster.deliveries) installation.learnFrom(delivery);
-  return { trials, problems, remarks: [...remarks], clusterUid: installation.id };
+  return { trials, notifications: placed, problems, remarks: [...remarks], clusterUid: installation.id };
 }
 
 const shown: Readonly<Record<RolloutPhase, string>> = { ready: "deployed", deploying: "still deploying", failed: "failed" };

@@ -10,12 +10,14 @@ import type { Settings } from "../../settings/settings-table.ts";
 import { asGroup } from "./as-group.ts";
 import { onItsHost } from "../assumed-site.ts";
 import { streamKeyOf, type Trials } from "./trial.ts";
-import { withNamespace, withoutSelection } from "../check/placed-anywhere.ts";
+import { withNamespace } from "../check/placed-anywhere.ts";
 import { isWebhook } from "../../core/destination/kinds.ts";
 import { traitsOf } from "../../core/destination/traits.ts";
 import type { SiteSettings } from "../../core/destination/hosts/github-site.ts";
 import { type KnownStages, stagesInFiles, unknownStagesOf } from "../../core/notification/resolving/unknown-stages.ts";
 import { stagesIn } from "../../core/message/stage-data.ts";
+import { clusterEvents } from "../../core/notification/schema/destination-events.ts";
+import { sampleRules } from "../check/sample-rules.ts";
 
 type SampleSettings = Partial<Pick<Settings, "triedApp" | "triedAppNamespace" | "triedAppLabels" | "triedStage">>;
 
@@ -29,11 +31,12 @@ export function sampleTrials(
   event: EventType,
   settings: SiteSettings & SampleSettings = { gheHost: "", gitHubApiUrl: "" },
 ): Trials {
-  const selecting = notifications.map((it) => withoutSelection(withNamespace(it, defaultNamespace)));
-  const namespaces = new Set(selecting.map((it) => it.identity.namespace).filter((it) => it !== ""));
-  const resolution = resolveRules(selecting);
+  const placed = notifications.map((it) => withNamespace(it, defaultNamespace));
+  const namespaces = new Set(placed.map((it) => it.identity.namespace).filter((it) => it !== ""));
+  const resolution = resolveRules(placed);
   const resolved = (namespaces.size === 0 ? [defaultNamespace] : [...namespaces]).map((namespace) => {
-    const { rules, problems } = resolution.rulesOf(sampleGitRepo(namespace));
+    const { rules: ofGitRepo, problems } = sampleRules(resolution, sampleGitRepo(namespace));
+    const rules = clusterEvents.some((it) => it === event) ? resolution.clusterRulesOf(namespace) : ofGitRepo;
     const trials = rules.map((rule) => {
       const plain = onItsHost(messageOf({ event, namespace, rule }, settings), { settings, account: rule.account });
       const sample: Message = event === "GitRepoReady" && mayReadEndsFailure(rule) ? { ...plain, endsFailure: true } : plain;
@@ -43,7 +46,13 @@ export function sampleTrials(
     return { trials, problems };
   });
   const [trials, problems] = [resolved.flatMap((it) => it.trials), resolved.flatMap((it) => it.problems)];
-  return { trials, problems, remarks: stageRemarks(notifications, stagesInFiles(notifications)), clusterUid: "render" };
+  return {
+    trials,
+    notifications: placed,
+    problems,
+    remarks: stageRemarks(notifications, stagesInFiles(notifications)),
+    clusterUid: "render",
+  };
 }
 
 /** Warns of each filter that names a stage in vain. */

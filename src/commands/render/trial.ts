@@ -6,8 +6,8 @@ import type { Answer } from "../../core/notification/conditions/condition.ts";
 import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
 import type { Thread } from "../../core/message/webhook/webhook-thread.ts";
-import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
-import type { NotificationProblem } from "../../core/notification/schema/notification.ts";
+import { ruleTitle } from "../explain/rule-origins.ts";
+import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import { asksFor } from "../../core/message/asks-for.ts";
 
@@ -25,6 +25,8 @@ export interface Trial {
 
 export interface Trials {
   readonly trials: readonly Trial[];
+  /** The Notifications that the rules are made of, each with its namespace. */
+  readonly notifications: readonly Notification[];
   /** Conflicts between the Notifications. */
   readonly problems: readonly NotificationProblem[];
   /** Facts that could not be found out. */
@@ -86,7 +88,6 @@ function subjectOf(message: Message): string {
     .join(", ");
 }
 
-/** The name of a trial: its Notification, destination and target. */
-export function titleOf({ rule: { notification, destination, target } }: Pick<Trial, "rule">): string {
-  return `${nameOf(notification)}, destination "${destination}"${target === "" ? "" : `, target "${target}"`}`;
+export function titleOf({ rule }: Pick<Trial, "rule">): string {
+  return ruleTitle(rule);
 }

@@ -18,10 +18,13 @@ import { type Call, command } from "../command.ts";
 import type { EventType, Problem } from "../../core/notification/rule.ts";
 import { withBoardOf } from "../../core/message/links/board-link.ts";
 import { doubtsOf } from "../../core/notification/resolving/doubts.ts";
+import { lostAuthOf } from "../../core/notification/resolving/lost-auth.ts";
+import { unknownDefault } from "../../core/notification/resolving/override-problems.ts";
 
 export interface TrialCall extends Call {
   /** The rules that were asked for, each with the message that it would get. */
   readonly trials: readonly Trial[];
+  readonly notifications: Trials["notifications"];
   /** The Signalman instance that would send the messages. */
   readonly instance: Instance;
   /** The names of the Secrets that stand in the files. */
@@ -46,21 +49,37 @@ export function withTrials(subcommand: Subcommand, use: (call: TrialCall) => Pro
     if (typeof written === "number") return written;
     const notifications = written.notifications.map(validOf).filter((it) => it !== null);
     for (const { message, code } of doubtsAmong(notifications)) say(`${oneLine(message)} [${code}]`);
-    const { trials, problems, remarks, clusterUid } = await trialsOf(notifications, event, call);
-    for (const { problem } of problems) say(`${oneLine(problem.message)} [${problem.code}]`);
+    const made = await trialsOf(notifications, event, call);
+    const { trials, remarks, clusterUid } = made;
+    const problems = problemsOf(made);
+    for (const { message, code } of problems) say(`${oneLine(message)} [${code}]`);
     for (const remark of remarks) say(oneLine(remark));
     const chosen = chooseTrials(trials, settings);
     if (typeof chosen === "string") return misuse(oneLine(chosen));
     const instance = { name: settings.name, cluster: clusterUid, shard: "" };
     const asked = chosen.map((it) => unlessGate(linked(named(it, settings.name), settings.boardUrl)));
-    const exitCode = await use({ ...call, trials: asked, instance, secretsInFiles: written.secrets });
+    const exitCode = await use({
+      ...call,
+      trials: asked,
+      notifications: made.notifications,
+      instance,
+      secretsInFiles: written.secrets,
+    });
     return exitCode === 0 && problems.length > 0 ? 1 : exitCode;
   };
   return command(subcommand, perform, clusterProblem);
 }
 
 function doubtsAmong(valid: readonly Notification[]): readonly Problem[] {
-  return valid.flatMap((it) => doubtsOf(it, { valid, invalid: [], isComplete: false }));
+  return valid.flatMap((it) => [...doubtsOf(it, { valid, invalid: [], isComplete: false }), ...lostAuthOf(it, valid)]);
+}
+
+function problemsOf({ notifications: valid, problems }: Trials): readonly Problem[] {
+  const strays = valid.flatMap((it) => unknownDefault(it, { valid, invalid: [] }));
+  return [
+    ...strays.map((it) => ({ ...it, message: `An override needs the file of what it overrides. In these files: ${it.message}` })),
+    ...problems.filter((it) => !it.isWarning).map((it) => it.problem),
+  ];
 }
 
 /** The error if the flags do not fit the event, or each other; otherwise "". */

@@ -13,15 +13,15 @@ import { limits } from "../limits.ts";
 import { listNames, shortSha } from "../message/sentences/names.ts";
 import { cut } from "../text/cut.ts";
 import { parseNotification } from "../notification/schema/parse-notification.ts";
-import { readStages } from "../notification/schema/read-stages.ts";
+import { readSelection, readStages } from "../notification/schema/read-stages.ts";
 import type { Notification, NotificationProblem } from "../notification/schema/notification.ts";
 import { resolveRules } from "../notification/resolving/resolve.ts";
 import { attemptByAnnotation } from "../notification/resolving/final-destinations.ts";
 import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
-import { isMutedFor, type NotificationIdentity, type Rule } from "../notification/rule.ts";
+import { authorOf, isMutedFor, notificationsOf, type NotificationIdentity, type Rule } from "../notification/rule.ts";
 import { type KnownNotification, keyOf } from "../state/notification-set.ts";
 import { followAccounts } from "./git-accounts.ts";
-import { overriddenStreams, placeProblems, shownBy, warnGitRepos } from "./problem-owners.ts";
+import { byNotification, countedBy, overrideOf, placeProblems, shownBy, warnGitRepos } from "./problem-owners.ts";
 import { stageWarningsOf } from "./stage-warnings.ts";
 
 /** A Notification's status is written at most this often. */
@@ -44,7 +44,8 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   const valid = resolveAgain(state);
   followAccounts(state, { valid, changed: known.get(keyOf(identity))?.notification ?? null }, now);
   state.delivery.undecided.clear();
-  unpark(state.delivery, (stream) => isReportedBy(stream, identity), now);
+  const family = { ...identity, name: known.get(keyOf(identity))?.selection.overrides ?? identity.name };
+  unpark(state.delivery, (stream) => isReportedBy(stream, family) || isMadeOf(stream, identity), now);
 }
 
 /** Notes a namespace that has a Cluster or a GitRepo. Status contexts that name the namespace are then reserved for it. */
@@ -60,7 +61,9 @@ function resolveAgain(state: CoreState): readonly Notification[] {
   const { notifications, repositoryPolicy: policy, isOwnHost, ownSite, boardUrl, installation } = state;
   const all = [...notifications.known.values()];
   const valid = all.flatMap((it) => it.notification ?? []);
-  const invalid = all.filter((it) => it.notification === null).map(({ identity, stages }) => ({ ...identity, stages }));
+  const invalid = all
+    .filter((it) => it.notification === null)
+    .map(({ identity, stages, selection }) => ({ ...identity, stages, selection }));
   const isWorkspace = (namespace: string) => notifications.workspaces.has(namespace);
   notifications.resolution = resolveRules(valid, { policy, isOwnHost, ownSite, boardUrl, installation, isWorkspace }, invalid);
   notifications.contextOwners.clear();
@@ -78,12 +81,17 @@ function isReportedBy({ identity: { notification, gitRepoNamespace } }: StreamSt
   return keyOf(notification) === keyOf(by) || (isOverridden && notification.name === by.name);
 }
 
+/** True if the stream's last rule has this level, which may be deleted by now. */
+function isMadeOf({ rule }: StreamState, level: NotificationIdentity): boolean {
+  return rule !== null && notificationsOf(rule).some((it) => keyOf(it) === keyOf(level));
+}
+
 /** The rules of one GitRepo, suspended ones included. */
 export function rulesOf(state: CoreState, gitRepo: GitRepoRecord): readonly Rule[] {
   const own = state.notifications.resolution.rulesOf(gitRepo);
   const { rules, problems: lost } = withoutLostContexts(state, gitRepo, own.rules);
   const unmuted = gitRepo.suspended ? rules.filter((it) => !isMutedFor(it, gitRepo)) : [];
-  const attempts = unmuted.map((it) => attemptByAnnotation(it, gitRepo));
+  const attempts = unmuted.map((it) => attemptByAnnotation(it, gitRepo, overrideOf(state, it.notification, gitRepo)));
   const problems = [...own.problems, ...lost, ...attempts].filter((it) => hasEffect(state, gitRepo, it));
   noteConflicts(state, gitRepo.uid, placeProblems(state, gitRepo, problems));
   return rules;
@@ -106,11 +114,11 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   state.isReportDue = false;
   state.reportAtMs = now + reportMs;
   const ownStreams = [...state.delivery.streams.values()].filter((it) => it.orphanedFor !== "moved");
-  const streams = Map.groupBy(ownStreams, (it) => keyOf(shownBy(state, it)));
-  const overridden = overriddenStreams(state, ownStreams);
+  const shown = byNotification(ownStreams, shownBy);
+  const counted = byNotification(ownStreams, (it) => countedBy(state, it));
   const effects = warnGitRepos(state);
   for (const [key, known] of state.notifications.known) {
-    const report = reportOf(state, { known, streams: streams.get(key) ?? [], overridden: overridden.get(key) ?? [] });
+    const report = reportOf(state, { known, shown: shown.get(key) ?? [], counted: counted.get(key) ?? [] });
     const text = JSON.stringify(report);
     if (text === known.reported) continue;
     known.reported = text;
@@ -135,7 +143,7 @@ export function warnOfOtherWriters(state: CoreState, effects: readonly CoreEffec
   return effects.flatMap((effect) => {
     if (effect.kind !== "note" || effect.note.kind !== "delivered" || effect.note.otherWriter === undefined) return [];
     const { context, sha } = effect.note.otherWriter;
-    const known = state.notifications.known.get(keyOf(effect.note.rule.notification));
+    const known = state.notifications.known.get(keyOf(authorOf(effect.note.rule)));
     const stream = state.delivery.streams.get(effect.note.stream);
     if (known === undefined || stream === undefined) return [];
     const message =
@@ -151,15 +159,15 @@ export function warnOfOtherWriters(state: CoreState, effects: readonly CoreEffec
  */
 function lostBy({ delivery }: CoreState, note: Note): { notification: NotificationIdentity; message: string } | null {
   if (note.kind === "abandoned") {
-    const { notification, destination } = note.rule;
+    const { destination } = note.rule;
     const message = `Destination "${destination}" did not accept a message for ${limits.giveUpMs / 3_600_000} h, so the message was given up: ${note.reason}`;
-    return { notification, message };
+    return { notification: authorOf(note.rule), message };
   }
   const stream = note.kind === "fellOff" ? delivery.streams.get(note.stream) : undefined;
   if (stream === undefined) return null;
   const { notification, destination } = stream.identity;
   return {
-    notification,
+    notification: stream.rule === null ? notification : authorOf(stream.rule),
     message: `The queue of destination "${destination}" is full, so the oldest messages were given up`,
   };
 }
@@ -181,41 +189,43 @@ function put(known: Map<string, KnownNotification>, object: unknown): Notificati
     generation: isValid ? parsed.notification.generation : parsed.generation,
     notification: isValid ? parsed.notification : null,
     stages: readStages(object, identity) ?? known.get(key)?.stages,
+    selection: readSelection(object, identity),
     problems: isValid ? [] : parsed.problems,
     reported: known.get(key)?.reported ?? "",
   });
   return identity;
 }
 
-/**
- * Builds a Notification's status. The `overridden` streams are only counted, because their errors are shown on the
- * ClusterNotification (`shownBy`).
- */
+/** Builds a Notification's status. Of the `counted` streams, only the `shown` ones may give their errors (`shownBy`). */
 function reportOf(
   state: CoreState,
-  { known, streams, overridden }: { known: KnownNotification } & Record<"streams" | "overridden", readonly StreamState[]>,
+  { known, shown, counted }: { known: KnownNotification } & Record<"shown" | "counted", readonly StreamState[]>,
 ): NotificationReport {
   const isOurs = (it: { notification: NotificationIdentity }) => keyOf(it.notification) === keyOf(known.identity);
   const others = [...state.notifications.resolution.problems, ...[...state.notifications.conflicts.values()].flat()];
   // Several GitRepos or targets may have the very same problem.
-  const found = new Map(others.filter(isOurs).map(({ problem }) => [JSON.stringify(problem), problem])).values();
+  const found = [...new Map(others.filter(isOurs).map((it) => [JSON.stringify(it.problem), it])).values()];
   const warnings = [
+    ...found.filter((it) => it.isWarning).map((it) => it.problem),
     ...state.notifications.resolution.warnings.filter(isOurs).map((it) => it.problem),
     ...(known.notification === null ? [] : stageWarningsOf(state, known.notification)),
   ];
   const isFailing = (it: StreamState) => reportedFailureOf(state.delivery, it) !== "";
-  const failing = streams.filter(isFailing);
-  const counted = [...streams, ...overridden];
-  const news = [...state.delivery.undecided.values()].filter((it) => isOurs({ notification: shownBy(state, it) }));
+  const failing = shown.filter(isFailing);
+  const news = [...state.delivery.undecided.values()].filter((it) =>
+    shownBy(it).some((notification) => isOurs({ notification })),
+  );
   const [first] = failing;
   return {
     notification: known.identity,
     uid: known.uid,
     generation: known.generation,
-    problems: [...known.problems, ...found].slice(0, limits.problemsMax),
+    problems: [...known.problems, ...found.filter((it) => !it.isWarning).map((it) => it.problem)].slice(0, limits.problemsMax),
     ...(warnings.length > 0 && { warnings: warnings.slice(0, limits.problemsMax) }),
     isRefused: known.notification === null,
-    failing: failingOf(state, { failing, news }) ?? badReferences(state.references.problemsOf(isOurs)),
+    failing:
+      failingOf(state, { failing, news }) ??
+      badReferences(state.references.problemsOf((it) => isOurs({ notification: authorOf(it) }))),
     streams: { total: counted.length, pending: counted.filter(owesReport).length, failing: counted.filter(isFailing).length },
     lastSentMs: Math.max(0, ...counted.map((it) => it.lastSentMs)),
     lastError: first === undefined ? "" : reportedFailureOf(state.delivery, first),

@@ -33,7 +33,7 @@ import { groupsIn } from "../state/groups-in.ts";
 import { isGrouping, isOfGroup } from "../group/repository-group.ts";
 import { hasMoved } from "../shards/handover.ts";
 import { asksForPolling } from "../reports/events/polling-news.ts";
-import { isMutedFor, type Rule } from "../notification/rule.ts";
+import { authorOf, isMutedFor, type Rule } from "../notification/rule.ts";
 import { keyOf } from "../state/notification-set.ts";
 import { rulesOf } from "./notifications.ts";
 import { isRuleOf, ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
@@ -167,13 +167,15 @@ function wasDivided({ orphanedFor, rule: former }: StreamState, { rule, hasLostO
  * restart the target's own rule is unknown, and the unnamed target's rule takes its place.
  */
 function ruleOfLostTarget(state: CoreState, { identity, rule }: StreamState, gitRepos: readonly GitRepoRecord[]): Rule | null {
-  const spec = state.notifications.known.get(keyOf(identity.notification))?.notification?.spec;
-  if (spec === undefined || spec.suspend === true || hasTarget(state, identity) !== false) return null;
-  return rule ?? gitRepos.flatMap((it) => rulesOf(state, it)).find((it) => isRuleOf(it, { ...identity, target: "" })) ?? null;
+  if (hasTarget(state, identity, gitRepos) !== false) return null;
+  const unnamed = gitRepos.flatMap((it) => rulesOf(state, it)).find((it) => isRuleOf(it, { ...identity, target: "" }));
+  const known = unnamed ?? rule;
+  const spec = known && state.notifications.known.get(keyOf(authorOf(known)))?.notification?.spec;
+  return !spec || spec.suspend === true ? null : (rule ?? known);
 }
 
-function hasTarget({ notifications }: CoreState, { notification, gitRepoNamespace: namespace, target }: StreamIdentity) {
-  return target === "" || notifications.resolution.hasTarget(notification, { namespace, target });
+function hasTarget({ notifications }: CoreState, identity: StreamIdentity, gitRepos: readonly GitRepoRecord[]) {
+  return identity.target === "" || notifications.resolution.levels.hasTarget(identity, gitRepos);
 }
 
 /** The known git history of the repository that the stream last reported on. */
@@ -196,7 +198,7 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
     const rule = (view === null ? written : withStageHistories(state, withAppNames(state, view), written)).find(isStreamRule);
     return rule === undefined ? [] : [{ rule, gitRepo }];
   });
-  if (attached.length === 0) return isInvalid(state, identity) ? "muted" : "unreported";
+  if (attached.length === 0) return isInvalid(state, identity, gitRepos) ? "muted" : "unreported";
   if (!attached.every(({ rule, gitRepo }) => isMutedFor(rule, gitRepo))) return null;
   return attached.every(({ rule, gitRepo }) => gitRepo.suspended && !rule.isFinal) ? "suspended" : "muted";
 }
@@ -232,9 +234,8 @@ function asksAbout(rule: Rule, subject: string): boolean {
 }
 
 /** An invalid Notification will probably be fixed soon, so its streams are kept until then. */
-function isInvalid(state: CoreState, identity: StreamIdentity): boolean {
+function isInvalid(state: CoreState, identity: StreamIdentity, gitRepos: readonly GitRepoRecord[]): boolean {
   return (
-    state.notifications.known.get(keyOf(identity.notification))?.notification === null ||
-    hasTarget(state, identity) === "unreadable"
+    state.notifications.resolution.levels.hasInvalid(identity, gitRepos) || hasTarget(state, identity, gitRepos) === "unreadable"
   );
 }

@@ -1,11 +1,10 @@
 import type { StreamState } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { nameOf } from "../notification/resolving/context-conflicts.ts";
-import { finalNamesOf } from "../notification/resolving/final-destinations.ts";
-import { compileMatcher } from "../notification/resolving/match.ts";
-import { destinationsIn } from "../notification/resolving/target-set.ts";
+import { familiesOf, winningChain } from "../notification/resolving/chains.ts";
+import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
-import type { NotificationIdentity } from "../notification/rule.ts";
+import { type NotificationIdentity, type Rule, authorOf } from "../notification/rule.ts";
 import type { NotificationProblem } from "../notification/schema/notification.ts";
 import type { CoreEffect } from "../state/core-effect.ts";
 import type { CoreState } from "../state/core-state.ts";
@@ -13,8 +12,8 @@ import { keyOf } from "../state/notification-set.ts";
 
 /**
  * Chooses the object that shows each problem of a GitRepo's rules. A ClusterNotification is shared by all namespaces, and a
- * tenant may not be able to read it. So a tenant's problem is shown on the tenant's Notification of the same name. Without such a
- * Notification, the problem becomes a Warning event of the GitRepo: once for each commit, because events expire.
+ * tenant may not be able to read it. So a tenant's problem is shown on the tenant's override. Without an
+ * override, the problem becomes a Warning event of the GitRepo: once for each commit, because events expire.
  */
 export function placeProblems(
   state: CoreState,
@@ -25,7 +24,7 @@ export function placeProblems(
   const { uid, namespace, name, commit } = gitRepo;
   if (isPlatformNamespace(namespace)) return problems;
   const isUnshown = ({ notification }: NotificationProblem) =>
-    notification.kind === "ClusterNotification" && !known.has(keyOf(overrideOf(notification, namespace)));
+    notification.kind === "ClusterNotification" && !known.has(keyOf(overrideOf(state, notification, gitRepo)));
   const unshown = problems.filter(isUnshown).map(({ notification, problem }) => {
     const message = `${nameOf(notification)}: ${problem.message} [${problem.code}]`;
     return { notification, gitRepo: { namespace, name }, uid, code: "NotReported", message } as const;
@@ -36,7 +35,9 @@ export function placeProblems(
     warnings.set(uid, { text, due: unshown });
     state.isReportDue = true;
   }
-  return problems.filter((it) => !isUnshown(it)).map((it) => ({ ...it, notification: overrideOf(it.notification, namespace) }));
+  return problems
+    .filter((it) => !isUnshown(it))
+    .map((it) => ({ ...it, notification: overrideOf(state, it.notification, gitRepo) }));
 }
 
 /** Takes the warnings that `placeProblems` has left for GitRepos. */
@@ -48,52 +49,59 @@ export function warnGitRepos({ notifications, inventory }: CoreState): CoreEffec
   });
 }
 
+/** The lowest override of a ClusterNotification for the GitRepo, or else the namespace's Notification of the same name. */
+export function overrideOf(state: CoreState, notification: NotificationIdentity, gitRepo: GitRepoRecord): NotificationIdentity {
+  const { kind, name } = notification;
+  if (kind === "Notification") return notification;
+  const family = familiesOf(state.notifications.resolution.levels.selecting(gitRepo)).find((it) => it.name === name);
+  const lowest = family && winningChain(family).at(-1)?.identity;
+  return lowest?.kind === "Notification" ? lowest : { kind: "Notification", namespace: gitRepo.namespace, name };
+}
+
+type Shown = Pick<StreamState, "identity" | "rule" | "conditionError">;
+
 /**
- * The Notification whose status shows a stream. That is the tenant's override if it has changed the request (`inheritsNoSecret`),
- * or if its `when` has failed. Other failures are shown on the ClusterNotification, because their text can quote the platform's
- * receiver.
+ * The Notifications whose statuses show a stream's errors. These are the one that has the destination, and the override that has
+ * written what failed. But a tenant and the platform never both see an error: the tenant sees it if it has made the request its
+ * own (`inheritsNoSecret`), or if its `when` has failed. The text of any other can quote the platform's receiver.
  */
-export function shownBy(
-  state: CoreState,
-  { identity, rule, conditionError }: Pick<StreamState, "identity" | "conditionError"> & Partial<Pick<StreamState, "rule">>,
-): NotificationIdentity {
-  const isTenants = rule?.inheritsNoSecret === true || (conditionError !== "" && hasWhenOfTenant(state, identity));
-  return isTenants ? overrideOf(identity.notification, identity.gitRepoNamespace) : identity.notification;
+export function shownBy({ identity, rule, conditionError }: Shown): readonly NotificationIdentity[] {
+  if (rule?.levels === undefined) return [identity.notification];
+  const author = authorOf(rule);
+  const overrides = rule.levels.filter((it) => it.notification.kind === "Notification" && it.notification !== author);
+  const filtering = overrides.findLast((it) => conditionError !== "" && it.written?.when !== undefined);
+  const changing = filtering ?? overrides.findLast((it) => it.written !== undefined);
+  if (changing === undefined) return [author];
+  if (author.kind === "Notification" || isPlatformNamespace(identity.gitRepoNamespace)) return [author, changing.notification];
+  return [rule.inheritsNoSecret === true || filtering !== undefined ? changing.notification : author];
 }
 
-/** The streams that a ClusterNotification shows, by the key of the Notification that overrides it for their GitRepo. */
-export function overriddenStreams(
-  state: CoreState,
+/** The Notifications whose statuses count a stream: those that show its errors, and each override that applies to it. */
+export function countedBy(state: CoreState, stream: StreamState): readonly NotificationIdentity[] {
+  const levels = ruleInForce(state, stream)?.levels ?? [];
+  return [...shownBy(stream), ...levels.map((it) => it.notification).filter((it) => it.kind === "Notification")];
+}
+
+/** An orphan keeps the rule that it had before it was muted, so its rule is looked up. */
+function ruleInForce(
+  { inventory, notifications }: CoreState,
+  { orphanedFor, gitRepoUid, identity, rule }: StreamState,
+): Rule | null {
+  const view = orphanedFor === "" ? null : inventory.view(gitRepoUid);
+  return (view && notifications.resolution.rulesOf(view.gitRepo).rules.find((it) => isRuleOf(it, identity))) ?? rule;
+}
+
+/** Groups streams by the keys of their Notifications. */
+export function byNotification(
   streams: readonly StreamState[],
+  notificationsOf: (stream: StreamState) => readonly NotificationIdentity[],
 ): ReadonlyMap<string, readonly StreamState[]> {
-  const inherited = streams.filter((it) => it.rule?.isFinal !== true && shownBy(state, it).kind === "ClusterNotification");
-  const byOverride = Map.groupBy(inherited, ({ identity }) =>
-    keyOf(overrideOf(identity.notification, identity.gitRepoNamespace)),
-  );
-  return new Map(
-    [...byOverride].flatMap(([key, candidates]) => {
-      const override = state.notifications.known.get(key)?.notification ?? null;
-      if (override === null) return [];
-      const selects = compileMatcher(override);
-      // The stream of a cluster or of a group has no GitRepo to select.
-      const isSelected = ({ gitRepoUid }: StreamState) => {
-        const view = state.inventory.view(gitRepoUid);
-        return view === null || selects(view.gitRepo);
-      };
-      return [[key, candidates.filter(isSelected)] as const];
-    }),
-  );
-}
-
-function hasWhenOfTenant({ notifications: { known } }: CoreState, identity: StreamState["identity"]): boolean {
-  const { notification, gitRepoNamespace: namespace, destination, target } = identity;
-  const specOf = (it: NotificationIdentity) => known.get(keyOf(it))?.notification?.spec ?? null;
-  if (isPlatformNamespace(namespace) || finalNamesOf(specOf(notification)).has(destination)) return false;
-  return destinationsIn(specOf(overrideOf(notification, namespace)), target).some(
-    (it) => it.name === destination && it.when !== undefined,
-  );
-}
-
-function overrideOf({ name }: NotificationIdentity, namespace: string): NotificationIdentity {
-  return { kind: "Notification", namespace, name };
+  const groups = new Map<string, StreamState[]>();
+  for (const stream of streams)
+    for (const key of new Set(notificationsOf(stream).map(keyOf))) {
+      const group = groups.get(key) ?? [];
+      group.push(stream);
+      groups.set(key, group);
+    }
+  return groups;
 }

@@ -8,6 +8,7 @@ import type { Notification } from "../notification/schema/notification.ts";
 import { withAppNames } from "../state/app-names.ts";
 import { type CoreState, stagingOf } from "../state/core-state.ts";
 import type { Stage } from "../verdict/stage.ts";
+import { familyNameOf } from "../notification/resolving/chains.ts";
 
 /** Compares a Notification's filters with the stages of the GitRepos that it reports. Costs O(their bundles) if it names a stage. */
 export function stageWarningsOf(state: CoreState, own: Notification): readonly Problem[] {
@@ -25,14 +26,12 @@ export function stageWarningsOf(state: CoreState, own: Notification): readonly P
   });
 }
 
-function stagesReportedBy(
-  state: CoreState,
-  { identity }: Notification,
-): readonly { namespace: string; stages: readonly Stage[] }[] {
+function stagesReportedBy(state: CoreState, own: Notification): readonly { namespace: string; stages: readonly Stage[] }[] {
+  const { identity } = own;
   return [...state.inventory.gitRepos()].flatMap((gitRepo) => {
     const { namespace, uid } = gitRepo;
     if (identity.kind === "Notification" && identity.namespace !== namespace) return [];
-    const rule = state.notifications.resolution.rulesOf(gitRepo).rules.find((it) => it.notification.name === identity.name);
+    const rule = state.notifications.resolution.rulesOf(gitRepo).rules.find((it) => it.notification.name === familyNameOf(own));
     const seen = rule && state.inventory.view(uid);
     if (rule === undefined || !seen) return [];
     const view = withAppNames(state, seen);

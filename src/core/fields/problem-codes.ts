@@ -6,6 +6,7 @@ import type { TemplateProblemCode } from "../template/template-problem.ts";
  */
 export const problemCodes = {
   AmbiguousYaml: "A value without quotes that kubectl reads as true or false, as a tag, or as a comment",
+  AuthNotInherited: "An override changes the request so that it does not inherit auth, and has none of its own",
   ConditionPattern: "A pattern in when is not a quoted string, or is too large",
   ConditionSyntax: "The when expression is not valid CEL",
   ConditionTooDeep: "The when expression nests one macro (exists, all, map, filter) in another",
@@ -32,6 +33,8 @@ export const problemCodes = {
   InvalidYaml: "A file is not YAML",
   MissingField: "A required field is missing",
   NotAnObject: "The input is not a Kubernetes object of the expected kind",
+  NothingToOverride: "spec.overrides names no valid ClusterNotification or Notification",
+  OverrideConflict: "Two overrides on one level select the same GitRepo; only one of them applies",
   RenamedField: "A field has a new name; the former name still works",
   RepositoryNotAllowed: "The namespace of a GitRepo may not report to its repository",
   ReservedHeader: "A header is set by Signalman or by HTTP itself",

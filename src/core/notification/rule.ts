@@ -59,12 +59,27 @@ export interface TargetSet {
   readonly written?: TargetSet;
 }
 
+/** One of the Notifications that a rule is made of. */
+export interface RuleLevel {
+  readonly notification: NotificationIdentity;
+  /** What it writes for the rule's destination in the rule's target; absent if nothing. Of a ClusterNotification, only the name. */
+  readonly written?:
+    | { readonly name: string; readonly when?: string | undefined; readonly webhook?: object | undefined }
+    | undefined;
+}
+
 /**
  * One destination of one Notification for one target, with all defaults and levels applied. Code after `core/notification` reads
  * only rules, never a Notification.
  */
 export interface Rule {
+  /**
+   * Names the rule's streams and comments. It has the default's name, so that overrides can come and go. For a destination that
+   * an override adds, no object may have this identity: `authorOf` gives the one to show to people.
+   */
   readonly notification: NotificationIdentity;
+  /** Set if an override applies. The highest level comes first. */
+  readonly levels?: readonly RuleLevel[];
   readonly generation: number;
   readonly creationMs: number;
   /** `spec.destinations[].name`. */
@@ -105,6 +120,16 @@ export interface Rule {
   readonly boardUrl?: string;
   /** `SIGNALMAN_NAME`; absent if there is none. */
   readonly installation?: string;
+}
+
+/** The Notifications that a rule is made of, the highest level first. */
+export function notificationsOf({ notification, levels }: Rule): readonly NotificationIdentity[] {
+  return levels?.map((it) => it.notification) ?? [notification];
+}
+
+/** The highest Notification that has the rule's destination. */
+export function authorOf({ notification, levels }: Rule): NotificationIdentity {
+  return levels?.find((it) => it.written !== undefined)?.notification ?? notification;
 }
 
 /** True if the rule sends nothing about the GitRepo: it is suspended, or the GitRepo's annotation mutes it. */

@@ -5,7 +5,7 @@ import { project } from "../fleet/project.ts";
 import type { BundleDeploymentRecord, FleetKind } from "../fleet/record.ts";
 import { targetSetOf } from "../notification/resolving/target-set.ts";
 
-const set = targetSetOf(
+const set = targetSetOf([
   {
     destinations: [],
     targets: [
@@ -13,8 +13,7 @@ const set = targetSetOf(
       { name: "one", match: { clusterName: "c1" } },
     ],
   },
-  null,
-);
+]);
 
 class Fleet {
   readonly inventory = new Inventory();

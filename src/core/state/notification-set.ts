@@ -1,4 +1,4 @@
-import type { Notification } from "../notification/schema/notification.ts";
+import type { Notification, NotificationProblem, Selection } from "../notification/schema/notification.ts";
 import type { ContextOwners } from "../notification/resolving/context-owner.ts";
 import { type Resolution, resolveRules } from "../notification/resolving/resolve.ts";
 import type { NotificationIdentity, Problem } from "../notification/rule.ts";
@@ -15,6 +15,7 @@ export interface KnownNotification {
    * last valid ones are kept.
    */
   readonly stages: Notification | undefined;
+  readonly selection: Selection;
   readonly problems: readonly Problem[];
   /** The last report, as JSON; "" before the first. */
   reported: string;
@@ -27,10 +28,12 @@ export interface NotificationSet {
   resolution: Resolution;
   /** The namespaces in which this process has ever seen a Cluster or a GitRepo. Their status contexts stay reserved. */
   readonly workspaces: Set<string>;
+  /** The last labels of the GitRepos that this process saw deleted, by `namespace/name`. They select the last messages' rules. */
+  readonly lastLabels: Map<string, Readonly<Record<string, string>>>;
   /** A cache by repository key. An entry is dropped when one of its GitRepos, or any Notification, changes. */
   readonly contextOwners: Map<string, ContextOwners>;
   /** The conflicts that GitRepos' rules have with each other, by GitRepo uid. */
-  readonly conflicts: Map<string, readonly { notification: NotificationIdentity; problem: Problem }[]>;
+  readonly conflicts: Map<string, readonly NotificationProblem[]>;
   /**
    * The problems that no Notification shows, by GitRepo uid. `text` identifies the problems that were found last, and `due` has
    * the warnings that are not yet Kubernetes events.
@@ -43,6 +46,7 @@ export function newNotificationSet(): NotificationSet {
     known: new Map(),
     resolution: resolveRules([]),
     workspaces: new Set(),
+    lastLabels: new Map(),
     contextOwners: new Map(),
     conflicts: new Map(),
     warnings: new Map(),

@@ -3,7 +3,7 @@ import { notification, workspace } from "../../../bench/rollout-objects.ts";
 import { newCoreState } from "./core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
-import { ruleForDeletedGitRepo, ruleWithoutLabels } from "./rule-for-deleted-git-repo.ts";
+import { ruleForDeletedGitRepo } from "./rule-for-deleted-git-repo.ts";
 import { type CoreInput, step } from "../step.ts";
 import { changeStream } from "../delivery/stream/change.ts";
 
@@ -22,7 +22,7 @@ test("a deleted GitRepo's final message uses the current Notification, and waits
   const identity = { notification: rule.notification, destination: "hook", gitRepoNamespace: workspace, gitRepoName: "shop" };
   const stream = openStream(state.delivery, { ...identity, target: "", subject: "" });
   changeStream(stream, { repo: "https://github.com/acme/shop.git" });
-  changeStream(stream, { rule: ruleWithoutLabels(state, { ...stream.identity, repo: stream.repo }) });
+  changeStream(stream, { rule });
   const last = () => {
     const { config, suspended } = ruleForDeletedGitRepo(state, stream) ?? {};
     return [config?.type === "webhook" ? config.url : config?.type, suspended];
@@ -44,6 +44,6 @@ test("the final message is sent after a restart even if the Notification selects
   if (rule === undefined) throw new Error("no rule");
   const identity = { notification: rule.notification, destination: "hook", gitRepoNamespace: workspace, gitRepoName: "shop" };
   const stream = openStream(state.delivery, { ...identity, target: "", subject: "" });
-  expect(ruleWithoutLabels(state, { ...stream.identity, repo: stream.repo })).toBeNull();
+  expect(stream.rule).toBeNull();
   expect(ruleForDeletedGitRepo(state, stream)).toMatchObject({ destination: "hook", suspended: false });
 });

@@ -6,6 +6,10 @@ import type { Rule } from "../notification/rule.ts";
 import { keyOf } from "./notification-set.ts";
 import { isHistory } from "../notification/resolving/context-conflicts.ts";
 import { withStageTargets } from "./staging.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import { forgetOldest } from "../git/forget-oldest.ts";
+import { limits } from "../limits.ts";
+import { familyNameOf } from "../notification/resolving/chains.ts";
 
 /**
  * The rule for a stream's last messages after its GitRepo was deleted; null if none is known. Prefers the Notification's current
@@ -13,37 +17,41 @@ import { withStageTargets } from "./staging.ts";
  * suspended or gone.
  */
 export function ruleForDeletedGitRepo(state: CoreState, { rule, identity, repo }: StreamState): Rule | null {
-  // A deleted GitRepo cannot be matched against selectors, so look among all rules of its namespace.
-  const current = ruleAmong(state.notifications.resolution.clusterRulesOf(identity.gitRepoNamespace), identity);
-  const last =
-    ruleWithoutLabels(state, { ...identity, repo }) ?? rule ?? (isSelectedByLabels(state, identity) ? current : null) ?? null;
+  const current = currentRule(state, { ...identity, repo });
+  const last = current ?? rule;
   if (last === null) return null;
   const { subject, gitRepoNamespace: namespace } = identity;
   if (isFollowed(subject) && !(asksToFollow(last, subject) && state.repositoryPolicy({ namespace, repo }))) return null;
-  const suspended = current?.suspended ?? true;
+  const inNamespace = current ?? ruleAmong(state.notifications.resolution.clusterRulesOf(namespace), identity);
+  const suspended = inNamespace?.suspended ?? true;
   return last.suspended === suspended ? last : { ...last, suspended };
 }
 
-/** True if the Notification selects by label and otherwise matches the GitRepo. The stream proves that the labels matched. */
-function isSelectedByLabels({ notifications }: CoreState, identity: StreamIdentity): boolean {
-  const known = notifications.known.get(keyOf(identity.notification))?.notification ?? null;
-  return known !== null && selectsWithLabels(known, { namespace: identity.gitRepoNamespace, name: identity.gitRepoName });
+/** Keeps the labels of a GitRepo that was just deleted. */
+export function keepLastLabels({ notifications: { lastLabels } }: CoreState, { namespace, name, labels }: GitRepoRecord): void {
+  lastLabels.set(`${namespace}/${name}`, labels);
+  forgetOldest(lastLabels, limits.gitReposKnownMax);
 }
 
 /**
- * Finds a stream's rule as if its GitRepo had no labels, because a deleted GitRepo's labels are unknown after a restart. So this
- * lookup misses rules that select by label.
+ * The rule that the GitRepo would have now. After a restart its labels are unknown. The stream then proves that they matched the
+ * Notification that has its destination, unless several could be that one.
  */
-export function ruleWithoutLabels(state: CoreState, identity: StreamIdentity & { repo: string }): Rule | null {
-  const gitRepo = {
-    namespace: identity.gitRepoNamespace,
-    name: identity.gitRepoName,
-    labels: {},
-    repo: identity.repo,
-    branch: "",
-    revision: "",
-  };
-  return ruleAmong(state.notifications.resolution.rulesOf(gitRepo).rules, identity) ?? null;
+function currentRule({ notifications }: CoreState, identity: StreamIdentity & { repo: string }): Rule | undefined {
+  const { resolution, lastLabels } = notifications;
+  const { gitRepoNamespace: namespace, gitRepoName: name, repo, notification } = identity;
+  const labels = lastLabels.get(`${namespace}/${name}`);
+  const gitRepo = { namespace, name, labels: labels ?? {}, repo, branch: "", revision: "" };
+  const found = ruleAmong(resolution.rulesOf(gitRepo).rules, identity);
+  if (labels !== undefined) return found;
+  const byLabels = resolution.levels
+    .in(namespace)
+    .filter((it) => familyNameOf(it) === notification.name && selectsWithLabels(it, gitRepo));
+  const own = byLabels.filter((it) => keyOf(it.identity) === keyOf(notification));
+  const proven = found === undefined && byLabels.length === 1 ? byLabels : own;
+  if (proven.length === 0) return found;
+  const selecting = new Set([...proven, ...resolution.levels.selecting(gitRepo)]);
+  return ruleAmong(resolution.rulesUnder([...selecting], gitRepo).rules, identity);
 }
 
 /** The history of a stage that clusters gave has no written rule of its own. */

@@ -20,8 +20,8 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Defines which GitRepo events are sent to which destinations, for all namespaces. A Notification of the same name
-            overrides it for the GitRepos that it selects.
+          description: Defines which GitRepo events are sent to which destinations, for all namespaces. A Notification overrides it for the
+            GitRepos that it selects, if it has the same name or names it in spec.overrides.
           required:
             - spec
           properties:

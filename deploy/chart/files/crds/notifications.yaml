@@ -33,6 +33,13 @@ spec:
             spec:
               type: object
               properties:
+                overrides:
+                  description: "The name of the ClusterNotification, or of a Notification of this namespace, that this one overrides for the
+                    GitRepos that it selects. Default: the ClusterNotification of the same name."
+                  type: string
+                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                  minLength: 1
+                  maxLength: 253
                 suspend:
                   description: true mutes the whole Notification. Default false.
                   type: boolean
@@ -240,8 +247,7 @@ spec:
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                                   maxLength: 63
                 destinations:
-                  description: "The destinations that receive messages: 1 to 20. Optional if a target or the ClusterNotification of the same name
-                    has some."
+                  description: "The destinations that receive messages: 1 to 20. Optional in an override, or if a target has some."
                   type: array
                   minItems: 1
                   maxItems: 20

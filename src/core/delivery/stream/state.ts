@@ -58,7 +58,7 @@ export interface DeliveryState {
    * The first `when` error of core/reports/events per destination and namespace, since the last change of a Notification. It is
    * kept here because the event may have no stream, and may never be evaluated again.
    */
-  readonly undecided: Map<string, { readonly identity: StreamIdentity; readonly conditionError: string }>;
+  readonly undecided: Map<string, Pick<StreamState, "identity" | "rule" | "conditionError">>;
   /** True during shutdown: acknowledgements are then written without delay. */
   isEnding: boolean;
 }

@@ -4,7 +4,7 @@ import type { CommitPlace } from "../../destination/kind.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";
 import { contextKey } from "../../destination/status-context.ts";
-import type { NotificationIdentity, Origin, Rule, TargetSet } from "../rule.ts";
+import { type NotificationIdentity, type Origin, type Rule, type TargetSet, authorOf } from "../rule.ts";
 import { type IsOwnHost, siteOf } from "../../destination/account.ts";
 import { traitsOf } from "../../destination/traits.ts";
 
@@ -76,8 +76,8 @@ export function isGate({ config }: Rule): boolean {
 }
 
 /** Where a problem with the name of the rule's marks is shown: at the name, which an override may have set. */
-export function placeOfProblem({ namedAt, notification }: Rule): Origin {
-  return namedAt ?? { notification, path: ["spec", "destinations"] };
+export function placeOfProblem(rule: Rule): Origin {
+  return rule.namedAt ?? { notification: authorOf(rule), path: ["spec", "destinations"] };
 }
 
 /** Names what the rule writes, for an error message: `the commit status "fleet/fleet-default/shop"`. */
@@ -105,7 +105,7 @@ export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, p
   const remedy = isAmongTargets
     ? "Put {{target.name}} into the context, so that each target has its own."
     : `${other === null ? "Keep one of them" : `Put ${field} into the context`}, or select other GitRepos.`;
-  const writer = isAmongTargets ? "" : `${nameOf(winner.notification)}, `;
+  const writer = isAmongTargets ? "" : `${nameOf(authorOf(winner))}, `;
   const message =
     `Destination "${rule.destination}"${ofTarget(rule)} is not sent for GitRepo ${namespace}/${name}: ${writer}destination ` +
     `"${winner.destination}"${ofTarget(winner)} writes ${nameOfPlace(winner, place)} already${where}. ${remedy}${other === null ? overrideHint(rule, winner) : ""}`;
@@ -118,11 +118,11 @@ export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, p
 
 /**
  * The hint for a Notification that conflicts with a ClusterNotification. Its author probably meant to override the
- * ClusterNotification, which works only with equal names.
+ * ClusterNotification.
  */
 function overrideHint({ notification: own }: Rule, { notification, destination, isFinal }: Rule): string {
   if (isFinal || own.kind !== "Notification" || notification.kind !== "ClusterNotification") return "";
-  return ` To override it, name the Notification "${notification.name}" and its destination "${destination}".`;
+  return ` To override it, write "overrides: ${notification.name}" and name the destination "${destination}".`;
 }
 
 /** True if the Notification has targets, and this rule is for the clusters that none of them claims. */

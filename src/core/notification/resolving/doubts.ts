@@ -10,29 +10,29 @@ import { wholeDestination } from "./target-set.ts";
 import { type Surroundings, conditionsOf, unknownTargetsOf } from "./unknown-targets.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { placedDestinations } from "../schema/placed-destinations.ts";
+import { levelsAbove, specsOf } from "./chains.ts";
 
 /** The likely mistakes of a Notification that the Notifications alone show. They are warnings, and change no rule. */
 export function doubtsOf(own: Notification, around: Surroundings): readonly Problem[] {
-  const { kind, name } = own.identity;
-  const isAbove = ({ identity }: Notification) => identity.kind === "ClusterNotification" && identity.name === name;
-  const above = (kind === "Notification" && around.valid.find(isAbove)?.spec) || null;
+  const above = specsOf(levelsAbove(own, around.valid));
   const known = judged.get(own);
-  const problems = known?.above === above ? known.problems : [...ofValues(own), ...ofDestinations(own, above)];
+  const isCurrent = known?.above.length === above.length && known.above.every((it, index) => it === above[index]);
+  const problems = isCurrent ? known.problems : [...ofValues(own), ...ofDestinations(own, above)];
   judged.set(own, { above, problems });
   return [...unknownTargetsOf(own, around), ...problems];
 }
 
 /** A cache, because a change of any Notification asks again about all, and each filter is compiled and tried. */
-const judged = new WeakMap<Notification, { readonly above: WrittenSpec | null; readonly problems: readonly Problem[] }>();
+const judged = new WeakMap<Notification, { readonly above: readonly WrittenSpec[]; readonly problems: readonly Problem[] }>();
 
 function ofValues(own: Notification): readonly Problem[] {
   return conditionsOf(own).flatMap(({ when, path }) => below(path, impossibleValues(when)));
 }
 
 /** Each written destination is judged as it is after the merge of the levels. */
-function ofDestinations(own: Notification, above: WrittenSpec | null): readonly Problem[] {
+function ofDestinations(own: Notification, above: readonly WrittenSpec[]): readonly Problem[] {
   return placedDestinations(own.spec).flatMap(({ written, target, path }) => {
-    const whole = wholeDestination({ spec: own.spec, above }, { target, destination: written.name });
+    const whole = wholeDestination([...above, own.spec], { target, destination: written.name });
     // Another level may complete it, and then give it other events too.
     if (whole === null || incompletenessOf(whole).length > 0) return [];
     return below(path, [...ofFilter(written, whole), ...ofPreset(written, whole)]);

@@ -38,17 +38,18 @@ export function attemptsOnFinal(upper: Notification, lower: Notification): reado
 }
 
 /**
- * The problem of a GitRepo whose annotation tries to mute a final destination. It is shown by the namespace's own Notification.
+ * The problem of a GitRepo whose annotation tries to mute a final destination. It is shown by the GitRepo's override.
  */
 export function attemptByAnnotation(
   { notification, destination }: { notification: NotificationIdentity; destination: string },
   { namespace, name }: { namespace: string; name: string },
+  override: NotificationIdentity,
 ): NotificationProblem {
   const message =
     `The annotation signalman.dev/suspend of GitRepo ${namespace}/${name} does not mute destination "${destination}", which is final in ` +
     `ClusterNotification ${notification.name}. Remove the annotation, and suspend the other destinations instead.`;
   return {
-    notification: { kind: "Notification", namespace, name: notification.name },
+    notification: override,
     problem: { code: "FinalDestination", path: ["spec"], message },
   };
 }

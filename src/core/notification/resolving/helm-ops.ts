@@ -10,10 +10,10 @@ export function canReport({ config }: Rule, gitRepo: { readonly name: string }):
 }
 
 /** Reports a problem if a Notification selects HelmOps but has neither a webhook nor a history. */
-export function unreportedHelmOps({ spec }: Notification, above: WrittenSpec | null): readonly Problem[] {
+export function unreportedHelmOps({ spec }: Notification, above: readonly WrittenSpec[]): readonly Problem[] {
   if (spec.helmOps === undefined) return [];
-  const levels: readonly (WrittenSpec | null)[] = [spec, above];
-  const written = levels.flatMap((it) => [it, ...(it?.targets ?? [])]).flatMap((it) => it?.destinations ?? []);
+  const levels: readonly WrittenSpec[] = [spec, ...above];
+  const written = levels.flatMap((it) => [it, ...(it.targets ?? [])]).flatMap((it) => it.destinations ?? []);
   if (written.some((it) => it.webhook !== undefined || it.history !== undefined)) return [];
   const message =
     "HelmOps are reported only to webhooks and the history, because a chart has no commit. Add such a destination, or remove helmOps.";

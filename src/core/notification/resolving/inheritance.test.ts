@@ -73,7 +73,7 @@ describe("a namespace without a grant", () => {
 
   test("inherits nothing secret with a field that is added later", () => {
     const upper = { name: "d", webhook: { url: "https://a.example.com", laterKey: "k" } };
-    const later = { destination: { name: "d", later: 1 }, around: [{ laterInSpec: 1 }], trust: "none" } as const;
+    const later = { destinations: [{ name: "d", later: 1 }], around: [{ laterInSpec: 1 }], trust: "none" } as const;
     expect(inherit(upper, later)).toMatchObject({ closed: ["laterInSpec", "later"], withheld: ["webhook.laterKey"] });
   });
 

@@ -20,6 +20,7 @@ const openFields: ReadonlySet<string> = new Set([
   "modified",
   "maxOffline",
   "name",
+  "overrides",
   "gitRepos",
   "helmOps",
   "match",
@@ -46,10 +47,11 @@ const publicFields: ReadonlySet<string> = new Set([
   "sshHost",
 ]);
 
-/** What a Notification overrides in one destination of a ClusterNotification, in one target. */
+/** What the Notifications of one namespace override in one destination, in one target. */
 export interface Override {
-  readonly destination: WrittenDestination | undefined;
-  /** The Notification's spec and target, whose own fields apply to every destination. */
+  /** The highest level first. */
+  readonly destinations: readonly WrittenDestination[];
+  /** The Notifications' specs and targets, whose own fields apply to every destination. */
   readonly around: readonly (object | undefined)[];
   readonly trust: Trust;
 }
@@ -64,11 +66,10 @@ export interface Inheritance {
 
 /**
  * Applies an override. The secrets of a ClusterNotification are given for the request that it describes. So an override that
- * changes a closed field inherits none of them.
+ * changes a closed field inherits none of them. The namespace's own secrets still pass from one of its overrides to the next.
  */
 export function inherit(upper: WrittenDestination, override: Override): Inheritance {
-  const merge = (it: WrittenDestination) =>
-    override.destination === undefined ? it : mergeDestination(it, override.destination);
+  const merge = (it: WrittenDestination) => override.destinations.reduce(mergeDestination, it);
   const closed = closedChanges(upper, override);
   if (closed.length === 0) return { whole: merge(upper), closed, withheld: [] };
   const whole = merge(withoutSecrets(upper));
@@ -80,14 +81,15 @@ export function inherit(upper: WrittenDestination, override: Override): Inherita
  * The fields that the override changes although they are closed to its namespace. A grant opens all fields, unless the
  * destination lists the open ones in `overridable`. Repeating the inherited value is not a change.
  */
-function closedChanges(upper: WrittenDestination, { destination, around, trust }: Override): readonly string[] {
+function closedChanges(upper: WrittenDestination, { destinations, around, trust }: Override): readonly string[] {
   const { overridable } = upper;
   if (trust === "platform" || (trust === "granted" && overridable === undefined)) return [];
   const inherited = fieldsOf({ ...upper, webhook: upper.webhook && withPreset(upper.webhook) });
-  return [...around.flatMap((it) => givenIn(it)), ...(destination === undefined ? [] : fieldsOf(destination))]
+  const closed = [...around.flatMap((it) => givenIn(it)), ...destinations.flatMap((it) => [...fieldsOf(it)])]
     .filter(([field, value]) => !openFields.has(field) && !isSameValue(value, inherited.get(field)))
     .map(([field]) => field)
     .filter((field) => overridable?.includes(field) !== true);
+  return [...new Set(closed)];
 }
 
 function withoutSecrets(destination: WrittenDestination): WrittenDestination {

@@ -49,6 +49,13 @@ function compileSelection(identity: NotificationIdentity, written: WrittenGitRep
     fitsNamespace(namespace) && fitsName(name) && (selector === undefined || matchesLabels(selector, labels));
 }
 
+/** True if `spec.gitRepos` leaves out no GitRepo of a namespace. */
+export function selectsAll({ spec }: Notification): boolean {
+  const { names, selector: { matchLabels = {}, matchExpressions = [] } = {} }: WrittenGitRepos = spec.gitRepos ?? {};
+  const hasAllNames = names === undefined || names.some((it) => /^\*+$/.test(it));
+  return hasAllNames && Object.keys(matchLabels).length === 0 && matchExpressions.length === 0;
+}
+
 /**
  * True if the Notification has a label selector and all its other conditions match. The labels of a deleted GitRepo are unknown.
  */

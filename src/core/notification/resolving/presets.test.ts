@@ -42,7 +42,7 @@ test("the short maxHold is the pager's alone, and a written one wins", () => {
   const targets = [{ name: "dev", match: { clusterName: "c1" }, timing: { maxHold: "10m" } }];
   const { rules, lower } = resolved({}, { destinations, targets });
   const shown = rules.map((rule) => {
-    const traced = traceRule(rule, { upper: null, lower }).fields.find((it) => it.field[1] === "maxHold");
+    const traced = traceRule(rule, [lower]).fields.find((it) => it.field[1] === "maxHold");
     return [rule.destination, rule.target, rule.timing.maxHoldMs, traced?.value];
   });
   expect(shown).toEqual([

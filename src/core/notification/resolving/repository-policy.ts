@@ -4,7 +4,7 @@ import { parseRepository } from "../../git/parse-repository.ts";
 import { compileGlob } from "./glob.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";
-import type { Rule } from "../rule.ts";
+import { type Rule, authorOf } from "../rule.ts";
 import { isOnHost, isWebhook } from "../../destination/kinds.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type HostAccount, hostTitleOf, secretOfAccount } from "../../destination/account.ts";
@@ -137,7 +137,7 @@ function isComment({ config }: Rule): boolean {
 }
 
 function refusal(rule: Rule, { gitRepo, mayComment }: { gitRepo: SelectedGitRepo; mayComment: boolean }): NotificationProblem {
-  const { notification, destination, account, config } = rule;
+  const { destination, account, config } = rule;
   const { namespace, name, repo } = gitRepo;
   const repository = parseRepository(repo);
   const path = repository === null ? withoutCredentials(repo) : `${repository.owner}/${repository.name}`;
@@ -145,7 +145,7 @@ function refusal(rule: Rule, { gitRepo, mayComment }: { gitRepo: SelectedGitRepo
     `Destination "${destination}" is not sent for GitRepo ${namespace}/${name}: namespace ${namespace} ` +
     `${mayComment ? "may only comment in" : "may not report to"} ${path}${isOnHost(config) ? ` on ${hostTitleOf(account)}` : ""}. ` +
     proposeGrant({ namespace, repository: path, ...(isComment(rule) && { only: "comments" }) });
-  return { notification, problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message } };
+  return { notification: authorOf(rule), problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message } };
 }
 
 /** True if the namespace is a tenant's, and holds the account's credentials or CA. A Notification has no Secrets elsewhere. */

@@ -6,26 +6,26 @@ import { withheldSecrets } from "./withheld-secrets.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
-import { destinationsIn, targetOf, wholeDestination } from "./target-set.ts";
+import { targetOf, wholeDestination } from "./target-set.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
+import { familyNameOf, levelsAbove, specsOf } from "./chains.ts";
+import { unknownDefault } from "./override-problems.ts";
 
 /** The problems of all valid Notifications that do not depend on a GitRepo. */
-export function problemsAmong(valid: readonly Completed[], policy: RepositoryPolicy): readonly NotificationProblem[] {
-  const { ClusterNotification: upper = [], Notification: lower = [] } = Object.groupBy(
-    valid,
-    (it) => it.notification.identity.kind,
-  );
-  const upperByName = new Map(upper.map((it) => [it.notification.identity.name, it.notification]));
-  return [
-    ...valid.flatMap((it) => it.problems),
-    ...upper.flatMap(({ asWritten }) => problemsOf(asWritten, null)),
-    ...lower.flatMap(({ asWritten: notification }) => {
-      const above = upperByName.get(notification.identity.name) ?? null;
-      const trust = trustOf(notification.identity.namespace, policy);
-      return [...problemsOf(notification, above), ...withheldSecrets(notification, { upper: above, trust })];
-    }),
-  ];
+export function problemsAmong(
+  completed: readonly Completed[],
+  { policy, invalid }: { policy: RepositoryPolicy; invalid: readonly NotificationIdentity[] },
+): readonly NotificationProblem[] {
+  const valid = completed.map((it) => it.notification);
+  const ofEach = completed.flatMap(({ asWritten: own }) => {
+    const unknown = unknownDefault(own, { valid, invalid });
+    // Without its default, all that an override inherits would seem to be missing too.
+    if (unknown.length > 0) return unknown.map((problem) => ({ notification: own.identity, problem }));
+    const above = levelsAbove(own, valid);
+    return [...problemsOf(own, above), ...withheldSecrets(own, { above, trust: trustOf(own.identity.namespace, policy) })];
+  });
+  return [...completed.flatMap((it) => it.problems), ...ofEach];
 }
 
 export function warningsOf(
@@ -39,18 +39,20 @@ export function warningsOf(
 
 /**
  * Finds the problems that do not depend on a GitRepo: destinations that are incomplete in every target, and targets without a
- * `match`. `upper` is the ClusterNotification of the same name; null if there is none, or if `own` is a ClusterNotification.
+ * `match`.
  */
-function problemsOf(own: Notification, upper: Notification | null): readonly NotificationProblem[] {
-  const levels: Levels = { name: own.identity.name, spec: own.spec, above: upper?.spec ?? null };
+function problemsOf(own: Notification, above: readonly Notification[]): readonly NotificationProblem[] {
+  const source = `${above[0]?.identity.kind ?? "ClusterNotification"} "${familyNameOf(own)}"`;
+  const levels: Levels = { source, spec: own.spec, above: specsOf(above) };
   const found = [...ofDestinations(levels), ...ofTargets(levels), ...unreportedHelmOps(own, levels.above)];
   return found.map((problem) => ({ notification: own.identity, problem }));
 }
 
 interface Levels {
-  readonly name: string;
+  /** Names the default, or the ClusterNotification that would be it. */
+  readonly source: string;
   readonly spec: WrittenSpec;
-  readonly above: WrittenSpec | null;
+  readonly above: readonly WrittenSpec[];
 }
 
 /**
@@ -58,14 +60,14 @@ interface Levels {
  * clusters outside of all targets.
  */
 function ofDestinations(levels: Levels): readonly Problem[] {
-  const { name, spec, above } = levels;
-  if (above === null && [spec, ...(spec.targets ?? [])].every((it) => it.destinations === undefined)) {
-    const message = `A Notification needs a destination. Add "destinations". No ClusterNotification "${name}" has some to inherit.`;
+  const { source, spec, above } = levels;
+  if (above.length === 0 && [spec, ...(spec.targets ?? [])].every((it) => it.destinations === undefined)) {
+    const message = `A Notification needs a destination. Add "destinations". No ${source} has some to inherit.`;
     return [{ code: "MissingField", path: ["spec", "destinations"], message }];
   }
   return (spec.destinations ?? []).flatMap((written, index) => {
     const isWholeInTarget = (spec.targets ?? []).some((target) => {
-      const whole = wholeDestination(levels, { target: target.name, destination: written.name });
+      const whole = wholeDestination([...above, spec], { target: target.name, destination: written.name });
       return whole !== null && incompletenessOf(whole).length === 0;
     });
     return isWholeInTarget ? [] : lacks(written, levels, { target: "", path: ["spec", "destinations", index] });
@@ -73,11 +75,11 @@ function ofDestinations(levels: Levels): readonly Problem[] {
 }
 
 function ofTargets(levels: Levels): readonly Problem[] {
-  const { name, spec, above } = levels;
+  const { source, spec, above } = levels;
   return (spec.targets ?? []).flatMap((target, index): readonly Problem[] => {
     const path = ["spec", "targets", index];
-    const isClaiming = target.match !== undefined || targetOf(above, target.name)?.match !== undefined;
-    const message = `A target needs a match. Add clusterName, clusterGroup or clusterSelector. No ClusterNotification "${name}" has a target "${target.name}" to inherit it from.`;
+    const isClaiming = target.match !== undefined || above.some((it) => targetOf(it, target.name)?.match !== undefined);
+    const message = `A target needs a match. Add clusterName, clusterGroup or clusterSelector. No ${source} has a target "${target.name}" to inherit it from.`;
     return [
       ...(isClaiming ? [] : [{ code: "MissingField", path: [...path, "match"], message }]),
       ...(target.destinations ?? []).flatMap((written, place) =>
@@ -92,12 +94,10 @@ function lacks(
   levels: Levels,
   { target, path }: { target: string; path: Problem["path"] },
 ): readonly Problem[] {
-  const whole = wholeDestination(levels, { target, destination: written.name });
-  const isInherited = destinationsIn(levels.above, target).some((it) => it.name === written.name);
+  const whole = wholeDestination([...levels.above, levels.spec], { target, destination: written.name });
+  const isInherited = wholeDestination(levels.above, { target, destination: written.name }) !== null;
   const isOverriding = isInherited || (target !== "" && (levels.spec.destinations ?? []).some((it) => it.name === written.name));
-  const remedy = isOverriding
-    ? ""
-    : `No ClusterNotification "${levels.name}" has a destination "${written.name}" to inherit from.`;
+  const remedy = isOverriding ? "" : `No ${levels.source} has a destination "${written.name}" to inherit from.`;
   return incompletenessOf(whole ?? written, { written, remedy }).map((it) => {
     return { code: it.code, path: [...path, ...(it.path ?? [])], message: it.message };
   });

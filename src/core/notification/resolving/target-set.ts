@@ -6,20 +6,21 @@ import type { Target, TargetSet } from "../rule.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec, WrittenTarget } from "../schema/written-target.ts";
 
+/** The specs of a chain, the highest level first. */
+type Specs = readonly WrittenSpec[];
+
 /**
- * Joins the targets of a ClusterNotification and the Notification of the same name (either may be null). The order is: the
- * ClusterNotification's targets, the Notification's other targets, the unnamed target. If both have a target, the Notification's
- * `match` wins. A target without a `match` is left out; `problemsOf` in resolve-problems.ts reports it.
+ * Joins the targets of all levels. Those of a higher level come first, and the unnamed target is last. If several levels have a
+ * target, the lowest `match` wins. A target without a `match` is left out; `problemsOf` in resolve-problems.ts reports it.
  */
-export function targetSetOf(upper: WrittenSpec | null, lower: WrittenSpec | null): TargetSet {
-  const names = new Set([...(upper?.targets ?? []), ...(lower?.targets ?? [])].map((it) => it.name));
+export function targetSetOf(specs: Specs): TargetSet {
+  const names = new Set(specs.flatMap((it) => it.targets ?? []).map((it) => it.name));
   const targets: Target[] = [];
   for (const name of names) {
-    const [above, below] = [targetOf(upper, name), targetOf(lower, name)];
-    const match = below?.match ?? above?.match;
-    if (match !== undefined) targets.push({ name, match, ...standards({ upper, lower }, name) });
+    const match = specs.map((it) => targetOf(it, name)?.match).findLast((it) => it !== undefined);
+    if (match !== undefined) targets.push({ name, match, ...standards(specs, name) });
   }
-  targets.push({ name: "", match: null, ...standards({ upper, lower }, "") });
+  targets.push({ name: "", match: null, ...standards(specs, "") });
   return { key: JSON.stringify(targets), targets };
 }
 
@@ -30,8 +31,7 @@ export function undivided(standards: Pick<Target, "timing" | "modified">): Targe
 }
 
 /** A spec's destinations in one target: `spec.destinations` with the target's overrides, plus the target's own destinations. */
-export function destinationsIn(spec: WrittenSpec | null, target: string): readonly WrittenDestination[] {
-  if (spec === null) return [];
+export function destinationsIn(spec: WrittenSpec, target: string): readonly WrittenDestination[] {
   const changes = new Map(targetOf(spec, target)?.destinations?.map((it) => [it.name, it]));
   const changed = (spec.destinations ?? []).map((destination) => {
     const change = changes.get(destination.name);
@@ -41,43 +41,40 @@ export function destinationsIn(spec: WrittenSpec | null, target: string): readon
   return [...changed, ...changes.values()];
 }
 
-/** Merges a destination of a target over all levels; null if no level has it. `above` is the ClusterNotification's spec. */
-export function wholeDestination(
-  { spec, above, trust = "platform" }: { spec: WrittenSpec | null; above: WrittenSpec | null; trust?: Trust },
-  { target, destination }: { target: string; destination: string },
-): WrittenDestination | null {
-  const [upper, own] = [above, spec].map((it) => destinationsIn(it, target).find(({ name }) => name === destination));
-  return upper === undefined ? (own ?? null) : inheritIn(upper, { spec, target, trust }).whole;
+interface Place {
+  readonly target: string;
+  readonly destination: string;
 }
 
-/** Applies what the Notification's `spec` writes in a target to one of the ClusterNotification's destinations there. */
-export function inheritIn(
-  upper: WrittenDestination,
-  { spec, target, trust }: { spec: WrittenSpec | null; target: string; trust: Trust },
-): Inheritance {
-  const destination = destinationsIn(spec, target).find((it) => it.name === upper.name);
-  return inherit(upper, { destination, around: [spec ?? undefined, targetOf(spec, target)], trust });
+/** What one spec writes for a destination in a target. */
+export function destinationIn(spec: WrittenSpec, { target, destination }: Place): WrittenDestination | undefined {
+  return destinationsIn(spec, target).find((it) => it.name === destination);
 }
 
-export function targetOf(spec: WrittenSpec | null, name: string): WrittenTarget | undefined {
-  return spec?.targets?.find((it) => it.name === name);
+/** Merges a destination of a target over all levels, without a tenant's limits; null if no level has it. */
+export function wholeDestination(specs: Specs, place: Place): WrittenDestination | null {
+  return inheritanceOf(specs, place, "platform")?.whole ?? null;
 }
 
-interface Levels {
-  readonly upper: WrittenSpec | null;
-  readonly lower: WrittenSpec | null;
+/** Applies the lower levels to the highest that has the destination; null if none has it. `trust` is that level's in the others. */
+export function inheritanceOf(specs: Specs, place: Place, trust: Trust): Inheritance | null {
+  const [upper, ...destinations] = specs.flatMap((it) => destinationIn(it, place) ?? []);
+  return upper === undefined
+    ? null
+    : inherit(upper, { destinations, around: levelsOfTarget(specs.slice(1), place.target), trust });
+}
+
+export function targetOf(spec: WrittenSpec, name: string): WrittenTarget | undefined {
+  return spec.targets?.find((it) => it.name === name);
 }
 
 /** The places that can set a target's fields. The first wins, so on each level the target comes before the spec. */
-export function levelsOfTarget(
-  { upper, lower }: Levels,
-  name: string,
-): readonly (WrittenTarget | WrittenSpec | null | undefined)[] {
-  return [targetOf(lower, name), lower, targetOf(upper, name), upper];
+export function levelsOfTarget(specs: Specs, name: string): readonly (WrittenTarget | WrittenSpec | undefined)[] {
+  return specs.toReversed().flatMap((it) => [targetOf(it, name), it]);
 }
 
 /** Merges `timing`, `modified` and `maxOffline`. */
-function standards(specs: Levels, name: string): Omit<Target, "name" | "match"> {
+function standards(specs: Specs, name: string): Omit<Target, "name" | "match"> {
   const levels = levelsOfTarget(specs, name);
   const maxOffline = levels.find((it) => it?.maxOffline !== undefined)?.maxOffline;
   return {

@@ -1,6 +1,7 @@
 import { isSameValue } from "../../fleet/same-record.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
 import type { WrittenTarget } from "../schema/written-target.ts";
+import { familiesOf, familyNameOf, hasOwnName, isVisibleIn, workspaceChain } from "./chains.ts";
 
 /** A Notification after `targetsFrom` is applied, with a problem if that gave no targets. */
 export interface Completed {
@@ -17,10 +18,14 @@ export interface Completed {
 export function withTargetsFrom(own: Notification, all: readonly Notification[]): Completed {
   const { targetsFrom: name, targets: written = [] } = own.spec;
   if (name === undefined) return { notification: own, asWritten: own, problems: [] };
-  const levels = (["ClusterNotification", "Notification"] as const).flatMap((kind) => {
+  const named = (["ClusterNotification", "Notification"] as const).flatMap((kind) => {
     const namespace = kind === "Notification" ? own.identity.namespace : "";
     return all.filter((it) => it !== own && isSameValue(it.identity, { kind, namespace, name }));
   });
+  // The workspace's override gives its targets under any name.
+  const visible = all.filter((it) => familyNameOf(it) === name && isVisibleIn(own.identity.namespace, it.identity));
+  const ofWorkspace = familiesOf(visible).flatMap(workspaceChain);
+  const levels = [...named, ...ofWorkspace.filter((it) => it !== own && hasOwnName(it))];
   // A target is copied without `destinations` and `suspend`, which concern only the Notification that wrote them.
   const taken = joined(
     levels.flatMap((it) => it.spec.targets ?? []).map(({ destinations: _destinations, suspend: _suspend, ...it }) => it),

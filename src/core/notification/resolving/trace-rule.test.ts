@@ -37,7 +37,10 @@ function traced(pair: { upper: Notification | null; lower: Notification | null }
     (it) => `${it.destination} ${it.target}` === key,
   );
   if (rule === undefined) throw new Error(`no rule ${key}`);
-  return traceRule(rule, pair);
+  return traceRule(
+    rule,
+    [pair.upper, pair.lower].filter((it) => it !== null),
+  );
 }
 
 /** `field = value < kind path`. */
@@ -167,7 +170,7 @@ test("for any levels, a field's value is found at its traced place", () => {
         upper: clusterNotification(spec({ webhook: first }, second)),
         lower: notification(unnamed(spec(third, fourth))),
       };
-      const whole = wholeDestination({ spec: pair.lower.spec, above: pair.upper.spec }, { target: "prod", destination: "chat" });
+      const whole = wholeDestination([pair.upper.spec, pair.lower.spec], { target: "prod", destination: "chat" });
       const { fields } = traced(pair, "chat prod");
       for (const { field, value, from } of fields) {
         if (from === null || ["match", "timing", "modified"].includes(String(field[0]))) continue;

@@ -1,7 +1,9 @@
 import { formatDuration } from "../../fields/duration.ts";
 import type { Notification } from "../schema/notification.ts";
-import type { Origin, Rule } from "../rule.ts";
-import { wholeDestination } from "./target-set.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { type Chain, specsOf } from "./chains.ts";
+import { type Origin, type Rule, notificationsOf } from "../rule.ts";
+import { inheritanceOf } from "./target-set.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { hostNames } from "../../destination/hosts.ts";
 import { isOnHost, isWebhook } from "../../destination/kinds.ts";
@@ -28,22 +30,14 @@ export interface TracedRule {
   readonly suspendedBy: readonly Origin[];
 }
 
-/** The Notifications that a rule was made of, as `resolveRules` takes them: either may be null, and not both. */
-export interface Levels {
-  readonly upper: Notification | null;
-  readonly lower: Notification | null;
-}
-
 /**
  * Finds the origin of each field of a rule. It searches the levels, lowest first, for the merged value, so it does not repeat the
  * precedence of `resolveRules`. A level with a different value is skipped. Its value was not inherited, as happens when an
  * address is changed and then changed back.
  */
-export function traceRule(rule: Rule, selecting: Levels): TracedRule {
-  const levels = rule.isFinal ? { ...selecting, lower: null } : selecting;
-  const { upper, lower } = levels;
-  const specs = { spec: (lower ?? upper)?.spec ?? null, above: lower === null ? null : (upper?.spec ?? null) };
-  const whole = wholeDestination({ ...specs, trust: rule.inheritsNoSecret ? "none" : "platform" }, rule);
+export function traceRule(rule: Rule, notifications: readonly Notification[]): TracedRule {
+  const levels = notificationsOf(rule).flatMap((level) => notifications.find((it) => isSameValue(it.identity, level)) ?? []);
+  const whole = inheritanceOf(specsOf(levels), rule, rule.inheritsNoSecret ? "none" : "platform")?.whole;
   const written = writtenIn(levels, rule);
   const fields = uniqueFields(written.filter(({ field, value }) => JSON.stringify(at(whole, field)) === JSON.stringify(value)));
   const defaults = defaultsOf(rule).filter(({ field }) => at(whole, field) === undefined);
@@ -56,7 +50,7 @@ export function traceRule(rule: Rule, selecting: Levels): TracedRule {
 }
 
 /** Where the name of the rule's marks is written; undefined for a default name. */
-export function originOfName(rule: Rule, levels: Levels): Origin | undefined {
+export function originOfName(rule: Rule, levels: Chain): Origin | undefined {
   const [, name] = Object.entries(rule.config).find(([field]) => nameFields.has(field)) ?? [];
   return writtenIn(levels, rule).find(({ field, value }) => nameFields.has(String(field[2])) && value === name)?.from;
 }
@@ -96,14 +90,12 @@ interface Place extends Origin {
 }
 
 /** The places that can set a target's fields, the lowest level first. On each level the target comes before the spec. */
-function placesOf({ upper, lower }: Levels, target: string): readonly Place[] {
-  return [lower, upper]
-    .filter((it) => it !== null)
-    .flatMap(({ identity: notification, spec }) => {
-      const { targets = [] }: WrittenSpec = spec;
-      const ofTargets = targets.map((written, index) => ({ notification, written, path: ["spec", "targets", index] }));
-      return [...ofTargets.filter((it) => it.written.name === target), { notification, written: spec, path: ["spec"] }];
-    });
+function placesOf(levels: Chain, target: string): readonly Place[] {
+  return levels.toReversed().flatMap(({ identity: notification, spec }) => {
+    const { targets = [] }: WrittenSpec = spec;
+    const ofTargets = targets.map((written, index) => ({ notification, written, path: ["spec", "targets", index] }));
+    return [...ofTargets.filter((it) => it.written.name === target), { notification, written: spec, path: ["spec"] }];
+  });
 }
 
 function originIn({ notification, path }: Place, field: Path): Origin {
@@ -111,7 +103,7 @@ function originIn({ notification, path }: Place, field: Path): Origin {
 }
 
 /** Every field of the destination in every place, in the order of `placesOf`. */
-function writtenIn(levels: Levels, { target, destination }: Rule): readonly Written[] {
+function writtenIn(levels: Chain, { target, destination }: Rule): readonly Written[] {
   return placesOf(levels, target).flatMap((place) => fieldsOf(place, destination));
 }
 
@@ -161,7 +153,7 @@ function defaultsOf({ events, unchanged, order, config, account }: Rule): readon
 }
 
 /** How the clusters of the rule's target are found and judged. */
-function ofTarget(rule: Rule, levels: Levels): readonly TracedField[] {
+function ofTarget(rule: Rule, levels: Chain): readonly TracedField[] {
   const { target, targets } = rule;
   const resolved = targets.targets.find((it) => it.name === target);
   if (resolved === undefined) return [];
@@ -180,7 +172,7 @@ function ofTarget(rule: Rule, levels: Levels): readonly TracedField[] {
 }
 
 /** The places whose `suspend` mutes the rule. Among the specs, and again among the targets, the first that sets it decides. */
-function suspensionsOf(fields: readonly Written[], { target }: Rule, levels: Levels): readonly Origin[] {
+function suspensionsOf(fields: readonly Written[], { target }: Rule, levels: Chain): readonly Origin[] {
   const setting = placesOf(levels, target).filter((it) => it.written.suspend !== undefined);
   const deciding = [setting.find((it) => it.path.length === 1), setting.find((it) => it.path.length > 1)];
   return [

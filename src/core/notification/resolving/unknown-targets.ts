@@ -1,17 +1,18 @@
 import { oneOf, printable } from "../../fields/found.ts";
 import { nearest } from "../../text/suggest.ts";
 import { comparedTexts } from "../conditions/compared-texts.ts";
-import type { NotificationIdentity, Problem } from "../rule.ts";
-import type { Notification } from "../schema/notification.ts";
+import type { Problem } from "../rule.ts";
+import type { InvalidNotification, Notification } from "../schema/notification.ts";
 import { finalNamesOf } from "./final-destinations.ts";
 import { withTargetsFrom } from "./targets-from.ts";
 import { placedDestinations } from "../schema/placed-destinations.ts";
+import { familyNameOf, isVisibleIn, levelOfInvalid } from "./chains.ts";
 
 /** The Notifications from which a Notification can get further targets. */
 export interface Surroundings {
   readonly valid: readonly Notification[];
-  readonly invalid: readonly NotificationIdentity[];
-  /** False for files: the cluster may have a Notification of the same name on the other level. */
+  readonly invalid: readonly InvalidNotification[];
+  /** False for files: the cluster may have further levels. */
   readonly isComplete: boolean;
 }
 
@@ -26,10 +27,11 @@ export function unknownTargetsOf(own: Notification, around: Surroundings): reado
   );
   if (compared.length === 0) return [];
   const isUpper = own.identity.kind === "ClusterNotification";
-  const isOtherLevel = ({ kind, name }: NotificationIdentity) => kind !== own.identity.kind && name === own.identity.name;
-  const others = around.valid.filter((it) => isOtherLevel(it.identity));
+  const isOtherLevel = (it: Notification) =>
+    it !== own && familyNameOf(it) === familyNameOf(own) && (isUpper || isVisibleIn(own.identity.namespace, it.identity));
+  const others = around.valid.filter(isOtherLevel);
   const ownNames = targetNamesOf([own], around);
-  const joinedNames = around.invalid.some(isOtherLevel) ? null : targetNamesOf([own, ...others], around);
+  const joinedNames = around.invalid.map(levelOfInvalid).some(isOtherLevel) ? null : targetNamesOf([own, ...others], around);
   const finalNames = finalNamesOf(own.spec);
   return compared.flatMap(({ text, line, column, path, destination }) => {
     const isFinal = finalNames.has(destination);
@@ -38,7 +40,7 @@ export function unknownTargetsOf(own: Notification, around: Surroundings): reado
     const isSure = around.isComplete || isFinal || (!isUpper && others.length > 0);
     const doubt = isSure
       ? ""
-      : `, unless a ${isUpper ? "" : "Cluster"}Notification "${own.identity.name}" in the cluster adds it`;
+      : `, unless a ${isUpper ? "" : "Cluster"}Notification "${familyNameOf(own)}" in the cluster adds it`;
     // The status of a ClusterNotification may have readers in many tenants, so it lists no tenant's targets.
     const remedy = remedyFor(text, isUpper ? (ownNames ?? []) : names);
     const message = `Line ${line}, column ${column}: target.name is never ${printable(text)}: no target has that name${doubt}. ${remedy}`;

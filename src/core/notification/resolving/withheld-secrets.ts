@@ -6,20 +6,26 @@ import { finalNamesOf } from "./final-destinations.ts";
 import type { Inheritance } from "./inheritance.ts";
 import { coversNamespace } from "./match.ts";
 import type { Trust } from "./repository-policy.ts";
-import { destinationsIn, inheritIn, targetSetOf } from "./target-set.ts";
+import { destinationsIn, inheritanceOf, targetSetOf } from "./target-set.ts";
+import { isClusterWide, specsOf } from "./chains.ts";
 
-/** One problem for each override of a Notification that does not inherit secrets of the ClusterNotification `upper`. */
+/** One problem for each override of a Notification that does not inherit secrets of its ClusterNotification. */
 export function withheldSecrets(
   { identity, spec }: Notification,
-  { upper, trust }: { upper: Notification | null; trust: Trust },
+  { above, trust }: { above: readonly Notification[]; trust: Trust },
 ): readonly NotificationProblem[] {
-  if (upper === null || !coversNamespace(upper, identity.namespace)) return [];
+  const upper = above.find(isClusterWide);
+  const specs = [...specsOf(above), spec];
+  if (upper === undefined || !coversNamespace(upper, identity.namespace)) return [];
   const final = finalNamesOf(upper.spec);
-  const found = targetSetOf(upper.spec, spec).targets.flatMap(({ name: target }) =>
+  const found = targetSetOf(specs).targets.flatMap(({ name: target }) =>
     destinationsIn(upper.spec, target).flatMap((destination) => {
-      const inheritance = inheritIn(destination, { spec, target, trust });
-      if (final.has(destination.name) || inheritance.withheld.length === 0) return [];
-      const path = pathOf(spec, { target, destination: destination.name });
+      const place = { target, destination: destination.name };
+      const inheritance = inheritanceOf(specs, place, trust);
+      if (final.has(destination.name) || inheritance === null || inheritance.withheld.length === 0) return [];
+      // What the workspace's override has changed is shown there.
+      if (inheritanceOf([upper.spec, spec], place, trust)?.closed.length === 0) return [];
+      const path = pathOf(spec, place);
       return [{ code: "SecretNotInherited", path, message: messageOf(inheritance, upper.identity.name) }];
     }),
   );

@@ -48,10 +48,10 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.destination: There is no field "destination" here. Did you mean "destinations"?
 
     # a field of nobody
-    UnknownField spec.slack: There is no field "slack" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, gitRepos, helmOps, destinations, targets.
+    UnknownField spec.slack: There is no field "slack" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, overrides, gitRepos, helmOps, destinations, targets.
 
     # spec is a text
-    WrongType spec: Found "yes please"; expected an object. Write one of its fields under it: suspend, timing, maxOffline, targetsFrom, modified, gitRepos, helmOps, destinations, targets.
+    WrongType spec: Found "yes please"; expected an object. Write one of its fields under it: suspend, timing, maxOffline, targetsFrom, modified, overrides, gitRepos, helmOps, destinations, targets.
 
     # suspend in quotes
     WrongType spec.suspend: Found "true"; expected true or false. Remove the quotes.
@@ -193,8 +193,8 @@ test("the error for every bad Notification says where, what was found, what is a
     MissingField spec.targets[0].match: "match" is required. Add it: an object.
 
     # names of JavaScript as fields
-    UnknownField spec.__proto__: There is no field "__proto__" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, gitRepos, helmOps, destinations, targets.
-    UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, gitRepos, helmOps, destinations, targets.
+    UnknownField spec.__proto__: There is no field "__proto__" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, overrides, gitRepos, helmOps, destinations, targets.
+    UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, overrides, gitRepos, helmOps, destinations, targets.
 
     # an invisible letter
     UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved". Did you mean "GitRepoReady"?

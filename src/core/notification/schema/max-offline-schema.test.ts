@@ -16,5 +16,5 @@ test.each([-1, 1.5, "3", "100%", "10 %", "all", true, {}])("%j is refused, with 
 
 test("a target's value wins over the spec's", () => {
   const spec = notificationSpecSchema.parse({ destinations, maxOffline: "10%", targets: [{ ...prod, maxOffline: 0 }] });
-  expect(targetSetOf(null, spec).targets.map((it) => it.maxOffline)).toEqual([0, "10%"]);
+  expect(targetSetOf([spec]).targets.map((it) => it.maxOffline)).toEqual([0, "10%"]);
 });

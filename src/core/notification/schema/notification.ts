@@ -14,10 +14,16 @@ export interface Notification {
 export interface InvalidNotification extends NotificationIdentity {
   /** The Notification without its destinations, if its targets can still be read (`readStages`). */
   readonly stages?: Notification | undefined;
+  /** What it overrides, and for which GitRepos, as far as that can be read (`readSelection`). */
+  readonly selection?: Selection | undefined;
 }
+
+export type Selection = Pick<NotificationSpec, "overrides" | "gitRepos" | "helmOps">;
 
 /** A problem, and the Notification that has it. */
 export interface NotificationProblem {
   readonly notification: NotificationIdentity;
   readonly problem: Problem;
+  /** Set if the Notification still sends all its messages. */
+  readonly isWarning?: true;
 }

@@ -44,11 +44,16 @@ const emptySpec = {
 export const notificationSpecSchema = checked(
   z.strictObject({
     ...common,
+    overrides: objectName("the name of a Notification")
+      .optional()
+      .describe(
+        "The name of the ClusterNotification, or of a Notification of this namespace, that this one overrides for the GitRepos that it selects. Default: the ClusterNotification of the same name.",
+      ),
     gitRepos: gitReposSchema.optional(),
     helmOps: helmOpsSchema.optional(),
     destinations: namedList("Destination", destinationSchema, limits.destinationsMax)
       .optional()
-      .describe(`${listDescription} Optional if a target or the ClusterNotification of the same name has some.`),
+      .describe(`${listDescription} Optional in an override, or if a target has some.`),
     targets: targetsSchema.optional(),
   }),
   { complain: (spec) => (Object.keys(spec).length === 0 ? [emptySpec] : complainOfComments(spec)) },

@@ -248,7 +248,7 @@ const cel: readonly CelRule[] = [
   },
 ];
 
-/** A webhook as a Notification may write it: every field may come from the ClusterNotification of the same name. */
+/** A webhook as a Notification may write it: every field may come from a higher level. */
 export function webhookSchema(secret: SecretSchema) {
   return checked(partialSchema(secret), { complain: complainOfCombination, cel }).describe("An HTTP request to any receiver.");
 }

@@ -31,7 +31,7 @@ export function touchClusters({ clusterWatch, delivery }: CoreState): void {
  * (fleet-facts §2.4). Agents cannot check in while the management cluster is down, so each gets one interval after this process
  * starts. An agent that never checked in is being installed.
  *
- * A Notification covers the Clusters of its namespace, a ClusterNotification all; `gitRepos` does not matter. Only the empty
+ * A Notification covers the Clusters of its namespace, a ClusterNotification all (`clusterRulesOf`). Only the empty
  * shard reports, to avoid duplicates. Costs O(clusters × rules that ask).
  */
 export function reportClusters(state: CoreState, now: number): DeliveryEffect[] {

@@ -10,7 +10,7 @@ import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { mayAskFor, withStages } from "../../message/asks-for.ts";
 import { composeNews } from "../../message/compose-news.ts";
-import { isCreatedSince, type Rule } from "../../notification/rule.ts";
+import { authorOf, isCreatedSince, type Rule } from "../../notification/rule.ts";
 import { keyOf } from "../../state/notification-set.ts";
 import { restoredMemory } from "../../state/restored-memory.ts";
 import { ruleForDeletedGitRepo } from "../../state/rule-for-deleted-git-repo.ts";
@@ -79,7 +79,7 @@ function ruleForRemoval(state: CoreState, stream: StreamState): Rule | null {
       : ruleForDeletedGitRepo(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
   // A history gets the removal in the stream of each target (`reportFailureGone`).
   if (rule === null || isHistory(rule) || !mayAskFor(rule, { type: "GitRepoRemoved" })) return null;
-  const isSuspendedForGood = rule.suspended && !state.notifications.known.has(keyOf(rule.notification));
+  const isSuspendedForGood = rule.suspended && !state.notifications.known.has(keyOf(authorOf(rule)));
   return isSuspendedForGood ? null : rule;
 }
 

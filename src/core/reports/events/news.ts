@@ -80,7 +80,7 @@ export function noteUndecided(
 ): DeliveryEffect[] {
   const key = deliveryGroup({ ...identity, namespace: identity.gitRepoNamespace, shard: state.shard });
   if (state.undecided.has(key)) return [];
-  state.undecided.set(key, { identity, conditionError: error });
+  state.undecided.set(key, { identity, rule, conditionError: error });
   return [{ kind: "note", note: { kind: "undecided", stream: streamKey(identity), message, rule, reason: error } }];
 }
 

@@ -1,0 +1,24 @@
+import { isClusterWide } from "../../core/notification/resolving/chains.ts";
+import { resolveRules } from "../../core/notification/resolving/resolve.ts";
+import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
+import { keyOf } from "../../core/state/notification-set.ts";
+import { anyGitRepo, sampleNamesOf } from "./placed-anywhere.ts";
+
+/** Finds overrides that select the same GitRepo. Files show no GitRepos, so it tries the names and labels that each one asks for. */
+export function overrideConflicts(valid: readonly Notification[]): readonly NotificationProblem[] {
+  // Two files may have the same Notification, for two clusters.
+  const distinct = [...new Map(valid.map((it) => [keyOf(it.identity), it])).values()];
+  const resolution = resolveRules(distinct);
+  const found = distinct
+    .filter((it) => !isClusterWide(it))
+    .flatMap((own) => {
+      const gitRepo = {
+        ...anyGitRepo,
+        namespace: own.identity.namespace,
+        labels: own.spec.gitRepos?.selector?.matchLabels ?? {},
+      };
+      return [anyGitRepo.name, ...sampleNamesOf(own)].flatMap((name) => resolution.rulesOf({ ...gitRepo, name }).problems);
+    })
+    .filter((it) => it.problem.code === "OverrideConflict");
+  return [...new Map(found.map((it) => [it.notification, it])).values()];
+}

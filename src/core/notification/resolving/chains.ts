@@ -1,0 +1,98 @@
+import type { NotificationIdentity } from "../rule.ts";
+import type { InvalidNotification, Notification } from "../schema/notification.ts";
+import type { WrittenSpec } from "../schema/written-target.ts";
+import { coversNamespace, selectsAll } from "./match.ts";
+
+// This file alone says which Notification overrides which. A **family** is a default with all its overrides, and has the default's
+// name. The default is the ClusterNotification of that name. Where none applies, it is the Notification of that name.
+
+/** The Notifications that are merged into rules: the default, the workspace's override, and one for some GitRepos. Never empty. */
+export type Chain = readonly Notification[];
+
+/** The members of a family that apply in one namespace. In each list of overrides, the first wins. */
+export interface Family {
+  readonly name: string;
+  /** Empty if the default does not apply. */
+  readonly top: readonly Notification[];
+  /** The overrides for the whole workspace. */
+  readonly wide: readonly Notification[];
+  /** The overrides for some GitRepos. */
+  readonly narrow: readonly Notification[];
+}
+
+export function familyNameOf({ identity, spec }: Notification): string {
+  return ("overrides" in spec ? spec.overrides : undefined) ?? identity.name;
+}
+
+/** True for an override that names its default in `spec.overrides`, and has another name itself. */
+export function hasOwnName(notification: Notification): boolean {
+  return familyNameOf(notification) !== notification.identity.name;
+}
+
+export function isClusterWide({ identity }: Notification): boolean {
+  return identity.kind === "ClusterNotification";
+}
+
+export function isVisibleIn(namespace: string, identity: NotificationIdentity): boolean {
+  return identity.kind === "ClusterNotification" || identity.namespace === namespace;
+}
+
+/** Sorts ClusterNotifications and the Notifications of one namespace into families, in the order of their first members. */
+export function familiesOf(notifications: readonly Notification[]): readonly Family[] {
+  return [...Map.groupBy(notifications, familyNameOf)].map(([name, members]) => familyOf(name, members));
+}
+
+function familyOf(name: string, members: readonly Notification[]): Family {
+  const top = members.find(isClusterWide) ?? members.find((it) => !hasOwnName(it));
+  const overrides = members.filter((it) => it !== top && !isClusterWide(it)).sort(byPriority);
+  const { wide = [], narrow = [] } = Object.groupBy(overrides, (it) => (selectsAll(it) ? "wide" : "narrow"));
+  return { name, top: top === undefined ? [] : [top], wide, narrow };
+}
+
+/** The default's own name wins, and then the alphabet. Age would differ in files, in the cluster and after a restore. */
+function byPriority(one: Notification, other: Notification): number {
+  return Number(hasOwnName(one)) - Number(hasOwnName(other)) || (one.identity.name < other.identity.name ? -1 : 1);
+}
+
+/** The chain in force for a GitRepo that all members select. */
+export function winningChain({ top, wide, narrow }: Family): Chain {
+  return [...top, ...wide.slice(0, 1), ...narrow.slice(0, 1)];
+}
+
+/** The chain in force for what belongs to no GitRepo, such as a cluster. */
+export function workspaceChain(family: Family): Chain {
+  return winningChain({ ...family, narrow: [] });
+}
+
+/** For each override, the chain that ends with it. */
+export function overrideChains(family: Family): readonly Chain[] {
+  return [...family.narrow.map((it) => [...workspaceChain(family), it]), ...family.wide.map((it) => [...family.top, it])];
+}
+
+/** The levels that a Notification builds on, the highest first, whichever GitRepos they select. */
+export function levelsAbove(own: Notification, all: readonly Notification[]): readonly Notification[] {
+  if (isClusterWide(own)) return [];
+  const [name, { namespace }] = [familyNameOf(own), own.identity];
+  const others = all.filter((it) => familyNameOf(it) === name && isVisibleIn(namespace, it.identity) && !isSame(it, own));
+  // A ClusterNotification for other namespaces gives way to the namespace's own default.
+  const hasLocalDefault = others.some((it) => !isClusterWide(it) && !hasOwnName(it));
+  const applying = others.filter((it) => !hasLocalDefault || !isClusterWide(it) || coversNamespace(it, namespace));
+  const family = familyOf(name, [...applying.filter((it) => !hasOwnName(it) || selectsAll(it)), own]);
+  if (family.top.includes(own)) return [];
+  return selectsAll(own) ? family.top : workspaceChain(family);
+}
+
+function isSame({ identity: one }: Notification, { identity: other }: Notification): boolean {
+  return one.kind === other.kind && one.name === other.name;
+}
+
+/** An invalid Notification as a level without destinations. */
+export function levelOfInvalid({ stages, selection, ...identity }: InvalidNotification): Notification {
+  // The stages may be those of an earlier version, which may have selected other GitRepos.
+  const selected = selection && { overrides: undefined, gitRepos: undefined, helmOps: undefined, ...selection };
+  return { identity, generation: 0, creationMs: 0, spec: { ...stages?.spec, ...selected } };
+}
+
+export function specsOf(levels: readonly Notification[]): readonly WrittenSpec[] {
+  return levels.map((it) => it.spec);
+}

@@ -1,0 +1,83 @@
+import { isSameValue } from "../../fleet/same-record.ts";
+import type { NotificationIdentity } from "../rule.ts";
+import type { InvalidNotification, Notification } from "../schema/notification.ts";
+import { type Chain, familyNameOf, hasOwnName, isClusterWide, isVisibleIn, levelOfInvalid } from "./chains.ts";
+import { compileMatcher, type GitRepoMatcher, type SelectedGitRepo } from "./match.ts";
+import { type Completed, withTargetsFrom } from "./targets-from.ts";
+
+/** All Notifications as levels: `targetsFrom` is applied, and an invalid one keeps its place, but has no destinations. */
+export class Levels {
+  readonly valid: readonly Completed[];
+  readonly clusterWide: readonly Notification[];
+  readonly #byNamespace: ReadonlyMap<string, readonly Notification[]>;
+  readonly #matchers: ReadonlyMap<Notification, GitRepoMatcher>;
+  readonly #invalid: ReadonlySet<Notification>;
+  /** The invalid Notifications whose targets are not known. */
+  readonly #unreadable: readonly NotificationIdentity[];
+
+  constructor(notifications: readonly Notification[], invalid: readonly InvalidNotification[]) {
+    const sources = [...notifications, ...invalid.flatMap((it) => it.stages ?? [])];
+    this.valid = notifications.map((it) => withTargetsFrom(it, sources));
+    this.#invalid = new Set(invalid.map((it) => withTargetsFrom(levelOfInvalid(it), sources).notification));
+    this.#unreadable = invalid.filter((it) => it.stages === undefined);
+    const all = [...this.valid.map((it) => it.notification), ...this.#invalid];
+    this.#matchers = new Map(all.map((it) => [it, compileMatcher(it)]));
+    this.clusterWide = all.filter(isClusterWide);
+    const namespaced = all.filter((it) => !isClusterWide(it));
+    const groups = [...Map.groupBy(namespaced, (it) => it.identity.namespace)];
+    this.#byNamespace = new Map(groups.map(([name, own]) => [name, withoutStrays([...this.clusterWide, ...own])]));
+  }
+
+  hasNamespace(namespace: string): boolean {
+    return this.#byNamespace.has(namespace);
+  }
+
+  /** The ClusterNotifications, and then the namespace's Notifications. */
+  in(namespace: string): readonly Notification[] {
+    return this.#byNamespace.get(namespace) ?? this.clusterWide;
+  }
+
+  selecting(gitRepo: SelectedGitRepo): readonly Notification[] {
+    return this.in(gitRepo.namespace).filter((it) => this.#matchers.get(it)?.(gitRepo));
+  }
+
+  /**
+   * True if the chain's messages wait until a Notification is fixed. An invalid override might have muted them or changed their
+   * address. An override of an invalid default would send only a part of its request. But a Notification with the name of an
+   * invalid ClusterNotification may be complete in itself.
+   */
+  isHeldBack(chain: Chain): boolean {
+    return chain.some((it) => this.#invalid.has(it) && (!isClusterWide(it) || chain.some(hasOwnName)));
+  }
+
+  /** Whether a level of the stream has its target; "unreadable" if an invalid Notification may have it. */
+  hasTarget(stream: StreamPlace, gitRepos: readonly SelectedGitRepo[]): boolean | "unreadable" {
+    const levels = this.#ofStream(stream, gitRepos);
+    if (levels.some(({ spec }) => spec.targets?.some((it) => it.name === stream.target))) return true;
+    const names = new Set(levels.flatMap((it) => [it.identity.name, it.spec.targetsFrom]));
+    return this.#unreadable.some((it) => names.has(it.name) && isVisibleIn(stream.gitRepoNamespace, it)) ? "unreadable" : false;
+  }
+
+  /** True if an invalid Notification may have the stream's destination. */
+  hasInvalid(stream: StreamPlace, gitRepos: readonly SelectedGitRepo[]): boolean {
+    return this.#ofStream(stream, gitRepos).some((it) => this.#invalid.has(it) && it.identity.kind === stream.notification.kind);
+  }
+
+  /** The stream's own Notification, and the members of its family that select one of its GitRepos. */
+  #ofStream({ notification, gitRepoNamespace }: StreamPlace, gitRepos: readonly SelectedGitRepo[]): readonly Notification[] {
+    const own = this.in(gitRepoNamespace).filter((it) => isSameValue(it.identity, notification));
+    return [...own, ...gitRepos.flatMap((it) => this.selecting(it))].filter((it) => familyNameOf(it) === notification.name);
+  }
+}
+
+interface StreamPlace {
+  readonly notification: NotificationIdentity;
+  readonly gitRepoNamespace: string;
+  readonly target: string;
+}
+
+/** Leaves out the overrides whose default does not exist. After a typo in `overrides`, both would send. */
+function withoutStrays(levels: readonly Notification[]): readonly Notification[] {
+  const defaults = new Set(levels.filter((it) => !hasOwnName(it)).map(familyNameOf));
+  return levels.filter((it) => defaults.has(familyNameOf(it)));
+}

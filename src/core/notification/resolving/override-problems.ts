@@ -1,0 +1,55 @@
+import { nearest } from "../../text/suggest.ts";
+import type { NotificationIdentity, Problem } from "../rule.ts";
+import type { Notification, NotificationProblem } from "../schema/notification.ts";
+import { type Family, familyNameOf, hasOwnName, isClusterWide, isVisibleIn } from "./chains.ts";
+import { nameOf } from "./context-conflicts.ts";
+import { attemptsOnFinal } from "./final-destinations.ts";
+
+/** The problem of a Notification whose `spec.overrides` names no valid default. */
+export function unknownDefault(
+  own: Notification,
+  { valid, invalid }: { valid: readonly Notification[]; invalid: readonly NotificationIdentity[] },
+): readonly Problem[] {
+  if (!hasOwnName(own)) return [];
+  const [name, { namespace }] = [familyNameOf(own), own.identity];
+  const visible = valid.filter((it) => isVisibleIn(namespace, it.identity));
+  const defaults = visible.filter((it) => !hasOwnName(it)).map(familyNameOf);
+  const problem = (message: string) => [{ code: "NothingToOverride", path: ["spec", "overrides"], message }];
+  const broken = invalid.filter((it) => it.name === name && isVisibleIn(namespace, it));
+  if (defaults.includes(name) && broken.every((it) => it.kind === "Notification")) return [];
+  if (broken.length > 0) return problem(`"${name}" is invalid, so this override waits. Fix that one: its status says how.`);
+  const override = visible.find((it) => it.identity.name === name);
+  if (override !== undefined) return problem(`"${name}" is an override itself. Write overrides: ${familyNameOf(override)}.`);
+  // A tenant may not be allowed to list the ClusterNotifications, so only a near name is given.
+  const near = nearest(name, defaults);
+  const remedy = near === null ? "Write the name of one, or remove overrides." : `Did you mean "${near}"?`;
+  return problem(`No ClusterNotification, and no Notification of this namespace, is called "${name}". ${remedy}`);
+}
+
+/** The problems of a family whose members all select the GitRepo. */
+export function familyProblems(
+  { top, wide, narrow }: Family,
+  gitRepo: { namespace: string; name: string },
+): readonly NotificationProblem[] {
+  return [
+    ...conflictsAmong(wide, "all GitRepos"),
+    ...conflictsAmong(narrow, `GitRepo ${gitRepo.namespace}/${gitRepo.name}`),
+    ...top.filter(isClusterWide).flatMap((upper) => [...wide, ...narrow].flatMap((it) => attemptsOnFinal(upper, it))),
+  ];
+}
+
+/** Both sides hear of a conflict. For the winner it is only a warning, because all its messages are sent. */
+function conflictsAmong([winner, ...losers]: readonly Notification[], selected: string): readonly NotificationProblem[] {
+  if (winner === undefined) return [];
+  const reason = hasOwnName(winner) ? "its name comes first in the alphabet" : "it has the name of what it overrides";
+  return losers.flatMap(({ identity: loser }): NotificationProblem[] => {
+    const message =
+      `${nameOf(winner.identity)} and ${nameOf(loser)} both override "${familyNameOf(winner)}" for ${selected}. ` +
+      `"${winner.identity.name}" applies, because ${reason}. Change gitRepos in one of them, or delete one.`;
+    const problem = { code: "OverrideConflict", path: ["spec", "gitRepos"], message };
+    return [
+      { notification: loser, problem },
+      { notification: winner.identity, problem, isWarning: true },
+    ];
+  });
+}
