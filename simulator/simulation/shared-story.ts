@@ -18,9 +18,24 @@ const pollingIntervalMs = 60_000;
 /** The time from one commit to the next. Two polls fit in, which confirm a commit. */
 const roundMs = 150_000;
 
+const overriding = { overrides: "all" };
+const both = { gitRepos: { names: ["pinned", "joined"] } };
+/** An override that changes nothing. It must not bring back a secret that another level has lost. */
+const harmless = { ...overriding, destinations: ["chat", "pager"].map((name) => ({ name, order: "latest" })) };
+
+/** The tenant's overrides, by their names. */
+export const layouts = {
+  sameName: (spec: object) => ({ all: spec }),
+  ownName: (spec: object) => ({ mine: { ...overriding, ...spec } }),
+  belowAnother: (spec: object) => ({ theirs: harmless, mine: { ...overriding, ...both, ...spec } }),
+  aboveAnother: (spec: object) => ({ mine: { ...overriding, ...spec }, theirs: { ...harmless, ...both } }),
+};
+
 export interface Tenant {
   /** Of its Notification, which overrides the ClusterNotification. */
   readonly spec: DrawnSpec;
+  /** Where `spec` stands, and which further overrides the tenant has. By default it has the ClusterNotification's name. */
+  readonly layout?: keyof typeof layouts;
   readonly repo: string;
   /** False if its Fleet has no credentials for the repository. */
   readonly canClone: boolean;
@@ -43,6 +58,7 @@ export function drawTenant(seed: number): Tenant {
     imitates: dice.chance(0.3),
     answer: dice.pick([204, 429, 429, 500, "none"] as const),
     grants: [],
+    layout: dice.pick(Object.keys(layouts) as (keyof typeof layouts)[]),
   };
 }
 
@@ -111,7 +127,8 @@ function addTenant(cluster: SharedCluster, { tenant, word }: { tenant: Tenant; w
     throw new Error("authentication required");
   };
   const { fleet, objects } = cluster.addFleet(namespace, tenant.canClone ? git : { head: refuse, tree: () => null });
-  cluster.notify({ namespace, name: "all" }, tenant.spec);
+  const overrides: Record<string, object> = layouts[tenant.layout ?? "sameName"](tenant.spec);
+  for (const [name, spec] of Object.entries(overrides)) cluster.notify({ namespace, name }, spec);
   cluster.notify({ namespace, name: "log" }, tenantLog);
   fleet.addCluster({ namespace, name: "t1" });
   const common = { namespace, repo: tenant.repo, pollingIntervalMs };

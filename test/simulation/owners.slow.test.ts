@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { differencesFor, type Output } from "../../simulator/checkers/owners-apart.ts";
 import { specFields } from "../../simulator/simulation/drawn-spec.ts";
 import { platformNamespace } from "../../simulator/simulation/shared-cluster.ts";
-import { drawTenant, playShared, type Tenant, tenantNamespace } from "../../simulator/simulation/shared-story.ts";
+import { drawTenant, layouts, playShared, type Tenant, tenantNamespace } from "../../simulator/simulation/shared-story.ts";
 
 const alone = (await playShared({ word: "amber", tenant: null })).outputs;
 
@@ -42,6 +42,20 @@ test("both halves of the property fail for a tenant with a grant, which gets tit
   expect(learnt).toContainEqual(expect.stringMatching(/^webhook /));
   const { outputs } = await playShared({ word: "amber", tenant: { ...plain, grants: [grant] } });
   for (const text of ["Title amber", "Author amber", "Commit amber"]) expect(textOf(outputs, tenantNamespace)).toContain(text);
+});
+
+describe.each(Object.keys(layouts) as (keyof typeof layouts)[])("a tenant that changes the method, as %s,", (layout) => {
+  const tenant = { ...plain, layout, spec: { destinations: [{ name: "chat", webhook: { method: "PUT" } }] } };
+
+  test("sends its request without the platform's secrets", async () => {
+    expect(await crossings(tenant)).toEqual({ changed: [], learnt: [] });
+    expect(textOf((await playShared({ word: "amber", tenant })).outputs, tenantNamespace)).toContain('"method":"PUT"');
+  });
+});
+
+test("a tenant that names a Notification of the platform's namespace overrides only its own of that name", async () => {
+  const spec = { overrides: "log", destinations: [{ name: "log", suspend: true }] };
+  expect(await crossings({ ...plain, layout: "ownName", spec })).toEqual({ changed: [], learnt: [] });
 });
 
 test("a tenant that pins a commit which it cannot clone is told of its failure, and of nothing in the commit", async () => {

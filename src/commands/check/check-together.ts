@@ -60,7 +60,10 @@ export function checkDoubts(checked: readonly CheckedNotification[]): readonly F
 
 /** The default may be in the cluster and in no file, as the chart's is. */
 function asUnchecked(problem: Problem): Problem {
-  return { ...problem, message: `What it inherits is not checked. In these files: ${problem.message}` };
+  return {
+    ...problem,
+    message: `In these files: ${problem.message} If it is in another file, pass that too, so that both are checked together.`,
+  };
 }
 
 function sorted(checked: readonly CheckedNotification[]) {

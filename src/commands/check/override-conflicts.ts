@@ -1,13 +1,11 @@
-import { isClusterWide } from "../../core/notification/resolving/chains.ts";
+import { isClusterWide, withoutTwins } from "../../core/notification/resolving/chains.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
-import { keyOf } from "../../core/state/notification-set.ts";
 import { anyGitRepo, sampleNamesOf } from "./placed-anywhere.ts";
 
 /** Finds overrides that select the same GitRepo. Files show no GitRepos, so it tries the names and labels that each one asks for. */
 export function overrideConflicts(valid: readonly Notification[]): readonly NotificationProblem[] {
-  // Two files may have the same Notification, for two clusters.
-  const distinct = [...new Map(valid.map((it) => [keyOf(it.identity), it])).values()];
+  const distinct = withoutTwins(valid);
   const resolution = resolveRules(distinct);
   const found = distinct
     .filter((it) => !isClusterWide(it))

@@ -1,5 +1,5 @@
 import { isSameValue } from "../../core/fleet/same-record.ts";
-import { familiesOf, hasOwnName, levelsAbove } from "../../core/notification/resolving/chains.ts";
+import { familiesOf, hasOwnName, levelsAbove, withoutTwins } from "../../core/notification/resolving/chains.ts";
 import type { Settled } from "../../core/notification/resolving/context-conflicts.ts";
 import type { SelectedGitRepo } from "../../core/notification/resolving/match.ts";
 import type { Resolution } from "../../core/notification/resolving/resolve.ts";
@@ -8,12 +8,13 @@ import { isRuleOf } from "../../core/state/rule-for-deleted-git-repo.ts";
 
 /**
  * The rules of files for a GitRepo that each of them selects. Overrides for some GitRepos exclude each other. So each one that has
- * a name of its own is applied by itself, and adds the rules that it changes.
+ * a name of its own is applied by itself, and adds the rules that it changes. So is a Notification that a later file repeats.
  */
 export function sampleRules(resolution: Resolution, gitRepo: SelectedGitRepo): Settled {
   const all = resolution.levels.in(gitRepo.namespace);
-  const apart = familiesOf(all).flatMap((it) => it.narrow.filter(hasOwnName));
-  const shared = all.filter((it) => !apart.includes(it));
+  const narrow = new Set(familiesOf(all).flatMap((it) => it.narrow.filter(hasOwnName)));
+  const shared = withoutTwins(all).filter((it) => !narrow.has(it));
+  const apart = all.filter((it) => !shared.includes(it));
   const ofOverrides = apart.map((override): Settled => {
     const above = levelsAbove(override, all);
     const before = resolution.rulesUnder(above, gitRepo).rules;

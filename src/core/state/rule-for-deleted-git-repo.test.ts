@@ -6,6 +6,8 @@ import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { ruleForDeletedGitRepo } from "./rule-for-deleted-git-repo.ts";
 import { type CoreInput, step } from "../step.ts";
 import { changeStream } from "../delivery/stream/change.ts";
+import { identityOf } from "../delivery/stream/stream.ts";
+import { project } from "../fleet/project.ts";
 
 const noticed = (url: string, { generation, suspend = false }: { generation: number; suspend?: boolean }): CoreInput => {
   const object = notification([{ name: "hook", webhook: { url } }]);
@@ -46,4 +48,27 @@ test("the final message is sent after a restart even if the Notification selects
   const stream = openStream(state.delivery, { ...identity, target: "", subject: "" });
   expect(stream.rule).toBeNull();
   expect(ruleForDeletedGitRepo(state, stream)).toMatchObject({ destination: "hook", suspended: false });
+});
+
+test("the final message goes to an override that had selected the GitRepo by a label", () => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const own = notification([{ name: "hook", webhook: { url: "https://hooks.example.com/shop" } }]);
+  const labels = { team: "shop" };
+  const spec = { ...own.spec, overrides: own.metadata.name, gitRepos: { selector: { matchLabels: labels } } };
+  const object = { ...own, metadata: { ...own.metadata, name: "of-shop" }, spec };
+  const record = project({
+    kind: "GitRepo",
+    metadata: { uid: "u", name: "shop", namespace: workspace, labels },
+    spec: { repo: "r" },
+  })!;
+  const inputs: CoreInput[] = [
+    noticed("https://hooks.example.com/all", { generation: 1 }),
+    { kind: "notification", change: { kind: "put", object } },
+    { kind: "fleet", change: { kind: "put", record } },
+    { kind: "fleet", change: { kind: "remove", recordKind: "GitRepo", uid: "u" } },
+  ];
+  step(state, inputs, 1_000);
+  const [rule] = state.notifications.resolution.clusterRulesOf(workspace);
+  const stream = openStream(state.delivery, identityOf(rule!, { namespace: workspace, name: "shop" }, ""));
+  expect(ruleForDeletedGitRepo(state, stream)?.config).toMatchObject({ url: "https://hooks.example.com/shop" });
 });

@@ -2,6 +2,7 @@ import type { NotificationIdentity } from "../rule.ts";
 import type { InvalidNotification, Notification } from "../schema/notification.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { coversNamespace, selectsAll } from "./match.ts";
+import { nameOf } from "./context-conflicts.ts";
 
 // This file alone says which Notification overrides which. A **family** is a default with all its overrides, and has the default's
 // name. The default is the ClusterNotification of that name. Where none applies, it is the Notification of that name.
@@ -42,11 +43,17 @@ export function familiesOf(notifications: readonly Notification[]): readonly Fam
   return [...Map.groupBy(notifications, familyNameOf)].map(([name, members]) => familyOf(name, members));
 }
 
-function familyOf(name: string, members: readonly Notification[]): Family {
+function familyOf(name: string, given: readonly Notification[]): Family {
+  const members = withoutTwins(given);
   const top = members.find(isClusterWide) ?? members.find((it) => !hasOwnName(it));
-  const overrides = members.filter((it) => it !== top && !isClusterWide(it)).sort(byPriority);
+  const overrides = members.filter((it) => it !== top).sort(byPriority);
   const { wide = [], narrow = [] } = Object.groupBy(overrides, (it) => (selectsAll(it) ? "wide" : "narrow"));
   return { name, top: top === undefined ? [] : [top], wide, narrow };
+}
+
+/** Two files may have the same Notification, for two clusters. The last one counts, as for `kubectl apply`. */
+export function withoutTwins(notifications: readonly Notification[]): readonly Notification[] {
+  return [...new Map(notifications.map((it) => [nameOf(it.identity), it])).values()];
 }
 
 /** The default's own name wins, and then the alphabet. Age would differ in files, in the cluster and after a restore. */
@@ -73,17 +80,15 @@ export function overrideChains(family: Family): readonly Chain[] {
 export function levelsAbove(own: Notification, all: readonly Notification[]): readonly Notification[] {
   if (isClusterWide(own)) return [];
   const [name, { namespace }] = [familyNameOf(own), own.identity];
-  const others = all.filter((it) => familyNameOf(it) === name && isVisibleIn(namespace, it.identity) && !isSame(it, own));
+  const others = all.filter(
+    (it) => familyNameOf(it) === name && isVisibleIn(namespace, it.identity) && it.identity !== own.identity,
+  );
   // A ClusterNotification for other namespaces gives way to the namespace's own default.
-  const hasLocalDefault = others.some((it) => !isClusterWide(it) && !hasOwnName(it));
+  const hasLocalDefault = others.some((it) => !isClusterWide(it) && !hasOwnName(it)) && hasOwnName(own);
   const applying = others.filter((it) => !hasLocalDefault || !isClusterWide(it) || coversNamespace(it, namespace));
   const family = familyOf(name, [...applying.filter((it) => !hasOwnName(it) || selectsAll(it)), own]);
   if (family.top.includes(own)) return [];
   return selectsAll(own) ? family.top : workspaceChain(family);
-}
-
-function isSame({ identity: one }: Notification, { identity: other }: Notification): boolean {
-  return one.kind === other.kind && one.name === other.name;
 }
 
 /** An invalid Notification as a level without destinations. */

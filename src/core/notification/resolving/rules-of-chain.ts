@@ -86,7 +86,7 @@ function rulesOfTarget(chain: Chain, { targets, target, conditionOf, policy }: I
     const merged = inheritanceOf(specs, place, isClusterWide(author) ? trustOf(frame.namespace, policy) : "platform");
     if (merged === null || incompletenessOf(merged.whole).length > 0) return [];
     const rule = makeRule(author, frame, merged.whole);
-    const notification = { ...author.identity, name: familyNameOf(author) };
+    const notification = hasOwnName(author) ? { ...author.identity, name: familyNameOf(author) } : author.identity;
     return [{ ...rule, notification, ...(merged.closed.length > 0 && { inheritsNoSecret: true }) }];
   });
 }

@@ -1,6 +1,5 @@
 import { formatDuration } from "../../fields/duration.ts";
 import type { Notification } from "../schema/notification.ts";
-import { isSameValue } from "../../fleet/same-record.ts";
 import { type Chain, specsOf } from "./chains.ts";
 import { type Origin, type Rule, notificationsOf } from "../rule.ts";
 import { inheritanceOf } from "./target-set.ts";
@@ -33,10 +32,10 @@ export interface TracedRule {
 /**
  * Finds the origin of each field of a rule. It searches the levels, lowest first, for the merged value, so it does not repeat the
  * precedence of `resolveRules`. A level with a different value is skipped. Its value was not inherited, as happens when an
- * address is changed and then changed back.
+ * address is changed and then changed back. `notifications` must be the objects that were resolved.
  */
 export function traceRule(rule: Rule, notifications: readonly Notification[]): TracedRule {
-  const levels = notificationsOf(rule).flatMap((level) => notifications.find((it) => isSameValue(it.identity, level)) ?? []);
+  const levels = notificationsOf(rule).flatMap((level) => notifications.find((it) => it.identity === level) ?? []);
   const whole = inheritanceOf(specsOf(levels), rule, rule.inheritsNoSecret ? "none" : "platform")?.whole;
   const written = writtenIn(levels, rule);
   const fields = uniqueFields(written.filter(({ field, value }) => JSON.stringify(at(whole, field)) === JSON.stringify(value)));

@@ -1,0 +1,133 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { Dice } from "../../simulator/simulation/dice.ts";
+import { repositoryPolicy } from "../../src/core/notification/resolving/repository-policy.ts";
+import { type Resolution, resolveRules } from "../../src/core/notification/resolving/resolve.ts";
+import type { Rule } from "../../src/core/notification/rule.ts";
+import type { Notification } from "../../src/core/notification/schema/notification.ts";
+import { parseNotification } from "../../src/core/notification/schema/parse-notification.ts";
+import { root } from "../docs/markdown.ts";
+import { gitRepo } from "../notifications/make-notification.ts";
+
+// Random Notifications are resolved by this code, and by that of 0.4.0 from git. A shallow clone skips this.
+
+const release = "1698eadd";
+const isKnown = spawnSync("git", ["cat-file", "-e", release], { cwd: root }).status === 0;
+const namespaces = ["fleet-default", "granted", "tenant"];
+const policy = repositoryPolicy([{ namespace: "granted", repository: "acme/*" }]);
+
+async function releasedResolver(): Promise<typeof resolveRules> {
+  const folder = mkdtempSync(join(tmpdir(), "signalman-release-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  execFileSync("sh", ["-c", `git archive ${release} src/core package.json | tar -xC "$0"`, folder], { cwd: root });
+  symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
+  return (await import(/* @vite-ignore */ join(folder, "src/core/notification/resolving/resolve.ts"))).resolveRules;
+}
+
+/** Sets each field by chance, to one of its values. */
+function some(dice: Dice, choices: Record<string, readonly unknown[]>): object {
+  return Object.fromEntries(
+    Object.entries(choices).flatMap(([name, values]) => (dice.chance(0.3) ? [[name, dice.pick(values)]] : [])),
+  );
+}
+
+function drawDestinations(dice: Dice, isCluster: boolean): object[] {
+  const secretRef = { name: dice.pick(["s", "t"]), key: "k", ...(isCluster && { namespace: "signalman" }) };
+  const url = dice.pick(["https://a.example.com", "https://b.example.com"]);
+  return dice.pick([["d"], ["e"], ["e", "d"]]).map((name) => {
+    const fields = some(dice, {
+      method: ["PUT"],
+      auth: [{ bearer: { secretRef } }],
+      headers: [{ "X-A": "1" }],
+      query: [{ a: "1" }],
+    });
+    const complete = [
+      { webhook: { url, ...fields }, events: ["GitRepoReady", "ClusterOffline"] },
+      { webhook: { url, format: "template", body: "{}", ...fields } },
+      { webhook: { urlSecretRef: secretRef } },
+      { github: { commitStatus: some(dice, { context: ["c"] }) } },
+      { github: { pullRequestComment: {} } },
+    ];
+    return {
+      name,
+      ...dice.pick<object>(
+        isCluster ? complete : [...complete, { webhook: { timeout: "5s", ...fields } }, { unchanged: "skip" }],
+      ),
+      ...some(dice, { suspend: [true, false], when: ["production"] }),
+      ...(isCluster && some(dice, { final: [true, false], overridable: [["webhook.method"]] })),
+    };
+  });
+}
+
+function drawNotification(dice: Dice, metadata: { name: string; namespace?: string }): readonly Notification[] {
+  const isCluster = metadata.namespace === undefined;
+  const standards = {
+    suspend: [true, false],
+    timing: [{ settle: "1s" }, { errorGrace: "9s" }],
+    modified: ["ignore"],
+    maxOffline: [1, 2],
+  };
+  const target = (name: string) => ({
+    name,
+    ...((isCluster || dice.chance(0.7)) && { match: { clusterName: dice.pick(["c1", "c2"]) } }),
+    ...some(dice, { ...standards, destinations: [drawDestinations(dice, isCluster)] }),
+  });
+  const gitRepos = [
+    { names: ["shop"] },
+    { selector: { matchLabels: { team: "pay" } } },
+    ...(isCluster ? [{ namespaces: ["tenant"] }] : []),
+  ];
+  const spec = {
+    destinations: drawDestinations(dice, isCluster),
+    ...some(dice, {
+      ...standards,
+      gitRepos,
+      targetsFrom: ["a", "b"],
+      targets: [[target("prod")], [target("dev"), target("prod")]],
+    }),
+  };
+  const kind = isCluster ? "ClusterNotification" : "Notification";
+  const parsed = parseNotification({ apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec });
+  return parsed.kind === "valid" && dice.chance(0.8)
+    ? [{ ...parsed.notification, generation: 1, creationMs: dice.between(1, 3) }]
+    : [];
+}
+
+function resultOf(resolution: Resolution, all: readonly Notification[]) {
+  const plain = (rules: readonly Rule[]) => rules.map(({ levels: _, when, ...it }) => ({ ...it, when: when?.source }));
+  const codes = (problems: Resolution["problems"]) =>
+    problems.map(({ notification, problem }) => JSON.stringify([notification, problem.code, problem.path])).sort();
+  const defaults = all.filter((it) => it.identity.namespace === "").map((it) => it.identity.name);
+  // In 0.4.0, an override for some GitRepos wrongly changes the events of all clusters.
+  const narrow = all.filter((it) => it.spec.gitRepos !== undefined && defaults.includes(it.identity.name));
+  const unaffected = namespaces.filter((namespace) => narrow.every((it) => it.identity.namespace !== namespace));
+  const gitRepos = namespaces.flatMap((namespace) =>
+    ["shop", "pay"].map((name) => gitRepo({ namespace, name, labels: { team: name } })),
+  );
+  return {
+    problems: codes(resolution.problems),
+    clusters: unaffected.map((it) => [plain(resolution.clusterRulesOf(it)), resolution.stageSourcesOf(it).key]),
+    rules: gitRepos.map((it) => plain(resolution.rulesOf(it).rules)),
+    conflicts: gitRepos.map((it) => codes(resolution.rulesOf(it).problems)),
+    stages: gitRepos.map((it) => [resolution.finestTargetsOf(it).key, resolution.stageSourcesOf(it).key]),
+  };
+}
+
+test.skipIf(!isKnown)("Notifications that were valid in 0.4.0 resolve to the same rules", async () => {
+  const released = await releasedResolver();
+  const places = [{}, ...namespaces.map((namespace) => ({ namespace }))].flatMap((it) =>
+    ["b", "a"].map((name) => ({ ...it, name })),
+  );
+  let overridden = 0;
+  for (let seed = 1; seed <= 1_000; seed += 1) {
+    const dice = new Dice(seed);
+    const all = places.flatMap((it) => drawNotification(dice, it));
+    const resolution = resolveRules(all, { policy });
+    expect(resultOf(resolution, all), `seed ${seed}`).toEqual(resultOf(released(all, { policy }), all));
+    if (resolution.rulesOf(gitRepo()).rules.some((it) => it.levels !== undefined)) overridden += 1;
+  }
+  expect(overridden).toBeGreaterThan(500);
+});
