@@ -42,6 +42,7 @@ import { orphanStreams } from "./active-rules/orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
 import type { WorkloadAnswer, WorkloadRead } from "./workloads/workload-reads.ts";
 import { keepLastLabels } from "./state/rule-for-deleted-git-repo.ts";
+import { assumeAlerted, endFormerAlerts, noteAlerts } from "./active-rules/former-receivers.ts";
 
 /** The delay of the status after a Notification changed: short because its author is watching, but enough to batch changes. */
 const reportSoonMs = 500;
@@ -85,6 +86,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   effects.push(...reportClusters(state, now));
   effects.push(...sweepOrphans(state.delivery, (it) => isInAnotherShard(state.handover, it), now));
   effects.push(...dueEffects(state.delivery, now));
+  endFormerAlerts(state, effects, now);
   for (const inquiry of state.knownGit.takeDue(now)) effects.push({ kind: "ask", inquiry });
   for (const read of state.workloads?.takeDue() ?? []) effects.push({ kind: "readWorkloads", read });
   if (effects.some((it) => it.kind === "note" && isReported(it.note))) state.isReportDue = true;
@@ -121,6 +123,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       takeFleetChange(state, input.change, now);
       return [];
     case "notification":
+      if (state.isSynced) assumeAlerted(state, now);
       changeNotification(state, input.change, now);
       return [];
     case "synced":
@@ -165,6 +168,7 @@ function takeSent(state: CoreState, input: Extract<CoreInput, { kind: "sent" }>,
   touchAfter(state, input);
   const effects = takeDelivery(state.delivery, input, now);
   afterSend(state.delivery, effects, now);
+  noteAlerts(state, effects, now);
   return effects;
 }
 

@@ -14,7 +14,7 @@ import { setFinalRule, orphan } from "../reports/commits/orphan.ts";
 import { withdrawWaiting } from "../delivery/stream/queue.ts";
 import { asksToFollow, isAboutRollouts, isFollowed } from "../delivery/stream/followed.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
-import { isCleanup } from "../delivery/stream/cleanup-identity.ts";
+import { isAlertCleanup, isCleanup } from "../delivery/stream/cleanup-identity.ts";
 import {
   behindSubject,
   bundlePrefix,
@@ -42,6 +42,7 @@ import { finishByRule } from "../delivery/stream/attachment.ts";
 import { withStageHistories } from "./stage-histories.ts";
 import { withAppNames } from "../state/app-names.ts";
 import { endUntargeted } from "../reports/apps/untargeted-news.ts";
+import { renewFormerRule } from "./former-receivers.ts";
 
 /**
  * Orphans the streams whose GitRepo or rule is gone or muted, and closes their pending marks. A changed GitRepo costs O(streams
@@ -87,6 +88,7 @@ function check(
   { stream, gitRepos }: { stream: StreamState; gitRepos: readonly GitRepoRecord[] },
   now: number,
 ): void {
+  if (isAlertCleanup(stream.identity)) return renewFormerRule(state, stream);
   if (isOfCluster(stream.identity) || state.handover.arrivals.has(stream.gitRepoUid)) return;
   if (!state.seesHelmOps && helmOpNameOf(stream.identity.gitRepoName) !== null) return;
   const reason = orphanedFor(state, stream, gitRepos);

@@ -16,6 +16,7 @@ import { followGitRepo } from "../stream/attachment.ts";
 import { adoptObserved, recordLedger } from "../stream/observed.ts";
 import { adoptRows } from "../stream/rows.ts";
 import { adoptThread } from "../stream/thread.ts";
+import { noteAlerted } from "../stream/alerted.ts";
 
 /**
  * Merges a former Lease holder's late write of the Delivery. Receivers may have seen its positions, and its unsent messages must
@@ -101,6 +102,7 @@ function continueFrom(stream: StreamState, other: StreamState): void {
   adoptReceived(stream, other);
   adoptRows(stream, other);
   adoptThread(stream, other);
+  for (const receiver of other.alerted ?? []) noteAlerted(stream, receiver);
   forgetUnanswered(stream);
 }
 

@@ -37,6 +37,12 @@ const storedThread = z.object({
   remembered: z.record(z.string(), z.string()),
 });
 
+const storedReceiver = z.object({
+  overrides: z.array(z.object({ name: z.string(), written: z.record(z.string(), z.unknown()) })),
+  isAdded: z.literal(true).optional(),
+  thread: storedThread.optional(),
+});
+
 /** A stream in a Delivery: all that a restart needs, nothing that can be derived. A field with a default may be absent. */
 const storedStream = z.object({
   identity: z.object({
@@ -85,6 +91,7 @@ const storedStream = z.object({
   told: z.number().default(0),
   deployedRow: storedRow.nullable().default(null),
   thread: storedThread.nullable().default(null),
+  alerted: z.array(storedReceiver).optional(),
   /** The stored name of `StreamState.stuck`. */
   heldBack: z.object({ cause: z.string(), reason: z.string(), sinceMs: z.number() }).optional(),
   dropped: z.number(),
@@ -139,6 +146,7 @@ export function storeStream(stream: StreamState): string {
     told: stream.toldVersion || undefined,
     deployedRow: storeRow(stream.deployedRow),
     thread: stream.thread ?? undefined,
+    alerted: stream.alerted,
     heldBack: stream.stuck,
     dropped: stream.dropped,
     lastSentMs: stream.lastSentMs,

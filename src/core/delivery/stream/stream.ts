@@ -13,6 +13,7 @@ import type { Rows } from "./rows.ts";
 import type { Threaded } from "./thread.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Apps } from "./told-apps.ts";
+import type { Alerted } from "./alerted.ts";
 
 /** Names a stream: the ordered messages for one (Notification, destination, GitRepo, target, subject). */
 export interface StreamIdentity {
@@ -24,14 +25,14 @@ export interface StreamIdentity {
   readonly target: string;
   /**
    * What the stream is about; "" for rollouts. Other subjects are the GitRepo itself, apps, a bundle on a cluster, a cluster
-   * (core/reports), a preview or a source (followed.ts), or the place where a cleanup stream closes marks.
+   * (core/reports), a preview or a source (followed.ts), or the place where a cleanup stream closes marks or an alert.
    */
   readonly subject: string;
 }
 
 /** A stream's state, all read-only. Each group of fields has a file in this folder, and only that file changes the group. */
 export interface StreamState
-  extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Received, Rows, Threaded, Apps {
+  extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Received, Rows, Threaded, Apps, Alerted {
   readonly key: string;
   readonly identity: StreamIdentity;
 }

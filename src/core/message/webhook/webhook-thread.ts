@@ -53,7 +53,7 @@ export function threadAfter(config: Following, message: Message, remembered: Rem
   return { place: placeOf(config), per, commit, remembered };
 }
 
-function isFailure({ event, rollout }: Message): boolean {
+export function isFailure({ event, rollout }: Message): boolean {
   return rollout.failure !== null || event === "ClusterOffline";
 }
 

@@ -9,6 +9,7 @@ import { type ReceiverPosition, positionAfter } from "../../delivery/stream/rece
 import type { Pass } from "../pass.ts";
 import { amendLast } from "../../delivery/stream/queue.ts";
 import { endThreadOfFailure } from "../../delivery/stream/thread.ts";
+import { forgetAlerted } from "../../delivery/stream/alerted.ts";
 
 // Events that a receiver did not ask for still change its position, and the next message is compared with that position.
 
@@ -23,6 +24,7 @@ export function noteReady({ stream, rule, rollout }: Pass): boolean {
   const isNoted = ((lastKeptMessage(stream, rule) ?? stream).runningUnreported ?? "") === running && !isRecovered;
   if (traitsOf(stream.destinationType).marksCommits || isNoted) return false;
   endFailure(stream);
+  forgetAlerted(stream);
   if (lastKeptMessage(stream, rule) === undefined) endThreadOfFailure(stream);
   noteRunningUnreported(stream, rule, running);
   if (isRecovered) endWithoutReport(stream, rule, "GitRepoReady");

@@ -16,6 +16,7 @@ import type { EventType, Rule } from "../../notification/rule.ts";
 import { isRuleOf } from "../../state/rule-for-deleted-git-repo.ts";
 import { finishByRule } from "../../delivery/stream/attachment.ts";
 import { stageOf } from "../../app/stage.ts";
+import { isCleanup } from "../../delivery/stream/cleanup-identity.ts";
 
 /** The minimum pause between two checks of all clusters. A thousand clusters may each check in every 15 min. */
 const clustersPauseMs = 1_000;
@@ -132,7 +133,7 @@ function leaveOthers(
   let gone = 0;
   for (const stream of state.delivery.streams.values()) {
     const { identity, key, front, queue } = stream;
-    if (!isOfCluster(identity) || open.has(key)) continue;
+    if (!isOfCluster(identity) || isCleanup(identity) || open.has(key)) continue;
     const there = clusters.get(identity.gitRepoNamespace) ?? [];
     const isWatch = identity.subject === watchSubject;
     const isThere = isWatch ? there.length > 0 : there.some((it) => clusterSubject(it) === identity.subject);
