@@ -25,8 +25,10 @@ test("there are examples of both kinds", () => {
   expect(notifications.some(({ text }) => text.includes("kind: ClusterNotification"))).toBe(true);
 });
 
-test.each(notifications)("$place: what the example shows passes `check`", async ({ text }) => {
-  const ran = await runCommand(check, ["-"], text);
+test.each(notifications)("$place: what the example shows passes `check`", async ({ text, file, line }) => {
+  // An override builds on the examples before it.
+  const before = /^ +overrides:/m.test(text) ? notifications.filter((it) => it.file === file && it.line < line) : [];
+  const ran = await runCommand(check, ["-"], [...before.map((it) => it.text), text].join("\n---\n"));
   expect(ran).toMatchObject({ stdout: "", exitCode: 0 });
   expect(ran.stderr).not.toMatch(/^0 Notifications/);
 });

@@ -87,7 +87,11 @@ export class Stage {
   }
 
   /** With the administrator's rights, unless `env` has `withOwnRights`. */
-  startProduct(podUid = "", env: Readonly<Record<string, string>> = {}, more: Pick<ProductOptions, "app"> = {}): ProductProcess {
+  startProduct(
+    podUid = "",
+    env: Readonly<Record<string, string>> = {},
+    more: Pick<ProductOptions, "app" | "flags"> = {},
+  ): ProductProcess {
     return startProduct({
       ...more,
       kubeconfigPath: this.controlPlane.kubeconfigPath,
