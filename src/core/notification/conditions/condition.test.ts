@@ -177,3 +177,14 @@ describe("when", () => {
     );
   });
 });
+
+test.each([
+  ["has(cluster.name)", {}, "error"],
+  ['!has(gitRepo["labels"].team)', {}, "error"],
+  ["has(cluster.name)", { cluster: null }, "no"],
+  ["has(cluster.name)", { cluster: { name: "a" } }, "yes"],
+  ["has(answer.a)", { answer: "ok" }, "no"],
+  ["apps.exists(it, has(it.stages))", { apps: [{}, { stages: [] }] }, "yes"],
+])("%s of %j is undecided only while its field is not known", (source, known, kind) => {
+  expect(compileCondition(source).ask(known).kind).toBe(kind);
+});

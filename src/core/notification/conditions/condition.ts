@@ -1,7 +1,7 @@
 import { type CelInput, celEnv, celMap, isCelError, parse, plan } from "@bufbuild/cel";
 import { isOpenRecord } from "../../template/open-record.ts";
 import { ConditionMeter } from "./condition-meter.ts";
-import { meteredEnvironment, meterLoops, type Parsed } from "./metered-environment.ts";
+import { meteredEnvironment, meterLoops, type Parsed, partsOf } from "./metered-environment.ts";
 
 /** The nesting depth of brackets in `when`. Real conditions need 5, and CEL's parser is recursive. */
 const conditionDepthMax = 50;
@@ -45,10 +45,15 @@ export function parseCondition(source: string): Parsed {
 
 /** Compiles an expression in which `checkCondition` finds nothing wrong. */
 export function compileCondition(source: string): CompiledExpression {
+  return { source, ...compileTree(parseCondition(source).expr) };
+}
+
+/** Compiles a parsed expression, or a part of one. It rewrites that tree. */
+export function compileTree(tree: Parsed["expr"]): Omit<CompiledExpression, "source"> {
   const meter = new ConditionMeter();
-  const parsed = parseCondition(source);
-  meterLoops(parsed.expr);
-  const evaluate = plan(meteredEnvironment(environment, meter), parsed);
+  meterLoops(tree);
+  requireTestedNames(tree);
+  const evaluate = plan(meteredEnvironment(environment, meter), tree);
   const resultOf = (data: object): unknown => {
     // CEL's errors are values, and a list can make thousands. Their stack traces are never read, and would take ten times as
     // long as the rest of the evaluation.
@@ -64,7 +69,6 @@ export function compileCondition(source: string): CompiledExpression {
     }
   };
   return {
-    source,
     ask(event) {
       const result = resultOf(event);
       if (typeof result === "boolean") return { kind: result ? "yes" : "no" };
@@ -75,6 +79,20 @@ export function compileCondition(source: string): CompiledExpression {
       return isError(result) ? undefined : result;
     },
   };
+}
+
+/**
+ * The library makes `has(a.b)` false if `a` is not given. But a filter is often asked before the whole event is known, and its "no"
+ * is final. So this writes `has(dyn(a).b)`, which is an error without `a`.
+ */
+function requireTestedNames(expression: Parsed["expr"], isTested = false): void {
+  const { exprKind } = expression;
+  const isTest = exprKind.case === "selectExpr" && exprKind.value.testOnly;
+  for (const it of partsOf(expression)) requireTestedNames(it, isTested || isTest);
+  if (!isTested || exprKind.case !== "identExpr") return;
+  const call = parse("dyn(a)").expr.exprKind;
+  if (call.case === "callExpr") call.value.args = [{ ...expression }];
+  expression.exprKind = call;
 }
 
 /** The condition that all of these are true; null if there are none. As with CEL's `&&`, a "no" wins over an error. */
