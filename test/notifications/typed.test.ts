@@ -58,7 +58,7 @@ test.each([
   [['when: type == "AppDeploying"'], /false for each event of the destination: AppDeployed, /],
   [['when: app.namespace == "payments"', "events: [GitRepoFailed]"], /never pass: GitRepoFailed. List AppFailed in events/],
   [['when: app.name != "legacy"', "webhook: { url: https://example.com }"], /are not filtered by app: GitRepoReady, /],
-  [['when: harm == "down"', "events: [AppFailed, ClusterOffline]"], /never pass: ClusterOffline. Filter these by gitRepo/],
+  [['when: harm == "down"', "events: [AppFailed, ClusterOffline]"], /never pass: ClusterOffline. Filter these by cluster/],
   [['when: app.name == "shop"', "github: { commitStatus: {} }"], /never pass: .*Filter these by gitRepo/],
   [["when: ! production"], /YAML reads "!" as a tag/],
   [["when: !endsFailure && production"], /YAML reads "!" as a tag/],

@@ -21,7 +21,7 @@ export const problemCodes = {
   DurationOutOfRange: "A duration is shorter or longer than allowed",
   EventNotTheirs: "A destination on a git host cannot report this event",
   FinalDestination: "A Notification tries to change a destination that the ClusterNotification has made final",
-  IdleFilter: "The when expression asks for a value, an app or an event that its destination never gets",
+  IdleFilter: "The when expression asks for a value, a field or an event that its destination never gets",
   InvalidAuth: "auth names no kind of credentials, or more than one",
   InvalidDuration: "A string is not a duration",
   InvalidHeaderName: "A header's name is not one that HTTP allows",

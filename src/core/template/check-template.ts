@@ -27,6 +27,13 @@ export function checkTemplate(
   return checker.problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
 }
 
+/** The fields that a valid template reads, each with its first use. A field is known by its own object within `shape`. */
+export function fieldsReadBy(source: string, shape: ValueShape): ReadonlyMap<ValueShape, TextPosition> {
+  const checker = new Checker({ escaping: escapings["text/plain"], root: shape, problems: [] });
+  checker.nodes(parseTemplate(source).template, { contexts: [shape], isInEach: 0 }, jsonStart);
+  return checker.reads;
+}
+
 /** `contexts[0]` is the shape of `this`. A shape is null if its expression was already refused. */
 interface Scope {
   readonly contexts: readonly (ValueShape | null)[];
@@ -35,6 +42,7 @@ interface Scope {
 
 class Checker {
   readonly problems: TemplateProblem[];
+  readonly reads = new Map<ValueShape, TextPosition>();
   readonly #escaping: Escaping;
   readonly #root: ValueShape;
 
@@ -158,6 +166,7 @@ class Checker {
         this.add("TemplateUnknownField", path.position, unknownField(path, { root: this.#root, shape, part, reached }));
         return null;
       }
+      if (!this.reads.has(field)) this.reads.set(field, path.position);
       shape = field;
       reached += `${part}.`;
     }

@@ -58,6 +58,11 @@ export function fieldOf(shape: ValueShape, name: string): ValueShape | null {
   return shape.kind === "list" && /^\d+$/.test(name) ? shape.item : null;
 }
 
+/** The shape of the field with this full name, like `gitRepo.name`; null if there is none. */
+export function shapeAt(root: ValueShape, name: string): ValueShape | null {
+  return name.split(".").reduce<ValueShape | null>((shape, part) => shape && fieldOf(shape, part), root);
+}
+
 /** The names that may follow a value of this shape. */
 export function fieldNames(shape: ValueShape): readonly string[] {
   if (shape.kind === "object") return [...shape.fields.keys()];

@@ -1,7 +1,7 @@
 import type { Complaint } from "../../fields/shared-schemas.ts";
-import { impossibleValues, unfitEvents } from "../conditions/idle-filters.ts";
+import { impossibleValues } from "../conditions/idle-filters.ts";
 import type { Problem } from "../rule.ts";
-import { eventsOf } from "../schema/destination-events.ts";
+import { eventDoubts } from "../schema/event-doubts.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
 import type { Notification } from "../schema/notification.ts";
 import { presetDoubts } from "../schema/preset-complaints.ts";
@@ -31,19 +31,16 @@ function ofValues(own: Notification): readonly Problem[] {
 
 /** Each written destination is judged as it is after the merge of the levels. */
 function ofDestinations(own: Notification, above: readonly WrittenSpec[]): readonly Problem[] {
+  const specs: readonly WrittenSpec[] = [...above, own.spec];
   return placedDestinations(own.spec).flatMap(({ written, target, path }) => {
-    const whole = wholeDestination([...above, own.spec], { target, destination: written.name });
+    const wholeIn = (name: string) => wholeDestination(specs, { target: name, destination: written.name });
+    const whole = wholeIn(target);
     // Another level may complete it, and then give it other events too.
     if (whole === null || incompletenessOf(whole).length > 0) return [];
-    return below(path, [...ofFilter(written, whole), ...ofPreset(written, whole)]);
+    const targets = target === "" ? specs.flatMap((it) => it.targets ?? []) : [];
+    const inTargets = targets.flatMap((it) => wholeIn(it.name) ?? []).filter((it) => incompletenessOf(it).length === 0);
+    return below(path, [...eventDoubts({ written, whole, inTargets }), ...ofPreset(written, whole)]);
   });
-}
-
-function ofFilter(written: WrittenDestination, whole: WrittenDestination): readonly Complaint[] {
-  const { when, webhook } = whole;
-  if (when === undefined || (written.when ?? written.events) === undefined || impossibleValues(when).length > 0) return [];
-  const path = [written.when === undefined ? "events" : "when"];
-  return unfitEvents(when, { events: eventsOf(whole), isWebhook: webhook !== undefined }).map((it) => ({ ...it, path }));
 }
 
 /** Inherited `mentions` are left out, because a tenant who reads this warning may not read them. */

@@ -1,0 +1,70 @@
+import { printable } from "../../fields/found.ts";
+import { type FieldRead, isWithin } from "./field-reads.ts";
+
+// `gitRepos.names` takes patterns, so people write them in filters too. There, only `matches` reads a text as a pattern.
+
+/** A field and a text in quotes. */
+export interface Comparison {
+  readonly read: FieldRead;
+  /** CEL's name of the operator or method. "@in" means that the field is a list, in which the text is sought. */
+  readonly operator: string;
+  readonly text: string;
+}
+
+const under = (owner: string, ...names: string[]) => names.map((it) => `${owner}.${it}`);
+
+/** The characters of patterns that fields cannot hold. Any other field counts as free text. A HelmOp's `revision` may be "*". */
+const impossibleCharacters: readonly { readonly characters: RegExp; readonly names: readonly string[] }[] = [
+  {
+    // These are closed lists, names and labels of Kubernetes, and texts that are made of them.
+    characters: /[*?^$|[\\+]/,
+    names: [
+      ["type", "harm", "relation", "installation", "alertKey"],
+      ["app", "apps", "bundle", "cluster", "stage", "stages", "target"],
+      under("gitRepo", "name", "namespace", "uid", "labels"),
+      under("rollout", "phase", "clusters"),
+      under("rollout.changes", "added.name", "changed.name", "removed.name"),
+      under("rollout.failure", "kind", "clusters.cluster", "clusters.bundle"),
+      under("rollout.waitingFor", "code", "cluster", "bundle"),
+    ].flat(),
+  },
+  {
+    // A branch may have "|" or "$", a chart's version "+", and a bot's login "[".
+    characters: /[*?^\\]/,
+    names: [
+      ["commit", "previousCommit", "lastDeployedCommit", "rolledBackTo", "rolledBackFrom"],
+      under("gitRepo", "branch", "owner", "repository", "project"),
+      under("pullRequests", "author", "headSha", "mergeCommit"),
+    ].flat(),
+  },
+  { characters: /\[/, names: ["gitRepo.branch"] },
+  { characters: /[*^]/, names: ["gitRepo.repo", "commitUrl", "compareUrl", "pullRequests.url"] },
+];
+
+/** True if the text has a character of a pattern that the field cannot hold. */
+export function isMeantAsPattern({ read, text }: Comparison): boolean {
+  return impossibleCharacters.some(({ characters, names }) => characters.test(text) && names.some((it) => isWithin(read, it)));
+}
+
+/** Says that the text is no pattern there, and which expression does what was meant. */
+export function patternWarning(comparison: Comparison): string {
+  const { read, operator, text } = comparison;
+  const method = methodFor(comparison);
+  const call = operator === "@in" ? `exists(it, it.${method})` : method;
+  const instead = `${operator === "_!=_" ? "!" : ""}${read.spelling}.${call}`;
+  const quoting = operator === "_!=_" ? ", and put the whole expression in quotes" : "";
+  return `${printable(text)} is plain text here, not a pattern, so it never matches ${read.spelling}. Write ${instead}${quoting}.`;
+}
+
+function methodFor({ operator, text }: Comparison): string {
+  const start = operator === "endsWith" || operator === "contains" ? "" : "^";
+  const end = operator === "startsWith" || operator === "contains" ? "" : "$";
+  const matches = (pattern: string) => `matches(${printable(start + (pattern.includes("|") ? `(${pattern})` : pattern) + end)})`;
+  if (/[$^]/.test(text.replaceAll("[^", ""))) return `matches(${printable(text)})`;
+  const isRegularExpression = /[\\+(]|\.\*/.test(text) && !text.startsWith("*");
+  if (isRegularExpression) return matches(text);
+  const [, before, word, after] = /^(\**)([^*?|[]+)(\**)$/.exec(text) ?? [];
+  if (word === undefined) return matches(text.replaceAll(".", "[.]").replaceAll("?", ".").replaceAll(/\*+/g, ".*"));
+  if (before === "" && start !== "") return `startsWith(${printable(word)})`;
+  return `${after === "" && end !== "" ? "endsWith" : "contains"}(${printable(word)})`;
+}
