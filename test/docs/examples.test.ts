@@ -29,7 +29,9 @@ test.each(notifications)("$place: what the example shows passes `check`", async 
   // An override builds on the examples before it.
   const before = /^ +overrides:/m.test(text) ? notifications.filter((it) => it.file === file && it.line < line) : [];
   const ran = await runCommand(check, ["-"], [...before.map((it) => it.text), text].join("\n---\n"));
-  expect(ran).toMatchObject({ stdout: "", exitCode: 0 });
+  // The story shows on purpose that a stage with another address gets no token.
+  const stdout = file === "test/docs/story.md" ? expect.stringMatching(/^.*targets\[1\].*\[AuthNotInherited\]\n$/) : "";
+  expect(ran).toMatchObject({ stdout, exitCode: 0 });
   expect(ran.stderr).not.toMatch(/^0 Notifications/);
 });
 

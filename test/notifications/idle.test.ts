@@ -36,7 +36,7 @@ test.each([
   ["empty-fields", [/:10:.*app is always empty/, /:10:.*cluster is always empty/, /\$\{summary\} is sent.*\{\{summary\}\}/]],
   ["glob-in-filter", [/:7:25: .*Write app.name.startsWith\("shop-"\)/]],
 ])("%s.yaml stays valid, and gets its warnings", async (name, warnings) => {
-  const said = await warningsIn(resolve(import.meta.dirname, `idle/${name}.yaml`));
+  const said = await warningsIn(resolve(import.meta.dirname, `typed/${name}.yaml`));
   expect(said).toEqual(warnings.map((it) => expect.stringMatching(it) as string));
 });
 

@@ -97,12 +97,12 @@ function drawNotification(dice: Dice, metadata: { name: string; namespace?: stri
 }
 
 function resultOf(resolution: Resolution, all: readonly Notification[]) {
-  const plain = (rules: readonly Rule[]) => rules.map(({ levels: _, when, ...it }) => ({ ...it, when: when?.source }));
+  const plain = (rules: readonly Rule[]) => rules.map((it) => ({ ...it, levels: undefined, when: it.when?.source }));
   const codes = (problems: Resolution["problems"]) =>
     problems.map(({ notification, problem }) => JSON.stringify([notification, problem.code, problem.path])).sort();
-  const defaults = all.filter((it) => it.identity.namespace === "").map((it) => it.identity.name);
+  const defaults = new Set(all.filter((it) => it.identity.namespace === "").map((it) => it.identity.name));
   // In 0.4.0, an override for some GitRepos wrongly changes the events of all clusters.
-  const narrow = all.filter((it) => it.spec.gitRepos !== undefined && defaults.includes(it.identity.name));
+  const narrow = all.filter((it) => it.spec.gitRepos !== undefined && defaults.has(it.identity.name));
   const unaffected = namespaces.filter((namespace) => narrow.every((it) => it.identity.namespace !== namespace));
   const gitRepos = namespaces.flatMap((namespace) =>
     ["shop", "pay"].map((name) => gitRepo({ namespace, name, labels: { team: name } })),

@@ -4,6 +4,7 @@ import type { Notification, NotificationProblem } from "../schema/notification.t
 import { type Family, familyNameOf, hasOwnName, isClusterWide, isVisibleIn } from "./chains.ts";
 import { nameOf } from "./context-conflicts.ts";
 import { attemptsOnFinal } from "./final-destinations.ts";
+import { coversNamespace } from "./match.ts";
 
 /** The problem of a Notification whose `spec.overrides` names no valid default. */
 export function unknownDefault(
@@ -13,15 +14,15 @@ export function unknownDefault(
   if (!hasOwnName(own)) return [];
   const [name, { namespace }] = [familyNameOf(own), own.identity];
   const visible = valid.filter((it) => isVisibleIn(namespace, it.identity));
-  const defaults = visible.filter((it) => !hasOwnName(it)).map(familyNameOf);
+  const defaults = visible.filter((it) => !hasOwnName(it));
   const problem = (message: string) => [{ code: "NothingToOverride", path: ["spec", "overrides"], message }];
   const broken = invalid.filter((it) => it.name === name && isVisibleIn(namespace, it));
-  if (defaults.includes(name) && broken.every((it) => it.kind === "Notification")) return [];
+  if (defaults.some((it) => it.identity.name === name) && broken.every((it) => it.kind === "Notification")) return [];
   if (broken.length > 0) return problem(`"${name}" is invalid, so this override waits. Fix that one: its status says how.`);
   const override = visible.find((it) => it.identity.name === name);
   if (override !== undefined) return problem(`"${name}" is an override itself. Write overrides: ${familyNameOf(override)}.`);
-  // A tenant may not be allowed to list the ClusterNotifications, so only a near name is given.
-  const near = nearest(name, defaults);
+  // A tenant must not learn the names of ClusterNotifications that are for other namespaces.
+  const near = nearest(name, defaults.filter((it) => coversNamespace(it, namespace)).map(familyNameOf));
   const remedy = near === null ? "Write the name of one, or remove overrides." : `Did you mean "${near}"?`;
   return problem(`No ClusterNotification, and no Notification of this namespace, is called "${name}". ${remedy}`);
 }
