@@ -204,3 +204,45 @@ test("a deleted GitRepo's alert ends, although its neighbour's override is suspe
   await world.stage.rest();
   expect(world.told("all")).toEqual(["trigger", "resolve"]);
 });
+
+const hookAt = (path: string) => ({ name: "hook", webhook: { url: url(path) } });
+const stageOf = (cluster: string) => ({ name: cluster, match: { clusterName: cluster }, destinations: [hookAt("shop")] });
+
+test.each([
+  ["a URL", { destinations: [hookAt("shop")] }],
+  ["a stage", { targets: [stageOf("c2")] }],
+  ["a stage for each cluster", { targets: [stageOf("c1"), stageOf("c2")] }],
+])("adding and deleting an override with %s repeats no success and no comment", async (_, fields) => {
+  const events = ["GitRepoAdded", "GitRepoReady", "BundleDeployed", "AppDeployed"];
+  await using world = await start([
+    { ...hookAt("all"), events },
+    { name: "pr", github: { pullRequestComment: {} } },
+  ]);
+  const { stage, posts, writes } = world;
+  posts.length = 0;
+  for (const [tag, act] of [
+    ["1.1", () => stage.notify("hook-shop", of("shop", fields))],
+    ["1.2", () => stage.deleteNotification("hook-shop")],
+    ["1.3", () => stage.notify("hook-shop", of("shop", fields))],
+  ] as const) {
+    await world.change(tag);
+    expect(new Set(posts.splice(0).map(({ body }) => body["type"]))).toEqual(new Set(events.slice(1)));
+    await act();
+    await stage.pass(failsMs);
+    expect([tag, world.told("all"), world.told("shop")]).toEqual([tag, [], []]);
+  }
+  expect(writes.filter((it) => it.method === "POST")).toHaveLength(3);
+});
+
+test("a success that one stage has not reported is still sent after its override is deleted", async () => {
+  await using world = await start([{ ...hookAt("all"), unchanged: "skip" }]);
+  await world.stage.notify(
+    "hook-shop",
+    of("shop", { targets: [stageOf("c1"), { ...stageOf("c2"), timing: { settle: "10m" } }] }),
+  );
+  await world.stage.pass(failsMs);
+  world.posts.length = 0;
+  await world.change("1.1");
+  await world.stage.deleteNotification("hook-shop");
+  expect([world.told("shop"), world.told("all")]).toEqual([["GitRepoReady"], ["GitRepoReady"]]);
+});

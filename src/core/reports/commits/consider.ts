@@ -26,6 +26,7 @@ import { decideInTime } from "./decide-in-time.ts";
 import { ownSettleTimesMs } from "../../pull-requests/own-clusters.ts";
 import { type Journal, observe, seenCommitsMax, unmarkedSeenCommitsMax } from "../../delivery/stream/journal.ts";
 import { withLastRun } from "../changes/since-last-run.ts";
+import { forgetIfToldByOthers } from "./returning-target.ts";
 
 export interface Considered extends Omit<Pass, "stream">, Pick<Draft, "gate" | "eachCluster"> {
   readonly memory: string;
@@ -53,6 +54,7 @@ export function consider(
   const { notification, destination } = rule;
   const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
   const identity = { notification, destination, gitRepoNamespace, gitRepoName, target: rollout.target, subject };
+  forgetIfToldByOthers(state, { identity, rule, rollout }, now);
   const stream = openStream(state, identity);
   const followed = { stream, rule, knowledge } as FollowedStream;
   const attachment = attachStream(state, { stream, rule, rollout, isDeserted }, now);

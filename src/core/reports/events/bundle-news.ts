@@ -163,7 +163,15 @@ export function forgetBundles(
   const known = reportedBundles.get(gitRepo.uid);
   if (known === undefined) return;
   const names = new Set(rules.map(nameOf));
-  for (const name of known.keys()) if (!names.has(name)) known.delete(name);
+  for (const [name, { attempt, deployed }] of known) {
+    if (names.has(name)) continue;
+    known.delete(name);
+    // The destination's other targets get the clusters of one that is gone, and must not report their bundles again.
+    const heirs = rules
+      .filter((it) => name.startsWith(nameOf({ ...it, target: "" })))
+      .flatMap((it) => known.get(nameOf(it)) ?? []);
+    for (const heir of heirs.filter((it) => it.attempt === attempt)) for (const uid of deployed) heir.deployed.add(uid);
+  }
 }
 
 /**
