@@ -9,9 +9,9 @@ recommended: false
 image:
   # Used if the repository names no registry.
   registry: ""
-  # The repository that you pushed the image to. There is no published image.
+  # The repository that you pushed the image to, without a tag. There is no published image.
   repository: signalman
-  # Default: the chart's appVersion.
+  # Default: the chart's appVersion. To pin a digest, write TAG@sha256:HASH.
   tag: ""
   pullPolicy: IfNotPresent
   # Names of Secrets in the release's namespace.

@@ -5,6 +5,7 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- $values := include "signalman.values" . | fromJson -}}
 {{- $url := urlParse $values.publicUrl -}}
 {{- $other := include "signalman.otherHost" . | fromJson -}}
+{{- include "signalman.checkImage" . -}}
 {{- if and ($values.gitea).apiUrl ($values.gitlab).apiUrl -}}
   {{- fail "gitea.apiUrl and gitlab.apiUrl are both set. Keep one, and write a Notification for the other host (docs/guide/other-hosts.md)." -}}
 {{- end -}}
@@ -53,5 +54,22 @@ Checks that values.schema.json cannot express, such as values that contradict ea
       {{- fail (printf "clusterNotification has the destination %s on GitHub, but github.enabled is false. Set gitea.apiUrl or gitlab.apiUrl, replace it with a webhook in clusterNotification.spec.destinations, or give it github.auth." .name) -}}
     {{- end -}}
   {{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* Only the last part of the repository is checked, because a colon before it belongs to the registry's port. */}}
+{{- define "signalman.checkImage" -}}
+{{- $image := .Values.image -}}
+{{- $suffix := regexFind "[:@][^/]*$" $image.repository -}}
+{{- $remedy := printf "Set image.repository=%s and image.tag" (trimSuffix $suffix $image.repository) -}}
+{{- if regexMatch "@sha[0-9]+$" $suffix -}}
+  {{- /* The repository `name@sha256` and a hash as the tag make a valid image. */ -}}
+  {{- if not $image.tag -}}
+    {{- fail (printf "image.repository is %s, which begins a digest, but image.tag is empty. Set image.tag to the hash." $image.repository) -}}
+  {{- end -}}
+{{- else if $suffix -}}
+  {{- $tag := regexFind "^:[^@]*" $suffix | trimPrefix ":" | default .Chart.AppVersion -}}
+  {{- $digest := regexFind "@.*" $suffix -}}
+  {{- fail (printf "image.repository is %s, but it must have no tag or digest. %s=%q." $image.repository $remedy (print $tag $digest)) -}}
 {{- end -}}
 {{- end }}
