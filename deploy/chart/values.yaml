@@ -200,6 +200,7 @@ clusterNotification:
   scope: auto
   # With gitea.apiUrl or gitlab.apiUrl, each git host destination without `apiUrl` and `auth` gets that server and its token.
   spec:
+    # A list of your own replaces this one. To keep the status and the comment, put a chat or a webhook into `notifications`.
     destinations:
       - name: status
         github:
@@ -207,6 +208,16 @@ clusterNotification:
       - name: pr
         github:
           pullRequestComment: {}
+
+# More Notifications and ClusterNotifications, as manifests: docs/guide/install-in-git.md. Each `spec` is used as it is.
+# `apiVersion` and `kind: Notification` may be left out. The first install needs `--wait`.
+# An object is deleted if you remove its entry, or uninstall.
+#   - metadata: { name: slack, namespace: fleet-default }
+#     spec:
+#       destinations:
+#         - name: slack
+#           webhook: { preset: slack, urlSecretRef: { name: slack, key: url } }
+notifications: []
 
 global:
   cattle:

@@ -25,8 +25,8 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- if and (has "*" $values.secrets.namespaces) (gt (len $values.secrets.namespaces) 1) -}}
   {{- fail "secrets.namespaces has \"*\" together with other names. Write \"*\" alone for all namespaces, or list only names." -}}
 {{- end -}}
-{{- /* A Fleet without Rancher may lack fleet-default. `lookup` finds kube-system unless Helm runs without a cluster. */ -}}
-{{- if and $values.recommended (has "fleet-default" $values.secrets.namespaces) (lookup "v1" "Namespace" "" "kube-system") -}}
+{{- /* A Fleet without Rancher may lack fleet-default. */ -}}
+{{- if and $values.recommended (has "fleet-default" $values.secrets.namespaces) (include "signalman.seesCluster" .) -}}
   {{- if not (lookup "v1" "Namespace" "" "fleet-default") -}}
     {{- fail "recommended lets Signalman read Secrets in fleet-default, but this cluster has no such namespace. Name the namespaces of your GitRepos, such as: --set 'secrets.namespaces={fleet-local}'" -}}
   {{- end -}}

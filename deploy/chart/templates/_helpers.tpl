@@ -48,6 +48,18 @@ matchExpressions:
 {{- if or .Values.github.enabled (include "signalman.otherHost" . | fromJson) }}true{{ end -}}
 {{- end }}
 
+{{/* "true" if `lookup` works, or else "". It finds kube-system unless Helm runs without a cluster. */}}
+{{- define "signalman.seesCluster" -}}
+{{- if lookup "v1" "Namespace" "" "kube-system" }}true{{ end -}}
+{{- end }}
+
+{{/* "true" if the cluster is known to lack `namespace`, or else "". Helm may create the release's own after it has rendered. */}}
+{{- define "signalman.lacksNamespace" -}}
+{{- if and (ne .namespace .root.Release.Namespace) (include "signalman.seesCluster" .root) -}}
+{{- if not (lookup "v1" "Namespace" "" .namespace) }}true{{ end -}}
+{{- end -}}
+{{- end }}
+
 {{/* Variables of `run`, by name. */}}
 {{- define "signalman.variables" -}}
 {{- $values := .root.Values -}}

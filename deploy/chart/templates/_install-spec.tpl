@@ -1,23 +1,6 @@
+{{/* The spec of the install's ClusterNotification, as JSON: clusterNotification.spec with what the values beside it add. */}}
+{{- define "signalman.installSpec" -}}
 {{- $values := include "signalman.values" . | fromJson -}}
-{{- if $values.clusterNotification.enabled }}
-apiVersion: signalman.dev/v1alpha1
-kind: ClusterNotification
-metadata:
-  name: {{ $values.clusterNotification.name }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
-    app.kubernetes.io/managed-by: {{ .Release.Service }}
-  annotations:
-    # Like all Notifications, this object is kept after an uninstall or if its value is disabled.
-    # It must also survive a rollback to a revision that does not contain it.
-    helm.sh/resource-policy: keep
-    {{- if not (.Capabilities.APIVersions.Has "signalman.dev/v1alpha1/ClusterNotification") }}
-    # Helm refuses a release that has an object of an unknown kind, and the first install is what creates the CRD. So a hook
-    # creates this object afterwards. It is marked as owned by the release, so that the next upgrade adopts it.
-    helm.sh/hook: post-install,post-upgrade
-    meta.helm.sh/release-name: {{ .Release.Name }}
-    meta.helm.sh/release-namespace: {{ .Release.Namespace }}
-    {{- end }}
 {{- $spec := $values.clusterNotification.spec }}
 {{- with $unchanged := $values.clusterNotification.unchanged }}
 {{- range $spec.destinations }}{{ if not (hasKey . "history") }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}{{ end }}
@@ -62,6 +45,5 @@ metadata:
 {{- end }}
 {{- end }}
 {{- end }}
-spec:
-  {{- toYaml $spec | nindent 2 }}
+{{- toJson $spec }}
 {{- end }}

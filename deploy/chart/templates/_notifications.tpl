@@ -1,0 +1,140 @@
+{{/* Identifies an object of either kind, in comparisons and in messages: "Notification fleet-default/slack". */}}
+{{- define "signalman.nameOf" -}}
+{{ .kind }} {{ with .metadata.namespace }}{{ . }}/{{ end }}{{ .metadata.name }}
+{{- end }}
+
+{{/*
+The Notifications and ClusterNotifications that the values ask for, by signalman.nameOf, as JSON. Each has `kind`, `metadata` and
+`spec`, and its `place` in the values.
+*/}}
+{{- define "signalman.wantedNotifications" -}}
+{{- $values := include "signalman.values" . | fromJson -}}
+{{- $wanted := dict -}}
+{{- if $values.clusterNotification.enabled -}}
+  {{- $metadata := dict "name" $values.clusterNotification.name "annotations" (dict "helm.sh/resource-policy" "keep") -}}
+  {{- $spec := include "signalman.installSpec" . | fromJson -}}
+  {{- $object := dict "place" "clusterNotification" "kind" "ClusterNotification" "metadata" $metadata "spec" $spec -}}
+  {{- $_ := set $wanted (include "signalman.nameOf" $object) $object -}}
+{{- end -}}
+{{- range $index, $entry := $values.notifications -}}
+  {{- $place := printf "notifications[%d]" $index -}}
+  {{- include "signalman.checkEntry" (dict "root" $ "place" $place "entry" $entry) -}}
+  {{- $metadata := include "signalman.writtenMetadata" $entry.metadata | fromJson -}}
+  {{- $object := dict "place" $place "kind" ($entry.kind | default "Notification") "metadata" $metadata "spec" $entry.spec -}}
+  {{- $name := include "signalman.nameOf" $object -}}
+  {{- with get $wanted $name -}}
+    {{- fail (printf "%s and %s are both the %s. Give %s another metadata.name." .place $place $name $place) -}}
+  {{- end -}}
+  {{- $_ := set $wanted $name $object -}}
+{{- end -}}
+{{- toJson $wanted -}}
+{{- end }}
+
+{{/* Refuses an `entry` of the value `notifications` that cannot become an object. The API server checks its spec. */}}
+{{- define "signalman.checkEntry" -}}
+{{- $shape := "Write an entry as a manifest: { metadata: { name: NAME, namespace: NAMESPACE }, spec: { destinations: [...] } }" -}}
+{{- $namespace := (.entry.metadata).namespace -}}
+{{- with omit .entry "apiVersion" "kind" "metadata" "spec" "status" -}}
+  {{- fail (printf "%s has %s, but its fields are apiVersion, kind, metadata and spec. %s" $.place (keys . | sortAlpha | join ", ") $shape) -}}
+{{- end -}}
+{{- if not (.entry.metadata).name -}}
+  {{- fail (printf "%s has no metadata.name. %s" .place $shape) -}}
+{{- else if not (hasKey .entry "spec") -}}
+  {{- fail (printf "%s has no spec. %s" .place $shape) -}}
+{{- else if eq (toString .entry.kind) "ClusterNotification" -}}
+  {{- if $namespace -}}
+    {{- fail (printf "%s has the namespace %s, but a ClusterNotification has none. Remove metadata.namespace, or write kind: Notification." .place $namespace) -}}
+  {{- end -}}
+{{- else if not $namespace -}}
+  {{- fail (printf "%s has no metadata.namespace. Name that of its GitRepos, such as fleet-default, or write kind: ClusterNotification for all namespaces." .place) -}}
+{{- else if include "signalman.lacksNamespace" (dict "root" .root "namespace" $namespace) -}}
+  {{- fail (printf "%s has the namespace %s, which this cluster lacks. Name that of its GitRepos, or run: kubectl create namespace %s" .place $namespace $namespace) -}}
+{{- end -}}
+{{- end }}
+
+{{/* The part of an entry's metadata that people write, as JSON. A manifest from `kubectl get` also has what tools have added. */}}
+{{- define "signalman.writtenMetadata" -}}
+{{- $annotations := dict -}}
+{{- range $name, $value := .annotations -}}
+  {{- if not (regexMatch `^(kubectl\.kubernetes\.io/|meta\.helm\.sh/|helm\.sh/hook|signalman\.dev/hook-spec)` $name) -}}
+    {{- $_ := set $annotations $name $value -}}
+  {{- end -}}
+{{- end -}}
+{{- set (pick . "name" "namespace" "labels") "annotations" $annotations | toJson -}}
+{{- end }}
+
+{{/* The objects of both kinds that the cluster has now, as a JSON list. `isOwn` marks those of this release. */}}
+{{- define "signalman.liveNotifications" -}}
+{{- $live := list -}}
+{{- range $kind := list "ClusterNotification" "Notification" -}}
+  {{- /* `lookup` cannot query a kind whose CRD this release is only now installing. */ -}}
+  {{- if $.Capabilities.APIVersions.Has (print "signalman.dev/v1alpha1/" $kind) -}}
+    {{- range (lookup "signalman.dev/v1alpha1" $kind "" "").items -}}
+      {{- $owner := pick (.metadata.annotations | default dict) "meta.helm.sh/release-name" "meta.helm.sh/release-namespace" -}}
+      {{- $isOwn := eq (toJson $owner) (include "signalman.owner" $) -}}
+      {{- $live = append $live (dict "kind" $kind "metadata" .metadata "spec" (.spec | default dict) "isOwn" $isOwn) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- toJson $live -}}
+{{- end }}
+
+{{/* The objects of both kinds that the cluster has once this revision is deployed, as a JSON list. */}}
+{{- define "signalman.notificationsAfterwards" -}}
+{{- $wanted := include "signalman.wantedNotifications" . | fromJson -}}
+{{- $all := list -}}
+{{- range $wanted }}{{ $all = append $all . }}{{ end -}}
+{{- range include "signalman.liveNotifications" . | fromJsonArray -}}
+  {{- $stays := or (not .isOwn) (include "signalman.isKept" .) -}}
+  {{- if and $stays (not (hasKey $wanted (include "signalman.nameOf" .))) }}{{ $all = append $all . }}{{ end -}}
+{{- end -}}
+{{- toJson $all -}}
+{{- end }}
+
+{{/* The annotations by which Helm knows the objects of this release, as JSON. */}}
+{{- define "signalman.owner" -}}
+{{- dict "meta.helm.sh/release-name" .Release.Name "meta.helm.sh/release-namespace" .Release.Namespace | toJson -}}
+{{- end }}
+
+{{/* "true" if an object stays when the release no longer has it, or else "". */}}
+{{- define "signalman.isKept" -}}
+{{- if eq (dig "annotations" "helm.sh/resource-policy" "" .metadata) "keep" }}true{{ end -}}
+{{- end }}
+
+{{/*
+The manifest of a wanted `object`. Helm refuses a release that has an object of an unknown kind, and the first install is what
+creates the CRDs. So a hook then creates the object afterwards. It is marked as owned by the release, so that the next upgrade
+adopts it. A rollback to the first revision needs the hook again, because that revision does not contain the object.
+*/}}
+{{- define "signalman.notification" -}}
+{{- $labels := set (include "signalman.labels" .root | fromYaml) "app.kubernetes.io/managed-by" .root.Release.Service -}}
+{{- $annotations := dict -}}
+{{- if not (.root.Capabilities.APIVersions.Has (print "signalman.dev/v1alpha1/" .object.kind)) -}}
+  {{- $annotations = include "signalman.owner" .root | fromJson -}}
+  {{- $_ := set $annotations "helm.sh/hook" "post-install,post-upgrade,post-rollback" -}}
+  {{- $_ := set $annotations "signalman.dev/hook-spec" (toJson .object.spec | sha256sum) -}}
+{{- end -}}
+{{- $metadata := merge (dict "labels" $labels "annotations" $annotations) .object.metadata -}}
+{{- if not $metadata.annotations }}{{ $_ := unset $metadata "annotations" }}{{ end -}}
+{{- /* The spec is not last, because Helm trims each document, and a body would lose its last line break. */ -}}
+apiVersion: signalman.dev/v1alpha1
+kind: {{ .object.kind }}
+spec:
+  {{- toYaml .object.spec | nindent 2 }}
+metadata:
+  {{- toYaml $metadata | nindent 2 }}
+{{- end }}
+
+{{/* A hook that deletes `object` at the `event`. Helm replaces the object with this suspended one, and then deletes that. */}}
+{{- define "signalman.deletion" -}}
+apiVersion: signalman.dev/v1alpha1
+kind: {{ .object.kind }}
+metadata:
+  {{- pick .object.metadata "name" "namespace" | toYaml | nindent 2 }}
+  annotations:
+    helm.sh/hook: {{ .event }}
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded,hook-failed
+spec:
+  suspend: true
+  destinations: [{ name: deleted, history: {} }]
+{{- end }}

@@ -1,0 +1,30 @@
+{{- /*
+Helm does not track what the hooks of the first install have created. The hooks here make those objects follow the values anyway.
+Without a cluster there are none, because the output of `helm template` may be applied as it is.
+*/}}
+{{- $wanted := include "signalman.wantedNotifications" . | fromJson }}
+{{- range $wanted }}
+  {{- $isHook := not ($.Capabilities.APIVersions.Has (print "signalman.dev/v1alpha1/" .kind)) }}
+  {{- if and $isHook (not (include "signalman.isKept" .)) (include "signalman.seesCluster" $) }}
+---
+{{ include "signalman.deletion" (dict "object" . "event" "post-delete") }}
+  {{- end }}
+{{- end }}
+{{- range $live := include "signalman.liveNotifications" . | fromJsonArray }}
+  {{- $hookSpec := dig "annotations" "signalman.dev/hook-spec" "" $live.metadata }}
+  {{- if and $live.isOwn $hookSpec }}
+    {{- $entry := get $wanted (include "signalman.nameOf" $live) }}
+    {{- $isServerSide := false }}
+    {{- range $live.metadata.managedFields }}
+      {{- if and (eq .operation "Apply") (not .subresource) }}{{ $isServerSide = true }}{{ end }}
+    {{- end }}
+    {{- if not (or $entry (include "signalman.isKept" $live)) }}
+---
+{{ include "signalman.deletion" (dict "object" $live "event" "post-install,post-upgrade") }}
+    {{- else if and $entry (not $isServerSide) (ne $hookSpec (toJson $entry.spec | sha256sum)) }}
+      {{- /* Without server-side apply, as in Helm 3, an upgrade adopts an object and does not change it. So it is created anew. */}}
+---
+{{ include "signalman.deletion" (dict "object" $live "event" "pre-install,pre-upgrade") }}
+    {{- end }}
+  {{- end }}
+{{- end }}

@@ -1,0 +1,4 @@
+{{- range include "signalman.wantedNotifications" . | fromJson }}
+---
+{{ include "signalman.notification" (dict "root" $ "object" .) }}
+{{- end }}
