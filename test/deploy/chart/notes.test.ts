@@ -1,0 +1,122 @@
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { parse } from "yaml";
+import { root } from "../../docs/markdown.ts";
+import { helm } from "./render.ts";
+
+// `helm template` prints no notes, so a copy of the chart has them as a manifest. What needs a cluster is tested in test/node.
+const chart = mkdtempSync(join(tmpdir(), "signalman-notes-"));
+cpSync(join(root, "deploy/chart"), chart, { recursive: true });
+writeFileSync(join(chart, "templates/notes.yaml"), 'notes: {{ include "signalman/templates/NOTES.txt" . | toJson }}');
+afterAll(() => rmSync(chart, { recursive: true }));
+
+function notes(values: object, ...flags: string[]): string {
+  const input = JSON.stringify({ recommended: "byApp", image: { repository: "acme/signalman" }, ...values });
+  const cluster = ["--namespace=signalman", "--api-versions=fleet.cattle.io/v1alpha1/GitRepo"];
+  const args = ["template", chart, "--values=-", "--show-only=templates/notes.yaml", ...cluster, ...flags];
+  return (parse(execFileSync(helm, args, { input, encoding: "utf8" })) as { notes: string }).notes;
+}
+
+/** The notes after the first upgrade that they advise. */
+function notesAfterRemedy(values: object): string {
+  const [, remedy = "?"] = /--reset-then-reuse-values --set '?([^'\s]+)/.exec(notes(values)) ?? [];
+  return notes(values, `--set=${remedy}`);
+}
+
+const promise = "The next commit that Fleet deploys is reported.";
+const hook = { name: "hook", webhook: { url: "https://example.com" } };
+const status = { name: "status", github: { commitStatus: {} } };
+const install = (spec: object) => ({ clusterNotification: { spec } });
+const everywhere = (spec: object) => ({ kind: "ClusterNotification", metadata: { name: "hook" }, spec });
+const inside = (namespace: string, spec: object, name = "hook") => ({ metadata: { name, namespace }, spec });
+/** Without a cluster, the Secret of a git host is always missing. */
+const onlyWebhooks = (...notifications: object[]) => ({ github: { enabled: false }, notifications });
+
+test("Slack in place of the install's destinations gets a note for both faults", () => {
+  const values = parse(readFileSync(join(import.meta.dirname, "typed/slack.values.yaml"), "utf8")) as object;
+  const text = notes(values);
+  expect(text).toContain("The install writes no commit status and no pull-request comment");
+  expect(text).toContain("Signalman may not read the Secret signalman/slack of clusterNotification");
+  expect(notesAfterRemedy(values)).not.toContain("may not read");
+  const advised = parse(text.match(/- \{ name: .*/g)?.join("\n") ?? "") as object[];
+  expect(notes(install({ destinations: [hook, ...advised] }))).not.toContain("The install writes no");
+});
+
+test.each([
+  [install({ destinations: [status] }), "writes no pull-request comment, because"],
+  [{ ...install({ destinations: [hook] }), notifications: [everywhere({ destinations: [status] })] }, "writes no pull-request"],
+  [{ ...install({ destinations: [hook] }), gitea: { apiUrl: "https://git.example.com" } }, "writes no commit status and"],
+  [install({ destinations: [] }), "Nothing is reported, because no Notification has a git host or a webhook"],
+  [install({ destinations: null }), "Nothing is reported, because no Notification has a git host or a webhook"],
+  [install({ suspend: true }), "every destination is suspended. Remove `suspend: true` from clusterNotification.spec."],
+  [onlyWebhooks(everywhere({ destinations: [{ ...hook, suspend: true }] })), "`suspend: true` from notifications[0].spec."],
+  [onlyWebhooks(inside("a", { targets: [{ suspend: true, destinations: [hook] }] })), "every destination is suspended"],
+  [onlyWebhooks(inside("signalman", { destinations: [hook] })), "reports only the GitRepos in Signalman's own namespace"],
+  [onlyWebhooks(everywhere({ destinations: [status] })), "the destination status on GitHub, where this install has no account"],
+  [onlyWebhooks(), "There is no Notification yet"],
+])("%j: %s", (values, line) => {
+  expect(notes(values)).toContain(line);
+});
+
+test.each([
+  { replicas: 0 },
+  { recommended: false },
+  { clusterNotification: { enabled: false } },
+  { ...onlyWebhooks(), ...install({ destinations: [hook] }) },
+])("%j reports nothing, until the remedy is followed", (values) => {
+  expect(notes(values)).toMatch(/nothing is reported/i);
+  expect(notesAfterRemedy(values)).not.toMatch(/nothing is reported/i);
+});
+
+test("the next commit is promised if a destination gets every GitRepo", () => {
+  expect(notes(onlyWebhooks(everywhere({ destinations: [hook] })))).toContain(promise);
+});
+
+test.each([
+  onlyWebhooks(inside("a", { destinations: [hook] })),
+  onlyWebhooks(everywhere({ gitRepos: { names: ["shop"] }, destinations: [hook] })),
+  onlyWebhooks(everywhere({ destinations: [{ ...hook, when: "production" }] })),
+  onlyWebhooks(everywhere({ destinations: [{ ...hook, events: ["ClusterOffline"] }] })),
+  onlyWebhooks(everywhere({ destinations: [{ name: "pager", webhook: { preset: "pagerduty" } }] })),
+  onlyWebhooks(everywhere({ destinations: [hook] }), inside("a", { suspend: true })),
+  onlyWebhooks(everywhere({ destinations: [hook] }), inside("a", { overrides: "hook", suspend: true }, "quiet")),
+  onlyWebhooks(everywhere({ suspend: true, destinations: [hook] }), inside("a", { suspend: false })),
+  { ...onlyWebhooks(everywhere({ destinations: [hook] })), repositoryPolicy: ["fleet-default=acme/shop"] },
+])("it is not promised for %j", (values) => {
+  expect(notes(values)).toContain("decide which commits are reported");
+});
+
+const reference = { name: "key", key: "value" };
+
+test.each([
+  { webhook: { auth: { bearer: { secretRef: reference } } } },
+  { webhook: { signing: { previousSecretRef: reference } } },
+  { webhook: { tls: { clientCertSecretRef: { name: "key" } } } },
+  { github: { auth: { appSecretRef: { name: "key" } } } },
+])("the Secret of %j is found in a target, and one remedy allows all namespaces", (destination) => {
+  const spec = { targets: [{ destinations: [destination] }] };
+  const values = { notifications: ["a", "b", "fleet-default"].map((it) => inside(it, spec)) };
+  expect(notes(values)).toContain(
+    "may not read the Secret a/key of notifications[0] or the Secret b/key of notifications[1], because",
+  );
+  expect(notesAfterRemedy(values)).not.toContain("may not read");
+  expect(notes({ ...values, recommended: false })).not.toContain("may not read");
+});
+
+const naming = (urlSecretRef: object) => ({ destinations: [{ name: "hook", webhook: { urlSecretRef } }] });
+
+test("the git host's token is readable without secrets.namespaces, but its neighbour is not", () => {
+  const values = { gitea: { apiUrl: "https://git.example.com" }, secrets: { namespaces: null } };
+  const notifications = [everywhere(naming({ ...reference, namespace: "signalman" }))];
+  expect(notes({ ...values, notifications })).toContain("may not read the Secret signalman/key of notifications[0], because");
+});
+
+test.each([
+  [everywhere(naming(reference)), "names the Secret key without a namespace"],
+  [inside("a", naming({ ...reference, namespace: "b" })), "names the Secret b/key, but may use only those in a"],
+])("%j: %s", (entry, line) => {
+  expect(notes({ notifications: [entry] })).toContain(line);
+});
