@@ -7,7 +7,7 @@ import { version } from "../../src/telemetry/version.ts";
 import { until } from "../e2e/until.ts";
 import { apply, namespace, rolledOut, shell, workspace } from "./cluster.ts";
 import { Reader } from "./reader.ts";
-import { beforeByApp, beforeRecommended, isKnown, latest } from "./releases.ts";
+import { beforeByApp, beforePresets, beforeRecommended, isKnown, latest } from "./releases.ts";
 import { Stage } from "./stage.ts";
 
 const page = "docs/guide/upgrading.md";
@@ -147,11 +147,11 @@ async function applyPager(recipe: string): Promise<void> {
 
 const pages = () => stage.hooks("pagerduty").map(({ body }) => JSON.parse(body) as unknown);
 
-/** Lets a second GitRepo fail, under the latest release's own recipe. */
+/** Lets a second GitRepo fail, under a recipe that was copied before there were presets. */
 async function openAlert(): Promise<void> {
   await shell(`kubectl create secret generic pagerduty --namespace=${workspace} --from-literal=routingKey=key
     kubectl label secret pagerduty --namespace=${workspace} signalman.dev/secret=true`);
-  await applyPager(await shell(`git show ${latest}:docs/recipes/pagerduty.yaml`));
+  await applyPager(await shell(`git show ${beforePresets}:docs/recipes/pagerduty.yaml`));
   await stage.fleet.commit("pay", {
     kind: "applyFails",
     message: 'Deployment.apps "pay" is invalid: spec.selector: field is immutable',

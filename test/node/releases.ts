@@ -6,8 +6,10 @@ export const first = "de42d83";
 export const beforeRecommended = "6f65138b";
 /** The last release whose README installs with `recommended=true`. */
 export const beforeByApp = "fc2e82b8";
-export const latest = "53612ba6";
+/** The last release whose recipes use no presets. It needs no image, because only its recipes are read. */
+export const beforePresets = "9134bb0e";
+export const latest = "1698eadd";
 
-const checks = [first, beforeRecommended, beforeByApp, latest].map((it) => `git cat-file -e ${it}^{commit}`);
+const checks = [first, beforeRecommended, beforeByApp, beforePresets, latest].map((it) => `git cat-file -e ${it}^{commit}`);
 export const isKnown = (await shell(`${checks.join(" && ")} && echo known || true`)) !== "";
 export const imageOf = (release: string) => `registry.example.com/signalman:release-${release}`;
