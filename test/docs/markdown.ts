@@ -85,3 +85,10 @@ function anchorsOf(lines: readonly string[]): ReadonlySet<string> {
   }
   return anchors;
 }
+
+/** The one YAML block of the documents that is marked with a word. */
+export function markedYaml(mark: string): string {
+  const found = readDocuments().flatMap(({ blocks }) => blocks.filter(({ info }) => info === `yaml ${mark}`));
+  if (found.length !== 1) throw new Error(`${found.length} blocks say \`yaml ${mark}\``);
+  return found[0]!.text;
+}

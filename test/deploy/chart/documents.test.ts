@@ -3,20 +3,16 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { parse, parseAllDocuments, stringify } from "yaml";
+import { parseAllDocuments, stringify } from "yaml";
+import { check } from "../../../src/commands/check.ts";
 import type { Manifest } from "../../control-plane/apply.ts";
-import { readDocuments, root } from "../../docs/markdown.ts";
+import { markedYaml, root } from "../../docs/markdown.ts";
+import { runCommand } from "../../docs/run-command.ts";
+import { fleetYaml } from "../fleet-yaml.ts";
 import { helm, podsOf, render, variablesOf } from "./render.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "signalman-chart-"));
 afterAll(() => rmSync(folder, { recursive: true }));
-
-/** The one block of the documents that is marked with a word. */
-function block(mark: string): string {
-  const found = readDocuments().flatMap(({ blocks }) => blocks.filter(({ info }) => info === `yaml ${mark}`));
-  if (found.length !== 1) throw new Error(`${found.length} blocks say \`yaml ${mark}\``);
-  return found[0]!.text;
-}
 
 function valuesFile(name: string, text: string): string {
   const path = join(folder, name);
@@ -25,7 +21,7 @@ function valuesFile(name: string, text: string): string {
 }
 
 test("the chart accepts every value that install.md shows", () => {
-  const objects = render({ valuesFile: valuesFile("values.yaml", block("values")) });
+  const objects = render({ valuesFile: valuesFile("values.yaml", markedYaml("values")) });
   const byDefault = render();
   const added = [...objects.keys()].filter((it) => !byDefault.has(it));
   expect(added.toSorted()).toEqual([
@@ -45,38 +41,31 @@ test("the chart accepts every value that install.md shows", () => {
 
 test("the values for OpenShift leave the user open, and give a path that becomes a Route", () => {
   const objects = render({
-    valuesFile: valuesFile("openshift.yaml", block("openshift")),
+    valuesFile: valuesFile("openshift.yaml", markedYaml("openshift")),
     set: ["publicUrl=https://a.example.com"],
   });
   expect(podsOf(objects)["securityContext"]).toEqual({ runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } });
   expect(objects.get("Ingress signalman")).toMatchObject({ spec: { rules: [{ http: { paths: [{ pathType: "Prefix" }] } }] } });
 });
 
-interface FleetYaml {
-  readonly defaultNamespace: string;
-  readonly helm: {
-    readonly releaseName: string;
-    readonly chart: string;
-    readonly timeoutSeconds: number;
-    readonly values: object;
-  };
-}
-
-test("fleet.yaml: Helm renders the chart with the example's settings", () => {
-  const { defaultNamespace, helm: options } = parse(block("fleet")) as FleetYaml;
+test("fleet.yaml: Helm renders the chart with the example's settings, and its Notifications pass `check`", async () => {
+  const { defaultNamespace, helm: options } = fleetYaml;
   // Fleet's address of a folder in a repository: the part behind the second `//`.
   expect(options.chart).toMatch(/\/\/deploy\/chart\?ref=/);
   expect(options.timeoutSeconds).toBeGreaterThan(0);
   const path = valuesFile("fleet-values.yaml", stringify(options.values));
   const objects = render({ valuesFile: path, release: options.releaseName, namespace: defaultNamespace });
   expect(podsOf(objects).containers[0].image).toMatch(/^registry\.example\.com\/signalman:/);
-  expect([...objects.keys()]).toContain("ClusterNotification deployments");
+  const manifests = [...objects.values()].map((it) => stringify(it)).join("---\n");
+  const checked = await runCommand(check, ["-"], manifests);
+  expect(checked).toMatchObject({ stdout: "", exitCode: 0 });
+  expect(checked.stderr).toContain("Notifications checked: 3;");
 });
 
 test("kustomization.yaml: the example's changes take effect", () => {
   cpSync(join(root, "deploy"), join(folder, "deploy"), { recursive: true });
   mkdirSync(join(folder, "mine"));
-  writeFileSync(join(folder, "mine/kustomization.yaml"), block("overlay").replace(/newTag: .*/, "newTag: mine"));
+  writeFileSync(join(folder, "mine/kustomization.yaml"), markedYaml("overlay").replace(/newTag: .*/, "newTag: mine"));
   // kubectl is installed where helm is.
   const PATH = `${process.env["PATH"] ?? ""}${delimiter}${dirname(helm)}`;
   const made = execFileSync("kubectl", ["kustomize", join(folder, "mine")], { encoding: "utf8", env: { ...process.env, PATH } });

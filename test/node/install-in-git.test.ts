@@ -1,0 +1,78 @@
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { fleetYaml } from "../deploy/fleet-yaml.ts";
+import { markedYaml } from "../docs/markdown.ts";
+import { until } from "../e2e/until.ts";
+import { apply, rolledOut, shell, workspace } from "./cluster.ts";
+import { Reader } from "./reader.ts";
+import { Stage } from "./stage.ts";
+
+const page = "docs/guide/install-in-git.md";
+const { defaultNamespace, helm } = fleetYaml;
+
+let stage: Stage;
+beforeAll(async () => {
+  stage = await Stage.start();
+});
+afterAll(async () => stage?.stop());
+
+/** Runs Helm as Fleet's agent does: a dry run first, and always with all values. Only PagerDuty's address is added. */
+async function deploy(values: object, flags = ""): Promise<void> {
+  const pager = `--set 'notifications[1].spec.destinations[0].webhook.url=${stage.receiverUrl}/pagerduty'`;
+  const release = `${helm.releaseName} deploy/chart --namespace=${defaultNamespace} --wait --timeout=${helm.timeoutSeconds}s`;
+  for (const dryRun of ["server", "none"]) {
+    await shell(`helm upgrade --install ${release} --dry-run=${dryRun} --values=- ${pager} ${flags}`, {
+      input: JSON.stringify(values),
+    });
+  }
+  await shell(rolledOut);
+}
+
+const pages = () => stage.hooks("pagerduty").map(({ body }) => JSON.parse(body) as unknown);
+const inSlack = (text: string) => stage.hooks("slack").filter(({ body }) => body.includes(text));
+
+test("the values install on a cluster without the CRDs, and the notes miss nothing", async () => {
+  expect(await shell("kubectl get crds")).not.toContain("signalman.dev");
+  await new Reader("README.md", "Install").runs("docker build");
+  const env = { GITHUB_API_URL: stage.gitHubUrl, SLACK_URL: `${stage.receiverUrl}/slack`, ROUTING_KEY: "key" };
+  const guide = new Reader(page, "The install in git", env);
+  await guide.runs("kubectl create secret");
+  await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: "fleet-local" } });
+  await shell("kubectl apply --dry-run=server --filename=-", { input: markedYaml("gitrepo") });
+  await deploy(helm.values);
+  expect(await guide.runs("helm get notes")).toMatch(
+    /The next commit that Fleet deploys is reported.*deployments.*pagerduty.*slack/s,
+  );
+  guide.isDone();
+});
+
+test("a failure gets a status, a message in Slack and a page", async () => {
+  const first = await stage.fleet.commit("shop");
+  stage.github.install("acme/shop");
+  stage.fleet.addGitRepo("shop");
+  await until("the status is green", () => stage.status("shop", first).startsWith("success"));
+  const message = 'Deployment.apps "web" is invalid: spec.selector: field is immutable';
+  const broken = await stage.fleet.commit("shop", { kind: "applyFails", message });
+  await until("the status is red", () => stage.status("shop", broken).startsWith("failure"));
+  await until("Slack has the cause", () => inSlack("field is immutable").length > 0);
+  await until("somebody is paged", () => pages().length > 0);
+});
+
+test("an upgrade with new Pods adds a webhook, repeats nothing, and the open alert still ends", async () => {
+  const webhook = { url: `${stage.receiverUrl}/own`, format: "template", body: '{"ready": "{{gitRepo.name}}"}' };
+  const own = {
+    metadata: { name: "own", namespace: workspace },
+    spec: { destinations: [{ name: "own", events: ["GitRepoReady"], webhook }] },
+  };
+  await deploy({ ...helm.values, logLevel: "debug", notifications: [...helm.values.notifications, own] }, "--take-ownership");
+
+  const sha = await stage.fleet.commit("shop");
+  stage.fleet.pullRequest("shop", { number: 1, sha });
+  await until("the status is green", () => stage.status("shop", sha).startsWith("success"));
+  await until("the pull request has its comment", () => stage.github.comments("acme/shop", 1).length > 0);
+  await until("the alert is resolved", () => pages().length > 1);
+  await until("the new webhook is called", () => stage.hooks("own").length > 0);
+  await until("Slack has the fix", () => stage.hooks("slack").at(-1)?.body.includes("✅") === true);
+  expect(pages()).toMatchObject(["trigger", "resolve"].map((it) => ({ routing_key: "key", event_action: it })));
+  expect(stage.hooks("own").map(({ body }) => JSON.parse(body) as unknown)).toEqual([{ ready: "shop" }]);
+  expect(inSlack("field is immutable")).toHaveLength(1);
+});
