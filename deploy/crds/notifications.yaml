@@ -33,13 +33,6 @@ spec:
             spec:
               type: object
               properties:
-                overrides:
-                  description: "The name of the ClusterNotification, or of a Notification of this namespace, that this one overrides for the
-                    GitRepos that it selects. Default: the ClusterNotification of the same name."
-                  type: string
-                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
-                  minLength: 1
-                  maxLength: 253
                 suspend:
                   description: true mutes the whole Notification. Default false.
                   type: boolean
@@ -109,6 +102,13 @@ spec:
                   enum:
                     - failure
                     - ignore
+                overrides:
+                  description: "The name of the ClusterNotification, or of a Notification of this namespace, that this one overrides for the
+                    GitRepos that it selects. Default: the ClusterNotification of the same name."
+                  type: string
+                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                  minLength: 1
+                  maxLength: 253
                 gitRepos:
                   description: "The GitRepos to report. Default: all in the Notification's namespace."
                   type: object
