@@ -246,3 +246,31 @@ test("a success that one stage has not reported is still sent after its override
   await world.stage.deleteNotification("hook-shop");
   expect([world.told("shop"), world.told("all")]).toEqual([["GitRepoReady"], ["GitRepoReady"]]);
 });
+
+test("both keys of an outage after an edit end at the former receiver", async () => {
+  const body = '{"event_action": "{{#if endsFailure}}resolve{{else}}trigger{{/if}}", "dedup_key": "{{alertKey}}"}';
+  await using world = await start([
+    { name: "hook", events: ["AppFailed", "AppRecovered"], webhook: { url: url("all"), format: "template", body } },
+  ]);
+  const edited = { gitRepo: "shop", path: paths.shop, cluster: "c1" };
+  world.stage.fleet.setWhole(edited, false);
+  await world.stage.pass(failsMs);
+  await world.setHealthy("shop", false);
+  await world.stage.notify("hook-shop", of("shop", { destinations: [hookAt("shop")] }));
+  world.stage.fleet.setWhole(edited, true);
+  await world.setHealthy("shop", true);
+  expect([world.told("all"), world.open()]).toEqual([["trigger", "trigger", "resolve", "resolve"], []]);
+});
+
+test("what a failure has made at the former receiver gets its follow-up", async () => {
+  const followUp = { per: "failure", requests: [{ path: "{{remembered.id}}", body: '{"type": "{{type}}"}' }] };
+  const webhook = { url: url("all"), format: "template", body: "{}", remember: { id: "answer.id" }, followUp };
+  await using world = await start([{ name: "hook", events: ["AppFailed", "AppRecovered"], webhook }]);
+  const { receiver } = world.stage;
+  world.stage.receiver = (request, take) => ({ ...receiver(request, take), status: 200, body: '{"id": "7"}' });
+  await world.setHealthy("shop", false);
+  await world.stage.notify("hook-shop", of("shop", { destinations: [hookAt("shop")] }));
+  await world.stage.restart();
+  await world.setHealthy("shop", true);
+  expect(world.posts.map((it) => it.path)).toEqual(["/all", "/all/7"]);
+});
