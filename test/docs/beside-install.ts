@@ -6,7 +6,7 @@ import { recordedCommit } from "../../src/commands/replay/recorded-commits.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { apiVersion } from "../../src/core/notification/schema/schema.ts";
 import { relabelled } from "../replay/relabelled.ts";
-import { readDocuments, root } from "./markdown.ts";
+import { readDocuments, root, withDefault } from "./markdown.ts";
 
 export const textOf = (file: string) => readFileSync(join(root, file), "utf8");
 
@@ -14,7 +14,8 @@ export const textOf = (file: string) => readFileSync(join(root, file), "utf8");
 export const examples = [
   ...readDocuments()
     .flatMap((it) => it.blocks)
-    .filter(({ info, text }) => info.startsWith("yaml") && text.startsWith(`apiVersion: ${apiVersion}`)),
+    .filter(({ info, text }) => info.startsWith("yaml") && text.startsWith(`apiVersion: ${apiVersion}`))
+    .map((it, _, all) => withDefault(it, all)),
   ...globSync(["docs/recipes/*.yaml", "deploy/example-notification.yaml"], { cwd: root }).map((file) => ({
     file,
     line: 1,

@@ -10,7 +10,7 @@ import type { WrittenDestination } from "../../src/core/notification/schema/writ
 import { escapings } from "../../src/core/template/escaping.ts";
 import { renderTemplate } from "../../src/core/template/evaluate.ts";
 import { compileTemplate } from "../../src/core/template/parse-template.ts";
-import { readDocuments } from "./markdown.ts";
+import { readDocuments, withDefault } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
 
 const blocks = readDocuments().flatMap((it) => it.blocks);
@@ -18,17 +18,15 @@ const inLanguage = (...languages: string[]) => blocks.filter(({ info }) => langu
 const placed = <B extends { file: string; line: number }>(block: B) => ({ ...block, place: `${block.file}:${block.line}` });
 
 const yaml = inLanguage("yaml").map(placed);
-const notifications = yaml.filter(({ text }) => text.includes(apiVersion.split("/")[0] ?? ""));
+const notifications = yaml.filter(({ text }) => text.includes(apiVersion.split("/")[0] ?? "")).map((it) => withDefault(it, yaml));
 
 test("there are examples of both kinds", () => {
   expect(notifications.length).toBeGreaterThan(6);
   expect(notifications.some(({ text }) => text.includes("kind: ClusterNotification"))).toBe(true);
 });
 
-test.each(notifications)("$place: what the example shows passes `check`", async ({ text, file, line }) => {
-  // An override builds on the examples before it.
-  const before = /^ +overrides:/m.test(text) ? notifications.filter((it) => it.file === file && it.line < line) : [];
-  const ran = await runCommand(check, ["-"], [...before.map((it) => it.text), text].join("\n---\n"));
+test.each(notifications)("$place: what the example shows passes `check`", async ({ text, file }) => {
+  const ran = await runCommand(check, ["-"], text);
   // The story shows on purpose that a stage with another address gets no token.
   const stdout = file === "test/docs/story.md" ? expect.stringMatching(/^.*targets\[1\].*\[AuthNotInherited\]\n$/) : "";
   expect(ran).toMatchObject({ stdout, exitCode: 0 });

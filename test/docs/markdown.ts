@@ -92,3 +92,10 @@ export function markedYaml(mark: string): string {
   if (found.length !== 1) throw new Error(`${found.length} blocks say \`yaml ${mark}\``);
   return found[0]!.text;
 }
+
+/** Adds to an override the example of its page that it names in `overrides`. */
+export function withDefault<Example extends Block>(example: Example, all: readonly Block[]): Example {
+  const [, name] = /^ {2}overrides: (.+)/m.exec(example.text) ?? [];
+  const found = name && all.find((it) => it.file === example.file && it.text.includes(`metadata:\n  name: ${name}\n`));
+  return found ? { ...example, text: `${found.text}\n---\n${example.text}` } : example;
+}

@@ -54,9 +54,13 @@ describe("the stages under a name of their own", () => {
     expect(faultsOf(await playBesideInstall(renamed, "failure"))).toEqual(["a second comment"]);
   });
 
+  test("make one comment if they override the install", async () => {
+    expect(faultsOf(await playBesideInstall(`${renamed}  overrides: deployments\n`, "failure"))).toEqual([]);
+  });
+
   test("contest the status of a cluster outside of all targets, and are told the name to use", async () => {
     const { problems } = await playBesideInstall(renamed.replace("env: staging", "env: test"), "failure");
-    expect(problems).toEqual([expect.stringMatching(/name the Notification "deployments".*\[ContextConflict\]/)]);
+    expect(problems).toEqual([expect.stringMatching(/write "overrides: deployments".*\[ContextConflict\]/)]);
   });
 });
 
