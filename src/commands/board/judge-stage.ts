@@ -28,8 +28,11 @@ export async function judgeStage(
   const { namespace, gitRepo: name, target } = history;
   const cluster = await LiveCluster.look(client, { checkinIntervalMs, signal, only: { namespace, name } });
   const now = clock.now();
-  const live = withLiveNames(cluster.gitRepo({ namespace, name }, now), cluster, knownPolicy([]));
+  const seen = cluster.gitRepo({ namespace, name }, now);
   const { rules, remarks, stageSources } = await rulesInForce(client, { namespace, name, grants: [] }, signal);
+  // The GitRepo's siblings are not read, so only its history shows that they bear out the stage in its name.
+  const naming = { policy: knownPolicy([]), stageSources: history.app?.stage === undefined ? stageSources : undefined };
+  const live = withLiveNames(seen, cluster, naming);
   // Another Notification may divide the clusters in another way.
   const snapshot = { cluster, live, now, stageSources };
   const own = rules

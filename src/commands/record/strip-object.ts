@@ -56,8 +56,9 @@ function reducedSpec(
   spec: RawObject,
   { hasSecretValues, metadata }: { hasSecretValues: boolean; metadata: RawObject },
 ): RawObject {
-  const targets =
-    spec["targets"] === undefined ? undefined : listOf(spec["targets"]).map((it) => pick(objectOf(it), targetFields));
+  const [targets, targetRestrictions] = [spec["targets"], spec["targetRestrictions"]].map((list) =>
+    list === undefined ? undefined : listOf(list).map((it) => pick(objectOf(it), targetFields)),
+  );
   switch (kind) {
     case "GitRepo":
       return { repo: addressOf(spec["repo"]), targets };
@@ -78,6 +79,7 @@ function reducedSpec(
         ...(isOfHelmOp && { helmOpOptions: {} }),
         resources,
         targets: gitValues === "byTarget" ? targets?.map((it) => ({ ...it, helm: {} })) : targets,
+        targetRestrictions,
         ...(gitValues !== undefined && { valuesHash: "not recorded" }),
       };
     }

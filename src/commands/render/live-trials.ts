@@ -40,8 +40,8 @@ export async function liveTrials(
   const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
   const now = systemClock.now();
   const policy = knownPolicy(settings.repositoryPolicy);
-  const live = withLiveNames(cluster.gitRepo({ namespace, name }, now), cluster, policy);
-  const { gitRepo } = live.view;
+  const seen = cluster.gitRepo({ namespace, name }, now);
+  const { gitRepo } = seen.view;
   const host = policy(gitRepo) ? new GitReader({ hostOf: await connections.hosts(signal), clock: systemClock }) : null;
   const placed = notifications.map((it) => withNamespace(it, namespace));
   const applied = await appliedNotifications(client, namespace, signal);
@@ -58,7 +58,9 @@ export async function liveTrials(
     );
   // The files replace the Notifications of their names. All others give stages too.
   const others = applied.filter((one) => placed.every((it) => !isSameValue(it.identity, one.identity)));
-  const snapshot = { live, cluster, now, stageSources: resolveRules([...placed, ...others]).stageSourcesOf(gitRepo) };
+  const stageSources = resolveRules([...placed, ...others]).stageSourcesOf(gitRepo);
+  const live = withLiveNames(seen, cluster, { policy, stageSources });
+  const snapshot = { live, cluster, now, stageSources };
   const stages = distinctStages(rules.flatMap((it) => liveStaging(it, snapshot)?.all() ?? []));
   // The Notification's other GitRepos may have further stages.
   for (const it of stageRemarks(placed, { stages, isComplete: false })) remarks.add(it);

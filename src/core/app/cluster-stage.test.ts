@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { clusterStageOf } from "./cluster-stage.ts";
+import { stageTargetsOf } from "../fleet/stage-targets.ts";
+import { clusterStageOf, withFleetTargets } from "./cluster-stage.ts";
 import { stageOf } from "./stage.ts";
 
 const platform = (name: string) => ({ name, isOfTenant: false });
@@ -26,7 +27,10 @@ test.each([
 ])(
   "a cluster with the labels %j in the targets %j has the stage %j, and production is %s",
   (labels, targets, name, isProduction) => {
-    expect(stageOf({ target: "", cluster: clusterStageOf(labels, targets) })).toMatchObject({ name, isProduction });
+    expect(stageOf({ target: "", cluster: clusterStageOf({ labels, displayName: "oslo" }, targets) })).toMatchObject({
+      name,
+      isProduction,
+    });
   },
 );
 
@@ -40,5 +44,50 @@ test.each([
   "on a production cluster, the target %j and the folder %j give %j, and production is %s",
   (target, named, name, isProduction) => {
     expect(stageOf({ target, named, cluster: { name: "prod", isProduction: true } })).toEqual({ name, isProduction });
+  },
+);
+
+test.each([
+  ["dev", {}, "dev", false],
+  ["dev-01", {}, "dev", false],
+  ["shop-dev", {}, "dev", false],
+  ["rke2-test-cluster", {}, "test", false],
+  ["Staging-Oslo", {}, "staging", false],
+  ["eu-integration", {}, "integration", false],
+  ["shop-non-production", {}, "nonproduction", false],
+  ["prod-eu-2", {}, "prod", true],
+  ["prod-and-dev", {}, "prod", true],
+  ["dev-tools", {}, "", true],
+  ["live-and-test", {}, "", true],
+  ["sap-integration", {}, "", true],
+  ["oslo", { role: "staging" }, "staging", false],
+  ["oslo", { "example.com/site": "qa-2" }, "qa", false],
+  ["oslo", { tier: "int" }, "", true],
+  ["oslo", { team: "qa" }, "", true],
+  ["shop-dev", { tier: "production" }, "production", true],
+  ["prod", { tier: "dev" }, "prod", true],
+  ["dev", { env: "prod" }, "prod", true],
+  ["prod", { env: "dev" }, "dev", false],
+  ["dev", { env: "blue" }, "", true],
+  ["dev", { "signalman.dev/stage": "blue" }, "blue", true],
+])("the cluster %s with the labels %j has the stage %j, and production is %s", (...[displayName, labels, name, isProduction]) => {
+  expect(stageOf({ target: "", cluster: clusterStageOf({ labels, displayName }, []) })).toMatchObject({ name, isProduction });
+});
+
+test.each([
+  ["oslo", [], [{ name: "staging", clusterName: "oslo" }], "staging"],
+  ["oslo", [], [{ clusterGroup: "qa" }], "qa"],
+  ["oslo", [{ name: "dev", clusterSelector: { matchLabels: { size: "small" } } }], [{ clusterSelector: {} }], "dev"],
+  ["oslo", [], [{ name: "dev", clusterSelector: {} }], ""],
+  ["oslo", [], [{ name: "dev", clusterName: "oslo", clusterGroupSelector: { matchLabels: { size: "small" } } }], ""],
+  ["oslo", [], [{ name: "dev-tools", clusterName: "oslo" }], ""],
+  ["oslo", [], [{ name: "dev", clusterGroup: "prod" }], "prod"],
+  ["shop-dev", [], [{ name: "prod", clusterName: "shop-dev" }], "prod"],
+  ["shop-dev", [{ name: "prod", clusterName: "shop-dev" }], [{ clusterSelector: {} }], "dev"],
+])(
+  "the cluster %s in the customizations %j and the GitRepo's targets %j has the stage %j",
+  (...[displayName, first, last, name]) => {
+    const { stageTargets = [] } = stageTargetsOf({ targets: [...first, ...last], targetRestrictions: last });
+    expect(withFleetTargets(clusterStageOf({ labels: {}, displayName }, []), stageTargets).name).toBe(name);
   },
 );

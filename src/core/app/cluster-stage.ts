@@ -1,4 +1,6 @@
-import { namesProduction } from "../fleet/stage-words.ts";
+import type { ClusterRecord, StageTarget } from "../fleet/record.ts";
+import { namesProduction, plainStageIn } from "../fleet/stage-words.ts";
+import { unnamedStage } from "../verdict/blanks.ts";
 import { stageLabelsOf } from "./labels.ts";
 import type { ClusterStage } from "./stage.ts";
 
@@ -11,20 +13,30 @@ export interface MatchingTarget {
 
 /** The labels in which teams name a cluster's stage, also after a prefix such as `example.com/`. The first comes first. */
 const stageKeys = [/(?:^|\/)env$/i, /(?:^|\/)environment$/i, /(?:^|\/)stage$/i];
+/** Labels that say what a cluster is for. Others do not count: a cluster with `team: qa` may be that team's production. */
+const purposeKey = /(?:^|\/)(?:cluster[-_.]?)?(?:role|tier|site|type|purpose|env|environment|stage)$/i;
 
 /**
  * The stage of a cluster. Its name is the first of these:
  *
  * 1. the label `signalman.dev/stage`
  * 2. a usual name: of the platform's targets, then in a label such as `env`, then of a tenant's targets. Production comes first.
- * 3. any other target.
+ * 3. any other target
+ * 4. if it has no label such as `env`: a stage that a label such as `role`, or its display name, plainly names.
  *
  * Every reader gets this answer. So a tenant's target can say that a cluster is production, but never that it is not.
  */
-export function clusterStageOf(labels: Readonly<Record<string, string>>, targets: readonly MatchingTarget[]): ClusterStage {
+export function clusterStageOf(
+  { labels, displayName }: Pick<ClusterRecord, "labels" | "displayName">,
+  targets: readonly MatchingTarget[],
+): ClusterStage {
   const ours = stageLabelsOf({ labels })?.stage ?? "";
   const keys = Object.keys(labels).sort();
   const labelled = stageKeys.flatMap((pattern) => keys.filter((it) => pattern.test(it)).map((it) => labels[it] ?? ""));
+  if (ours === "" && targets.length === 0 && !labelled.some(Boolean)) {
+    const texts = [...keys.filter((it) => purposeKey.test(it)).map((it) => labels[it] ?? ""), displayName];
+    return guessAmong(texts.map((it) => plainStageIn(it) ?? unnamedStage));
+  }
   const namesOf = (isOfTenant: boolean) => targets.filter((it) => it.isOfTenant === isOfTenant).map((it) => it.name);
   const believed = [ours, ...namesOf(false), ...labelled].filter(isUsual);
   const usual = [...believed, ...namesOf(true).filter(isUsual)];
@@ -32,6 +44,21 @@ export function clusterStageOf(labels: Readonly<Record<string, string>>, targets
   const name = ours || (production ?? usual[0] ?? targets[0]?.name ?? "");
   if (production !== undefined) return { name, isProduction: true };
   return { name, isProduction: believed.length > 0 ? false : undefined };
+}
+
+/**
+ * A cluster's guessed stage for a bundle whose `matching` targets take it. A fleet.yaml comes last, because it only says which
+ * values a cluster gets, and a cluster for tests may get those of production.
+ */
+export function withFleetTargets(guess: ClusterStage, matching: readonly StageTarget[]): ClusterStage {
+  const found = guessAmong([guess.name, ...matching.filter((it) => !it.isCustomization).map((it) => it.stage)]);
+  return found.name === unnamedStage ? guessAmong(matching.map((it) => it.stage)) : found;
+}
+
+/** If guesses disagree, production wins. */
+function guessAmong(stages: readonly string[]): ClusterStage {
+  const name = stages.find((it) => namesProduction(it)) ?? stages.find(Boolean) ?? unnamedStage;
+  return { name, isProduction: namesProduction(name), isGuess: true };
 }
 
 function isUsual(name: string): boolean {

@@ -10,7 +10,8 @@ import { unnamedStage, wholeGitRepo } from "../verdict/blanks.ts";
 
 /**
  * An alert of one app in one stage, as the gauge shows it. Its names stay as they were when it opened: to Prometheus, a series with
- * another label would be another alert. If its target or stage is called otherwise meanwhile, it follows its clusters.
+ * another label would be another alert. If its target or stage is called otherwise meanwhile, it follows its clusters. But if
+ * those have become production, a new series replaces it, because no route for production has seen it.
  */
 export interface FailingApp extends Alert, Pick<AppIdentity, "bundle" | "name" | "namespace"> {
   readonly target: string;
@@ -58,7 +59,10 @@ function blockedStages(open: readonly FailingApp[], { places, apps }: Present): 
   const hasPlace = (it: FailingApp) => places.some(({ target }) => target === it.target);
   const isStillBlocked = (it: FailingApp) =>
     places.some(({ target, rollout }) => (target === it.target || !hasPlace(it)) && isBlocked(rollout, true));
-  const kept = open.filter(isStillBlocked);
+  const hasProduction = places.some(
+    ({ rollout }) => rollout.stages?.all.some((it) => it.isProduction) === true && isBlocked(rollout, false),
+  );
+  const kept = hasProduction && open.every((it) => it.isProduction === false) ? [] : open.filter(isStillBlocked);
   // Series whose targets are gone may stand for any stage.
   if (!kept.every(hasPlace)) return kept;
   const opened = places.flatMap(({ target, rollout, isOccupied }) => {
@@ -81,7 +85,10 @@ function ofBundle(name: string, open: readonly FailingApp[], { places, apps, ala
   const labelled = units.map((unit) => ({ unit, labels: labelsOf(unit, apps) }));
   const homeOf = (it: FailingApp) =>
     labelled.find(({ labels }) => labels.target === it.target && labels.stage === it.stage)?.unit;
-  const kept = open.flatMap((it) => followed(it, { home: homeOf(it), units, alarm }) ?? []);
+  const isReplaced = (it: FailingApp) =>
+    it.isProduction === false &&
+    labelled.some(({ unit, labels }) => labels.isProduction === true && failsFor(unit, it, homeOf(it)));
+  const kept = open.filter((it) => !isReplaced(it)).flatMap((it) => followed(it, { home: homeOf(it), units, alarm }) ?? []);
   const opened = labelled.flatMap(({ unit, labels }) => {
     const due = unit.isOccupied && kept.every((it) => homeOf(it) !== unit) ? dueOn(unit, undefined, alarm) : undefined;
     return due === undefined ||
@@ -102,6 +109,14 @@ function labelsOf({ target, rollout, bundle }: Unit, apps: AppsOn): Omit<Failing
   const ofPlace = rollout.stages?.all.filter((it) => it.isOfCluster && app.stage === undefined) ?? [];
   const stage: Stage = own.at(-1) ?? ofPlace.at(-1) ?? stageOf({ target, named: app.stage });
   return { bundle: name, name: app.name, namespace, target, stage: stage.name, isProduction: stage.isProduction };
+}
+
+/** True if the unit has the failure that the series stands for. One that is on no cluster stays in its `home`, if it has one. */
+function failsFor(unit: Unit, { clusters }: FailingApp, home = unit): boolean {
+  const { bundle } = unit;
+  if (clusters === undefined) return home === unit && bundle.failed !== undefined;
+  const own = new Set(clusters);
+  return bundle.clusters().some((it) => it.status === "failed" && own.has(shortHash(it.key)));
 }
 
 function dueOn({ bundle, rollout, settleMs }: Unit, open: Alert | undefined, alarm: Alarm): Alert | undefined {

@@ -67,6 +67,53 @@ test.each([
   ["storefront web; team-a:apps@topic web web/a web/b", "storefront, a, b"],
 ])("siblings share a name, but a newer GitRepo or a tenant takes none away: %s", expectNames);
 
+/** The same, with what all clusters say of production. */
+function namedOn(isProduction: boolean | undefined, gitRepos: string, labels = {}): string {
+  const all = gitRepos.split("; ").map(toName);
+  const on = ({ bundles }: ToName) => new Map(bundles.map((it) => [it.name, isProduction]));
+  return named(all.map((it) => ({ ...it, gitRepo: { ...it.gitRepo, labels }, production: () => on(it) })));
+}
+
+test.each([
+  ["sap-integration apps apps/a apps/b", "a, b"],
+  ["gitops-dev apps apps/a apps/b", "a, b"],
+  ["shop-staging shop", "shop-staging"],
+  ["forms apps/user-acceptance", "forms"],
+  ["house apps apps/mirror-staging apps/wiki", "mirror-staging, wiki"],
+  ["house apps apps/cart/overlays/ab-testing apps/wiki", "cart, wiki"],
+  ["sap-int-eu eu eu/a eu/b; sap-int-us us us/a us/b", "a in eu, b in eu, a in us, b in us"],
+  ["sap-int apps apps/a apps/b; fleet-local:sap-int apps apps/a apps/b", "a, b, a, b"],
+  ["sap-int one one/a one/b; sap-int-dev@next one one/a one/b", "a, b, a in dev, b in dev"],
+  ["sap-int one one/a one/cache=redis; town two two/b two/cache=redis", "a, redis, b, redis"],
+])("in production, a lone word is no stage: %s", (gitRepos, expected) => expect(namedOn(true, gitRepos)).toBe(expected));
+
+test.each([
+  ["shop-dev one; shop-prod other", "shop in dev, shop in prod"],
+  ["shop-staging one; shop other", "shop in staging, shop"],
+  ["town-int one one/a one/b; town-prod two two/a two/c", "a in int, b in int, a in prod, c in prod"],
+  ["house apps apps/shop-dev apps/shop-prod", "shop in dev, shop in prod"],
+  ["tools-dev one one/a=shop one/b; town two two/a=shop two/c", "shop in dev, b, shop, c"],
+  ["shop shop/staging", "shop in staging"],
+  ["town-int deploy/int deploy/int/a deploy/int/b", "a in int, b in int"],
+  ["town-dev . envs/dev/a tools/b", "a in dev, tools-b"],
+  ["house shop/staging,wiki", "shop in staging, wiki"],
+  ["house apps apps/cart/overlays/test apps/wiki", "cart in test, wiki"],
+])("a sibling or a folder bears the word out: %s", (gitRepos, expected) => expect(namedOn(true, gitRepos)).toBe(expected));
+
+test.each([
+  [undefined, "sap-integration apps apps/a apps/b", "a, b"],
+  [undefined, "town-dev apps apps/a apps/b", "a in dev, b in dev"],
+  [undefined, "shop-staging shop", "shop in staging"],
+  [false, "sap-integration apps apps/a apps/b", "a in integration, b in integration"],
+  [false, "shop-prod shop", "shop in prod"],
+])("where production is %s, %s is %s", (isProduction, gitRepos, expected) =>
+  expect(namedOn(isProduction, gitRepos)).toBe(expected),
+);
+
+test("a GitRepo's label is no guess", () => {
+  expect(namedOn(true, "shop-staging shop", { "signalman.dev/stage": "staging" })).toBe("shop in staging");
+});
+
 test("a name that Fleet cut is the folder's once that is known, and no other bundle takes it", () => {
   const [vacuum, reindex] = ["vacuum", "reindex"].map((it) => `maintenance/nightly-housekeeping-plans-of-the-town/${it}`);
   const town = toName(`town-operations maintenance ${vacuum} ${reindex}`, 0);

@@ -2,6 +2,7 @@ import { helmOpNameOf } from "../fleet/helm-op.ts";
 import type { AppName, BundleApps, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
 import { shortNaming } from "./folder.ts";
 import { type Labelled, stageLabelsOf } from "./labels.ts";
+import { type ProductionByBundle, withoutLoneWords } from "./lone-words.ts";
 import { type AppSource, type Named, groupedByApp } from "./same-app.ts";
 import { type BundleSource, groupedByBundle } from "./same-bundle.ts";
 
@@ -23,6 +24,8 @@ export interface ToName extends Past {
   readonly isGranted?: true | undefined;
   readonly bundles: readonly BundleRecord[];
   readonly clusterKeysOf: (bundle: string) => readonly string[];
+  /** Absent if the stages of the clusters are not known. */
+  readonly production?: (() => ProductionByBundle) | undefined;
 }
 
 export interface GitRepoNames {
@@ -30,20 +33,20 @@ export interface GitRepoNames {
   readonly bundleApps: BundleApps;
 }
 
-type Source = AppSource & { readonly toName: ToName };
-type OfBundle = BundleSource & Pick<Source, "toName">;
+type Source = AppSource & Pick<ToName, "production"> & { readonly toName: ToName };
+type OfBundle = BundleSource & Pick<Source, "toName" | "production">;
 
 /** The app names of these GitRepos and their bundles. A name can depend on related GitRepos, so `all` must include those. */
 export function namesOf(all: readonly ToName[]): ReadonlyMap<ToName, GitRepoNames> {
   const groups = groupedByApp(all.toSorted(oldestFirst).map(sourceOf));
   const bundles = groups.flatMap((group) => group.flatMap((it) => bundlesOf(it, { hasSiblings: group.length > 1 })));
   // All bundles of a GitRepo with the label `signalman.dev/app` belong to that app. They are no stages of other apps.
-  const named = [...Map.groupBy(bundles, (it) => it.labels?.app === undefined).values()]
-    .flatMap((it) => groupedByBundle(it))
-    .filter((same) => same.some((it) => it.source.isDivided));
+  const guessed = [...Map.groupBy(bundles, (it) => it.labels?.app === undefined).values()].flatMap((it) => groupedByBundle(it));
+  const believed = withoutLoneWords({ gitRepos: groups, bundles: guessed });
+  const named = believed.bundles.filter((same) => same.some((it) => it.source.isDivided));
   const byGitRepo = Map.groupBy(named.flat(), (it) => it.source.toName);
   return new Map(
-    groups.flat().map(({ source: { toName, isDivided = false }, app }) => {
+    believed.gitRepos.flat().map(({ source: { toName, isDivided = false }, app }) => {
       const byName = new Map(toName.bundles.map((it) => [it.name, { name: app.name }]));
       for (const it of byGitRepo.get(toName) ?? []) byName.set(it.source.bundle.name, it.app);
       return [toName, { app, bundleApps: { byName, isDivided, cutFolders: toName.cutFolders ?? [] } }];
@@ -66,11 +69,11 @@ function oldestFirst({ gitRepo: one }: ToName, { gitRepo: other }: ToName): numb
 }
 
 function sourceOf(toName: ToName): Source {
-  const { gitRepo, isGranted, bundles } = toName;
+  const { gitRepo, isGranted, bundles, production } = toName;
   const { namespace, name, repo, branch, revision, paths } = gitRepo;
   const isDivided = toName.isDivided === true || bundles.length > 1;
   const place = { namespace, gitRepo: name, repo, branch, paths, isPinned: revision !== "" || undefined } as const;
-  return { ...place, isGranted, labels: stageLabelsOf(gitRepo), isDivided, toName };
+  return { ...place, isGranted, labels: stageLabelsOf(gitRepo), isDivided, production, toName };
 }
 
 function bundlesOf({ source, app }: Named<Source>, { hasSiblings }: Pick<BundleSource, "hasSiblings">): readonly OfBundle[] {

@@ -46,12 +46,14 @@ export function stageInPaths(paths: readonly string[], { hasSiblings }: { readon
   return others.length === 0 ? stage : undefined;
 }
 
-/** What a cluster's labels, and the targets that match it, say of its stage (cluster-stage.ts). */
+/** What a cluster's labels and name, and the targets that match it, say of its stage (cluster-stage.ts). */
 export interface ClusterStage {
   /** May be `unnamedStage`. */
   readonly name: string;
   /** undefined if no source that is believed has a usual name. */
   readonly isProduction: boolean | undefined;
+  /** Set if no label for stages and no Notification says anything of the cluster. */
+  readonly isGuess?: true;
 }
 
 export const unnamedCluster: ClusterStage = { name: unnamedStage, isProduction: undefined };
@@ -67,7 +69,8 @@ interface StageSources {
 /**
  * The stage of a bundle on a cluster. A target such as `eu` only divides a named stage, and one such as `prod` is a stage itself.
  * The cluster gives the name only if neither does. If the sources disagree about production, production wins, so that a mistake
- * makes noise. But a folder for dev stays dev on a cluster that it shares with production.
+ * makes noise. But a folder for dev stays dev on a cluster that it shares with production. `named` is no mere guess there
+ * (lone-words.ts).
  */
 export function stageOf({ target, named = "", cluster = unnamedCluster }: StageSources): Stage {
   const votes = [namesProduction(target), namesProduction(named) ?? cluster.isProduction];

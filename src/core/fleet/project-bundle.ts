@@ -7,6 +7,7 @@ import { bundleVersionOf } from "./project-helm-op.ts";
 import { type RawObject, flagOf, nameOf, numberOf, objectOf, textsOf, timeMsOf } from "./raw-value.ts";
 import type { BundleRecord } from "./record.ts";
 import { sourceLabelsOf } from "./source-labels.ts";
+import { stageTargetsOf } from "./stage-targets.ts";
 import { heldBackOf } from "./held-back.ts";
 
 /** What a Bundle's files show. */
@@ -39,6 +40,7 @@ export function projectBundle(
     ...sourceLabelsOf(metadata.labels),
     ...contentOf?.(object),
     ...releaseOf(spec),
+    ...stageTargetsOf(spec),
     ...(gitValues !== undefined && { gitValues }),
     ...(flagOf(spec["keepResources"]) && { keepsResources: true }),
     deleting: metadata.deleting,

@@ -15,7 +15,7 @@ export function projectClusterGroup(object: RawObject): ClusterGroupRecord | nul
 }
 
 /** Fleet leaves out a group whose selector is absent or does not parse: it then has no clusters. */
-function selectorOf(raw: unknown): LabelSelector | null {
+export function selectorOf(raw: unknown): LabelSelector | null {
   if (raw === undefined || raw === null) return null;
   const { matchLabels, matchExpressions } = objectOf(raw);
   const labels = textsOf(matchLabels);

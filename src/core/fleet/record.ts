@@ -109,6 +109,16 @@ export interface JobRecord {
   readonly shard: string;
 }
 
+/** One of Fleet's targets whose name, or whose ClusterGroup, plainly names a stage. */
+export interface StageTarget {
+  readonly stage: string;
+  /** True for an entry of `targetCustomizations` in a fleet.yaml, and false for a target of the GitRepo. */
+  readonly isCustomization: boolean;
+  readonly clusterName?: string;
+  readonly clusterGroup?: string;
+  readonly clusterSelector?: LabelSelector;
+}
+
 export interface BundleRecord {
   readonly kind: "Bundle";
   readonly uid: string;
@@ -140,6 +150,8 @@ export interface BundleRecord {
   /** `helm.releaseName`, and the namespace that fleet.yaml names. Each is absent if it is not set, or is a template. */
   readonly releaseName?: string;
   readonly releaseNamespace?: string;
+  /** Absent if none of the Bundle's targets names a stage. */
+  readonly stageTargets?: readonly StageTarget[];
   /** Set if the Bundle has Helm values that its spec does not show, and all of them are from git (`gitValuesOf`). */
   readonly gitValues?: GitValues;
   /** `spec.keepResources`: the agents leave its resources on the clusters when it is removed. */

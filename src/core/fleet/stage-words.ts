@@ -10,10 +10,23 @@ const usualNames: readonly (readonly string[])[] = [
 ];
 const places = new Map(usualNames.flatMap((names, place) => names.map((it) => [it, place] as const)));
 
+/** Further spellings, each with its usual name. They count in the name of a stage, but are never split off an app's name. */
+const rareSpellings = new Map([
+  ...["nonproduction", "nonprd", "nprod", "nprd"].map((it) => [it, "nonprod"] as const),
+  ...["pprod", "pprd"].map((it) => [it, "preprod"] as const),
+  ["stag", "staging"],
+]);
+
 export const unknownPlace = usualNames.length - 2;
 
 /** Names of stages that also occur in the names of apps, as in `dev-portal` and `live-chat`. */
 const ordinary = new Set("dev devel develop development sandbox test testing qa int integration sit acc stage live".split(" "));
+/** Those of them that are plain at the end of a name, as in `shop-dev`. The others end `sap-integration` and `ab-testing`. */
+const plainAtEnd = new Set("dev devel develop development test qa".split(" "));
+/** These are short for other things too, such as "internal" and "accounting". */
+const ambiguous = new Set(["int", "sit", "acc"]);
+/** Words that say only that something is a cluster. */
+const clusterWord = /^(clusters?|k8s|k3s|rke2?|eks|aks|gke|env)$/;
 const region = /^(\d+|eu|us|uk|ap|na|emea|apac|asia|europe|(north|south)?(east|west)?|central)\d*$/;
 /** Folders whose subfolders are stages, whatever those are called. */
 const stageParents = new Set(["env", "envs", "environment", "environments", "stages", "overlays", "clusters"]);
@@ -51,8 +64,7 @@ export function wordsOf(name: string): readonly string[] {
 /** Finds the word that names a stage. It prefers a word that can only be a stage, then one at the end, then the first. */
 export function stageWordIn(words: readonly string[]): StageWord | undefined {
   const found = words.flatMap((word, index) => {
-    // Drops a number at the end, as in `prod2`. No stage has 20 letters, and the cut keeps the regular expression fast.
-    const bare = word.slice(0, 20).replace(/\d+$/, "");
+    const bare = withoutNumber(word);
     const place = places.get(bare);
     if (place === undefined) return [];
     const [before, after] = [words.slice(0, index), words.slice(index + 1)];
@@ -65,7 +77,32 @@ export function stageWordIn(words: readonly string[]): StageWord | undefined {
 
 /** The rank of a name's stage in the usual order, from development to production. */
 export function stagePlaceOf(name: string): number {
-  return stageWordIn(wordsOf(name))?.place ?? unknownPlace;
+  const words = wordsOf(name);
+  return (stageWordIn(words) ?? stageWordIn(words.map(usualSpellingOf)))?.place ?? unknownPlace;
+}
+
+/**
+ * The stage that a text plainly names, although the text is meant for something else: `dev` for `dev-01` and `shop-dev`, but none
+ * for `dev-tools`. Among several words, one for production decides, so that a mistake makes noise.
+ */
+export function plainStageIn(text: string): string | undefined {
+  const words = wordsOf(text).filter((it) => !clusterWord.test(it));
+  const usual = words.map(withoutNumber).filter((it) => places.has(usualSpellingOf(it)));
+  const bare = usual.find((it) => namesProduction(it)) ?? usual.at(-1);
+  if (bare === undefined || ambiguous.has(bare)) return undefined;
+  if (!ordinary.has(bare)) return bare;
+  const index = words.findLastIndex((it) => withoutNumber(it) === bare);
+  const [isFirst, isLast] = [words.slice(0, index), words.slice(index + 1)].map((it) => withoutRegions(it).length === 0);
+  return isLast && (isFirst || plainAtEnd.has(bare)) ? bare : undefined;
+}
+
+/** Drops a number at the end, as in `prod2`. No stage has 20 letters, and the cut keeps the regular expression fast. */
+function withoutNumber(word: string): string {
+  return word.slice(0, 20).replace(/\d+$/, "");
+}
+
+function usualSpellingOf(word: string): string {
+  return rareSpellings.get(withoutNumber(word)) ?? word;
 }
 
 /** Whether a name says that its stage is production; undefined if the name is not a usual one. A canary serves real users. */
@@ -98,8 +135,8 @@ export function respeltWords(name: string): readonly string[] {
 
 /** The usual word in a name, without a region or a number: `prod` for `prod-eu-17`. It is "" if the name has none. */
 export function bareStageOf(name: string): string {
-  const bare = wordsOf(name).map((it) => it.slice(0, 20).replace(/\d+$/, ""));
-  return bare.find((it) => places.get(it) === stagePlaceOf(name)) ?? "";
+  const bare = wordsOf(name).map(withoutNumber);
+  return bare.find((it) => places.get(usualSpellingOf(it)) === stagePlaceOf(name)) ?? "";
 }
 
 function withoutRegions(words: readonly string[]): readonly string[] {

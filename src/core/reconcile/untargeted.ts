@@ -1,3 +1,5 @@
+import type { ClusterStage } from "../app/stage.ts";
+import type { ClusterStages } from "../state/cluster-stages.ts";
 import { rulesOf } from "../active-rules/notifications.ts";
 import { helmOpNameOf } from "../fleet/helm-op.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
@@ -77,17 +79,21 @@ function hasBundleChanged({ deployment, ms }: LostDeployment, memory: RolloutMem
 /** Returns a function that sets `former`, if the cluster's labels or groups have changed. That may be seen after the loss. */
 function describing(state: CoreState, view: GitRepoView): (loss: Untargeted) => Untargeted {
   const { gitRepo } = view;
-  const known = new Map<FormerCluster, Untargeted["former"]>();
+  const known = new Map<FormerCluster, { stage: ClusterStage; targets: readonly string[] }>();
+  let clusters: ClusterStages | undefined;
   return (loss) => {
     const cluster = loss.former === undefined ? view.clusterOf(loss) : null;
     const former = cluster === null ? undefined : state.losses.formerOf(cluster);
     if (former === undefined || loss.sinceMs - former.ms > followsLabelMs) return loss;
+    clusters ??= state.stagings.clustersBy(state.notifications.resolution.stageSourcesOf(gitRepo));
     const found = known.get(former) ?? {
-      stage: state.stagings.clustersBy(state.notifications.resolution.stageSourcesOf(gitRepo)).ofGrouped(former),
+      stage: clusters.ofGrouped(former),
       targets: [...new Set(rulesOf(state, gitRepo).map((it) => targetOf(it.targets, former)))].filter(Boolean),
     };
     known.set(former, found);
-    return { ...loss, former: found };
+    const bundle = state.memories.get(gitRepo.uid)?.bundlesByName.get(loss.bundleName);
+    const { name, isProduction } = clusters.forBundle(found.stage, former, bundle?.stageTargets);
+    return { ...loss, former: { ...found, stage: { name, isProduction } } };
   };
 }
 

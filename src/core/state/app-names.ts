@@ -1,3 +1,4 @@
+import { type ProductionByBundle, anyProduction } from "../app/lone-words.ts";
 import { type GitRepoNames, type Past, type ToName, namesOf } from "../app/name.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
@@ -8,18 +9,21 @@ import { isSameValue } from "../fleet/same-record.ts";
 import { repositoryKeyOf } from "../git/parse-repository.ts";
 import { isSelectedAlike } from "../notification/resolving/match.ts";
 import { type RepositoryPolicy, isGrantedTenant } from "../notification/resolving/repository-policy.ts";
+import type { Untargeted } from "../verdict/tracking/absences.ts";
+import type { ClusterStages } from "./cluster-stages.ts";
 import type { CoreState, KeptNames } from "./core-state.ts";
 
 // The names of apps are made once for all GitRepos of a repository, and kept until something that they depend on changes.
 
 /**
  * Adds the names of the apps to a GitRepo's view. Costs O(the GitRepo's bundles and streams), and O(the repository's bundles) if
- * a name may have changed.
+ * a name may have changed. With a lone word (app/lone-words.ts), it also reads its BundleDeployments.
  */
 export function withAppNames(state: CoreState, view: GitRepoView): GitRepoView {
   const { gitRepo } = view;
   const kept = state.appNames.get(gitRepo.uid);
-  if (kept === undefined || !isCurrent(kept, view, pastOf(state, gitRepo))) nameRepository(state, gitRepo);
+  const hasMoved = kept?.production !== undefined && !isSameValue([...kept.production], [...productionOf(state, gitRepo)]);
+  if (kept === undefined || hasMoved || !isCurrent(kept, view, pastOf(state, gitRepo))) nameRepository(state, gitRepo);
   return { ...view, gitRepo: { ...gitRepo, ...state.appNames.get(gitRepo.uid)?.names } };
 }
 
@@ -65,6 +69,24 @@ export function pastIn(streams: readonly StreamState[]): Past {
   };
 }
 
+function productionOf({ inventory, stagings, notifications, memories }: CoreState, gitRepo: GitRepoRecord): ProductionByBundle {
+  const view = inventory.view(gitRepo.uid);
+  if (view === null) return new Map();
+  const clusters = stagings.clustersBy(notifications.resolution.stageSourcesOf(gitRepo));
+  return productionIn(view, clusters, memories.get(gitRepo.uid)?.absences.untargeted);
+}
+
+/** A cluster that has lost a bundle together with its label still counts, because that loss is production's. */
+export function productionIn(view: GitRepoView, clusters: ClusterStages, lost: readonly Untargeted[] = []): ProductionByBundle {
+  const stageOn = clusters.finding(view);
+  const places = [
+    ...[...view.bundleDeployments.values()].map((it) => ({ bundle: it.bundleName, stage: stageOn(it) })),
+    ...lost.flatMap(({ bundleName: bundle, former }) => (former === undefined ? [] : { bundle, stage: former.stage })),
+  ];
+  const byBundle = [...Map.groupBy(places, (it) => it.bundle)];
+  return new Map(byBundle.map(([bundle, own]) => [bundle, anyProduction(own.map((it) => it.stage.isProduction))]));
+}
+
 /** Names the apps of all GitRepos of a repository. The other GitRepos are judged again if their app names have changed. */
 function nameRepository(state: CoreState, gitRepo: GitRepoRecord): void {
   const indexes = [state.gitRepos, state.gitReposElsewhere];
@@ -77,13 +99,21 @@ function nameRepository(state: CoreState, gitRepo: GitRepoRecord): void {
   );
   const deploymentCounts = new Map<string, number>();
   const { inventory, repositoryPolicy: policy } = state;
-  const all = [...related.values()].map((it) => toNameOf(it, { inventory, policy, past: pastOf(state, it), deploymentCounts }));
+  const productions = new Map<string, ProductionByBundle>();
+  const all = [...related.values()].map((it) => ({
+    ...toNameOf(it, { inventory, policy, past: pastOf(state, it), deploymentCounts }),
+    production: () => {
+      const found = productions.get(it.uid) ?? productionOf(state, it);
+      productions.set(it.uid, found);
+      return found;
+    },
+  }));
   for (const [toName, names] of namesOf(all)) {
     const { uid } = toName.gitRepo;
     if (!ownUids.has(uid) || state.inventory.view(uid) === null) continue;
     const before = state.appNames.get(uid)?.names;
     if (before !== undefined && uid !== gitRepo.uid && !areSameNames(before, names)) state.toJudge.add(uid);
-    state.appNames.set(uid, { toName, names, deploymentCount: deploymentCounts.get(uid) });
+    state.appNames.set(uid, { toName, names, deploymentCount: deploymentCounts.get(uid), production: productions.get(uid) });
   }
 }
 

@@ -1,13 +1,23 @@
-import { type MatchingTarget, clusterStageOf } from "../app/cluster-stage.ts";
+import { type MatchingTarget, clusterStageOf, withFleetTargets } from "../app/cluster-stage.ts";
 import { type ClusterStage, unnamedCluster } from "../app/stage.ts";
-import type { Inventory } from "../fleet/inventory.ts";
+import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
 import { clusterKeyOf, keyOf } from "../fleet/record-key.ts";
-import type { ClusterRecord, DeploymentPlace } from "../fleet/record.ts";
+import type { ClusterRecord, DeploymentPlace, StageTarget } from "../fleet/record.ts";
+import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { StageSources } from "../notification/resolving/stages.ts";
 import { targetOf } from "./cluster-claims.ts";
 
 /** Clusters whose last stage is remembered, for each list of sources. A full memory is cleared. */
 const rememberedMax = 20_000;
+
+interface Grouped {
+  readonly cluster: ClusterRecord;
+  readonly groups: ReadonlySet<string>;
+}
+
+interface Known extends Grouped {
+  readonly stage: ClusterStage;
+}
 
 /**
  * The stages of clusters, by one list of sources. A cluster is read again only when it or a ClusterGroup changes. Clusters of
@@ -16,10 +26,10 @@ const rememberedMax = 20_000;
 export class ClusterStages {
   readonly #sources: StageSources;
   readonly #inventory: Inventory;
-  #byRecord = new WeakMap<ClusterRecord, ClusterStage>();
+  #byRecord = new WeakMap<ClusterRecord, Known>();
   #groupsVersion = 0;
   /** By NAMESPACE/NAME. A deleted cluster keeps its stage until its BundleDeployments are gone too. */
-  readonly #last = new Map<string, ClusterStage>();
+  readonly #last = new Map<string, ClusterRecord>();
   readonly #shared = new Map<string, ClusterStage>();
 
   constructor(sources: StageSources, inventory: Inventory) {
@@ -27,12 +37,29 @@ export class ClusterStages {
     this.#inventory = inventory;
   }
 
-  on(deployment: DeploymentPlace): ClusterStage {
-    const cluster = this.#inventory.cluster(deployment.clusterNamespace, deployment.clusterName);
-    return cluster === null ? (this.#last.get(clusterKeyOf(deployment)) ?? unnamedCluster) : this.of(cluster);
+  /** Returns a function that gives the cluster's stage for a BundleDeployment of this GitRepo. Costs O(its bundles). */
+  finding({ bundles }: GitRepoView): (deployment: DeploymentPlace) => ClusterStage {
+    const targetsOf = new Map([...bundles.values()].map((it) => [it.name, it.stageTargets]));
+    return (deployment) => {
+      const { clusterNamespace, clusterName, bundleName } = deployment;
+      const cluster = this.#inventory.cluster(clusterNamespace, clusterName) ?? this.#last.get(clusterKeyOf(deployment));
+      if (cluster === undefined) return unnamedCluster;
+      const known = this.#knownOf(cluster);
+      return this.forBundle(known.stage, known, targetsOf.get(bundleName));
+    };
+  }
+
+  /** The cluster's stage for a bundle that has these targets. `own` is its stage without them. */
+  forBundle(own: ClusterStage, subject: Grouped, targets: readonly StageTarget[] = []): ClusterStage {
+    const matching = own.isGuess ? targets.filter((it) => it.stage !== own.name && matchesCluster(it, subject)) : [];
+    return matching.length === 0 ? own : this.#share(withFleetTargets(own, matching));
   }
 
   of(cluster: ClusterRecord): ClusterStage {
+    return this.#knownOf(cluster).stage;
+  }
+
+  #knownOf(cluster: ClusterRecord): Known {
     const { clusterGroupsVersion } = this.#inventory;
     if (clusterGroupsVersion !== this.#groupsVersion) this.#byRecord = new WeakMap();
     this.#groupsVersion = clusterGroupsVersion;
@@ -40,22 +67,27 @@ export class ClusterStages {
   }
 
   /** The stage of a cluster with these labels and groups, such as those that it had before. */
-  ofGrouped(subject: { cluster: ClusterRecord; groups: ReadonlySet<string> }): ClusterStage {
+  ofGrouped(subject: Grouped): ClusterStage {
     const targets = this.#sources.lists.flatMap(({ targets: set, isOfTenant }): MatchingTarget | [] => {
       const name = targetOf(set, subject);
       return name === "" ? [] : { name, isOfTenant };
     });
-    return clusterStageOf(subject.cluster.labels, targets);
+    return clusterStageOf(subject.cluster, targets);
   }
 
-  #read(cluster: ClusterRecord): ClusterStage {
-    const found = this.ofGrouped({ cluster, groups: this.#inventory.groupsOf(cluster) });
-    const name = `${found.isProduction} ${found.name}`;
-    const stage = this.#shared.get(name) ?? found;
+  #read(cluster: ClusterRecord): Known {
     if (this.#last.size >= rememberedMax) for (const it of [this.#last, this.#shared]) it.clear();
-    this.#shared.set(name, stage);
-    this.#last.set(keyOf(cluster.namespace, cluster.name), stage);
-    this.#byRecord.set(cluster, stage);
+    const grouped = { cluster, groups: this.#inventory.groupsOf(cluster) };
+    const known = { ...grouped, stage: this.#share(this.ofGrouped(grouped)) };
+    this.#last.set(keyOf(cluster.namespace, cluster.name), cluster);
+    this.#byRecord.set(cluster, known);
+    return known;
+  }
+
+  #share(found: ClusterStage): ClusterStage {
+    const key = `${found.isProduction} ${found.isGuess} ${found.name}`;
+    const stage = this.#shared.get(key) ?? found;
+    this.#shared.set(key, stage);
     return stage;
   }
 }

@@ -18,6 +18,7 @@ import type { ReportedBundles } from "./reported-bundles.ts";
 import { Wakes } from "../delivery/stream/wakes.ts";
 import { type Watched, nothingWatched } from "./watched.ts";
 import type { FailingApp } from "../app/failing-apps.ts";
+import type { ProductionByBundle } from "../app/lone-words.ts";
 import type { GitRepoNames, ToName } from "../app/name.ts";
 import type { IsOwnHost } from "../destination/account.ts";
 import type { Site } from "../destination/host.ts";
@@ -33,6 +34,8 @@ export interface KeptNames {
   readonly toName: ToName;
   /** The number of the GitRepo's BundleDeployments. Set only if a name depends on their clusters. */
   readonly deploymentCount: number | undefined;
+  /** Set only if a name depends on it. */
+  readonly production: ProductionByBundle | undefined;
 }
 
 /** The whole state of the core. Only `step` and the functions that it calls mutate it. */

@@ -23,6 +23,7 @@ export interface StagingSources {
 /** The stages of one GitRepo's bundles and clusters, under one set of targets. Every output gets its stages from here. */
 export class Staging implements StageFinder {
   readonly #sources: StagingSources;
+  readonly #clusterStageOn: (deployment: DeploymentPlace) => ClusterStage;
   /** By the cluster's stage, then by the target and the app's own stage. */
   readonly #known = new Map<ClusterStage, Map<string, Stage>>();
   /** True if the clusters give too many names, as with `env: prod-117`. Each then counts only with its usual word. */
@@ -41,6 +42,7 @@ export class Staging implements StageFinder {
   /** Costs O(the GitRepo's BundleDeployments). */
   constructor(sources: StagingSources) {
     this.#sources = sources;
+    this.#clusterStageOn = sources.clusters.finding(sources.view);
     this.#appStage = appOfGitRepo(sources.view.gitRepo).stage ?? "";
     this.#written = new Set(sources.targets.targets.map((it) => it.name));
     this.#stages = this.#survey();
@@ -62,7 +64,7 @@ export class Staging implements StageFinder {
   stageOn(deployment: DeploymentPlace, asked: string): Stage {
     // A target from `withStageTargets` is a part of the unnamed one.
     const target = this.#written.has(asked) ? asked : "";
-    const cluster = this.#sources.clusters.on(deployment);
+    const cluster = this.#clusterStageOn(deployment);
     const named = this.#sources.view.gitRepo.bundleApps?.byName.get(deployment.bundleName)?.stage ?? this.#appStage;
     const known = this.#known.get(cluster) ?? new Map<string, Stage>();
     const key = named === "" ? target : `${target}\n${named}`;
@@ -100,7 +102,7 @@ export class Staging implements StageFinder {
     };
   }
 
-  /** The stages of all clusters in the GitRepo's namespace. Costs O(clusters). */
+  /** The stages of all clusters in the GitRepo's namespace, without those that only Fleet's targets give. Costs O(clusters). */
   namespaceStages(): ReadonlySet<string> {
     const { view, clusters } = this.#sources;
     const own = [...view.clusters()].filter((it) => it.namespace === view.gitRepo.namespace);

@@ -74,6 +74,7 @@ export class Stagings {
 }
 
 function isPlacedAlike(before: FleetRecord, after: FleetRecord): boolean {
+  if (before.kind === "Bundle" && after.kind === "Bundle") return isSameValue(before.stageTargets, after.stageTargets);
   if (before.kind !== "Cluster" || after.kind !== "Cluster") return after.kind !== "ClusterGroup";
   return before.displayName === after.displayName && isSameValue(before.labels, after.labels);
 }

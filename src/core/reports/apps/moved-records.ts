@@ -40,9 +40,11 @@ function moveWithin(units: readonly Unit[], formers: readonly Former[], whole: A
   const keep = (record: ToldApp, { stream }: RecordInStream) =>
     keepRecords(appRecords, { records: [record], into: stream }, alarm.now);
   const fresh = units.filter((unit) => formers.every((it) => it.unit !== unit));
-  // A stage that still has clusters was not renamed: a commit may have taken the bundle from it.
+  // A stage that still has clusters was not renamed: a commit may have taken the bundle from it. But an app that gets a stage of
+  // its own, as when its sibling comes, leaves the stages of all its clusters.
+  const hasOwnStage = fresh.some((it) => placeOf(it).identity.stage !== undefined);
   const isRenamed = ({ unit, record: { clusterStage } }: Former) =>
-    clusterStage === undefined || (unit === undefined && rollout.stages?.hasCluster(clusterStage) !== true);
+    clusterStage === undefined || (unit === undefined && (hasOwnStage || rollout.stages?.hasCluster(clusterStage) !== true));
   const renamed = fresh.length === 0 ? [] : formers.filter(isRenamed);
   for (const unit of fresh) {
     const record = firstRecord(unit, { former: renamed[0]?.record, siblings: formers, fresh });
