@@ -170,13 +170,13 @@ function readableHead(context: FleetContext, gitRepo: GitRepoState): string | nu
 
 /** Makes the Job match the polled commit and the spec. */
 export function reconcileGitRepo(context: FleetContext, gitRepo: GitRepoState): void {
-  const { status, job, spec, object } = gitRepo;
+  const { status, job, spec, object, hasNewSecret = false } = gitRepo;
   const commit = gitRepo.head;
   if (commit === "" || gitRepo.isDeleting) return;
   const generation = object.metadata.generation ?? 0;
   const { forceSyncGeneration } = spec;
   const fits = job?.commit === commit && job.generation === generation && job.forceSyncGeneration === forceSyncGeneration;
-  if (job !== null && fits) return;
+  if (job !== null && fits && !hasNewSecret) return;
   if (job !== null) {
     endJob(context, gitRepo);
     context.agenda.after(context.timings.jobAgain, () => context.wake.gitRepo(gitRepo));
@@ -186,8 +186,9 @@ export function reconcileGitRepo(context: FleetContext, gitRepo: GitRepoState): 
     commit === status.commit &&
     generation === status.observedGeneration &&
     forceSyncGeneration === (status.updateGeneration ?? 0);
-  if (isDone) return;
+  if (isDone && !hasNewSecret) return;
   if (isRefused(context, gitRepo)) return;
+  gitRepo.hasNewSecret = false;
   const report = jobReport(context, gitRepo);
   gitRepo.job = startJob(context, gitRepo, { commit, generation, forceSyncGeneration, report });
   context.agenda.after(context.timings.jobToStatus, () => {

@@ -29,8 +29,20 @@ export class Mishaps {
   setChartFault(path: string, fault: keyof typeof chartFaults | null): void {
     const address = "repo=https://charts.example.com chart=keystore version=4.2.0";
     const start = `failed to process bundle: failed reading resources for "${path}": failed to add directory for chart`;
-    if (fault === null) this.#context.chartErrors.delete(path);
-    else this.#context.chartErrors.set(path, `${start}: failed to resolve URL of ${address}: ${chartFaults[fault]}`);
+    this.setJobError(path, fault && `${start}: failed to resolve URL of ${address}: ${chartFaults[fault]}`);
+  }
+
+  /** From now on each Job fails at this folder with the error, unless that is null. */
+  setJobError(path: string, error: string | null): void {
+    if (error === null) this.#context.chartErrors.delete(path);
+    else this.#context.chartErrors.set(path, error);
+  }
+
+  /** The GitRepo's Helm Secret changes. By the source of 0.16.1, Fleet replaces its Job, for the same commit and generation. */
+  renewSecret(name: string): void {
+    const gitRepo = gitRepoNamed(this.#context, name);
+    gitRepo.hasNewSecret = true;
+    this.#context.wake.gitRepo(gitRepo);
   }
 
   /** A busy agent applies nothing, although its cluster is online. It catches up when it is free again. */

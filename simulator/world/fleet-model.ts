@@ -56,6 +56,8 @@ export interface GitRepoState {
   summed: readonly unknown[];
   /** How many times in a row `FleetContext.allowedRepo` has rejected the GitRepo. */
   refusals: number;
+  /** True from a change of the Helm Secret until Fleet has made a Job with it. */
+  hasNewSecret?: boolean;
 }
 
 export interface GitRepoStatus {

@@ -68,11 +68,17 @@ export function foldersOf(files: readonly ChangedFile[] | null, placeOf: Placing
 /** The limit is low because each stream stores the files' names. */
 const filesMax = 20;
 
-/** The changed files in the GitRepo's folders. If they are too many, only fleet.yaml files are kept, after an `anyFolder`. */
+/** The changed files in the GitRepo's folders. If they are too many, only those that name charts are kept, after an `anyFolder`. */
 export function filesOf(files: readonly ChangedFile[] | null, placeOf: Placing): readonly string[] {
   const all = new Set(files?.flatMap((it) => [it.path, it.oldPath]));
   const paths = [...all].filter((path) => placeOf({ path, oldPath: path }) === "inside");
-  return files !== null && paths.length <= filesMax ? paths : [anyFolder, ...paths.filter(isFleetYaml).slice(0, foldersMax)];
+  if (files !== null && paths.length <= filesMax) return paths;
+  return [anyFolder, ...[...paths.filter(isFleetYaml), ...paths.filter(namesDependencies)].slice(0, foldersMax)];
+}
+
+/** Charts of Helm's `apiVersion: v1` list their dependencies in requirements.yaml. */
+export function namesDependencies(path: string): boolean {
+  return /(?:^|\/)(?:Chart|requirements)\.yaml$/.test(path);
 }
 
 export function isFleetYaml(path: string): boolean {

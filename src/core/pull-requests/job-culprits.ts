@@ -1,8 +1,8 @@
 import type { JobFault } from "../fleet/errors/job-error.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import { configuredFolders, placesAmong } from "./bundle-folders.ts";
+import { configuredFolders, foldersAround, placesAmong } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
-import { anyFolder } from "./folders.ts";
+import { anyFolder, folderOf, isFleetYaml, namesDependencies } from "./folders.ts";
 import { type Ledger, hasLeft, isCertain, isRevert, nameOf, narrowed } from "./ledger.ts";
 import { isOverwritten } from "./trace.ts";
 import { faultyBundlesOf, hasFilesIn, jobFaultsOf } from "./unwritten-bundles.ts";
@@ -52,11 +52,21 @@ function suspectsOf(fault: JobFault, unapplied: readonly Entry[], { gitRepo, tar
   if (isOutsideRepository(fault)) return [];
   const { cause, folder } = fault;
   const inFolder = unapplied.filter((it) => folder === undefined || hasFilesIn(folder, it));
+  const unlisted = unapplied.filter((it) => it.matching?.folders.includes(anyFolder) === true);
+  if (cause === "chart" || cause === "dependency") {
+    const naming = inFolder.filter((it) => it.matching?.files?.some((path) => namesChart(path, fault)) ?? true);
+    return naming.length > 0 ? naming : unlisted;
+  }
   if (inFolder.length > 0) return cause === "fleetYaml" ? narrowed(inFolder, (it) => configuredFolders(it).length > 0) : inFolder;
-  // A fleet.yaml can name a chart or values outside its folder. But the address of a chart to fetch is in the folder itself.
+  // A fleet.yaml can name a chart or values outside its folder.
   const bundles = { gitRepo: gitRepo.name, names: new Set(targetBundles?.byName.keys()) };
-  const mayReachIn = (it: Entry) => cause !== "chart" && placesAmong(it, bundles).isOutside;
-  return unapplied.filter((it) => it.matching?.folders.includes(anyFolder) === true || mayReachIn(it));
+  return unapplied.filter((it) => unlisted.includes(it) || placesAmong(it, bundles).isOutside);
+}
+
+/** True if the file can name the chart that was not fetched. Fleet updates the dependencies of each chart below the bundle's folder. */
+function namesChart(path: string, { cause, folder = folderOf(path) }: JobFault): boolean {
+  if (cause === "chart") return isFleetYaml(path) && folderOf(path) === folder;
+  return namesDependencies(path) && foldersAround(folderOf(path)).includes(folder);
 }
 
 /** True if no file of the repository can have caused the fault. */

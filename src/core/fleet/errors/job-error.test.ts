@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { jobErrors, ofDependency, ofDownload, ofGit, ofIndex, ofRegistry } from "../../../../test/samples/job-errors.ts";
 import { type JobFault, mayPass, readJobError } from "./job-error.ts";
 
 const ofCache = 'failed to process bundle: failed reading resources for "apps/cache": ';
@@ -15,6 +16,17 @@ test.each<[string, JobFault["cause"], string | undefined]>([
   [`level=fatal msg="${ofChart.replaceAll('"', String.raw`\"`)}${index}, error code: 502"`, "server", "apps/cache"],
   [`failed to process bundle: reading existing fleet.yaml in "./apps/cart/": ${invalid}`, "fleetYaml", "apps/cart"],
   [`failed to process bundle: reading existing fleet.yaml in ".": ${invalid}`, "fleetYaml", ""],
+  [ofIndex("EOF"), "chart", "apps/cache"],
+  [ofGit("authentication required"), "chart", "apps/cache"],
+  [ofRegistry("x509: certificate has expired"), "chart", "apps/cache"],
+  [ofDownload("failed to read https://a.test/b.tgz relative to c: updating helm dependencies: EOF"), "chart", "apps/cache"],
+  [ofDownload('retrieving file from "./chart": no such file or directory'), "unknown", "apps/cache"],
+  [ofDependency('could not download b: Get "https://a.test/api/b.tgz": EOF'), "dependency", "apps/cache"],
+  [ofDependency("could not download b: failed to fetch https://a.test/b.tgz : 502 Bad Gateway"), "server", "apps/cache"],
+  [jobErrors.brokenValues, "unknown", "apps/cache"],
+  ['Put "https://192.0.2.1:443/apis/fleet.cattle.io/v1alpha1/bundles/a": unexpected EOF', "server", undefined],
+  ["etcdserver: leader changed", "server", undefined],
+  ["etcdserver: request is too large", "unknown", undefined],
   ["failed to clone repo from branch: unexpected client error: status code: 503", "clone", undefined],
   ["no resource found at the following paths to deploy: [apps]", "unknown", undefined],
   ["", "unknown", undefined],

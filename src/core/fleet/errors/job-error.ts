@@ -4,21 +4,40 @@ import { joinedErrors } from "./joined-errors.ts";
 export interface JobFault {
   /**
    * - clone: Fleet cannot get the commit.
-   * - server: the server of a chart does not answer, or answers with an error of its own.
-   * - chart: a chart cannot be fetched for another reason. Its address, its version or its credentials may be wrong.
+   * - server: the API server or the server of a chart is plainly out of order.
+   * - chart: the chart that a fleet.yaml names cannot be fetched. Its server, address, version or credentials may be the reason.
+   * - dependency: the same for a chart that a Chart.yaml of the repository names.
    * - fleetYaml: a fleet.yaml cannot be read.
    */
-  readonly cause: "clone" | "server" | "chart" | "fleetYaml" | "unknown";
+  readonly cause: "clone" | "server" | "chart" | "dependency" | "fleetYaml" | "unknown";
   /** The folder of the bundle that Fleet cannot read; "" for the repository's root. Absent if the error names none. Untrusted. */
   readonly folder?: string | undefined;
 }
 
 /** The errors of Fleet's cloner, and of a poll for a revision or branch that does not exist. */
 const ofClone = /failed to (?:clone (?:main )?repo|reset clone dir|resolve revision)|commit not found for (?:revision|branch)/;
-const ofChart = /failed to resolve URL of |failed to read helm repo |helm chart download|downloading (?:OCI chart from )?\\?"/;
+
+// Servers fail in too many ways to list. So a failed fetch is known by the step that Fleet names before the cause.
+
+/** Fleet also "retrieves" a chart whose folder is missing from the repository. Only an address has a host or a scheme. */
+const ofChart = /failed to (?:add directory for chart|resolve URL of)|downloading OCI chart|retrieving file from \\?"[-\w@]+[.:]/;
+/** Fleet keeps a fetched chart below `.chart`. Its dependencies are named by no Chart.yaml of the repository. */
+const ofFetchedChart = /loading directory \.chart\/.{1,1000}?updating helm dependencies/;
+/** This step first loads the chart's own files. Helm's errors about those, such as a broken values.yaml, are no failed fetch. */
+const ofDependency =
+  /updating helm dependencies: (?!cannot load|validation|chart file|directory|error (?:reading|unpacking|evaluating))/;
+
+/** Fleet names no step before an error of the API server. A Bundle that is too large or invalid is the fault of its files. */
+const ofApiServer = new RegExp(
+  [
+    "etcdserver: (?!request is too large)|code = Unavailable|apiserver is shutting down|request did not complete within",
+    "the server (?:is currently unable|was unable|has received too many)|an error on the server|failed calling webhook",
+    String.raw`\b(?:Get|Put|Post|Patch|Delete) \\?"https://[^/"]+/apis?\b|the object has been modified`,
+  ].join("|"),
+);
 const ofServer = new RegExp(
   [
-    String.raw`(?:error code:|status|status code|response code:?) (?:5\d\d|429)\b`,
+    String.raw`(?:status|code:?| :) (?:5\d\d|429)\b`,
     "connection re(?:fused|set)|i/o timeout|handshake timeout|context deadline exceeded|network is unreachable|no route to host",
     "server misbehaving|temporary failure in name resolution|toomanyrequests",
   ].join("|"),
@@ -30,6 +49,9 @@ const causes = [
   ["clone", ofClone],
   ["server", ofServer],
   ["chart", ofChart],
+  ["chart", ofFetchedChart],
+  ["dependency", ofDependency],
+  ["server", ofApiServer],
   ["fleetYaml", /\bfleet\.ya?ml\b/],
 ] as const;
 
@@ -52,5 +74,10 @@ export function isCloneError(message: string): boolean {
 
 /** True if the same commit may succeed later. */
 export function mayPass(message: string): boolean {
-  return readJobError(message).every(({ cause }) => cause === "clone" || cause === "server" || cause === "chart");
+  return readJobError(message).every(({ cause }) => cause !== "fleetYaml" && cause !== "unknown");
+}
+
+/** True if Fleet has found no error in the Job's output. It overlooks each error that contains a `}` (fleet-facts §1.5). */
+export function isOnlyInLog(message: string): boolean {
+  return message === "Unknown error";
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { jobErrors } from "../../../../test/samples/job-errors.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { errorBlock, errorLine, shortenError } from "./error-text.ts";
 import { errorOf } from "../../../../test/samples/fleet-errors.ts";
@@ -24,6 +25,11 @@ describe("the essence of Fleet's errors", () => {
     [
       "failed to process bundle: reading fleet.yaml: error converting YAML to JSON: yaml: line 1: did not find expected ',' or ']'",
       "invalid fleet.yaml: line 1: did not find expected ',' or ']'",
+    ],
+    [jobErrors.gitDown, 'retrieving file from "git::https://charts.example.test/charts.git//keystore": status code: 503'],
+    [
+      jobErrors.tagGone,
+      'downloading OCI chart from "oci://charts.example.test/keystore": charts.example.test/keystore:4.2.0: not found',
     ],
     ["dependent bundle(s) are not ready: [s20-a]", "dependent bundle(s) are not ready: [s20-a]"],
     ["deployment.apps s16/web [progressing] Replicas: 0/1", "deployment.apps s16/web: Replicas: 0/1"],

@@ -10,6 +10,8 @@ import { listedErrors } from "./listed-errors.ts";
 const wrappers = [
   /^error while running post render on files$/,
   /^failed to process bundle$/,
+  /^loading directory \S+, .+$/,
+  /^failed to read \S+ relative to .+$/,
   /^error converting YAML to JSON$/,
   /^server-side apply failed for object .+$/,
   /^cannot (patch|create|update|delete) ".*" with kind \S+$/,
@@ -42,7 +44,7 @@ export function errorLine(message: string): string {
 /** Shortens each error of a list separately, so that no pattern matches from one error's field to the next error's cause. */
 function causeOf(error: string): string {
   return listedErrors(withoutAdvice(error))
-    .map((it) => rephrase(unwrap(it)))
+    .map((it) => rephrase(shortFetchError(unwrap(it))))
     .join(betweenErrors);
 }
 
@@ -89,6 +91,19 @@ function unwrap(line: string): string {
     if (!wrappers.some((wrapper) => wrapper.test(first))) return rest;
     rest = rest.slice(end + 2);
   }
+}
+
+/** The inner steps of a chart's download, most of which repeat its address. */
+const fetchSteps =
+  /(?<=: )(?:(?:helm chart download|failed to perform "\w+" on source|unexpected client error|(?:cloning|shallow clone of|downloading|GET|HEAD|Get) \S+): |unexpected requesting \S+ )/g;
+
+/**
+ * Reduces the error of a chart's download to what was fetched, and why that failed. If Helm cannot get the index of a dependency's
+ * repository, it goes on, and then only misses a file of its cache.
+ */
+function shortFetchError(line: string): string {
+  if (/^(?:downloading OCI chart|retrieving file) from /.test(line)) return line.replaceAll(fetchSteps, "");
+  return line.replace(/no cached repository for helm-manager-.*/, "the index of a chart repository could not be fetched");
 }
 
 /** Shortens well-known error messages; each rule has a recording or a source beside its test. */

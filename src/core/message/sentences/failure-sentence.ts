@@ -3,7 +3,7 @@ import type { MessageRollout } from "../message.ts";
 import { listNames } from "./names.ts";
 import { countReady, progress } from "./progress.ts";
 import { type Sentence, causeIn, sentenceAbout } from "./sentence.ts";
-import { mayPass } from "../../fleet/errors/job-error.ts";
+import { isOnlyInLog, mayPass } from "../../fleet/errors/job-error.ts";
 import { type SaidApps, appNaming, bundleCause, causeAbout } from "./cause-text.ts";
 import type { Failure } from "../../verdict/rollout.ts";
 import { type Terms, gitTerms } from "../../fleet/helm-op.ts";
@@ -67,7 +67,9 @@ export function degradedSentence(rollout: MessageRollout, naming: Naming = {}): 
   return rollout.failure.kind === "bundle" ? { ...sentence, opening: "Fleet cannot update a bundle" } : sentence;
 }
 
-/** What to do about a failed Job whose cause may pass; "" for any other error. `message` is Fleet's. */
+/** What to do about a failed Job whose cause may pass or is hidden; "" for any other error. `message` is Fleet's. */
 export function retryAdvice(message: string): string {
+  if (isOnlyInLog(message))
+    return "The cause is in the log of the GitRepo's Job. It may be a template without quotes in a fleet.yaml.";
   return mayPass(message) ? "Fleet does not try again by itself. Force Update or any commit does." : "";
 }
