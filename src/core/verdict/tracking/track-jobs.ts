@@ -60,6 +60,14 @@ export function followJobs(job: Fields, { view, key, polledMs, failedMs }: Follo
 }
 
 /**
+ * True if Fleet has given up the Job `before` for another one, as after a change of a Secret. A new Job has a new deadline. The uid
+ * is not stored, so a Job that is found again after a restart is not new.
+ */
+export function isStartedOver(before: JobMemory, job: JobMemory): boolean {
+  return (before.outcome === "failed" && job.outcome !== "failed") || (before.uid !== "" && before.uid !== job.uid);
+}
+
+/**
  * The message for a failed Job. The Job's own text says only that its backoff limit was reached, so the GitRepo's `Stalled`
  * condition replaces the `known` message. A failed poll overwrites `Stalled`, and that text is not about the Job.
  */

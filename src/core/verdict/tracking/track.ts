@@ -13,11 +13,12 @@ import {
   forgetApplied,
   forgetRecalled,
   noteApplied,
+  noteProgress,
   noteTracked,
   noteWritten,
 } from "./memory.ts";
 import type { RolloutKey } from "../rollout.ts";
-import { followJobs } from "./track-jobs.ts";
+import { followJobs, isStartedOver } from "./track-jobs.ts";
 import { followObjects } from "./track-objects.ts";
 import { followPollFailure, followPolls } from "./track-polls.ts";
 import { whyNotApplied, whyNotConfirmed } from "../ready-rule/why-not-applied.ts";
@@ -49,8 +50,10 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
   const { job, polls, waits } = memory;
   const isShownByPoll = followPolls(polls, gitRepo, { commit: key.commit, isNew });
   const failedMs = waits.get("JobFailed") ?? Infinity;
+  const jobBefore = { ...job };
   if (followJobs(job, { view, key, polledMs: polls.newestMs, failedMs }, now) === "another")
     forgetApplied(memory, hasClonedItsCommit(memory, gitRepo, now));
+  if (isStartedOver(jobBefore, job)) noteProgress(memory, now);
   followObjects({ memory, view, isFirst, now });
   const codes = whyNotApplied(memory, view, now).map((it) => it.code);
   const isWritten = codes.length === 0 || (codes.every((it) => it === "JobFailed") && isWrittenBesideFailure({ view, memory }));
