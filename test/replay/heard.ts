@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parse } from "yaml";
-import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
+import { type Recording, readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type Replay, type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { recipeSpec } from "../samples/recipe.ts";
 import { recordingsFolder } from "./replayed.ts";
@@ -23,9 +23,13 @@ const notification = (name: string, spec: object) => ({
 });
 
 /** All that people hear of a recording under `recommended=byApp`, with a chat, a pager and, by default, three targets. */
-export async function heardIn(name: string, workloads?: Replay["workloads"], { hasTargets = true } = {}) {
+export async function heardIn(
+  name: string,
+  workloads?: Replay["workloads"],
+  { hasTargets = true, edit = (it: Recording) => it } = {},
+) {
   const [recording, commits] = [
-    await readRecording(fileOf(`${name}.jsonl.gz`)),
+    edit(await readRecording(fileOf(`${name}.jsonl.gz`))),
     await readCommits(fileOf(`${name}.commits.jsonl`)),
   ];
   const targets = ["dev", "test", "prod"].map((env) => ({ name: env, match: { clusterSelector: { matchLabels: { env } } } }));

@@ -27,6 +27,7 @@ test.each<[Partial<Health>, Partial<ClusterRecord>, Partial<Verdict>]>([
   [{ code: "NotReady", hasRelapsed: true, unhealthyMs: 400_000 }, silent, { failedMs: 201_000 }],
   [{ code: "WaitApplied" }, {}, { failedMs: 601_000, isOverdue: true }],
   [{ code: "WaitApplied" }, { backMs: 900_000 }, { status: "updating", isExcused: false }],
+  [{ code: "NotReady" }, { deleting: true }, { status: "offline", isExcused: true }],
   [{ code: "AwaitingAgent" }, { lastSeenMs: 0 }, { status: "offline", showsError: false }],
   [{ code: "ErrApplied", errorMs: 400 }, { lastSeenMs: 0 }, { status: "offline", showsError: true }],
 ])("%j on a cluster with %j: %j", (fields, ofCluster, expected) => {

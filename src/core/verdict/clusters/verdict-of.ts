@@ -78,7 +78,7 @@ function hasApplyOrResourceError({ code, errorMs, isResourceError }: Health): bo
  */
 function mayHaveGoneOffline({ code, hasRelapsed, brokenMs }: Health, cluster: ClusterRecord | null): boolean {
   const isLooping = code === "NotReady" && hasRelapsed;
-  return !isLooping && cluster !== null && cluster.lastSeenMs < brokenMs;
+  return !isLooping && (cluster?.lastSeenMs ?? 0) < brokenMs;
 }
 
 /**
@@ -126,11 +126,10 @@ function workDueMs(health: Health, cluster: ClusterRecord | null, { timing }: Sc
 }
 
 /**
- * True if the agent never checked in, or not within max(3 × its interval, 45 min), Fleet's own proposal (fleet-facts §2.4). An
- * unknown cluster counts as online, so the deadlines apply.
+ * True if the agent never checked in, or not within max(3 × its interval, 45 min), Fleet's own proposal (fleet-facts §2.4). A
+ * deleted Cluster counts as offline until its BundleDeployments have gone too, because no agent will answer for them.
  */
 function isOffline(cluster: ClusterRecord | null, alarm: Alarm): boolean {
-  if (cluster === null) return false;
-  if (cluster.lastSeenMs === 0) return true;
+  if (cluster === null || cluster.deleting === true || cluster.lastSeenMs === 0) return true;
   return alarm.passed(cluster.lastSeenMs + silenceMaxMs(cluster));
 }
