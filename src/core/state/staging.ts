@@ -79,6 +79,11 @@ export class Staging implements StageFinder {
     return target === "" ? this.#clusterStagesByBundle.get(bundle) : undefined;
   }
 
+  /** The written target that has a BundleDeployment; undefined if none does. */
+  targetOn(deployment: DeploymentPlace): string | undefined {
+    return this.#sources.claimOn(deployment)?.target;
+  }
+
   /** The stages of all bundles on a target. */
   of(target: string): readonly Stage[] {
     const stages = this.#ofTargets.get(target) ?? distinctStages([...(this.#stages.get(target)?.values() ?? [])].flat());

@@ -32,6 +32,8 @@ export class Stagings {
   readonly #clusters = new Map<string, ClusterStages>();
   /** By GitRepo uid. */
   readonly #kept = new Map<string, Kept>();
+  /** The answers of app-clusters.ts. Each depends on many GitRepos, so all are dropped when any staging changes. */
+  readonly appClusters = new Map<string, ReadonlySet<string>>();
 
   constructor(inventory: Inventory) {
     this.#inventory = inventory;
@@ -50,6 +52,7 @@ export class Stagings {
     const staging = new Staging({ view, targets, claimOn, clusters: this.clustersBy(sources()) });
     kept.bySet.set(targets.key, staging);
     this.#kept.set(uid, kept);
+    this.appClusters.clear();
     return staging;
   }
 
@@ -62,7 +65,9 @@ export class Stagings {
   /** Takes a change of Fleet's objects that concerns the GitRepo `uid`. `before` is the record that it has replaced. */
   follow(uid: string, { before, change }: { before: FleetRecord | undefined; change: RecordChange }): void {
     const after = change.kind === "put" ? change.record : undefined;
-    if (before === undefined || after === undefined || !isPlacedAlike(before, after)) this.#kept.delete(uid);
+    if (before !== undefined && after !== undefined && isPlacedAlike(before, after)) return;
+    this.#kept.delete(uid);
+    this.appClusters.clear();
   }
 
   /** Forgets all after a Notification changed, because its targets can give stages. */
