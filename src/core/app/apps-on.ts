@@ -69,6 +69,13 @@ export function appsOn(rollout: Rollout, ledger: Pick<Ledger, "isDivided" | "cut
   return { whole, isOneApp: isLabelled || !isDivided, isUnmade, nameOf, partOf, identityOf };
 }
 
+/** The app of a Bundle that exists, with the stage that its own name or its GitRepo gives it. */
+export function appOfBundle(gitRepo: GitRepoRecord, bundle: string): AppName {
+  const whole = appOfGitRepo(gitRepo);
+  const { name, stage = whole.stage } = gitRepo.bundleApps?.byName.get(bundle) ?? whole;
+  return { name: stageLabelsOf(gitRepo)?.app === undefined ? name : whole.name, stage };
+}
+
 function isNamed(gitRepo: GitRepoRecord): gitRepo is GitRepoRecord & { app: AppName; bundleApps: BundleApps } {
   return gitRepo.app !== undefined && gitRepo.bundleApps !== undefined;
 }

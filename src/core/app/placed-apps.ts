@@ -1,13 +1,15 @@
 import { isSameValue } from "../fleet/same-record.ts";
 import { byStageOrder } from "../fleet/stage-words.ts";
 import { limits } from "../limits.ts";
-import type { NamedApp, NamedApps, NamedPlaces, StageVersion } from "../verdict/bundles/named-apps.ts";
+import type { NamedApp, NamedApps, NamedPlaces, PartOfStage, StageVersion } from "../verdict/bundles/named-apps.ts";
 
-/** A stage, or else some clusters without a stage that run the same content. */
+/** A whole stage, or some clusters that have one stage or none, and run the same content. */
 export interface Site {
   readonly stage: string;
-  /** Empty if there is a `stage`. */
+  /** Empty for a whole stage. */
   readonly clusters: readonly string[];
+  /** Set for a part of a stage: the app's name, and the number of all its clusters there. */
+  readonly among?: { readonly app: string; readonly total: number } | undefined;
 }
 
 /** One app as it is on one site. */
@@ -15,10 +17,46 @@ export interface AppOnSite extends Site {
   readonly app: NamedApp;
 }
 
+/** A stage counts as a whole only if the sites of each app add up to all of that app's clusters there. */
 export function namedPlaces(sites: readonly Site[]): NamedPlaces {
-  const stages = [...new Set(sites.map((it) => it.stage))].filter(Boolean).sort(byStageOrder);
-  const clusters = [...new Set(sites.flatMap((it) => it.clusters))];
-  return { stages, count: clusters.length, clusters: clusters.length > limits.namesInDescriptionMax ? [] : clusters.sort() };
+  const byStage = Map.groupBy(sites, (it) => it.stage);
+  const stages = [...byStage.keys()].filter(Boolean).sort(byStageOrder);
+  const totalOf = (some: readonly Site[]) => some.reduce((total, it) => Math.max(total, it.among?.total ?? 0), 0);
+  const partly = stages.flatMap((stage): PartOfStage | [] => {
+    const byApp = [...Map.groupBy(byStage.get(stage) ?? [], (it) => it.among?.app).values()];
+    const partial = byApp.filter((own) => clustersIn(own).count < totalOf(own)).flat();
+    const clusters = clustersIn(partial);
+    return partial.length === 0 ? [] : { stage, ...clusters, total: Math.max(clusters.count, totalOf(partial)) };
+  });
+  return { stages, ...clustersIn(byStage.get("") ?? []), ...(partly.length > 0 && { partly }) };
+}
+
+type Counted = Pick<NamedPlaces, "count" | "clusters">;
+
+/** Counts each named cluster once. Clusters that were too many to name are taken to be different ones. */
+function clustersIn(all: readonly (Site | Counted)[]): Counted {
+  const names = [...new Set(all.flatMap((it) => it.clusters))];
+  const count = all.reduce((sum, it) => sum + ("count" in it ? it.count - it.clusters.length : 0), names.length);
+  return { count, clusters: count > limits.namesInDescriptionMax ? [] : names.sort() };
+}
+
+/**
+ * Adds up the places that several GitRepos name for one app. undefined if one names a whole stage and another a part of it,
+ * because the app has got or lost clusters in between.
+ */
+export function joinedPlaces(all: readonly NamedPlaces[]): NamedPlaces | undefined {
+  const stages = all.flatMap((it) => it.stages);
+  const parts = [
+    ...Map.groupBy(
+      all.flatMap((it) => it.partly ?? []),
+      (it) => it.stage,
+    ),
+  ];
+  if (parts.some(([stage, own]) => own.length < stages.filter((it) => it === stage).length)) return undefined;
+  const partly = parts
+    .map(([stage, own]) => ({ stage, ...clustersIn(own), total: Math.max(...own.map((it) => it.total)) }))
+    .filter((it) => it.count < it.total);
+  return { stages: [...new Set(stages)].sort(byStageOrder), ...clustersIn(all), ...(partly.length > 0 && { partly }) };
 }
 
 /** Names an app once for all its sites, with the version that it has on them. `each` is never empty. */
@@ -34,7 +72,11 @@ export function appOnSites(each: readonly AppOnSite[]): NamedApp {
     const { stages: _stages, ...version } = only;
     return { ...bare, ...version };
   }
-  const byStage = versions.filter((it) => it.version !== undefined);
+  // A stage whose clusters differ has no version.
+  const isUniform = (stage: string) => versions.filter((it) => it.stages.includes(stage)).length === 1;
+  const byStage = versions
+    .map((it) => ({ ...it, stages: it.stages.filter(isUniform) }))
+    .filter((it) => it.version !== undefined && it.stages.length > 0);
   return byStage.length > 0 && each.every((it) => it.stage !== "") ? { ...bare, byStage } : bare;
 }
 

@@ -37,7 +37,7 @@ export interface PlacedAuthors {
   readonly placesOf: (entry: Entry) => Places | undefined;
 }
 
-/** Finds the authors for each stage that the change has touched, because landings for two stages can come in one rollout. */
+/** Finds the authors for each part that the change has touched, because landings for two places can come in one rollout. */
 export function placedAuthorsOf(changed: ChangedBundle, candidates: readonly Candidate[]): PlacedAuthors {
   const { bundle, before } = changed;
   const touched = bundle === undefined || candidates.length < 2 ? [] : touchedSince(before, bundle);
@@ -46,7 +46,9 @@ export function placedAuthorsOf(changed: ChangedBundle, candidates: readonly Can
   const each = touched.map((clusters) => {
     const [cluster] = clusters;
     const own = clusterStageIn(cluster.stage);
-    const stages = { own, others: bundle.facts.stages?.filter((it) => it !== own) ?? [] };
+    const others = bundle.facts.stages?.filter((it) => it !== own) ?? [];
+    const names = { own: clusters.map((it) => it.name), all: bundle.clusters().map((it) => it.name) };
+    const stages = { ...(own === cluster.stage.name ? { own, others } : changed.stages), clusters: names };
     const sides = { before: before && factsOn(before, cluster), bundle: { ...bundle, facts: factsOn(bundle.facts, cluster) } };
     return { clusters, found: authorsOf({ ...changed, ...sides, stages }, candidates) };
   });

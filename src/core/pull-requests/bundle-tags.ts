@@ -7,7 +7,7 @@ import { foldersAround } from "./bundle-folders.ts";
 import { folderOf } from "./folders.ts";
 import { stageOfFiles } from "./stage-files.ts";
 import { type BundleTags, type Edits, type PlacedTag, type Tagged, type ValueTags, noEdits } from "./value-tags.ts";
-import type { Part, StagedCluster } from "../verdict/stage.ts";
+import type { Part, Stage, StagedCluster } from "../verdict/stage.ts";
 
 // A diff does not show which clusters its line is for. Fleet's ids do: a tag counts for some clusters of a bundle if their options
 // all changed, and nothing but that tag can be the reason, or its file is named after their stage.
@@ -36,20 +36,40 @@ export function tagsOn(known: ValueTags | undefined, { gitRepo, target, targetBu
   return bundles.map((bundle) => {
     const { name } = bundle.facts;
     const { optionIds = [], parts, stage = target || gitRepo.app?.stage } = bundle.values ?? {};
-    const reading = { bundle, former: formers.get(name), edits, gitRepo: gitRepo.name };
-    if (parts === undefined) return { name, optionIds, tags: tagsOfPart({ optionIds, stage }, reading) };
+    const reading = { bundle, former: formers.get(name), edits, gitRepo: gitRepo.name, stage };
+    if (parts === undefined) return { name, optionIds, tags: tagsOfPart({ optionIds }, reading) };
     const tagged = parts.map((it) => ({ ...it, tags: tagsOfPart(it, reading) }));
-    const isEverywhere = (tag: Version) => tagged.every(({ tags }) => tags.some((it) => isSameVersion(it, tag)));
-    return { name, optionIds, tags: tagged[0]?.tags.filter(isEverywhere) ?? [], parts: tagged };
+    return { name, optionIds, tags: sharedTags(tagged), parts: tagged };
   });
+}
+
+function sharedTags(parts: readonly Tagged[]): readonly Version[] {
+  return parts[0]?.tags.filter((tag) => parts.every(({ tags }) => tags.some((it) => isSameVersion(it, tag)))) ?? [];
 }
 
 /** The tags as one of the bundles' clusters has them. */
 export function tagsOnCluster({ before, edits, ran }: ValueTags, cluster: StagedCluster): ValueTags {
-  const narrowed = ({ parts, ...whole }: BundleTags): BundleTags => {
-    if (parts === undefined) return whole;
-    const { optionIds = [], tags = [] } = partOf(parts, cluster) ?? {};
-    return { name: whole.name, optionIds, tags };
+  const narrowed = (it: BundleTags) => onCluster(it, cluster);
+  return { before: before.map(narrowed), edits, ran: ran?.map(narrowed) };
+}
+
+function onCluster({ parts, ...whole }: BundleTags, cluster: StagedCluster): BundleTags {
+  if (parts === undefined) return whole;
+  const { optionIds = [], tags = [] } = partOf(parts, cluster) ?? {};
+  return { name: whole.name, optionIds, tags };
+}
+
+/** The tags as the clusters of one stage have them. */
+export function tagsInStage({ before, edits, ran }: ValueTags, stage: Stage): ValueTags {
+  const narrowed = (all: BundleTags): BundleTags => {
+    const parts = all.parts?.filter((it) => it.stage === stage.name) ?? [];
+    if (parts.length < 2) return onCluster(all, { name: "", stage });
+    return {
+      name: all.name,
+      optionIds: [...new Set(parts.flatMap((it) => it.optionIds))].sort(),
+      tags: sharedTags(parts),
+      parts,
+    };
   };
   return { before: before.map(narrowed), edits, ran: ran?.map(narrowed) };
 }
@@ -60,6 +80,8 @@ interface Reading {
   /** undefined if `former` is of the ledger's commit already. */
   readonly edits: Edits | undefined;
   readonly gitRepo: string;
+  /** The stage of the parts whose clusters give none. */
+  readonly stage: string | undefined;
 }
 
 type Optioned = Part & Pick<Tagged, "optionIds">;
@@ -67,7 +89,8 @@ type Optioned = Part & Pick<Tagged, "optionIds">;
 function tagsOfPart(part: Optioned, reading: Reading): readonly Version[] {
   const { bundle, former, edits } = reading;
   // Equal options have equal values, on whichever clusters they were seen.
-  const same = former?.parts?.find((it) => it.tags.length > 0 && isSameValue(it.optionIds, part.optionIds));
+  const hasOptions = ({ optionIds }: Tagged) => part.optionIds.length > 0 && part.optionIds.every((it) => optionIds.includes(it));
+  const same = former?.parts?.find((it) => it.tags.length > 0 && hasOptions(it));
   if (same !== undefined || edits === undefined) return (same ?? former)?.tags ?? [];
   if (former?.parts === undefined) return tagsAfter(former, part, { ...reading, edits });
   const { parts } = bundle.values ?? {};
@@ -91,7 +114,7 @@ function tagsAfter(former: Tagged | undefined, part: Optioned, reading: Reading 
   const untouched = isOverride ? [] : tags.filter((it) => !isTouched(it));
   if (kept > 0) return untouched;
   const isSole = former !== undefined && edits.others === "none" && listedVersions(edits.added.map(unplaced)).length === 1;
-  const place = { gitRepo, bundle: bundle.facts.name, stage: part.stage };
+  const place = { gitRepo, bundle: bundle.facts.name, stage: part.stage ?? reading.stage };
   const isShared = ({ folder }: PlacedTag) =>
     bundle.values?.from === "shared" && folder !== undefined && bundleNameOf(gitRepo, folder) === place.bundle;
   const added = edits.added.filter((it) => isSole || isShared(it) || isInFileOfStage(it, place));

@@ -8,6 +8,8 @@ export interface Stages {
   readonly own: string;
   /** The Notification's other targets. */
   readonly others: readonly string[];
+  /** The names of the clusters in question, and of all clusters of the bundle. Files can be named after those too. */
+  readonly clusters?: { readonly own: readonly string[]; readonly all: readonly string[] };
 }
 
 /** own: some files are named after this stage · other: all are named after other stages · any: the names do not show it. */
@@ -30,13 +32,18 @@ export function isForAllStages(path: string): boolean {
   return sharedFolder.test(path) || (!path.includes("/") && !mayHoldValues);
 }
 
-function stageOfFile(path: string, { own, others }: Stages): FilesStage {
-  if (own === "" || sharedFolder.test(path)) return "any";
+function stageOfFile(path: string, { own, others, clusters }: Stages): FilesStage {
+  if (sharedFolder.test(path)) return "any";
   const labels = path
     .replace(/\.\w+$/, "")
     .split("/")
     .map(labelOf)
     .filter(Boolean);
+  // The values of prod are not only for a cluster that is called prod.
+  const unusual = labels.filter((it) => it !== labelOf(own) && usualPlaceOf(it) === undefined);
+  const named = clusters?.all.filter((it) => unusual.includes(labelOf(it))) ?? [];
+  if (named.length > 0) return named.some((it) => clusters?.own.includes(it)) ? "own" : "other";
+  if (own === "") return "any";
   const ownLabel = labelOf(own);
   if (labels.includes(ownLabel)) return "own";
   // The stage prod-eu may read the values of prod.

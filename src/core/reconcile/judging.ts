@@ -3,6 +3,7 @@ import { healthyForMsOf } from "../gate/gate-times.ts";
 import { parseRepository } from "../git/parse-repository.ts";
 import { isHistory } from "../notification/resolving/context-conflicts.ts";
 import type { Rule, TargetSet } from "../notification/rule.ts";
+import { findingAppClusters } from "../state/app-clusters.ts";
 import { type CoreState, stagingOf } from "../state/core-state.ts";
 import { knownGitOf } from "../state/known-git-of.ts";
 import { type Staging, stageTargetsIn, withStageTargets } from "../state/staging.ts";
@@ -72,6 +73,7 @@ export class Judging {
     let verdicts: ReadonlyMap<string, Rollout> | undefined;
     const stages = {
       ...staging.onTarget(target, isCounted ?? isInStageTarget(asked)),
+      clustersOfApp: findingAppClusters(this.#state, { view: this.#subject.view, targets, target }),
       verdicts: () => (verdicts ??= this.#verdictsByStage(asked, staging)),
     };
     return { ...found, rollout: { ...withoutForeignCommit(this.#subject.memory, found.rollout), target, stages } };

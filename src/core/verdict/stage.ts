@@ -28,6 +28,8 @@ export interface TargetStages<Verdict> {
   readonly ofBundle: (bundle: string) => readonly Stage[];
   /** True if some cluster of the GitRepo's namespace has this stage, whether or not it runs the GitRepo. */
   readonly hasCluster: (stage: string) => boolean;
+  /** Absent if only this GitRepo was read, as by a command. */
+  readonly clustersOfApp?: AppClusters;
   /**
    * A verdict for each stage that clusters give, and under "" one for the target's other bundles and clusters. Empty if no cluster
    * gives a stage. The verdicts are made at the first request.
@@ -35,23 +37,34 @@ export interface TargetStages<Verdict> {
   readonly verdicts: () => ReadonlyMap<string, Verdict>;
 }
 
+/** The keys of the target's clusters that have an app in a stage, from any GitRepo of the repository. */
+export type AppClusters = (app: string, stage: string) => ReadonlySet<string>;
+
 export interface StagedCluster {
   readonly name: string;
   readonly stage: Stage;
 }
 
-/** The clusters of a stage, or the listed ones. With neither field: all clusters that no other part has (bundles/parts.ts). */
+/** The listed clusters, or else all that no other part lists, among those with this stage or without one (bundles/parts.ts). */
 export interface Part {
   readonly stage?: string | undefined;
   readonly clusters?: readonly string[] | undefined;
 }
 
-/** Some of a bundle's clusters, in a form that stays small. Where `Places` are absent, all clusters are meant. */
-export interface Places {
-  readonly stages: readonly string[];
-  /** Clusters without a stage: those that are meant, or with `isExcept` those that are not. */
+/** The clusters that are meant, or with `isExcept` those that are not. */
+export interface ClusterChoice {
   readonly clusters: readonly string[];
   readonly isExcept?: true | undefined;
+}
+
+/**
+ * Some of a bundle's clusters, in a form that stays small. Where `Places` are absent, all clusters are meant. Its own choice is
+ * among the clusters that give no stage.
+ */
+export interface Places extends ClusterChoice {
+  readonly stages: readonly string[];
+  /** Those of `stages` of which only some clusters are meant. */
+  readonly partly?: readonly (ClusterChoice & { readonly stage: string })[] | undefined;
 }
 
 /** By the name of the Bundle. */

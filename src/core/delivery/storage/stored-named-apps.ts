@@ -20,15 +20,22 @@ export const storedStage = z.object({
   isOfCluster: z.literal(true).optional(),
 } satisfies Shape<Stage>);
 
+const clusterChoice = { clusters: texts, isExcept: z.literal(true).optional() };
+
 export const storedPlaces = z.object({
   stages: texts,
-  clusters: texts,
-  isExcept: z.literal(true).optional(),
+  ...clusterChoice,
+  partly: z.array(z.object({ stage: text, ...clusterChoice })).optional(),
 } satisfies Shape<Places>);
 
 export const storedPart = z.object({ stage: text.optional(), clusters: texts.optional() } satisfies Shape<Part>);
 
-const namedPlaces = z.object({ stages: texts, count: number, clusters: texts } satisfies Shape<NamedPlaces>);
+const namedPlaces = z.object({
+  stages: texts,
+  count: number,
+  clusters: texts,
+  partly: z.array(z.object({ stage: text, count: number, total: number, clusters: texts })).optional(),
+} satisfies Shape<NamedPlaces>);
 
 const version = {
   version: text.optional(),

@@ -14,6 +14,7 @@ import {
 import { type CommentRow, shownApps, waitOf } from "./comment-row.ts";
 import { type RowNaming, appsOfRow, hasOneOwner, rowNaming, stageNaming } from "./comment-words.ts";
 import { type VerdictKind, labelOf, verdictWords } from "../sentences/verdict-words.ts";
+import { joinedRows } from "./joined-places.ts";
 import { lowered } from "../../text/letter-case.ts";
 import { companyText, rowVerdict, urgencyOf } from "./row-verdict.ts";
 import { type Statement, statementText } from "../sentences/statement.ts";
@@ -91,6 +92,9 @@ function statementOf(leading: readonly Clause[], all: readonly Clause[]): Statem
   const [first] = leading as [Clause];
   const { kind, row, more, moreRemoved } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
   const prefix = prefixOf(row, leading);
+  const mayJoin = hasOneOwner(all.map((it) => it.row)) && leading.every((it) => it.more === more);
+  const joined = mayJoin ? joinedRows(leading.map((it) => it.row)) : undefined;
+  if (joined !== undefined) return { prefix, more, moreRemoved, kind, ...joined, isOnClusters: false };
   for (const shown of [(app: NamedApp) => app, withoutVersion])
     for (const { placesOf, isOnClusters } of placings(leading, all)) {
       const textOf = (app: NamedApp) => appText(shown(app));
@@ -120,9 +124,11 @@ function removedApps(leading: readonly Clause[], nameOf: RowNaming): readonly Na
 /** The ways to say where the rows are, the best first: by stage, or if there is none, by the names or the number of clusters. */
 function placings(leading: readonly Clause[], all: readonly Clause[]): readonly Placing[] {
   const placesOf = ({ on, stage }: Clause) => (on === undefined ? [stage] : placeNames(on));
+  const wholePlacesOf = (it: Clause) => placesOf({ ...it, on: it.on && { ...it.on, partly: undefined } });
   // Apps that are in different places have those in their own texts.
   const isPlaced = (it: Clause) => it.stage !== "" || it.row.apps?.on !== undefined;
-  const hasPlaces = leading.some((it) => it.row.apps?.on !== undefined) && leading.every(isPlaced) && areDistinct(all, placesOf);
+  const hasPlaces =
+    leading.some((it) => it.row.apps?.on !== undefined) && leading.every(isPlaced) && areDistinct(all, wholePlacesOf);
   const isOnClusters = leading.every((it) => it.on?.stages.length === 0);
   return [...(hasPlaces ? [{ placesOf, isOnClusters }] : []), ...placingsOfRows(leading, all)];
 }

@@ -3,8 +3,8 @@ import type { AppName } from "../../fleet/record.ts";
 import { valuesRemark } from "../../fleet/values-remark.ts";
 import { limits } from "../../limits.ts";
 import type { MovedFolder } from "../../pull-requests/folders.ts";
-import type { NamedApp, NamedApps, NamedPlaces, StageVersion } from "../../verdict/bundles/named-apps.ts";
-import { cut } from "../../text/cut.ts";
+import type { NamedApp, NamedApps, NamedPlaces, PartOfStage, StageVersion } from "../../verdict/bundles/named-apps.ts";
+import { cut, lengthOf } from "../../text/cut.ts";
 import { oneLine } from "../../text/one-line.ts";
 import { cutVersion, withShortSha } from "../../text/short-version.ts";
 
@@ -51,10 +51,21 @@ export function withOwnPlaces({ listed, on }: Pick<NamedApps, "listed" | "on">):
   return { listed: listed.map((it) => ({ ...it, stage: it.stage ?? enumerated(placeNames(it.on ?? on)) })) };
 }
 
-/** `dev`, `prod`, `c7`. Clusters that are too many to name are counted: `12 clusters`. */
-export function placeNames({ stages, count, clusters }: NamedPlaces): readonly string[] {
-  if (clusters.length === count) return [...stages, ...clusters];
-  return [...stages, stages.length === 0 ? clustersText(count) : `${count} other clusters`];
+/** `dev`, `prod (oslo)`, `c7`. Clusters that are too many to name are counted: `12 clusters`. */
+export function placeNames({ stages, count, clusters, partly = [] }: NamedPlaces): readonly string[] {
+  const named = stages.map((stage) => partly.filter((it) => it.stage === stage).map(partText)[0] ?? stage);
+  if (clusters.length === count) return [...named, ...clusters];
+  return [...named, stages.length === 0 ? clustersText(count) : `${count} other clusters`];
+}
+
+/** With longer names, a status would have no room for a second stage. */
+const clusterNamesMax = 40;
+
+/** `prod (berlin, oslo)`, or `prod (5 of 12 clusters)`. */
+function partText({ stage, count, total, clusters }: PartOfStage): string {
+  const names = clusters.join(", ");
+  if (count === 0) return `${stage} (some clusters)`;
+  return `${stage} (${names !== "" && lengthOf(names) <= clusterNamesMax ? names : clustersText(count, total)})`;
 }
 
 /** The apps to name, or else the GitRepo. An earlier version stored names such as `shop-prod`, whose stage is split off here. */

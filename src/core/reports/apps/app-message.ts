@@ -1,11 +1,12 @@
 import { namedPullRequests, withoutState } from "../changes/pull-request-news.ts";
+import { vacatedSite } from "../changes/place-apps.ts";
 import { withoutWait } from "../commits/decide-in-time.ts";
 import { limits } from "../../limits.ts";
 import { type AppNews, listedAppsMax } from "../../message/app-news.ts";
 import { reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import type { NamedApps } from "../../verdict/bundles/named-apps.ts";
+import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import { type AppChange, type AppPass, harmIn } from "./app-pass.ts";
 import { shownRollout } from "./shown-rollout.ts";
 import type { Rule } from "../../notification/rule.ts";
@@ -60,7 +61,7 @@ export function appMessage(changes: readonly AppChange[], { base, pass, rule }: 
     listsCulprits: first.event === "AppFailed",
   };
   const staged = withStages(rule, message, distinctStages(changes.flatMap((it) => stagesOfRecord(it.after, rule))));
-  return shown?.apps === undefined ? withStagesNamed(staged) : staged;
+  return shown?.apps === undefined ? withStagesNamed(staged, pass) : staged;
 }
 
 function listedStagesOf(changes: readonly AppChange[], rule: Rule): Pick<AppNews, "listedStages"> {
@@ -71,12 +72,20 @@ function listedStagesOf(changes: readonly AppChange[], rule: Rule): Pick<AppNews
   return listedStages.every((it) => isSameValue(it, listedStages[0])) ? {} : { listedStages };
 }
 
-/** A message without versions names the stages that its rule has accepted, unless its target or its apps name one. */
-function withStagesNamed(message: Message): Message {
-  const { apps, target, stages = [] } = message;
-  if (apps === undefined || apps.stage !== undefined || target !== "" || stages.some((it) => it.name === unnamedStage))
-    return message;
-  return { ...message, apps: { ...apps, on: namedPlaces(stages.map((it) => ({ stage: it.name, clusters: [] }))) } };
+/**
+ * A message without versions names the stages that its rule has accepted. If its target or its apps name one, that is needed only
+ * for an app which has left a part of the stage.
+ */
+function withStagesNamed(message: Message, pass: AppPass | undefined): Message {
+  const { event, apps, target, stages = [] } = message;
+  if (apps === undefined || stages.some((it) => it.name === unnamedStage)) return message;
+  const sitesOf = (app: NamedApp) =>
+    stages.map(({ name }) =>
+      pass && event === "AppRemoved" ? vacatedSite(app.name, name, pass.rollout) : { stage: name, clusters: [] },
+    );
+  const on = namedPlaces(apps.listed.flatMap(sitesOf));
+  const isNamed = apps.stage !== undefined || target !== "";
+  return isNamed && on.partly === undefined ? message : { ...message, apps: { ...apps, on } };
 }
 
 function caveatOf(changes: readonly AppChange[]): Pick<AppNews, "remark"> {

@@ -42,13 +42,13 @@ function sourcesOf({ rollout, ledger, stream }: AppPass) {
   return { rollout, ledger: ledger(), journal: stream.journal };
 }
 
-/** Among clusters without a stage, only the bundles' parts show which of them a change has touched. */
+/** Only the bundles' parts show which clusters of a stage a change has touched. */
 function concernOf(changes: readonly AppChange[]): Concern {
   const [{ event }] = changes as [AppChange];
   if (event === "AppFailed") return { only: "failing" };
   if (event === "AppWarning" || event === "AppWaiting") return { only: "unready" };
-  const placed = changes.flatMap(({ before, after: { identity, clusterStage }, pass }) => {
-    const bundle = clusterStage === undefined ? pass?.targetBundles.byName.get(identity.bundle) : undefined;
+  const placed = changes.flatMap(({ before, after: { identity }, pass }) => {
+    const bundle = pass?.targetBundles.byName.get(identity.bundle);
     const places = bundle && placesOfChange(before?.record.ran, bundle);
     return places === undefined ? [] : [[identity.bundle, places] as const];
   });
@@ -61,8 +61,11 @@ export function appsOfShares(shares: readonly Share[], { moved, pass }: { moved:
   if (only !== undefined) return placedAppsOf({ bundles: only.bundles, changes: moved, ...only.concern }, sourcesOf(only.pass));
   const found = shares.flatMap((share) => share.changes.map(({ after }) => ({ share, ...after.identity })));
   const byName = Map.groupBy(found, (it) => it.name);
-  const sitesIn = ({ stage, concern, pass: { rollout } }: Share, bundles: readonly string[]): readonly Site[] =>
-    stage === unnamedStage ? bundles.flatMap((it) => sitesOf(it, concern, rollout)) : [{ stage, clusters: [] }];
+  const sitesIn = ({ stage, concern, pass: { rollout } }: Share, bundles: readonly string[]): readonly Site[] => {
+    const sites = bundles.flatMap((it) => sitesOf(it, concern, rollout));
+    if (stage === unnamedStage) return sites;
+    return sites.length === 0 ? [{ stage, clusters: [] }] : sites.map((it) => ({ ...it, stage }));
+  };
   const listed = [...byName.values()].slice(0, limits.namesInDescriptionMax).map((same) =>
     [...Map.groupBy(same, (it) => it.share)].flatMap(([share, own]): readonly AppOnSite[] => {
       const bundles = own.map((it) => it.bundle);

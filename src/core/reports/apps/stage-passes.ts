@@ -2,7 +2,7 @@ import { recordKey } from "../../delivery/stream/told-apps.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { mayBeOnTarget } from "../../verdict/bundles/target-bundles.ts";
 import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
-import { ledgerOn } from "../changes/on-cluster.ts";
+import { ledgerInStage } from "../changes/on-cluster.ts";
 import { type AppPass, type Unit, recordOf } from "./app-pass.ts";
 
 // Each stage that clusters give is compared with records of its own, as a target would be. So a filter sees one stage at a time,
@@ -47,7 +47,7 @@ function passOn(whole: AppPass, { clusterStage, rollout }: { clusterStage: strin
     targetBundles,
     clusterStage,
     // Only a message needs this.
-    ledger: stage === undefined ? whole.ledger : () => (ledger ??= ledgerOn(whole.ledger(), { name: "", stage })),
+    ledger: stage === undefined ? whole.ledger : () => (ledger ??= ledgerInStage(whole.ledger(), stage)),
     entriesOf: (bundle) => whole.entriesOf(bundle).filter((it) => isHere(it, bundle)),
   };
 }

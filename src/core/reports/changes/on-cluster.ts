@@ -1,12 +1,12 @@
 import { changesSince, imagesMax } from "../../message/changes.ts";
-import { tagsOnCluster } from "../../pull-requests/bundle-tags.ts";
+import { tagsInStage, tagsOnCluster } from "../../pull-requests/bundle-tags.ts";
 import type { Ledger } from "../../pull-requests/ledger.ts";
 import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
 import { factsOn, partOf } from "../../verdict/bundles/parts.ts";
 import { isAmong, touchedSince } from "../../verdict/bundles/places.ts";
 import type { BundleFacts, Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { withValueTags } from "./versions.ts";
-import type { PlacesByBundle, StagedCluster } from "../../verdict/stage.ts";
+import type { PlacesByBundle, Stage, StagedCluster } from "../../verdict/stage.ts";
 
 // Versions differ between the parts of a bundle. These functions show the bundles as one cluster has them, so that the code which
 // finds a version needs to know nothing of parts.
@@ -25,7 +25,11 @@ export function sourcesOn<Some extends Sources>(sources: Some, cluster: StagedCl
   return { ...sources, rollout: { ...rollout, targetBundles: { ...targetBundles, byName } }, ledger: ledgerOn(ledger, cluster) };
 }
 
-export function ledgerOn(ledger: Ledger, cluster: StagedCluster): Ledger {
+export function ledgerInStage(ledger: Ledger, stage: Stage): Ledger {
+  return ledger.tags === undefined ? ledger : { ...ledger, tags: tagsInStage(ledger.tags, stage) };
+}
+
+function ledgerOn(ledger: Ledger, cluster: StagedCluster): Ledger {
   return ledger.tags === undefined ? ledger : { ...ledger, tags: tagsOnCluster(ledger.tags, cluster) };
 }
 

@@ -60,9 +60,17 @@ export interface StageVersion extends Pick<NamedApp, "version" | "before" | "of"
 
 /** Where a statement is true. */
 export interface NamedPlaces {
-  /** The stages that clusters give, from development to production. */
+  /** From development to production. */
   readonly stages: readonly string[];
   /** The number of clusters without a stage, and their names if they are few. */
   readonly count: number;
   readonly clusters: readonly string[];
+  /** Those of `stages` in which it is true of only some of the app's clusters. */
+  readonly partly?: readonly PartOfStage[] | undefined;
+}
+
+/** `count` of the `total` clusters that an app has in a stage, with their names if they are few. */
+export interface PartOfStage extends Pick<NamedPlaces, "count" | "clusters"> {
+  readonly stage: string;
+  readonly total: number;
 }

@@ -4,13 +4,14 @@ import type { BundleFacts } from "../rollout.ts";
 import { type Part, type Stage, type StagedCluster, clusterStageIn } from "../stage.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 
-// The clusters of one bundle can read different overlays and values. Its facts then have a **part** for each stage, and among
-// clusters without a stage one for each content. So a later comparison shows which clusters a change has touched (places.ts).
+// The clusters of one bundle can read different overlays and values. Its facts then have a **part** for each content in
+// each stage. So a later comparison shows which clusters a change has touched (places.ts).
 
 export function partOf<Some extends Part>(parts: readonly Some[] | undefined, cluster: StagedCluster): Some | undefined {
   const stage = clusterStageIn(cluster.stage);
   return (
-    parts?.find((it) => it.stage === stage || it.clusters?.includes(cluster.name)) ??
+    parts?.find((it) => it.clusters?.includes(cluster.name)) ??
+    parts?.find((it) => it.stage === stage && it.clusters === undefined) ??
     parts?.find((it) => it.stage === undefined && it.clusters === undefined)
   );
 }
@@ -39,7 +40,7 @@ export function areAlikeFacts(one: BundleFacts | undefined, other: BundleFacts |
   return isSameValue({ ...one, stages: undefined }, { ...other, stages: undefined });
 }
 
-/** Each stream stores the names, so only this many clusters without a stage are listed in the parts of one bundle. */
+/** Each stream stores the names, so only this many clusters of a stage are listed in the parts of one bundle. */
 const listedClustersMax = 200;
 
 type Alike = readonly JudgedDeployment[];
@@ -51,15 +52,13 @@ export interface JudgedPart {
 
 /** Divides a bundle's BundleDeployments on one target into parts. Empty if they are all in one part. */
 export function partsAmong(judged: Alike, stageOf: (it: JudgedDeployment) => Stage): readonly JudgedPart[] {
-  const [first] = judged.slice(0, 1).map(stageOf);
-  if (first === undefined || first.name !== clusterStageIn(first)) return [];
-  const byStage = [...Map.groupBy(judged, (it) => stageOf(it).name)].sort(([one], [other]) => (one < other ? -1 : 1));
-  const parts = byStage.flatMap(([stage, own]) => (stage === "" ? byContent(own) : { part: { stage }, judged: own }));
+  const byStage = [...Map.groupBy(judged, (it) => clusterStageIn(stageOf(it)))].sort(([one], [other]) => (one < other ? -1 : 1));
+  const parts = byStage.flatMap(([stage, own]) => byContent(own, stage === "" ? {} : { stage }));
   return parts.length > 1 ? parts : [];
 }
 
 /** A template in fleet.yaml can give each of a thousand clusters other options. Only their variants tell them apart then. */
-function byContent(judged: Alike): readonly JudgedPart[] {
+function byContent(judged: Alike, whole: Part): readonly JudgedPart[] {
   const keys: readonly ((it: JudgedDeployment) => string)[] = [
     ({ deployment }) => `${deployment.variant} ${deployment.stagedDeploymentId}`,
     ({ deployment }) => deployment.variant ?? "",
@@ -68,10 +67,10 @@ function byContent(judged: Alike): readonly JudgedPart[] {
     const groups = [...Map.groupBy(judged, keyOf)];
     const [rest = [], ...others] = groups.length > limits.listedClustersMax ? [] : largestFirst(groups);
     if (rest.length === 0 || judged.length - rest.length > listedClustersMax) continue;
-    const listed = others.map((own) => ({ part: { clusters: own.map((it) => it.cluster).sort() }, judged: own }));
-    return [...listed, { part: {}, judged: rest }];
+    const listed = others.map((own) => ({ part: { ...whole, clusters: own.map((it) => it.cluster).sort() }, judged: own }));
+    return [...listed, { part: whole, judged: rest }];
   }
-  return [{ part: {}, judged }];
+  return [{ part: whole, judged }];
 }
 
 function largestFirst(groups: readonly (readonly [key: string, judged: Alike])[]): readonly Alike[] {

@@ -1,34 +1,47 @@
 import type { BundleFacts, BundleOnCluster, TargetBundle } from "../rollout.ts";
-import { type Places, type StagedCluster, clusterStageIn } from "../stage.ts";
+import { type ClusterChoice, type Places, type StagedCluster, clusterStageIn } from "../stage.ts";
 import { differenceOf } from "./bundle-difference.ts";
 import { factsOn, partOf } from "./parts.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 
 export function isAmong(places: Places | undefined, cluster: StagedCluster): boolean {
-  if (places === undefined) return true;
-  const stage = clusterStageIn(cluster.stage);
-  return stage === "" ? places.clusters.includes(cluster.name) !== (places.isExcept === true) : places.stages.includes(stage);
+  return places === undefined || isChosen(choiceIn(places, clusterStageIn(cluster.stage)), cluster.name);
+}
+
+function choiceIn(places: Places, stage: string): ClusterChoice {
+  if (stage === "") return places;
+  return (
+    places.partly?.find((it) => it.stage === stage) ?? { clusters: [], isExcept: places.stages.includes(stage) || undefined }
+  );
+}
+
+function isChosen({ clusters, isExcept }: ClusterChoice, name: string): boolean {
+  return clusters.includes(name) !== (isExcept === true);
 }
 
 /** True if a cluster may be among both. */
 export function overlap(one: Places | undefined, other: Places | undefined): boolean {
-  if (one === undefined || other === undefined || (one.isExcept && other.isExcept)) return true;
-  const [listing, rest] = one.isExcept ? [other, one] : [one, other];
-  const isShared = (name: string) => rest.clusters.includes(name) !== (rest.isExcept === true);
-  return one.stages.some((it) => other.stages.includes(it)) || listing.clusters.some(isShared);
+  if (one === undefined || other === undefined) return true;
+  return ["", ...one.stages].some((stage) => {
+    const [first, second] = [choiceIn(one, stage), choiceIn(other, stage)];
+    const [listing, rest] = first.isExcept ? [second, first] : [first, second];
+    return listing.isExcept === true || listing.clusters.some((it) => isChosen(rest, it));
+  });
 }
 
 /** The places of `some` of the bundle's clusters; undefined if they are all of them, or none. */
 export function placesOf(some: readonly BundleOnCluster[], bundle: Pick<TargetBundle, "clusters">): Places | undefined {
   if (some.length === 0 || some.length === bundle.clusters().length) return undefined;
   const meant = new Set(some);
-  const unstaged = bundle.clusters().filter((it) => clusterStageIn(it.stage) === "");
-  const isExcept = 2 * unstaged.filter((it) => meant.has(it)).length > unstaged.length;
-  return {
-    stages: [...new Set(some.map((it) => clusterStageIn(it.stage)))].filter(Boolean).sort(),
-    clusters: unstaged.flatMap((it) => (meant.has(it) === isExcept ? [] : it.name)).sort(),
-    ...(isExcept && { isExcept }),
+  const byStage = Map.groupBy(bundle.clusters(), (it) => clusterStageIn(it.stage));
+  const choiceOf = (stage: string): ClusterChoice => {
+    const all = byStage.get(stage) ?? [];
+    const isExcept = 2 * all.filter((it) => meant.has(it)).length > all.length;
+    return { clusters: all.flatMap((it) => (meant.has(it) === isExcept ? [] : it.name)).sort(), ...(isExcept && { isExcept }) };
   };
+  const stages = [...new Set(some.map((it) => clusterStageIn(it.stage)))].filter(Boolean).sort();
+  const partly = stages.map((stage) => ({ stage, ...choiceOf(stage) })).filter((it) => it.clusters.length > 0);
+  return { stages, ...choiceOf(""), ...(partly.length > 0 && { partly }) };
 }
 
 /** Clusters that have one stage and one content, and had one content before. So the first stands for all. */
@@ -38,7 +51,7 @@ export type Alike = readonly [BundleOnCluster, ...BundleOnCluster[]];
 export function alikeIn(states: readonly (BundleFacts | undefined)[], clusters: readonly BundleOnCluster[]): readonly Alike[] {
   const indexIn = (facts: BundleFacts | undefined, cluster: BundleOnCluster) =>
     facts?.parts?.indexOf(partOf(facts.parts, cluster) ?? {});
-  const keyOf = (it: BundleOnCluster) => clusterStageIn(it.stage) || states.map((facts) => `/${indexIn(facts, it)}`).join("");
+  const keyOf = (it: BundleOnCluster) => clusterStageIn(it.stage) + states.map((facts) => `/${indexIn(facts, it)}`).join("");
   return [...Map.groupBy(clusters, keyOf).values()] as unknown as Alike[];
 }
 
