@@ -5,9 +5,19 @@ import { mayConcern } from "../../pull-requests/folders.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import { isOpen as isOpenTurn, type SeenCommit } from "../../delivery/stream/journal.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import { changesNoBundle, copiedAs, hasLeft, hasWord, isOpen, mayHaveChanged, narrowed } from "../../pull-requests/ledger.ts";
+import {
+  changesNoBundle,
+  copiedAs,
+  hasLeft,
+  hasWord,
+  isOpen,
+  mayHaveChanged,
+  nameOf,
+  narrowed,
+  isGreen,
+} from "../../pull-requests/ledger.ts";
 import { verdictOn } from "../changes/own-cause.ts";
-import { isAskedFor } from "../changes/pull-request-news.ts";
+import { isAskedFor, numberPrefixOf } from "../changes/pull-request-news.ts";
 import type { Draft } from "../pass.ts";
 import { verdictWords } from "../../message/sentences/verdict-words.ts";
 // With `scope: apps`, a stream still follows the whole GitRepo, which gives the order and the messages. But the status of a
@@ -18,27 +28,51 @@ type Sources = Pick<Draft, "rule" | "rollout" | "journal" | "ledger">;
 
 /** What a commit shows of its own apps; undefined if it gets the outcome of the whole GitRepo. */
 function statusOn(commit: string, sources: Sources): OwnStatus | undefined {
-  const { rollout, journal, ledger } = sources;
+  const { rule, rollout, journal, ledger } = sources;
   // A pinned commit is a release, so its status covers all landings that came with it.
   const isOfIt = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && it.cameWith === commit);
   const entries = ledger.entries.filter((it) => isOfIt(it) && copiedAs(it) === undefined);
   const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
-  if (isUnapplied && entries.every((it) => it.state.jobError === undefined)) return undefined;
+  const isBystander = entries.length > 0 && entries.every((it) => it.state.word === "unchanged");
+  if (isUnapplied && !isBystander && entries.every((it) => it.state.jobError === undefined)) return undefined;
   if (entries.some((it) => hasLeft(it) && it.state.word !== "rolledBack")) return undefined;
   const turn = journal.turns.find((it) => it.commit === commit);
-  const changing = entries.filter((it) => !isIdle(it));
+  const changing = withoutUndone(entries, numberPrefixOf(rule)).filter((it) => !isIdle(it));
   if (changing.length === 0) return entries.length === 0 && turn?.change === "some" ? undefined : idleStatus(commit, sources);
   // A release that contains the change which broke Fleet's Job shows that failure, and not "Held up".
   const statuses = narrowed(changing, ({ state }) => state.word === "failed" && state.jobError !== undefined).map((it) =>
-    ownStatusOf(it, { verdict: verdictOn(it, rollout), isCurrent: commit === rollout.key.commit }),
+    entryStatus(it, { isCurrent: commit === rollout.key.commit }, sources),
   );
   return worstFirst.flatMap((state) => statuses.findLast((it) => it.state === state) ?? [])[0];
 }
 
 const worstFirst = ["failure", "error", "pending", "success"] as const;
 
-/** True if the landing has changed no app of the target, or its files say that it will not. */
+/** Leaves out the landings of a commit that lost their lines to another of them. That commit never asked for these lines to run. */
+function withoutUndone(entries: readonly Entry[], numberPrefix: string): readonly Entry[] {
+  const names = new Set(entries.map((it) => nameOf(it, numberPrefix)));
+  const isLost = ({ state }: Entry) => !isOpen(state) && !isGreen(state);
+  return narrowed(entries, (it) => !(isLost(it) && it.state.by?.some((name) => names.has(name)) === true));
+}
+
+/** Under `unchanged: skip`, a landing that has left the target as it was only corrects a status that its commit already has. */
+function entryStatus(entry: Entry, { isCurrent }: { isCurrent: boolean }, { rule, rollout }: Sources): OwnStatus {
+  const status = ownStatusOf(entry, { verdict: verdictOn(entry, rollout), isCurrent });
+  if (rule.unchanged !== "skip" || !showsNoChange(entry)) return status;
+  return { ...status, over: status.state === "pending" ? "pending" : "unsuccessful" };
+}
+
+/**
+ * True if the landing is no change for the target. A change and its inverse in one rollout also leave Fleet's ids as they were.
+ * The first never runs, and the second only if its app does. So these wait for their word from the ledger.
+ */
 function isIdle(entry: Entry): boolean {
+  const mayBeHidden = entry.isJudgedInGroup === true && entry.place === "inside";
+  return mayBeHidden ? entry.state.word === "unchanged" : showsNoChange(entry);
+}
+
+/** True if no app of the target has changed with the landing, or its files say that none will. */
+function showsNoChange(entry: Entry): boolean {
   if (entry.state.word === "rolledBack") return false;
   return entry.state.word === "unchanged" || !mayHaveChanged(entry) || changesNoBundle(entry);
 }
@@ -123,15 +157,12 @@ export function ownStatuses(draft: Draft): OwnStatuses | undefined {
   return { commits: all.filter((it, index) => due.has(it.commit) || index < lastOutcome), heads: headStatuses(news, draft) };
 }
 
-function headStatuses(news: readonly Entry[], { rule, rollout }: Sources): OwnStatuses["heads"] {
-  const isSkipped = rule.unchanged === "skip";
+function headStatuses(news: readonly Entry[], sources: Sources): OwnStatuses["heads"] {
+  const isSkipped = sources.rule.unchanged === "skip";
   // A change that was held up comes with a later commit.
-  const mayShowStatus = (it: Entry) => !isIdle(it) || (it.impact === "own" && it.cameWith !== it.commit);
+  const mayShowStatus = (it: Entry) => !showsNoChange(it) || (it.impact === "own" && it.cameWith !== it.commit);
   const told = news.filter((it) => it.number !== 0 && (!isSkipped || mayShowStatus(it)));
   return new Map(
-    told.map((it) => [
-      it.number,
-      isIdle(it) ? noChanges(isSkipped) : ownStatusOf(it, { verdict: verdictOn(it, rollout), isCurrent: false }),
-    ]),
+    told.map((it) => [it.number, isIdle(it) ? noChanges(isSkipped) : entryStatus(it, { isCurrent: false }, sources)]),
   );
 }
