@@ -47,4 +47,4 @@ export const backportedFix: readonly Act[] = [
 ];
 
 export const second: Act = { kind: "pause", ms: 1_000 };
-export const trunk = { flow: "trunk", webhookMs: null, unchanged: "skip" } as const;
+export const trunk = { flow: "trunk", webhookMs: null, unchanged: "skip", scope: "apps" } as const;

@@ -4,12 +4,16 @@ import { headingOf } from "./judge.ts";
 import { knownFaultOf, knownFaults } from "./known-faults.ts";
 import { complaintLines } from "./play.ts";
 import { playVirtually, simulatedHosts } from "./play-virtually.ts";
+import { scopes } from "./story.ts";
 
 const plain = await playVirtually({ ...trunk, rounds: [[change("plain", "cart", "squash")]] }, 1, simulatedHosts.github);
 
-test.each(Object.entries(knownFaults))("the story %s is expected to fail, for its own fault alone", async (name, fault) => {
-  const played = await playVirtually(fault.story, 1, simulatedHosts[fault.host ?? "github"]);
+const cases = Object.entries(knownFaults).flatMap(([name, fault]) => scopes.map((scope) => [name, scope, fault] as const));
+
+test.each(cases)("the story %s with `scope: %s` has its own fault, and no other", async (name, scope, fault) => {
+  const played = await playVirtually({ ...fault.story, scope }, 1, simulatedHosts[fault.host ?? "github"]);
   const { findings } = played;
+  if ((fault.onlyScope ?? scope) !== scope) return expect(findings).toEqual([]);
   expect(
     findings,
     "It is fixed. Move its story to known-stories.ts, and take it out of README.md or guarantees-in-detail.md",

@@ -4,7 +4,7 @@ import { type Finding, headingOf } from "./judge.ts";
 import type { Played } from "./play.ts";
 import type { Merged } from "./record.ts";
 import { laterThan } from "./standing.ts";
-import type { Act, Story } from "./story.ts";
+import type { Act, Scope, Story } from "./story.ts";
 import { says } from "./words.ts";
 
 /** An open fault of Signalman. README.md or the manual describes it. */
@@ -13,6 +13,8 @@ interface KnownFault {
   readonly story: Story;
   /** Set if only GitLab shows it. */
   readonly host?: "gitlab";
+  /** Set if only this scope of the statuses shows it. Its story is played under both. */
+  readonly onlyScope?: Scope;
   /** Matches the "RULE: TEXT" of its findings. */
   readonly finding: RegExp;
   /** Whether a pull request is in the story's situation. The same finding in another situation is a new fault. */
@@ -54,8 +56,10 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     story: {
       ...trunk,
       unchanged: "report",
+      scope: "gitRepo",
       rounds: [[change("sound", "cart", "squash"), bump("broken-pay", "pay", "push")], [change("later", "pay", "squash")]],
     },
+    onlyScope: "gitRepo",
     finding: /^bystander: .* its head has failure "Failing since /,
     appliesTo: ({ record, isHealthy }) => record.unchanged === "report" && !isHealthy,
   },
@@ -153,13 +157,14 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
 };
 
 /** The name of the known fault that a finding shows; null if it is a new one. */
-export function knownFaultOf({ rule, text }: Finding, { records }: Played): string | null {
+export function knownFaultOf({ rule, text }: Finding, { records, story }: Played): string | null {
   const cases = records.flatMap((record) =>
     record.merged
       .filter((request) => text.startsWith(headingOf(record, request)))
       .map((request) => caseOf(record, request, record.rests.at(-1)!.said.get(request.name)!)),
   );
-  const isShown = ({ finding, appliesTo }: KnownFault) => finding.test(`${rule}: ${text}`) && cases.some(appliesTo);
+  const isShown = ({ finding, appliesTo, onlyScope = story.scope }: KnownFault) =>
+    onlyScope === story.scope && finding.test(`${rule}: ${text}`) && cases.some(appliesTo);
   return Object.entries(knownFaults).find(([, it]) => isShown(it))?.[0] ?? null;
 }
 

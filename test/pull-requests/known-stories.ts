@@ -176,6 +176,29 @@ export const furtherStories: Readonly<Record<string, Story>> = {
     flow: "promotion",
     rounds: [[bump("one", "pay", "squash")], [revert("one", "hand", "push")], [bump("two", "pay", "push"), promote("promotion")]],
   },
+  // The release has a change and its revert, and is healthy.
+  "reverted-within-a-release": {
+    ...trunk,
+    flow: "release",
+    rounds: [
+      [change("one", "cart", "squash"), revert("one", "git", "squash"), change("two", "cart", "squash"), ...nextRelease(2)],
+    ],
+  },
+  // A change and its revert come in one poll, so Fleet's ids stay as they were.
+  "reverted-within-a-poll": {
+    ...trunk,
+    unchanged: "report",
+    rounds: [[change("one", "cart", "squash"), revert("one", "hand", "squash")]],
+  },
+  // So do the revert of a broken change and the revert of that. Neither has run.
+  "restored-within-a-poll": {
+    ...trunk,
+    unchanged: "report",
+    rounds: [
+      [change("broken-cart", "cart", "squash")],
+      [revert("broken-cart", "git", "squash"), revert("undo-broken-cart", "git", "squash")],
+    ],
+  },
   // Any app may read a shared file, also if the file comes without its commit.
   "shared-file-in-a-squashed-promotion": {
     ...trunk,

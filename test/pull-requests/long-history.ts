@@ -36,7 +36,7 @@ export class LongHistory {
     const stage = new VirtualStage({ clock, host, seed: 1 });
     const history = new LongHistory(stage, host);
     await host.git.commit(Object.fromEntries(gitRepos.map((it) => [`${it}/fleet.yaml`, "{}\n"])), { message: "Add the apps" });
-    await history.#team.begin({ flow: "trunk", webhookMs: null, unchanged, rounds: [] });
+    await history.#team.begin({ flow: "trunk" });
     stage.fleet.serve(history.#team);
     const account =
       host.name === "github" ? {} : { apiUrl: host.apiUrl, auth: { tokenSecretRef: { name: "team", key: "token" } } };

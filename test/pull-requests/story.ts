@@ -44,11 +44,16 @@ export type Act =
   | { readonly kind: "pin"; readonly tag: string }
   | { readonly kind: "pause"; readonly ms: number };
 
+/** The `scope` of the commit statuses. The README installs "apps", with `unchanged: skip`. */
+export const scopes = ["apps", "gitRepo"] as const;
+export type Scope = (typeof scopes)[number];
+
 export interface Story {
   readonly flow: Flow;
   /** How long the host's webhook takes to reach Fleet, whose polling is then off. null: Fleet polls. */
   readonly webhookMs: number | null;
   readonly unchanged: "skip" | "report";
+  readonly scope: Scope;
   /** After each round everything comes to rest, and is judged. */
   readonly rounds: readonly (readonly Act[])[];
 }
@@ -80,10 +85,10 @@ export function placesOf({ flow }: Story): readonly StoryGitRepo[] {
   return [...onMain, ...apps.map((app) => ({ name: `${app}-production`, app, branch }))];
 }
 
-export function storyLines({ flow, webhookMs, unchanged, rounds }: Story): readonly string[] {
+export function storyLines({ flow, webhookMs, unchanged, scope, rounds }: Story): readonly string[] {
   const trigger = webhookMs === null ? "polling" : `webhook after ${webhookMs / 1_000} s`;
   return [
-    `${flow}, ${trigger}, unchanged: ${unchanged}`,
+    `${flow}, ${trigger}, unchanged: ${unchanged}, scope: ${scope}`,
     ...rounds.map((acts, index) => `round ${index + 1}: ${acts.map(actText).join("; ")}`),
   ];
 }

@@ -38,7 +38,7 @@ export class TroubledHost {
     const { name } = host;
     rememberRanges(host.git);
     const [stage, team] = [new VirtualStage({ clock, host, seed: 1 }), new Team(host)];
-    await team.begin({ flow: "trunk", webhookMs: null, unchanged: "skip", rounds: [] });
+    await team.begin({ flow: "trunk" });
     stage.fleet.serve(team);
     const account = name === "github" ? {} : { apiUrl: host.apiUrl, auth: { tokenSecretRef: { name: "team", key: "token" } } };
     const webhook = { url: stage.receiverUrl };
