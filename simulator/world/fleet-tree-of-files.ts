@@ -4,6 +4,7 @@ import { helmSpecOf } from "./fleet-helm.ts";
 import { isMissingImage } from "./manifest-workloads.ts";
 
 const ok: BundleOutcome = { kind: "ok" };
+const labelsBlock = /^labels:.*(?:\n +.*)*/m;
 
 /**
  * Reads a repository's files as Fleet does: every folder with a `fleet.yaml` is a bundle, and its files are the content. This
@@ -24,9 +25,11 @@ export function treeOfFiles(files: ReadonlyMap<string, string>, { showsManifests
     if (!path.endsWith("/fleet.yaml")) continue;
     const folder = path.slice(0, -"/fleet.yaml".length);
     const own = [...files].filter(([name]) => name.startsWith(`${folder}/`)).sort(([one], [other]) => (one < other ? -1 : 1));
+    // Labels go into the Bundle's metadata, and give no cluster another deployment id.
+    const content = own.map(([name, text]) => [name, name === path ? text.replace(labelsBlock, "") : text]);
     const manifest = showsManifests
-      ? own.map(([name, text]) => `# ${name}\n${text}`).join("\n---\n")
-      : sha256(JSON.stringify(own));
+      ? content.map(([name, text]) => `# ${name}\n${text}`).join("\n---\n")
+      : sha256(JSON.stringify(content));
     tree.set(folder, {
       manifest,
       ...labelsOf(files.get(path) ?? ""),
@@ -38,7 +41,7 @@ export function treeOfFiles(files: ReadonlyMap<string, string>, { showsManifests
 }
 
 function labelsOf(fleetYaml: string): Pick<BundleContent, "labels"> {
-  const [block] = /^labels:.*(?:\n +.*)*/m.exec(fleetYaml) ?? [];
+  const [block] = labelsBlock.exec(fleetYaml) ?? [];
   return block === undefined ? {} : (parse(block) as Pick<BundleContent, "labels">);
 }
 

@@ -4,6 +4,7 @@ import type { Changes } from "../verdict/bundles/bundle-changes.ts";
 import { differenceOf, isTouched } from "../verdict/bundles/bundle-difference.ts";
 import type { BundleFacts, Rollout, TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 import { isPartlyApplied, mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
+import { placesOfChange } from "../verdict/bundles/places.ts";
 import { placedAuthorsOf } from "./authors.ts";
 import { configuredAmong, foldersAround, placesAmong } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
@@ -20,6 +21,8 @@ const matchedBundlesMax = 200;
 export interface MatchContext {
   readonly rollout: Rollout;
   readonly stages: Stages;
+  /** True if the landings are those of an application's own repository, whose files say nothing about bundles. */
+  readonly isOfApplication: boolean;
   /** Set if the entries should keep what happened to their bundles. `before` has those of the bundles that existed before. */
   readonly describe?:
     | ((change: { names: readonly string[]; before: readonly BundleFacts[] } & Pick<Entry, "places">) => Changes)
@@ -29,7 +32,7 @@ export interface MatchContext {
 type Match = Pick<Entry, "bundles" | "places" | "isShared">;
 
 /** Matches the new entries to bundles. This is repeated in each pass, until Fleet has shown all that the commit does. */
-export function withMatchedBundles(ledger: Ledger, { rollout, stages, describe }: MatchContext): Ledger {
+export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplication, describe }: MatchContext): Ledger {
   const { targetBundles, phase } = rollout;
   if (targetBundles?.isWritten !== true) return ledger;
   const before = new Map(ledger.bundles?.map((it) => [it.name, it]));
@@ -39,7 +42,7 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, describe }
   const isFinal =
     phase === "ready" || (targetBundles.isSettled && (phase === "failed" || (isShown && revised.every((it) => it.isKnown))));
   const fresh = ledger.entries.filter((it) => it.matching !== undefined && it.impact !== "none" && !hasLeft(it));
-  const matches = matchesOf(fresh, {
+  const matches = (isOfApplication ? matchesOfBump : matchesOf)(fresh, {
     rollout,
     stages,
     targetBundles,
@@ -123,6 +126,16 @@ interface Comparison extends Pick<MatchContext, "rollout" | "stages"> {
   readonly before: ReadonlyMap<string, SeenBundle>;
   /** The Bundles that have a new revision. A cluster that joins or leaves causes none, and so changes no bundle. */
   readonly revised: readonly TargetBundle[];
+}
+
+/** All landings of an application arrive with its bump, and so on the clusters that the bump has changed. */
+function matchesOfBump(entries: readonly Entry[], { targetBundles: { byName }, before }: Comparison): ReadonlyMap<Entry, Match> {
+  if (entries.length === 0) return new Map();
+  const placed = [...byName].map(([name, it]) => [name, placesOfChange(before.get(name), it)] as const);
+  const places = placed.some(([, it]) => it !== undefined)
+    ? Object.fromEntries(placed.filter(([, it]) => it !== undefined))
+    : undefined;
+  return new Map(entries.map((it) => [it, { bundles: byName.size > 1 ? [...byName.keys()] : undefined, places }]));
 }
 
 function matchesOf(entries: readonly Entry[], comparison: Comparison): ReadonlyMap<Entry, Match> {

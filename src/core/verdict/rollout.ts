@@ -132,7 +132,7 @@ export interface Rollout {
   readonly wanted: boolean;
   /** Set only if the rollout failed and every cluster runs another commit. */
   readonly former?: FormerCommit;
-  /** Absent for a group, and for the repository of an application. */
+  /** Absent for a group. */
   readonly targetBundles?: TargetBundles;
   /** core/reconcile adds this to a finished verdict. Absent for a group. */
   readonly stages?: TargetStages<Rollout>;

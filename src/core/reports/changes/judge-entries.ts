@@ -17,6 +17,7 @@ import { withTrouble } from "../../pull-requests/trouble.ts";
 import { type Success, afterSuccess, momentOf, whileUnderWay, withLaterEdits } from "../../pull-requests/words.ts";
 import type { Failure, Rollout, TargetBundles } from "../../verdict/rollout.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
+import { sourceNameIn } from "../../delivery/stream/followed.ts";
 import type { Journal } from "../../delivery/stream/journal.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Pass } from "../pass.ts";
@@ -46,6 +47,7 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   const matched = withMatchedBundles(withCutFolders(released, rollout), {
     rollout,
     stages: stagesOf(following),
+    isOfApplication: sourceNameIn(following.stream.identity.subject) !== undefined,
     describe: traitsOf(rule.config.type).keepsRow ? describe : undefined,
   });
   const ran = withSuccesses(withTags(matched, rollout), moment, following);

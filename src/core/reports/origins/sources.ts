@@ -1,17 +1,14 @@
-import { isDeliveredOrLeftOut } from "../../delivery/stream/journal.ts";
-import type { StreamState } from "../../delivery/stream/stream.ts";
 import type { BundleRecord } from "../../fleet/record.ts";
 import { sourceLabelPrefix } from "../../fleet/source-labels.ts";
 import { isFullSha } from "../../git/copies.ts";
 import { parseRepository, repositoryKey } from "../../git/parse-repository.ts";
 import { printable } from "../../fields/found.ts";
 import { proposeGrant } from "../../notification/resolving/repository-policy.ts";
-import { adopted } from "../../verdict/failures/blame.ts";
-import type { Rollout } from "../../verdict/rollout.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { knownGitOf } from "../../state/known-git-of.ts";
 import { knowledgeOf } from "../../state/knowledge-of.ts";
-import { type Concern, type FollowingRule, asChange } from "./concern.ts";
+import { applicationRollout } from "./application-rollout.ts";
+import type { Concern, FollowingRule } from "./concern.ts";
 import { type Source, sourceSubject, sourcesOf } from "../../delivery/stream/followed.ts";
 
 interface Application extends FollowingRule {
@@ -41,7 +38,7 @@ export function sourceConcerns(state: CoreState, following: FollowingRule, now: 
 }
 
 function concernOf(state: CoreState, application: Application, now: number): Concern {
-  const { rule, rollout, source, bundles, streams } = application;
+  const { rule, rollout, source, bundles } = application;
   const { uid, namespace } = rollout.gitRepo;
   const [subject, label] = [sourceSubject(source), labelOf(source)];
   const hold = (problem = ""): Concern => {
@@ -71,37 +68,10 @@ function concernOf(state: CoreState, application: Application, now: number): Con
       problem && `${commit} cannot be read in ${source.repository}: ${problem}. Check the label, and the account's access.`,
     );
   // Until Fleet has written the bundles, their labels are those of an earlier commit.
-  if (!rollout.applied || bundles.some((it) => it.commit !== rollout.key.commit)) return hold();
-  if (isAboutOthers(application, { commit, stream: streams.get(subject) })) return hold();
-  return { subject, kind: "report", rollout: ofApplication(application, { repo, commit }), knowledge };
-}
-
-/** True if the application's commit has had its outcome, and the rollout waits or fails for some other change. */
-function isAboutOthers(
-  application: Application,
-  { commit, stream }: { commit: string; stream: StreamState | undefined },
-): boolean {
-  const turn = stream?.journal.turns.at(-1);
-  return (
-    turn?.commit === commit && isDeliveredOrLeftOut(turn) && application.rollout.phase !== "ready" && !failsItself(application)
-  );
-}
-
-function failsItself({ rollout, bundles }: Application): boolean {
-  return rollout.failure?.clusters.some(({ bundle }) => bundles.some((it) => it.name === bundle)) === true;
-}
-
-/** The rollout, as if the GitRepo followed the application's repository. No commit of the configuration is left in it. */
-function ofApplication(application: Application, { repo, commit }: { repo: string; commit: string }): Rollout {
-  const { targetBundles: _targetBundles, ...rollout } = application.rollout;
-  const key = { ...rollout.key, commit, generation: 0, forceSyncGeneration: 0 };
-  const moved = { ...rollout, gitRepo: { ...rollout.gitRepo, repo }, key };
-  if (rollout.failure === null) return asChange(moved);
-  const { standingSinceMs } = rollout.failure;
-  const { causeCommit: _, ...failure } = adopted(rollout.failure);
-  // "Before this commit" means the configuration's commit. It holds for the application only if that commit is the bump.
-  const isStanding = standingSinceMs !== undefined && rollout.changed && !failsItself(application);
-  return asChange({ ...moved, failure: isStanding ? { ...failure, standingSinceMs } : failure });
+  const { targetBundles, key } = rollout;
+  if (targetBundles?.isWritten !== true || bundles.some((it) => it.commit !== key.commit)) return hold();
+  const own = applicationRollout(rollout, targetBundles, { repo, commit, bundles: bundles.map((it) => it.name) });
+  return { subject, kind: "report", rollout: own, knowledge };
 }
 
 /** The labelled bundles that go to a cluster of the rule's target. */

@@ -1,0 +1,59 @@
+import { healthOf } from "../../app/health.ts";
+import { adopted } from "../../verdict/failures/blame.ts";
+import type { Failure, Rollout, TargetBundle, TargetBundles } from "../../verdict/rollout.ts";
+import { asChange } from "./concern.ts";
+
+interface Application {
+  readonly repo: string;
+  readonly commit: string;
+  /** The names of the bundles that deploy it. Fleet has written them for its commit. */
+  readonly bundles: readonly string[];
+}
+
+/** The rollout, as if the GitRepo followed the application's repository, and had only the application's bundles. */
+export function applicationRollout(whole: Rollout, all: TargetBundles, { repo, commit, bundles }: Application): Rollout {
+  const own = bundles.flatMap((it) => all.byName.get(it) ?? []);
+  const verdict = verdictOn(own, whole, all);
+  return asChange({
+    ...verdict,
+    gitRepo: { ...whole.gitRepo, repo },
+    key: { ...whole.key, commit, generation: 0, forceSyncGeneration: 0 },
+    failure: verdict.failure && asOwn(verdict.failure),
+    bundles: own.length,
+    targetBundles: { ...all, byName: new Map(own.map((it) => [it.facts.name, withoutConfiguration(it)])), leaving: new Set() },
+    ...(whole.stages && { stages: whole.stages }),
+  });
+}
+
+/** The verdict on the first of the bundles that fails or waits. Bundles that have nothing to explain have only a phase. */
+function verdictOn(own: readonly TargetBundle[], whole: Rollout, { countsOf }: TargetBundles): Rollout {
+  const verdicts = own.flatMap((it) => healthOf(it, whole).ofCommit ?? []);
+  const troubled = verdicts.find((it) => it.phase === "failed") ?? verdicts.find((it) => it.phase === "deploying");
+  if (troubled !== undefined) return troubled;
+  const { causeId: _causeId, remedies: _remedies, workloadUrl: _workloadUrl, ...rest } = whole;
+  const isReady = own.every((it) => it.phase === "ready");
+  const clusters = countsOf(own.map((it) => it.facts.name));
+  return {
+    ...rest,
+    phase: isReady ? "ready" : "deploying",
+    applied: true,
+    confirming: !isReady,
+    failure: null,
+    waitingFor: [],
+    clusters,
+  };
+}
+
+/** The origin of a failure is counted in commits of the configuration, which say nothing about those of the application. */
+function asOwn(failure: Failure): Failure {
+  const { causeCommit: _causeCommit, ...own } = adopted(failure);
+  return own;
+}
+
+/** Keeps what shows where a bundle has changed. The application's readers may not be allowed to see its charts and images. */
+function withoutConfiguration(bundle: TargetBundle): TargetBundle {
+  const { name, app, revision, digest, stages, parts, keepsResources } = bundle.facts;
+  const bareParts = parts?.map((it) => ({ stage: it.stage, clusters: it.clusters, digest: it.digest }));
+  const facts = { name, app, revision, digest, stages, parts: bareParts, keepsResources };
+  return { ...bundle, facts, values: undefined, alone: undefined };
+}
