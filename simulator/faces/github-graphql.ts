@@ -141,6 +141,9 @@ function commitObject(request: GraphqlRequest, repository: GitHubRepository, com
       const parent = repository.history.lookup(sha);
       return parent === null ? [] : [commitObject(request, repository, parent)];
     });
+  // No account here has added an address, so only the one that GitHub gives to each is linked.
+  const login = /^\d+\+(.+)@users\.noreply\.github\.com$/.exec(commit.authorEmail)?.[1];
+  const user = login === undefined ? null : accountObject(request.world.account(login), request);
   return {
     __typename: "Commit",
     id: nodeId("C", commit.sha),
@@ -149,7 +152,7 @@ function commitObject(request: GraphqlRequest, repository: GitHubRepository, com
     message: commit.message,
     messageHeadline: commit.message.split("\n")[0] ?? "",
     committedDate: isoDate(commit.committedMs),
-    author: { name: commit.authorName, email: commit.authorEmail, user: null },
+    author: { name: commit.authorName, email: commit.authorEmail, user },
     url: `${request.urls.web}/${repository.fullName}/commit/${commit.sha}`,
     parents: (given) => connection(parents(), given),
     associatedPullRequests: async (given) => {

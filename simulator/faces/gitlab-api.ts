@@ -172,8 +172,16 @@ function missing(what: string): never {
 }
 
 function commitOf({ git }: GitLabProject, reference: string) {
-  const { sha, parents, message, authorName, committedMs } = git.lookup(git.resolve(reference) ?? "") ?? missing("Commit");
-  return { id: sha, parent_ids: parents, message, author_name: authorName, committed_date: new Date(committedMs).toISOString() };
+  const { sha, parents, message, authorName, authorEmail, committedMs } =
+    git.lookup(git.resolve(reference) ?? "") ?? missing("Commit");
+  return {
+    id: sha,
+    parent_ids: parents,
+    message,
+    author_name: authorName,
+    author_email: authorEmail,
+    committed_date: new Date(committedMs).toISOString(),
+  };
 }
 
 function shown(

@@ -17,6 +17,8 @@ export interface CommitOptions {
   /** Default: the branch's head. If the branch does not exist yet, the commit is a root commit. */
   readonly parents?: readonly string[];
   readonly authorName?: string;
+  /** Default: the author's first name at example.com. */
+  readonly authorEmail?: string;
 }
 
 /**
@@ -71,6 +73,7 @@ interface NewCommit {
   readonly parents: readonly string[];
   readonly message: string;
   readonly authorName: string;
+  readonly authorEmail?: string | undefined;
   readonly changes: readonly FileChange[];
 }
 
@@ -111,6 +114,7 @@ class TemporaryGitRepository implements GitRepository {
         parents: options.parents ?? (head === null ? [] : [head]),
         message: options.message ?? `Change ${Object.keys(files).join(", ") || "nothing"}`,
         authorName: options.authorName ?? "Ada Lovelace",
+        authorEmail: options.authorEmail,
         changes: Object.entries(files).map(([path, content]) =>
           content === null ? { kind: "delete", path } : { kind: "write", path, content },
         ),
@@ -230,7 +234,7 @@ class TemporaryGitRepository implements GitRepository {
   async #write(commit: NewCommit): Promise<string> {
     const committedMs = this.#now();
     const seconds = Math.floor(committedMs / 1000);
-    const authorEmail = `${commit.authorName.split(" ")[0]?.toLowerCase()}@example.com`;
+    const authorEmail = commit.authorEmail ?? `${commit.authorName.split(" ")[0]?.toLowerCase()}@example.com`;
     // A commit without a branch gets a hidden ref, like GitHub's refs/pull, so that it stays reachable.
     const reference = commit.branch === null ? `refs/loose/${this.#commits.size}` : `refs/heads/${branchName(commit.branch)}`;
     for (const parent of commit.parents) this.#existing(parent);

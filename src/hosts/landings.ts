@@ -59,7 +59,9 @@ export async function landingsOf(git: Source, wanted: Wanted): Promise<Found> {
     root: line[0] === undefined ? head : (line[0].parents[0] ?? ""),
     commits: listed.flatMap(({ sha, parents }) => (parents.length > 0 ? [{ sha, parents }] : [])),
     headText: tip?.message ? textOf(tip) : null,
-    texts: range.filter((it) => ends.has(it.sha) && it.message).map((it) => [it.sha, { ...textOf(it), mergedMs: it.mergedMs }]),
+    texts: range
+      .filter((it) => ends.has(it.sha) && it.message)
+      .map((it) => [it.sha, { ...textOf(it), login: it.login, mergedMs: it.mergedMs }]),
     unknownOriginals: picks?.unknownOriginals ?? [],
   };
 }

@@ -76,6 +76,8 @@ export interface ListedCommit extends CommitNode {
 
 export interface FoundCommit extends ListedCommit {
   readonly author: string;
+  /** See `LandedText.login`. */
+  readonly login?: string | undefined;
   /** The pull request that brought the commit. */
   readonly pullRequest: PullRequest | null;
   /** The branch into which that was merged, and when. */

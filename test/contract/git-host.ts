@@ -19,6 +19,12 @@ const status = (state: HostStatus["state"], context = "fleet/a/shop (prod)"): Ho
   targetUrl: "https://example.com/a",
 });
 
+const developerAddresses = {
+  github: "7+developer@users.noreply.github.com",
+  gitlab: "7-developer@users.noreply.gitlab.example",
+  gitea: "developer@example.com",
+};
+
 const all = async <Item>(items: AsyncIterable<Item>) => (await Readable.from(items).toArray()) as Item[];
 
 /** What every git host must do behind ports/git-host.ts. The tests share one repository, and run in order. */
@@ -49,6 +55,18 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
         () => null,
         (error: unknown) => host.failureOf(error, 0),
       );
+
+  test("a pushed commit has the login of its author, if the host knows the address", async () => {
+    const authorEmail = developerAddresses[server.name];
+    const known = await commit("known", { branch: "authors", parents: [first], authorEmail });
+    const unknown = await commit("unknown", { branch: "authors", authorEmail: "developer@elsewhere.example" });
+    await server.push();
+    const found = await hosted.git.describe(await hosted.git.range(first, unknown), "authors");
+    expect(Object.fromEntries(found.map((it) => [it.sha, it.login]))).toStrictEqual({
+      [known]: "developer",
+      [unknown]: undefined,
+    });
+  });
 
   test("relations are git's, and unrelated histories are diverged", async () => {
     const second = await commit("second");

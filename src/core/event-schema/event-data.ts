@@ -238,7 +238,7 @@ export const templateContextSchema = seenDataSchema.extend({
       }),
     )
     .describe(
-      "The authors of pullRequests that webhook.mentions lists, each once, and for an unlisted bot whoever merged; at most 10. Empty if the failure is older than their changes, or is a change by hand",
+      "The authors of pullRequests and of pushed commits that webhook.mentions lists, each once, and for an unlisted bot whoever merged; at most 10. Empty if the failure is older than their changes, or is a change by hand",
     ),
   mentionGroup: z.string().describe('webhook.mentionGroup, for a failure that is no change by hand; else ""'),
 });

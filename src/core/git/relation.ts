@@ -33,6 +33,8 @@ export interface CommitText {
 
 /** What the host says about the last commit of a landing. */
 export interface LandedText extends CommitText {
+  /** The login of the commit's author. Absent unless the host links the author's address to an account. */
+  readonly login?: string | undefined;
   /** When its pull request was merged, by the host's clock. */
   readonly mergedMs?: number | undefined;
 }

@@ -13,16 +13,23 @@ export const branch = z.object({
 
 const parent = z.object({ sha: z.string() } satisfies FieldsOf<Gitea.CommitMeta>);
 const author = z.object({ name: z.string() } satisfies FieldsOf<Gitea.CommitUser>);
+const account = user.partial();
 const committer = z.object({ date: z.string() } satisfies FieldsOf<Gitea.CommitUser>);
 const content = z.object({ message: z.string(), author, committer: committer.nullish() } satisfies FieldsOf<Gitea.RepoCommit>);
 
 export const commit = z
-  .object({ sha: z.string(), parents: z.array(parent), commit: content } satisfies FieldsOf<Gitea.Commit>)
-  .transform(({ sha, parents, commit }) => ({
+  .object({
+    sha: z.string(),
+    parents: z.array(parent),
+    commit: content,
+    author: account.nullish(),
+  } satisfies FieldsOf<Gitea.Commit>)
+  .transform(({ sha, parents, commit, author }) => ({
     sha,
     parents: parents.map((it) => it.sha),
     message: commit.message,
     author: commit.author.name,
+    login: author?.login,
     committedMs: Date.parse(commit.committer?.date ?? "") || 0,
   }));
 export const commits = z.array(commit);

@@ -31,7 +31,7 @@ interface Answer {
     readonly associatedPullRequests?: { readonly nodes: readonly (Node | null)[] };
     readonly message?: string;
     readonly parents?: { readonly nodes: readonly { readonly oid: string }[] };
-    readonly author?: { readonly name: string | null } | null;
+    readonly author?: { readonly name: string | null; readonly user?: { readonly login: string } | null } | null;
   } | null;
 }
 
@@ -51,7 +51,7 @@ export async function describe(access: Access, commits: readonly CommitNode[], b
     const batch = valid.slice(start, start + commitsInQuery);
     const objects = batch.map(
       ({ sha }, index) =>
-        `c${index}:object(${isFullSha(sha) ? "oid" : "expression"}:"${sha}"){... on Commit{oid message author{name} parents(first:8){nodes{oid}} associatedPullRequests(first:5){nodes{${fields}}}}}`,
+        `c${index}:object(${isFullSha(sha) ? "oid" : "expression"}:"${sha}"){... on Commit{oid message author{name user{login}} parents(first:8){nodes{oid}} associatedPullRequests(first:5){nodes{${fields}}}}}`,
     );
     if (start === 0 && branch !== "") objects.push(promotions);
     const answer = await query<Answer>(access, `nameWithOwner ${objects.join(" ")}`);
@@ -66,7 +66,8 @@ export async function describe(access: Access, commits: readonly CommitNode[], b
         it?.merged && it.baseRepository?.nameWithOwner === answer.nameWithOwner ? [toMerged(it, sha)] : [],
       );
       const parents = commit.parents?.nodes.map((it) => it.oid) ?? node.parents;
-      found.push({ sha, parents, message: commit.message ?? "", author: commit.author?.name ?? "", requests });
+      const { name, user } = commit.author ?? {};
+      found.push({ sha, parents, message: commit.message ?? "", author: name ?? "", login: user?.login, requests });
     }
   }
   return await withOwnCommits(access, withPullRequests(found, branch));

@@ -15,12 +15,16 @@ export const branch = z.object({
   commit: z.object({ id: z.string() } satisfies FieldsOf<GitLab.CommitSchema>),
 } satisfies FieldsOf<GitLab.BranchSchema>);
 
+/** GitLab gives no account with a commit. Only a user's private address has the login: `ID-LOGIN@users.noreply.HOST`. */
+const privateAddress = /^\d+-([\w.-]+)@users\.noreply\./;
+
 export const commit = z
   .object({
     id: z.string(),
     parent_ids: z.array(z.string()).nullish(),
     message: z.string(),
     author_name: z.string(),
+    author_email: z.string().nullish(),
     committed_date: z.string().nullish(),
   } satisfies FieldsOf<GitLab.CommitSchema>)
   .transform((it) => ({
@@ -28,6 +32,7 @@ export const commit = z
     parents: it.parent_ids ?? [],
     message: it.message,
     author: it.author_name,
+    login: privateAddress.exec(it.author_email ?? "")?.[1],
     committedMs: Date.parse(it.committed_date ?? "") || 0,
   }));
 export const commits = z.array(commit);

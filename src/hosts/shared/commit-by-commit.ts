@@ -5,7 +5,7 @@ import type { FoundCommit, HostGit, ListedCommit, Recall } from "../../ports/git
 import { nullIfMissing } from "./answer-error.ts";
 import { type MergedRequest, withPullRequests } from "./merged-request.ts";
 
-export type Commit = CommitNode & Pick<FoundCommit, "message" | "author"> & { readonly committedMs: number };
+export type Commit = CommitNode & Pick<FoundCommit, "message" | "author" | "login"> & { readonly committedMs: number };
 
 /** A host that names the pull requests of one commit at a time, and can list those that were changed last. */
 export interface Commits {

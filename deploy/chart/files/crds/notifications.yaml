@@ -1442,7 +1442,8 @@ spec:
                                       maxLength: 32768
                           mentions:
                             description: "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789.
-                              Templates read the authors of a message's pull requests as mentions. Default: none."
+                              Templates read the authors of a message's pull requests and pushed commits as mentions. Default:
+                              none."
                             type: object
                             maxProperties: 500
                             additionalProperties:
@@ -2900,7 +2901,8 @@ spec:
                                             maxLength: 32768
                                 mentions:
                                   description: "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789.
-                                    Templates read the authors of a message's pull requests as mentions. Default: none."
+                                    Templates read the authors of a message's pull requests and pushed commits as mentions.
+                                    Default: none."
                                   type: object
                                   maxProperties: 500
                                   additionalProperties:

@@ -221,6 +221,7 @@ export const storedMessage = z.looseObject({
   ledgerVersion: number.optional(),
   blamed: texts.optional(),
   listsCulprits: z.boolean().optional(),
+  pushers: z.array(text).optional(),
   fates: z.array(z.looseObject({ commit: text, fate: text })),
   commitText: z.looseObject({ author: text, firstLine: text } satisfies Shape<CommitText>).optional(),
   forHistory: z

@@ -7,13 +7,14 @@ const mentionsMax = 10;
 
 /** The authors whom a message may mention. `ids` maps logins to chat ids (`WebhookConfig.mentions`). */
 export function mentionsIn(message: Message, ids: Readonly<Record<string, string>> = {}): TemplateContext["mentions"] {
-  const { rollout, blamed } = message;
+  const { rollout, blamed, pushers = [] } = message;
   const { listsCulprits = rollout.failure?.standingSinceMs === undefined || blamed !== undefined } = message;
   if (!listsCulprits || rollout.failure?.isDrift === true) return [];
   const found = new Map<string, string>();
-  for (const { author = "", mergedBy = "" } of ownPullRequests(message)) {
-    // The author comes first, even a bot: if `ids` lists a bot, it names the person who is responsible for the bot.
-    const login = [author, mergedBy].find((it) => idOf(it, ids) !== undefined);
+  // The author comes first, even a bot: if `ids` lists a bot, it names the person who is responsible for the bot.
+  const ofPullRequests = ownPullRequests(message).map(({ author = "", mergedBy = "" }) => [author, mergedBy]);
+  for (const logins of [...ofPullRequests, ...pushers.map((it) => [it])]) {
+    const login = logins.find((it) => idOf(it, ids) !== undefined);
     if (login !== undefined) found.set(idOf(login, ids) ?? "", login);
   }
   return [...found].slice(0, mentionsMax).map(([id, login]) => ({ login, id }));

@@ -19,7 +19,7 @@ const id = (example: string) =>
   });
 
 export const mentionsSchema = mapOf(login, id("U0123456789"), { max: loginsMax }).describe(
-  "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789. Templates read the authors of a message's pull requests as mentions. Default: none.",
+  "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789. Templates read the authors of a message's pull requests and pushed commits as mentions. Default: none.",
 );
 
 export const mentionGroupSchema = id("S0123456789").describe(

@@ -1,3 +1,4 @@
+import { changesOfAny } from "../../app/changes.ts";
 import { healthOf } from "../../app/health.ts";
 import { hosts } from "../../destination/hosts.ts";
 import { traitsOf } from "../../destination/traits.ts";
@@ -26,6 +27,7 @@ import { asksForApps, asksOnlyForApps } from "../../delivery/stream/told-apps.ts
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Draft } from "../pass.ts";
 import { awaitsList } from "../../delivery/stream/received.ts";
+import { pushersAmong } from "./pushers.ts";
 
 // News is the difference between the ledger and what was reported to the receiver. These functions put it into a message.
 
@@ -119,11 +121,18 @@ export function withNews(draft: Draft, message: Message, knowledge: Knowledge): 
     ...message,
     // A webhook stores its whole message, and shows no more than the list.
     pullRequests: repeatsMessage ? pullRequests.map(withoutState) : pullRequests,
+    ...pushersAmong(inFocus(listed, draft), rule, knowledge),
     ...(alsoConcerned.length > 0 && { alsoConcerned }),
     ...((meansDeployed(event) || (showsWords(rule) && !(marksCommits && draft.isRestated))) && { ledgerVersion: ledger.version }),
     ...(repeatsMessage && meansFailed(event) && { listsCulprits: listed.some((it) => it.state.word === "failed") }),
     commitResults: [...message.commitResults, ...commitResults],
   };
+}
+
+/** If the message names only some of the failing apps: the entries that have changed those. */
+function inFocus(entries: readonly Entry[], { ledger, focus }: Draft): readonly Entry[] {
+  const bundles = focus?.named.map((it) => it.name) ?? [];
+  return bundles.length === 0 ? entries : changesOfAny({ ...ledger, entries }, bundles);
 }
 
 export function withoutState({ impact: _impact, state: _state, ...pullRequest }: NamedPullRequest): NamedPullRequest {
