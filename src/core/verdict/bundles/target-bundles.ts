@@ -18,7 +18,6 @@ import { bringsChange } from "../clusters/whose-change.ts";
 import { type Stage, unknownStage } from "../stage.ts";
 import { isAmong } from "./places.ts";
 import type { Untargeted } from "../tracking/absences.ts";
-import type { RolloutMemory } from "../tracking/memory.ts";
 
 /** The verdict on a whole target, from which the verdicts on its bundles follow. */
 interface Whole {
@@ -51,7 +50,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
   const mayJudgeApart = made !== null && (present.length > 1 || isPartial);
   const withoutChildVersions = withOwnVersions(present);
   const stageOf = (it: JudgedDeployment) => scope.staging?.stageOn(it.deployment, scope.target) ?? unknownStage;
-  const untargeted = untargetedBundlesIn(memory);
+  const untargeted = untargetedBundlesIn(scope);
   const bundles = present.map((record): TargetBundle => {
     const own = byBundle.get(record.name) ?? [];
     const isCurrent = isWritten && hasCommit(record);
@@ -105,9 +104,12 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
 }
 
 /** The bundles that a cluster has lost without any commit, unless Fleet's commit has since taken them off another one. */
-function untargetedBundlesIn({ absences, removed, commitMs }: RolloutMemory): ReadonlySet<string> {
+function untargetedBundlesIn({ view, memory: { absences, removed, commitMs } }: Scope): ReadonlySet<string> {
   const isLast = ({ sinceMs, bundleName }: Untargeted) => sinceMs >= commitMs || !removed.bundles.has(bundleName);
-  return new Set(absences.untargeted.filter(isLast).map((it) => it.bundleName));
+  // The absences soon forget a deleted cluster, and the rollout may last longer.
+  const clusters = [...removed.clusters.values()];
+  const ofDeleted = clusters.length > 0 && clusters.every((it) => view.clusterOf(it) === null) ? removed.bundles : [];
+  return new Set([...absences.untargeted.filter(isLast).map((it) => it.bundleName), ...ofDeleted]);
 }
 
 function differsByCluster({ digests, gitValues }: BundleRecord): boolean {

@@ -39,9 +39,7 @@ export function followObjects(pass: Pass): void {
   if (changed?.size === 0 && memory.unanswered.size === 0) return;
   const all = [memory.bundles, memory.deployments, view.bundles, view.bundleDeployments];
   const uids = new Set(changed === null ? all.flatMap((it) => [...it.keys()]) : [...changed, ...newlyCheckedIn(memory, view)]);
-  // A cluster that leaves is progress: the clusters that waited for it get their full deadline.
-  if ([...uids].some((uid) => beginsToLeave(pass, uid))) noteProgress(memory, now);
-  for (const uid of uids) if (!view.bundles.has(uid) && !view.bundleDeployments.has(uid)) forgetObject(memory, uid);
+  for (const uid of uids) followDeletion(pass, uid);
   for (const uid of uids) {
     const bundle = view.bundles.get(uid);
     if (bundle === undefined) continue;
@@ -58,10 +56,12 @@ export function followObjects(pass: Pass): void {
   noteCounted(memory, { version: view.changes.version, hasAll: desired === view.bundleDeployments.size }, now);
 }
 
-/** True if the uid is that of a BundleDeployment which is newly gone or being deleted. */
-function beginsToLeave({ memory, view }: Pass, uid: string): boolean {
-  const known = memory.deployments.get(uid);
-  return known !== undefined && known.health.code !== "BundleDeleting" && (view.bundleDeployments.get(uid)?.deleting ?? true);
+/** Forgets an object that is gone. A BundleDeployment that leaves is progress: those that waited for it get their full deadline. */
+function followDeletion({ memory, view, now }: Pass, uid: string): void {
+  const [known, present] = [memory.deployments.get(uid), view.bundleDeployments.get(uid)];
+  const wasStaying = known !== undefined && known.health.code !== "BundleDeleting";
+  if (wasStaying && (present === undefined || present.deleting)) noteProgress(memory, now);
+  if (present === undefined && !view.bundles.has(uid)) forgetObject(memory, uid);
 }
 
 function followBundle(pass: Pass, bundle: BundleRecord): void {
