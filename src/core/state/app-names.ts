@@ -78,9 +78,9 @@ function productionOf({ inventory, stagings, notifications, memories }: CoreStat
 
 /** A cluster that has lost a bundle together with its label still counts, because that loss is production's. */
 export function productionIn(view: GitRepoView, clusters: ClusterStages, lost: readonly Untargeted[] = []): ProductionByBundle {
-  const stageOn = clusters.finding(view);
+  const targets = clusters.fleetTargets.of(view);
   const places = [
-    ...[...view.bundleDeployments.values()].map((it) => ({ bundle: it.bundleName, stage: stageOn(it) })),
+    ...[...view.bundleDeployments.values()].map((it) => ({ bundle: it.bundleName, stage: clusters.on(it, targets) })),
     ...lost.flatMap(({ bundleName: bundle, former }) => (former === undefined ? [] : { bundle, stage: former.stage })),
   ];
   const byBundle = [...Map.groupBy(places, (it) => it.bundle)];

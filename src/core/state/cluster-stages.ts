@@ -1,11 +1,12 @@
 import { type MatchingTarget, clusterStageOf, withFleetTargets } from "../app/cluster-stage.ts";
 import { type ClusterStage, unnamedCluster } from "../app/stage.ts";
-import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
+import type { Inventory } from "../fleet/inventory.ts";
 import { clusterKeyOf, keyOf } from "../fleet/record-key.ts";
 import type { ClusterRecord, DeploymentPlace, StageTarget } from "../fleet/record.ts";
 import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { StageSources } from "../notification/resolving/stages.ts";
 import { targetOf } from "./cluster-claims.ts";
+import { FleetTargets, type TargetsInForce } from "./fleet-targets.ts";
 
 /** Clusters whose last stage is remembered, for each list of sources. A full memory is cleared. */
 const rememberedMax = 20_000;
@@ -24,6 +25,7 @@ interface Known extends Grouped {
  * one stage get the same object.
  */
 export class ClusterStages {
+  readonly fleetTargets = new FleetTargets();
   readonly #sources: StageSources;
   readonly #inventory: Inventory;
   #byRecord = new WeakMap<ClusterRecord, Known>();
@@ -37,16 +39,12 @@ export class ClusterStages {
     this.#inventory = inventory;
   }
 
-  /** Returns a function that gives the cluster's stage for a BundleDeployment of this GitRepo. Costs O(its bundles). */
-  finding({ bundles }: GitRepoView): (deployment: DeploymentPlace) => ClusterStage {
-    const targetsOf = new Map([...bundles.values()].map((it) => [it.name, it.stageTargets]));
-    return (deployment) => {
-      const { clusterNamespace, clusterName, bundleName } = deployment;
-      const cluster = this.#inventory.cluster(clusterNamespace, clusterName) ?? this.#last.get(clusterKeyOf(deployment));
-      if (cluster === undefined) return unnamedCluster;
-      const known = this.#knownOf(cluster);
-      return this.forBundle(known.stage, known, targetsOf.get(bundleName));
-    };
+  on(deployment: DeploymentPlace, { byBundle }: TargetsInForce): ClusterStage {
+    const { clusterNamespace, clusterName, bundleName } = deployment;
+    const cluster = this.#inventory.cluster(clusterNamespace, clusterName) ?? this.#last.get(clusterKeyOf(deployment));
+    if (cluster === undefined) return unnamedCluster;
+    const known = this.#knownOf(cluster);
+    return this.forBundle(known.stage, known, byBundle.get(bundleName));
   }
 
   /** The cluster's stage for a bundle that has these targets. `own` is its stage without them. */

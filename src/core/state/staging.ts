@@ -7,6 +7,7 @@ import type { TargetSet } from "../notification/rule.ts";
 import { type Claim, type Division, wholeClaim } from "../verdict/scope.ts";
 import { type Stage, type StageFinder, type TargetStages, clusterStageIn } from "../verdict/stage.ts";
 import type { ClusterStages } from "./cluster-stages.ts";
+import type { TargetsInForce } from "./fleet-targets.ts";
 
 /** Each stage of a GitRepo costs a verdict and a history. Beyond this many, the regions of a stage count as one. */
 const stagesMax = 20;
@@ -23,7 +24,7 @@ export interface StagingSources {
 /** The stages of one GitRepo's bundles and clusters, under one set of targets. Every output gets its stages from here. */
 export class Staging implements StageFinder {
   readonly #sources: StagingSources;
-  readonly #clusterStageOn: (deployment: DeploymentPlace) => ClusterStage;
+  readonly fleetTargets: TargetsInForce;
   /** By the cluster's stage, then by the target and the app's own stage. */
   readonly #known = new Map<ClusterStage, Map<string, Stage>>();
   /** True if the clusters give too many names, as with `env: prod-117`. Each then counts only with its usual word. */
@@ -42,7 +43,7 @@ export class Staging implements StageFinder {
   /** Costs O(the GitRepo's BundleDeployments). */
   constructor(sources: StagingSources) {
     this.#sources = sources;
-    this.#clusterStageOn = sources.clusters.finding(sources.view);
+    this.fleetTargets = sources.clusters.fleetTargets.of(sources.view);
     this.#appStage = appOfGitRepo(sources.view.gitRepo).stage ?? "";
     this.#written = new Set(sources.targets.targets.map((it) => it.name));
     this.#stages = this.#survey();
@@ -64,7 +65,7 @@ export class Staging implements StageFinder {
   stageOn(deployment: DeploymentPlace, asked: string): Stage {
     // A target from `withStageTargets` is a part of the unnamed one.
     const target = this.#written.has(asked) ? asked : "";
-    const cluster = this.#clusterStageOn(deployment);
+    const cluster = this.#sources.clusters.on(deployment, this.fleetTargets);
     const named = this.#sources.view.gitRepo.bundleApps?.byName.get(deployment.bundleName)?.stage ?? this.#appStage;
     const known = this.#known.get(cluster) ?? new Map<string, Stage>();
     const key = named === "" ? target : `${target}\n${named}`;

@@ -65,7 +65,8 @@ export class Stagings {
   /** Takes a change of Fleet's objects that concerns the GitRepo `uid`. `before` is the record that it has replaced. */
   follow(uid: string, { before, change }: { before: FleetRecord | undefined; change: RecordChange }): void {
     const after = change.kind === "put" ? change.record : undefined;
-    if (before !== undefined && after !== undefined && isPlacedAlike(before, after)) return;
+    const isProvisional = [...(this.#kept.get(uid)?.bySet.values() ?? [])].some((it) => it.fleetTargets.isProvisional);
+    if (!isProvisional && before !== undefined && after !== undefined && isPlacedAlike(before, after)) return;
     this.#kept.delete(uid);
     this.appClusters.clear();
   }

@@ -1,0 +1,35 @@
+import type { GitRepoView } from "../fleet/inventory.ts";
+import type { StageTarget } from "../fleet/record.ts";
+import { isSameValue } from "../fleet/same-record.ts";
+
+/** The targets of a GitRepo's bundles that name stages. */
+export interface TargetsInForce {
+  /** By the Bundle's name. */
+  readonly byBundle: ReadonlyMap<string, readonly StageTarget[]>;
+  /** True while some of them are former ones. */
+  readonly isProvisional: boolean;
+}
+
+/**
+ * A Bundle loses a target a moment before Fleet takes it from that target's clusters. An app that fails in staging would have no
+ * stage in between, and would page. So the former targets count until Fleet has carried out the change.
+ */
+export class FleetTargets {
+  /** The inventory has one map of bundles for each GitRepo, for as long as that exists. */
+  readonly #carriedOut = new WeakMap<GitRepoView["bundles"], TargetsInForce["byBundle"]>();
+
+  /** Costs O(the GitRepo's bundles), and O(its BundleDeployments) after a change of targets. */
+  of({ bundles, bundleDeployments }: GitRepoView): TargetsInForce {
+    const byName = new Map([...bundles.values()].map((it) => [it.name, it]));
+    const written = new Map([...byName].flatMap(([name, it]) => (it.stageTargets ? [[name, it.stageTargets] as const] : [])));
+    const changed = [...(this.#carriedOut.get(bundles) ?? [])].filter(([name, it]) => !isSameValue(it, written.get(name)));
+    const deployed = Map.groupBy(changed.length === 0 ? [] : bundleDeployments.values(), (it) => it.bundleName);
+    const former = changed.filter(([name]) => {
+      const { generation, observedGeneration, desiredReady = 0 } = byName.get(name) ?? {};
+      return generation !== observedGeneration || (deployed.get(name)?.length ?? 0) > desiredReady;
+    });
+    this.#carriedOut.set(bundles, new Map([...written, ...former]));
+    const both = former.map(([name, it]) => [name, [...(written.get(name) ?? []), ...it]] as const);
+    return { byBundle: new Map([...written, ...both]), isProvisional: former.length > 0 };
+  }
+}
