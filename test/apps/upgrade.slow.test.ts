@@ -12,6 +12,7 @@ import {
   unblock,
   type World,
 } from "../upgrade/open-alerts-world.ts";
+import { endOutages, playOutages, running, series, statusRows, takeNews } from "../upgrade/guessed-stages.ts";
 import { shipped } from "./on-call.ts";
 import { askHistory, columnsOf } from "../samples/ask-history.ts";
 import { shownHistory } from "../../src/core/history/kept-history.ts";
@@ -134,3 +135,39 @@ test.each(readdirSync(join(folder, "../blocked")))(
     expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
   },
 );
+
+test("an upgrade from 0.4.0 that changes stages only pages for the outages that were silenced", async () => {
+  const left = JSON.parse(readFileSync(join(folder, "../guessed-stages/0.4.0.jsonl"), "utf8")) as LeftBehind;
+  await using world = await startWorld();
+  world.stage.exportsApps = true;
+  await prepareUpgrade(world, left, playOutages);
+  await world.stage.restart(4 * failsMs);
+  await world.stage.restart(failsMs);
+  const open = openAlerts([...left.pages, ...world.posts]);
+  const silenced = [
+    "ab-testing",
+    "data-integration-pipes-importer",
+    "gitops-dev-workbench-editor",
+    "mirror-staging-copies-mirror",
+  ];
+  expect([takeNews(world), world.writes]).toEqual([silenced.map((it) => `trigger ${it}`), []]);
+  const replaced = ["ab-testing", "editor", "importer", "mirror-staging"].map((it) => `${it} prod true`);
+  const kept = ["cart", "gateway", "ledger", "mail", "news", "pay"].map((it) => `${it}  true`);
+  expect(series(world)).toEqual([...replaced, ...kept, "broker integration false", "wiki dev false"].sort());
+  expect(open).toHaveLength(replaced.length + kept.length);
+  expect(["editor", "mirror-staging", "importer", "news", "ledger"].map((it) => statusRows(world, it))).toEqual([
+    ["prod | down"],
+    ["prod | down"],
+    ["dev | deployed", "prod | down"],
+    ["staging | down", "production | deployed"],
+    ["uat | down", "(others) | deployed"],
+  ]);
+  await endOutages(world);
+  expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
+  expect(series(world)).toEqual([]);
+  const contextsIn = (writes: LeftBehind["writes"]) => writes.flatMap((it) => (it.body as { context?: string }).context ?? []);
+  world.writes.length = 0;
+  await world.merge("Raise all again", running("1.2"));
+  await world.stage.pass(120_000);
+  expect(new Set(contextsIn(world.writes))).toEqual(new Set(contextsIn(left.writes)));
+});

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { copiedPager, shipped } from "../apps/on-call.ts";
 import { readmeInstall } from "../samples/readme-install.ts";
+import { pagingProduction, playOutages } from "./guessed-stages.ts";
 import { type LeftBehind, playBlocks, playFailures, startWorld } from "./open-alerts-world.ts";
 
 /**
@@ -15,20 +16,23 @@ if (!/^\d+\.\d+\.\d+(-[0-9a-f]{7})?$/.test(version))
   throw new Error("usage: node test/upgrade/write-open-alerts.ts 1.2.3[-COMMIT]");
 
 const targets = ["dev", "prod"].map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } }));
+const pagingAll = (more = {}) => ({
+  team: { ...readmeInstall().spec, ...more },
+  slack: shipped("slack"),
+  pagerduty: shipped("pagerduty"),
+  checker: filteredPager(),
+});
 const files = [
-  [`open-alerts/${version}`, playFailures, {}],
-  [`open-alerts/${version}-with-targets`, playFailures, { targets }],
-  [`blocked/${version}`, playBlocks, {}],
+  [`open-alerts/${version}`, playFailures, pagingAll()],
+  [`open-alerts/${version}-with-targets`, playFailures, pagingAll({ targets })],
+  [`blocked/${version}`, playBlocks, pagingAll()],
+  [`guessed-stages/${version}`, playOutages, pagingProduction()],
 ] as const;
 
-for (const [name, play, more] of files) {
-  const notifications = {
-    team: { ...readmeInstall().spec, ...more },
-    slack: shipped("slack"),
-    pagerduty: shipped("pagerduty"),
-    checker: filteredPager(),
-  };
+for (const [name, play, notifications] of files) {
   await using world = await startWorld();
+  world.stage.exportsApps = play === playOutages;
+  if (world.stage.exportsApps) await world.stage.restart(0);
   await play(world, notifications);
   const left: LeftBehind = {
     head: world.host.git.head("main")!,
