@@ -25,7 +25,7 @@ Plays random git histories, and holds what pull requests are told against the fi
   --runs N      so many histories (default 20)
   --seed S      of the first one; the next have S+1, S+2, … (default: another one each time)
   --story NAME  plays a fixed story in their place; "all" plays each
-  --kind KIND   plays stories of one GitRepo with several apps in their place: ${Object.keys(kinds).join(", ")}
+  --kind KIND   plays stories of a repository with several apps in their place: ${Object.keys(kinds).join(", ")}
   --host NAME   github or gitlab, which are simulated, or gitea, which is real (default github)
   --known       fails only for findings that show no known fault
   --shrink      leaves out the acts that a finding does not need

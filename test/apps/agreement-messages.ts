@@ -1,5 +1,5 @@
 import { type Described, type Finding, isSamePlace, type LoggedEvent, type Outputs, type Reported } from "./agreement-data.ts";
-import { hasWord, miscaused, misnumbered, repeatsName, type Subject, subjectsOf } from "./agreement-words.ts";
+import { hasClusters, hasWord, miscaused, misnumbered, repeatsName, type Subject, subjectsOf } from "./agreement-words.ts";
 
 // A message is a past fact. So the law reads only the last event about an app, and what its last change was told.
 
@@ -28,7 +28,7 @@ export function* inEvents(app: Described, { events }: Outputs, all: readonly Des
   yield* repeatsName(summary, app);
   if (stage !== app.stage) yield ["stage", `has the stage "${stage}", and the board "${app.stage}"`];
   // Without a stage, a failure or its end may name only the clusters that had it.
-  if (app.stage !== "" || last.type === "AppDeployed") yield* misplaced(sentence, app);
+  if (app.stage !== "" || last.type === "AppDeployed") yield* misplaced(sentence, app, last.type === "AppDeployed");
   // A failure that only gets worse is not told again.
   if (last.type !== "AppFailed" || !isFailing(app) || Date.parse(last.timestamp) < truth.changedMs + noticeMs) return;
   if (apps.length > 1) return;
@@ -57,9 +57,12 @@ function* inSubjects(subjects: readonly Subject[], app: Described, names: readon
   if (findings.every((it) => it.length > 0)) yield* findings.flat();
 }
 
-function* misplaced(sentence: string, { truth, stage, cell }: Described): Iterable<Finding> {
-  const places = stage === "" ? truth.clusters : [cell.name];
-  if (!places.every((it) => hasWord(sentence, it))) yield ["stage", `says "${sentence}", not ${places.join(" and ")}`];
+/** `isOwnSuccess`: the sentence speaks for one GitRepo, and so may not claim the clusters that others have in its stage. */
+function* misplaced(sentence: string, { truth, stage, cell }: Described, isOwnSuccess = false): Iterable<Finding> {
+  const place = isOwnSuccess ? cell.name : cell.name.replace(` (${truth.clusters.join(", ")})`, "");
+  const places = stage === "" ? truth.clusters : [place];
+  if (stage === "" ? !hasClusters(sentence, places) : !hasWord(sentence, place))
+    yield ["stage", `says "${sentence}", not ${places.join(" and ")}`];
 }
 
 /** What the app's last change was told here, and the apps that the same pull request changed in `places`. */

@@ -6,6 +6,12 @@ export function hasWord(text: string, word: string): boolean {
   return new RegExp(`(?<![\\w/-])${word.replaceAll(/[.()]/g, "\\$&")}(?![\\w-])`).test(text);
 }
 
+/** True if the text has each of these clusters. More than three may be counted instead. */
+export function hasClusters(text: string, clusters: readonly string[]): boolean {
+  const [, count = "0"] = /\b(all|\d+) clusters/.exec(text) ?? [];
+  return clusters.every((it) => hasWord(text, it)) || (clusters.length > 3 && ["all", String(clusters.length)].includes(count));
+}
+
 export interface Subject {
   readonly name: string;
   /** Absent if the text gives no number. */

@@ -1,7 +1,8 @@
+import { neighbourName } from "../bundles/neighbour.ts";
 import { miscited } from "./agreement-changes.ts";
 import { type Described, type Finding, isSamePlace, type Outputs, type TrueApp } from "./agreement-data.ts";
 import { inComment, inEvents, inStatus } from "./agreement-messages.ts";
-import { hasWord, isAmong, miscaused, repeatsName, statusTable, versionText } from "./agreement-words.ts";
+import { hasClusters, hasWord, isAmong, miscaused, repeatsName, statusTable, versionText } from "./agreement-words.ts";
 
 // The law: whenever a story rests, its comment, status, App event, `status` and the board's data agree on each app's name, stage,
 // own version, health and cause, and cite the changes that are its own. The board and the cited changes are held against the simulated
@@ -37,8 +38,10 @@ function describedOf(truth: TrueApp, { board }: Outputs): Described | undefined 
       app === `${truth.namespace}/${truth.gitRepo}` && target === truth.target && bundle === truth.bundle,
   );
   if (found === undefined) return undefined;
-  const hasStage = found.cell.name !== "all clusters" && !truth.clusters.some((it) => hasWord(found.cell.name, it));
-  return { ...found, truth, stage: hasStage ? found.cell.name.replace(` (${truth.target})`, "") : "" };
+  // Several GitRepos in one stage each have their clusters after its name.
+  const stage = found.cell.name.replace(` (${truth.clusters.join(", ")})`, "").replace(` (${truth.target})`, "");
+  const hasStage = !stage.endsWith(" clusters") && !truth.clusters.some((it) => hasWord(stage, it));
+  return { ...found, truth, stage: hasStage ? stage : "" };
 }
 
 /** While the Job fails, a GitRepo's only bundle has the Job's failure. One of several is only behind. */
@@ -52,15 +55,20 @@ function statesOf({ truth, cell }: Described): readonly string[] {
 function* onBoard(app: Described): Iterable<Finding> {
   const { truth, name, stage, cell } = app;
   const { cause, versions } = cell.current;
-  const failing = Object.keys(truth.troubles);
   const isPlaceRight =
     stage === ""
-      ? truth.target === "" && (truth.isRemoved || truth.clusters.every((it) => hasWord(cell.name, it)))
+      ? truth.target === "" && (truth.isRemoved || hasClusters(cell.name, truth.clusters))
       : stage !== truth.namespace && (truth.target === "" || hasWord(cell.name, truth.target));
   if (!isPlaceRight) yield ["stage", `has it in "${cell.name}"`];
   if (cell.ownVersion && !isAmong(cell.ownVersion, name, [...(versions ?? []), ...(cell.running?.versions ?? [])]))
     yield ["version", `gives ${name} the version "${versionText(cell.ownVersion)}" of ${JSON.stringify(versions)}`];
   if (!statesOf(app).includes(cell.state)) yield ["health", `says ${cell.state}, not ${statesOf(app).join(" or ")}`];
+  yield* causeOnBoard(cause, app);
+}
+
+function* causeOnBoard(cause: string, app: Described): Iterable<Finding> {
+  const { truth, cell } = app;
+  const failing = Object.keys(truth.troubles);
   yield* repeatsName(cause, app);
   if (truth.jobFails && cell.bundle === undefined && !cause.includes("could not apply"))
     yield ["cause", `says "${cause}", and nothing of the Job`];
@@ -69,13 +77,15 @@ function* onBoard(app: Described): Iterable<Finding> {
     return;
   }
   yield* miscaused(cause, app);
-  if (truth.clusters.some((it) => hasWord(cause, it) !== failing.includes(it)))
+  const named = truth.clusters.filter((it) => hasWord(cause, it));
+  const [, more = 0] = / and (\d+) more\)$/.exec(cause) ?? [];
+  if (named.some((it) => !failing.includes(it)) || named.length + Number(more) !== failing.length)
     yield ["health", `says "${cause}", but it fails on ${failing.join(", ")}`];
 }
 
 /** Without a stage, `status` may name the clusters or nothing. */
 function isItsPlace(text: string, { truth, stage, cell }: Described): boolean {
-  return stage === "" ? text === "" || truth.clusters.every((it) => hasWord(text, it)) : text === cell.name;
+  return stage === "" ? text === "" || hasClusters(text, truth.clusters) : text === cell.name;
 }
 
 function* inTable(app: Described, { statusText }: Outputs): Iterable<Finding> {
@@ -84,7 +94,7 @@ function* inTable(app: Described, { statusText }: Outputs): Iterable<Finding> {
   if (!titles.includes("APP")) yield ["name", "has no column APP"];
   if (!titles.includes("STATE")) yield ["health", "has no column STATE"];
   if (stage !== "" && !titles.includes("STAGE")) yield ["stage", "has no column STAGE"];
-  const named = rows.filter(({ cells }) => cells["APP"] === name);
+  const named = rows.filter(({ cells }) => cells["APP"] === name && cells["FROM"] !== `acme/${neighbourName}`);
   const placed = named.filter(({ cells }) => isItsPlace(cells["STAGE"] ?? "", app));
   if (named.length === 0) yield ["name", `has no row for ${name}`];
   else if (placed.length !== 1) yield ["stage", `has ${placed.length} rows for ${name} in "${cell.name}"`];

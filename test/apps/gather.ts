@@ -40,7 +40,7 @@ interface Deployed {
 }
 
 function placesOf({ name, namespace, cluster, paths }: EstateGitRepo, estate: Estate): readonly Deployed[] {
-  const all = namespace === "fleet-local" ? ["local"] : ["c1", "c2"];
+  const all = namespace === "fleet-local" ? ["local"] : estate.clusters;
   const commits = [estate.first, ...estate.merges.map((it) => it.sha)];
   const trees = commits.map((it) => inPaths(estate.trees.get(it)!, paths ? { paths } : {}));
   return [...Map.groupBy(cluster === undefined ? all : [cluster], estate.targetOf)].map(([target, clusters]) => ({

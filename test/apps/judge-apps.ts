@@ -1,10 +1,12 @@
 // The table in docs/reference/webhooks.md#what-a-chat-and-a-pager-get as a check.
 // It reads what receivers got and what the clusters ran, and imports no product.
 
-/** What one stage's cluster really had of one app, from time to time. */
+/** What one GitRepo's clusters in one stage really had of one app, from time to time. */
 export interface AppTruth {
   readonly app: string;
+  readonly gitRepo: string;
   readonly stage: string;
+  readonly clusters: readonly string[];
   /** `content` is undefined while the app is not installed. `isAsAsked`: git's newest commit has that content. */
   readonly states: {
     readonly state: { content: string | undefined; isWell: boolean; isEdited: boolean; isAsAsked: boolean };
@@ -25,6 +27,8 @@ export interface AppEvent {
   readonly timestamp: string;
   readonly data: {
     readonly apps: readonly { readonly name: string }[];
+    readonly gitRepo: { readonly name: string };
+    readonly rollout: { readonly clusters: { readonly failed: number } };
     readonly target: { readonly name: string };
     readonly alertKey: string;
     readonly endsFailure: boolean;
@@ -50,14 +54,16 @@ const isSound = ({ state }: AppTruth["states"][number]) => state.isWell && state
 /** The findings in a world that is at rest. */
 export function judgeApps(world: World): readonly string[] {
   const ofApps = world.truths.flatMap((truth) => {
-    const { app, stage } = truth;
-    const events = world.events.filter(({ data }) => data.target.name === stage && data.apps.some((it) => it.name === app));
+    const { app, gitRepo, stage } = truth;
+    const events = world.events.filter(
+      ({ data }) => data.gitRepo.name === gitRepo && data.target.name === stage && data.apps.some((it) => it.name === app),
+    );
     const merges = world.merges.filter((it) => it.changed.includes(`${app} ${stage}`));
     const findings = [
       ...events.flatMap((it, index) => judgeEvent(it, { truth, merges, earlier: events.slice(0, index) })),
       ...judgeRest(truth, events),
     ];
-    return findings.map((it) => `${app} in ${stage}: ${it}`);
+    return findings.map((it) => `${app} of ${gitRepo} in ${stage}: ${it}`);
   });
   return [...ofApps, ...world.events.flatMap((it) => foreignChanges(it, world))];
 }
@@ -82,8 +88,8 @@ function judgeEvent(
   const wasOtherwise = truth.states.some(
     (it) => it.fromMs > msOf(last ?? event) && it.untilMs < ms && isSound(it) === (event.type === "AppFailed"),
   );
-  const isWorse = last?.data.harm === "edited" && event.data.harm === "down";
-  const isAgain = last?.type === event.type && !isChangedSince(msOf(last)) && !wasOtherwise && !isWorse && !isOfOtherAlert;
+  const isAgain =
+    last?.type === event.type && !isChangedSince(msOf(last)) && !wasOtherwise && !isWorse(event, last) && !isOfOtherAlert;
   return [
     ...(isTrue ? [] : [`untrue: ${event.data.summary}`]),
     ...(last !== undefined && ms < msOf(last) ? [`out of order: ${event.data.summary}`] : []),
@@ -92,6 +98,10 @@ function judgeEvent(
       ? [`no change: ${event.data.summary}`]
       : []),
   ];
+}
+
+function isWorse({ data }: AppEvent, { data: before }: AppEvent): boolean {
+  return data.rollout.clusters.failed > before.rollout.clusters.failed || (before.harm === "edited" && data.harm === "down");
 }
 
 /** At rest, the last message about an app says what is so.  */

@@ -86,7 +86,7 @@ export async function startOnCall(
   notifications: Record<string, object> = {},
 ) {
   const estate = await startEstate({ hasStages: true, ...options });
-  const { stage } = estate;
+  const { stage, placeOf } = estate;
   stage.exportsApps = options.exportsApps === true;
   if (stage.exportsApps) await stage.restart();
   const [posts, alerts, ids, slack] = [[] as Post[], [] as Alert[], new Set<string>(), new SlackWorld()];
@@ -110,7 +110,6 @@ export async function startOnCall(
   const read = new Set<Post>();
   /** The posts to a path that this has not returned yet. */
   const newPosts = (path: string) => posts.filter((it) => it.path === path && !read.has(it) && read.add(it)).map((it) => it.body);
-  const place = (app: string, cluster: string) => ({ gitRepo: "house", path: `apps/${app}`, cluster });
   return {
     ...estate,
     posts,
@@ -128,9 +127,9 @@ export async function startOnCall(
       among
         .flatMap((it) => (it.isOpen ? it.key.replace("fleet/fleet-default/house/", "").replace("house-apps-", "") : []))
         .sort(),
-    setHealthy: (app: string, cluster: string, isHealthy: boolean) => stage.fleet.setHealthy(place(app, cluster), isHealthy),
-    setWhole: (app: string, cluster: string, isWhole: boolean) => stage.fleet.setWhole(place(app, cluster), isWhole),
-    deleteWorkload: (app: string, cluster: string) => stage.fleet.deleteWorkload(place(app, cluster)),
+    setHealthy: (app: string, cluster: string, isHealthy: boolean) => stage.fleet.setHealthy(placeOf(app, cluster), isHealthy),
+    setWhole: (app: string, cluster: string, isWhole: boolean) => stage.fleet.setWhole(placeOf(app, cluster), isWhole),
+    deleteWorkload: (app: string, cluster: string) => stage.fleet.deleteWorkload(placeOf(app, cluster)),
     /** The series of the gauge, as "prod pay down". */
     gauge: () =>
       failingAppsIn(stage.state)

@@ -1,11 +1,11 @@
 import { Dice } from "../../simulator/simulation/dice.ts";
 import { bundles } from "../bundles/estate.ts";
+import { drawFleet, estateOf, fleetText, type Playing } from "../random-stories/fleet.ts";
 import { beginFault, pausesMs, restMs, withOutages } from "./faults.ts";
 import { judgeGauge, judgePager, type TrueHealth } from "./judge-alerts.ts";
 import { apps, copiedPager, type OnCall, startOnCall, withTypo } from "./on-call.ts";
 
 const names = ["cart", "mail", "pay", "radio", "wiki"];
-const stages = { staging: ["c1"], prod: ["c2", "c3", "c4", "c5"] };
 
 interface World {
   isJobBroken: boolean;
@@ -14,7 +14,8 @@ interface World {
 
 /** Something happens to some apps on some clusters of a stage, so that failures grow and shrink. */
 function changeClusters(it: OnCall, dice: Dice): string {
-  const all = dice.chance(0.8) ? stages.prod : stages.staging;
+  const stage = dice.chance(0.8) ? "prod" : "staging";
+  const all = it.clusters.filter((cluster) => it.targetOf(cluster) === stage);
   const clusters = dice.chance(0.4) ? all : [dice.pick(all)];
   const chosen = dice.chance(0.25) ? names : [dice.pick(names.slice(0, 3))];
   const acts = {
@@ -50,40 +51,38 @@ async function actOnce(it: OnCall, { dice, world, tag }: { dice: Dice; world: Wo
 
 /** The clusters of a stage on which an app is down, and those on which it is only edited. */
 function troubleOf(it: OnCall, app: string, clusters: readonly string[]) {
-  const lives = clusters.map((cluster) => it.stage.fleet.runs(cluster, "house").get(`apps/${app}`)!);
+  const lives = clusters.map((cluster) => it.liveOn(app, cluster)!);
   const down = lives.filter((live) => !live.isHealthy || live.lacksWorkload === true).length;
   return { down, edited: lives.filter((live) => !live.isWhole).length };
 }
 
 /** An outage of more than twice the clusters that its last page counted has not been told. */
-function judgeSize(it: OnCall, { app, stage }: TrueHealth, down: number): string[] {
+function judgeSize(it: OnCall, { app, gitRepo, stage }: TrueHealth, down: number): string[] {
   const pages = it.posts.flatMap(({ path, body }) => (path === "/pagerduty" ? JSON.stringify(body) : []));
   const last = pages.findLast(
-    (text) => text.includes(`/${stage}/`) && text.includes(`"name":"${app}"`) && /"trigger".*(?:clusters|\(on )/.test(text),
+    (text) =>
+      text.includes(`/${gitRepo}/${stage}/`) && text.includes(`"name":"${app}"`) && /"trigger".*(?:clusters|\(on )/.test(text),
   );
   const counted = clustersCountedIn(last ?? "");
   return down > 2 * counted ? [`its growth is unheard: ${app} in ${stage} is down on ${down}, and ${counted} were told`] : [];
 }
 
-/** Plays a random bad night for two pagers and the gauge, and judges them at each rest. `sabotage` breaks a rule on purpose. */
-export async function playAlerts(seed: number, sabotage = (_it: OnCall) => {}) {
-  const dice = new Dice(seed).fork("alerts");
-  await using it = await startOnCall({ files: apps(...names, "rules"), seed, exportsApps: true }, { copied: copiedPager() });
-  for (const name of stages.prod.slice(1)) it.stage.fleet.addCluster({ name, labels: { stage: "prod" } });
-  await it.pass();
+/** Plays a random bad night for two pagers and the gauge, and judges them at each rest. */
+export async function playAlerts(seed: number, playing: Playing<OnCall> = {}) {
+  const [dice, fleet] = [new Dice(seed).fork("alerts"), drawFleet(seed, ["staging", "prod"], playing.fleet)];
+  const options = { files: apps(...names, "rules"), seed, exportsApps: true, ...estateOf(fleet, [...names, "rules"]) };
+  await using it = await startOnCall(options, { copied: copiedPager() });
   const outages = withOutages(it);
-  sabotage(it);
-  const [story, world, ranMs] = [[] as string[], { isJobBroken: false, hasTypo: false }, new Map<string, number>()];
+  playing.sabotage?.(it);
+  const [story, world, ranMs] = [[fleetText(fleet)], { isJobBroken: false, hasTypo: false }, new Map<number, number>()];
   const judge = () => {
-    const all = Object.entries(stages).flatMap(([stage, clusters]) =>
-      names.map((app) => {
-        const { down, edited } = troubleOf(it, app, clusters);
-        if (down === 0) ranMs.set(stage + app, it.now());
-        const harm = down > 0 ? "down" : edited > 0 ? "edited" : "none";
-        return { app, stage, harm, ranMs: ranMs.get(stage + app) ?? 0, down } as const;
-      }),
-    );
-    const blocked = world.isJobBroken ? Object.keys(stages) : [];
+    const all = names.flatMap(it.sharesOf).map((share, index) => {
+      const { down, edited } = troubleOf(it, share.app, share.clusters);
+      if (down === 0) ranMs.set(index, it.now());
+      const harm = down > 0 ? "down" : edited > 0 ? "edited" : "none";
+      return { ...share, harm, ranMs: ranMs.get(index) ?? 0, down } as const;
+    });
+    const blocked = world.isJobBroken ? it.sharesOf("rules") : [];
     return [
       ...judgePager(all, { alerts: it.alerts, pagesForEdits: false, blocked }),
       ...judgePager(all, { alerts: it.copiedAlerts, pagesForEdits: true, blocked }).map((text) => `copied: ${text}`),

@@ -1,6 +1,7 @@
 import { Dice } from "../../simulator/simulation/dice.ts";
 import { workload } from "../../simulator/world/fleet-tree-of-files.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
+import { drawFleet, estateOf, fleetText, type Playing } from "../random-stories/fleet.ts";
 import { disagreements } from "./agreement.ts";
 import { gather } from "./gather.ts";
 import { judgePager, type TrueHealth } from "./judge-alerts.ts";
@@ -13,7 +14,7 @@ const names = ["cart", "canary-checker", "mail", "pay", "dev-portal", "wiki"];
 const withSidecar = new Set(["cart", "mail"]);
 /** Only its fleet.yaml ever changes. The failure of the Job is told in its name, and so is not taken for that of another app. */
 const typoApp = "rules";
-const stages = { staging: "c1", prod: "c2" } as const;
+const stages = ["staging", "prod"];
 
 /** What git has. An app without an image is removed. */
 interface Repository {
@@ -44,7 +45,7 @@ function contentOf({ images, refused, stagingValues, shared }: Repository, app: 
   return images[app] && JSON.stringify([images[app], refused.has(app), shared, stage === "staging" && (stagingValues[app] ?? 0)]);
 }
 
-function changeRepository(repository: Repository, dice: Dice, tag: number): string {
+function changeRepository(repository: Repository, dice: Dice, { tag, kept }: { tag: number; kept: readonly string[] }): string {
   const app = dice.pick(names);
   const acts = {
     bump: () => void (repository.images[app] = `${dice.weighted({ acme: 5, slow: 1 })}/${app}:${tag}`),
@@ -52,8 +53,7 @@ function changeRepository(repository: Repository, dice: Dice, tag: number): stri
     refuse: () => void (repository.refused.delete(app) || repository.refused.add(app)),
     staging: () => void (repository.stagingValues[app] = tag),
     shared: () => void (repository.shared = tag),
-    // The simulated Job refuses a GitRepo without any bundle.
-    remove: () => void (app !== "cart" && (repository.images[app] = undefined)),
+    remove: () => void (!kept.includes(app) && (repository.images[app] = undefined)),
   };
   const act = dice.weighted({ bump: 6, wrongTag: 2, refuse: 2, staging: 2, shared: 1, remove: 1 });
   acts[act]();
@@ -62,13 +62,8 @@ function changeRepository(repository: Repository, dice: Dice, tag: number): stri
 
 /** Something happens on a cluster, without a commit. */
 function changeCluster(it: OnCall, dice: Dice, { images }: Repository): string {
-  const [cluster, act] = [
-    dice.pick(Object.values(stages)),
-    dice.weighted({ crash: 3, edit: 2, heal: 4, sickCluster: 1, healCluster: 2 }),
-  ];
-  const live = names.filter(
-    (app) => it.stage.fleet.runs(cluster, "house").has(`apps/${app}`) && images[app]?.startsWith("acme/"),
-  );
+  const [cluster, act] = [dice.pick(it.clusters), dice.weighted({ crash: 3, edit: 2, heal: 4, sickCluster: 1, healCluster: 2 })];
+  const live = names.filter((app) => it.liveOn(app, cluster) !== undefined && images[app]?.startsWith("acme/"));
   const chosen = act.endsWith("Cluster") || live.length === 0 ? live : [dice.pick(live)];
   for (const app of chosen) {
     if (act !== "edit") it.setHealthy(app, cluster, act.startsWith("heal"));
@@ -89,17 +84,18 @@ function following(truths: readonly AppTruth[]): (now: number) => readonly TrueH
       const { isWell, isEdited, isAsAsked } = truth.states.at(-1)!.state;
       const harm = isAsAsked && (isWell || isEdited) ? (isWell ? "none" : "edited") : "down";
       if (harm !== "down") ranMs.set(truth, now);
-      return { app: truth.app, stage: truth.stage, harm, ranMs: ranMs.get(truth) ?? 0 };
+      return { ...truth, harm, ranMs: ranMs.get(truth) ?? 0 };
     });
 }
 
 /**
  * Plays a random story of six apps in two stages, and judges it at each rest. Every second ends with a Job that fails for several
- * commits, on each Fleet in turn. `sabotage` breaks a rule on purpose. The judges need targets, so a story without them is only
+ * commits, on each Fleet in turn. The judges need targets, so a story without them is only
  * compared with its twin (test/stages/twins.ts).
  */
-export async function playApps(seed: number, sabotage = (_it: OnCall) => {}, { hasStages = true } = {}) {
-  const dice = new Dice(seed).fork("apps");
+export async function playApps(seed: number, playing: Playing<OnCall> & { readonly hasStages?: boolean } = {}) {
+  const { hasStages = true, sabotage } = playing;
+  const [dice, fleet] = [new Dice(seed).fork("apps"), drawFleet(seed, stages, playing.fleet)];
   const repository: Repository = {
     images: Object.fromEntries(names.map((it) => [it, `acme/${it}:1`])),
     refused: new Set(),
@@ -111,13 +107,13 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}, { h
   const files = { ...apps(typoApp), ...filesOf(repository) };
   const fleetVersion = seed % 4 === 0 ? "0.17" : "0.16";
   await using it = await startOnCall(
-    { files, seed, fleetVersion, status: { scope: "apps" }, hasStages, hasLabels: true },
+    { files, seed, fleetVersion, status: { scope: "apps" }, hasStages, hasLabels: true, ...estateOf(fleet, [...names, typoApp]) },
     { slack: log },
   );
   const outages = withOutages(it);
-  sabotage(it);
-  const [story, merges] = [[`order: ${order}`], [] as Merge[]];
-  const truths = Object.keys(stages).flatMap((stage) => names.map((app): AppTruth => ({ app, stage, states: [] })));
+  sabotage?.(it);
+  const [story, merges] = [[fleetText(fleet), `order: ${order}`], [] as Merge[]];
+  const truths = names.flatMap(it.sharesOf).map((share): AppTruth => ({ ...share, states: [] }));
   const contents = new Map([[it.first, structuredClone(repository)]]);
   await watch(it, { truths, contents, pauseMs: 1_000 });
   const agreement = async () => disagreements(await gather(it, eventsOf(it)));
@@ -127,7 +123,9 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}, { h
     ...judgePager(healths(it.now()), { alerts: it.alerts, pagesForEdits: false }),
     ...(await agreement()),
   ];
-  const playing = { it, dice, repository, outages, story, merges, truths, contents };
+  // The simulated Job refuses a GitRepo without any bundle.
+  const kept = fleet.division === "a GitRepo for each app" ? names : ["cart"];
+  const plot = { kept, it, dice, repository, outages, story, merges, truths, contents };
   const outcome = (findings: readonly string[]) => ({
     story,
     findings,
@@ -140,24 +138,26 @@ export async function playApps(seed: number, sabotage = (_it: OnCall) => {}, { h
     return outcome(hasStages ? await findingsOf() : []);
   };
   for (let act = 1; act <= 12; act += 1) {
-    await playAct(playing, { act, isMerge: dice.chance(0.6) });
+    await playAct(plot, { act, isMerge: dice.chance(0.6) });
     const judged = act % 4 === 0 ? await afterRest(judge) : undefined;
     if (judged?.findings.length) return judged;
   }
   if (seed % 2 === 1) return outcome([]);
   const mergesBefore = merges.length;
-  await setFleetYaml(playing, "a: [\n");
-  for (let act = 13; act <= 17; act += 1) await playAct(playing, { act, isMerge: act % 2 === 1 });
+  await setFleetYaml(plot, "a: [\n");
+  for (let act = 13; act <= 17; act += 1) await playAct(plot, { act, isMerge: act % 2 === 1 });
   // `judgeApps` knows no alert of the Job, so only the law of agreement judges the rest at which that is open.
   const blocked = await afterRest(agreement);
   if (blocked.findings.length > 0) return blocked;
   // The changes that were held up reach the clusters with the repair.
   merges.push(...merges.slice(mergesBefore).map((held) => ({ ...held, ms: it.now() })));
-  await setFleetYaml(playing, "{}\n");
+  await setFleetYaml(plot, "{}\n");
   return await afterRest(judge);
 }
 
-interface Playing {
+interface Plot {
+  /** The apps that are never removed. */
+  readonly kept: readonly string[];
   readonly it: OnCall;
   readonly dice: Dice;
   readonly repository: Repository;
@@ -169,28 +169,29 @@ interface Playing {
   readonly contents: Map<string, Repository>;
 }
 
-async function playAct(playing: Playing, { act, isMerge }: { act: number; isMerge: boolean }): Promise<void> {
-  const { it, dice, repository, merges, truths, contents } = playing;
+async function playAct(plot: Plot, { act, isMerge }: { act: number; isMerge: boolean }): Promise<void> {
+  const { it, dice, repository, merges, kept, contents } = plot;
   const before = structuredClone(repository);
-  const text = isMerge ? changeRepository(repository, dice, act + 1) : changeCluster(it, dice, repository);
-  const changed = truths.filter(({ app, stage }) => contentOf(before, app, stage) !== contentOf(repository, app, stage));
+  const text = isMerge ? changeRepository(repository, dice, { tag: act + 1, kept }) : changeCluster(it, dice, repository);
+  const places = stages.flatMap((stage) => names.map((app) => ({ app, stage })));
+  const changed = places.filter(({ app, stage }) => contentOf(before, app, stage) !== contentOf(repository, app, stage));
   if (changed.length > 0) {
     const { number, sha } = await it.merge(text, filesOf(repository), 0);
     contents.set(sha, structuredClone(repository));
     merges.push({ number, ms: it.now(), changed: changed.map(({ app, stage }) => `${app} ${stage}`) });
   } else Object.assign(repository, before);
-  await pauseWithFault(playing, changed.length > 0 ? `#${it.merges.length} ${text}` : text);
+  await pauseWithFault(plot, changed.length > 0 ? `#${it.merges.length} ${text}` : text);
 }
 
-async function setFleetYaml(playing: Playing, text: string): Promise<void> {
-  const { it, repository, merges, contents } = playing;
+async function setFleetYaml(plot: Plot, text: string): Promise<void> {
+  const { it, repository, merges, contents } = plot;
   const { number, sha } = await it.merge("Rules", { [`apps/${typoApp}/fleet.yaml`]: text }, 0);
   contents.set(sha, structuredClone(repository));
-  merges.push({ number, ms: it.now(), changed: Object.keys(stages).map((stage) => `${typoApp} ${stage}`) });
-  await pauseWithFault(playing, `#${number} fleet.yaml is ${text.trim()}`);
+  merges.push({ number, ms: it.now(), changed: stages.map((stage) => `${typoApp} ${stage}`) });
+  await pauseWithFault(plot, `#${number} fleet.yaml is ${text.trim()}`);
 }
 
-async function pauseWithFault({ it, dice, outages, story, truths, contents }: Playing, text: string): Promise<void> {
+async function pauseWithFault({ it, dice, outages, story, truths, contents }: Plot, text: string): Promise<void> {
   const pauseMs = dice.pick(pausesMs);
   const faultMs = dice.between(0, pauseMs);
   await watch(it, { truths, contents, pauseMs: faultMs });
@@ -206,11 +207,13 @@ async function watch(
   const wanted = [...contents.values()].at(-1)!;
   for (let ms = 0; ms < pauseMs; ms += 5_000) {
     await it.pass(Math.min(5_000, pauseMs - ms));
-    for (const { app, stage, states } of truths) {
-      const live = it.stage.fleet.runs(stages[stage as keyof typeof stages], "house").get(`apps/${app}`);
-      const [content, asked] = [live && contentOf(contents.get(live.sha)!, app, stage), contentOf(wanted, app, stage)];
-      const isWell = live === undefined || (live.isHealthy && live.isWhole);
-      const state = { content, isWell, isEdited: live?.isHealthy === true && !live.isWhole, isAsAsked: content === asked };
+    for (const { app, stage, clusters, states } of truths) {
+      const lives = clusters.map((cluster) => it.liveOn(app, cluster));
+      const running = new Set(lives.map((live) => live && contentOf(contents.get(live.sha)!, app, stage)));
+      const content = [...running].join(" and ") || undefined;
+      const isWell = lives.every((live) => live === undefined || (live.isHealthy && live.isWhole));
+      const isEdited = !isWell && lives.every((live) => live?.isHealthy);
+      const state = { content, isWell, isEdited, isAsAsked: content === contentOf(wanted, app, stage) };
       const last = states.at(-1);
       if (last === undefined || JSON.stringify(state) !== JSON.stringify(last.state))
         states.push({ state, fromMs: it.now(), untilMs: it.now() });

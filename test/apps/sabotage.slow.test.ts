@@ -23,7 +23,7 @@ test.each([
   ["a restart forgets the open failures", forgettingFailures, /told twice/],
   ["an event has another stage than the board", altering(/"stage":"prod"/, '"stage":"live"'), /^stage: .* has the stage "live"/],
 ])("sabotage: it is found if %s", async (_, sabotage, finding, first?: number) => {
-  await expectFound(finding, (seed) => playApps(seed, sabotage), first);
+  await expectFound(finding, (seed) => playApps(seed, { sabotage }), first);
 });
 
 function withGauge(change: (series: readonly string[]) => string[]) {
@@ -45,5 +45,5 @@ test.each([
   ["the gauge lacks a series", withGauge((series) => series.slice(1)), /^a series is missing/],
   ["the gauge keeps a series", withGauge((series) => [...series, "prod wiki down"]), /^a series is left over/],
 ])("sabotage at night: it is found if %s", async (_, sabotage, finding, first?: number) => {
-  await expectFound(finding, (seed) => playAlerts(seed, sabotage), first);
+  await expectFound(finding, (seed) => playAlerts(seed, { sabotage }), first);
 });

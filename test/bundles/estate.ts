@@ -13,6 +13,7 @@ import { gitHubTeamHost, gitHubToken } from "../pull-requests/github-team-host.t
 import { rememberRanges } from "../pull-requests/play-virtually.ts";
 import { VirtualStage } from "../pull-requests/virtual-stage.ts";
 import { type Asked, askHistory } from "../samples/ask-history.ts";
+import { startNeighbour } from "./neighbour.ts";
 
 export interface EstateGitRepo {
   readonly name: string;
@@ -35,6 +36,8 @@ export interface EstateOptions {
   readonly hasLabels?: boolean;
   /** Other names for those two targets, and further clusters with theirs. */
   readonly stages?: Readonly<Record<string, string>>;
+  /** Adds a second repository whose apps have the same names, and run on the same clusters. */
+  readonly hasNeighbour?: boolean;
   /** Adds a webhook that gets the App events as JSON. */
   readonly logsApps?: boolean;
   readonly seed?: number;
@@ -57,24 +60,20 @@ export function bundles(images: Readonly<Record<string, string>>): Files {
 }
 
 export type Estate = Awaited<ReturnType<typeof startEstate>>;
+export type Part = ReturnType<Estate["partsOf"]>[number];
 
 const usualStages = { c1: "staging", c2: "prod" };
 
 /** A repository of many bundles on a simulated GitHub, with Fleet and Signalman under a virtual clock, as the README installs it. */
 export async function startEstate(options: EstateOptions) {
-  const {
-    files,
-    gitRepos = [{ name: "house", paths: ["apps"] }],
-    seed = 1,
-    workloadAccess,
-    fleetVersion,
-    fleetTimings = recordedTimings,
-  } = options;
+  const { files, gitRepos = [{ name: "house", paths: ["apps"] }] } = options;
+  const { seed = 1, workloadAccess, fleetVersion, fleetTimings = recordedTimings } = options;
   const clock = new VirtualClock(Date.UTC(2026, 10, 23, 12));
   const world = createGitHubWorld({ now: () => clock.now() });
   world.addToken(gitHubToken, "signalman-bot");
   const face = await startGitHubApi(world, { validate: false });
-  const host = await gitHubTeamHost({ world, apiUrl: face.url }, "house", files);
+  const gitHub = { world, apiUrl: face.url };
+  const host = await gitHubTeamHost(gitHub, "house", files);
   const repository = world.repository(host.fullName);
   rememberRanges(host.git);
   const stage = new VirtualStage({ clock, host, seed, workloadAccess, fleetVersion, fleetTimings });
@@ -90,6 +89,7 @@ export async function startEstate(options: EstateOptions) {
   await host.git.createBranch("production", first);
   heads.set("production", first);
   stage.fleet.serve({ host, heads, trees, tags: new Map() });
+  const neighbour = options.hasNeighbour ? await startNeighbour(gitHub, stage.fleet, [...trees.get(first)!.keys()]) : undefined;
   await install(stage, host.url, { ...options, gitRepos });
   const merges: { number: number; sha: string; ms: number }[] = [];
   const comment = (number: number) =>
@@ -100,8 +100,10 @@ export async function startEstate(options: EstateOptions) {
   return {
     stage,
     host,
+    gitHub: world,
     first,
-    gitRepos,
+    neighbour,
+    ...layoutOf(stage, { ...options, gitRepos }),
     fleetVersion,
     /** The spec of the Notification "team". */
     spec: specOf(stage.receiverUrl, options),
@@ -109,9 +111,6 @@ export async function startEstate(options: EstateOptions) {
     trees,
     merges,
     hasStatusesByApp: options.status?.scope === "apps",
-    /** The target that has this cluster; "" if there is none. */
-    targetOf: (cluster: string) =>
-      (options.hasStages && new Map(Object.entries(options.stages ?? usualStages)).get(cluster)) || "",
     publish,
     comment,
     now: () => clock.now(),
@@ -140,7 +139,46 @@ export async function startEstate(options: EstateOptions) {
   };
 }
 
-async function install(stage: VirtualStage, repo: string, options: EstateOptions & Required<Pick<EstateOptions, "gitRepos">>) {
+type WithGitRepos = EstateOptions & Required<Pick<EstateOptions, "gitRepos">>;
+
+/** Says where the apps below `apps` are, however the repository is divided. */
+function layoutOf({ fleet }: VirtualStage, { gitRepos, hasStages, stages = usualStages }: WithGitRepos) {
+  const clusters = Object.keys({ ...usualStages, ...stages });
+  const targetOf = (cluster: string) => (hasStages && stages[cluster]) || "";
+  const placeOf = (app: string, cluster: string) => {
+    const path = `apps/${app}`;
+    const isAbove = (folder: string) => `${path}/`.startsWith(`${folder}/`);
+    const own = gitRepos.find((it) => (it.cluster ?? cluster) === cluster && (it.paths?.some(isAbove) ?? true));
+    return { gitRepo: own?.name ?? "house", path, cluster };
+  };
+  return {
+    gitRepos,
+    clusters,
+    /** The target that has this cluster; "" if there is none. */
+    targetOf,
+    placeOf,
+    /** For each GitRepo: which of these apps it has, its clusters, and the context of its statuses without targets. */
+    partsOf: (apps: readonly string[]) =>
+      gitRepos.map(({ name, cluster }) => ({
+        gitRepo: name,
+        context: `fleet/fleet-default/${name}`,
+        apps: apps.filter((it) => placeOf(it, cluster ?? "c1").gitRepo === name),
+        clusters: cluster === undefined ? clusters : [cluster],
+      })),
+    /** What a cluster really runs of an app. */
+    liveOn: (app: string, cluster: string) => fleet.runs(cluster, placeOf(app, cluster).gitRepo).get(`apps/${app}`),
+    /** An app's clusters, divided by GitRepo and target. Each share has messages and an alert of its own. */
+    sharesOf: (app: string) =>
+      [...Map.groupBy(clusters, (it) => `${placeOf(app, it).gitRepo} ${targetOf(it)}`).values()].map((own) => ({
+        app,
+        gitRepo: placeOf(app, own[0]!).gitRepo,
+        stage: targetOf(own[0]!),
+        clusters: own,
+      })),
+  };
+}
+
+async function install(stage: VirtualStage, repo: string, options: WithGitRepos) {
   const { gitRepos, stages = usualStages, isSilent = false } = options;
   const key = options.hasStages === true || options.hasLabels === true ? "stage" : "ring";
   const hasLocal = gitRepos.some((it) => it.namespace !== undefined);

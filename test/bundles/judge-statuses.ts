@@ -5,6 +5,7 @@ import { type Case, type Rested, caseOf } from "./judge.ts";
 export interface WrittenStatus {
   readonly ms: number;
   readonly sha: string;
+  readonly context: string;
   readonly state: string;
   readonly description: string;
 }

@@ -28,12 +28,14 @@ export interface Merge {
   readonly after: Values;
 }
 
-/** The moment at which everything has come to rest. */
+/** One GitRepo at the moment at which everything has come to rest. */
 export interface Rested {
   readonly merges: readonly Merge[];
   readonly runs: readonly Run[];
   /** The apps that somebody has changed by hand at some time. */
   readonly modified: ReadonlySet<string>;
+  /** The apps of the repository's other GitRepos, which a first line may name too. */
+  readonly appsElsewhere?: readonly string[];
   readonly readsPods: boolean;
   /** The successes on its head, and on its commit on the branch. */
   readonly successesOf: (number: number) => readonly string[];
@@ -59,9 +61,8 @@ const isBroken = (app: string, values: Values) => [...values].some(([key, it]) =
 export function judgeBundles(rested: Rested): readonly string[] {
   const ofMerges = rested.merges.flatMap((merge) => {
     const it = caseOf(merge, rested);
-    return [...overclaimed(it), ...miscalled(it), ...misnamed(it), ...denied(it)].map(
-      (text) => `#${merge.number} "${it.row}": ${text}`,
-    );
+    const checks = it.keys.length === 0 ? [intruding, miscalled] : [overclaimed, miscalled, misnamed, denied];
+    return checks.flatMap((check) => [...check(it)]).map((text) => `#${merge.number} "${it.row}": ${text}`);
   });
   return [...ofMerges, ...misshown(rested)];
 }
@@ -101,6 +102,10 @@ export function caseOf(merge: Merge, rested: Rested) {
 
 export type Case = ReturnType<typeof caseOf>;
 
+function* intruding({ row }: Case): Iterable<string> {
+  if (row !== "") yield "it hears of a GitRepo that it did not touch";
+}
+
 function* overclaimed(it: Case): Iterable<string> {
   const { row, hasRun, lost, isWell } = it;
   const claimsRun = row.startsWith("✅");
@@ -117,11 +122,12 @@ function* overclaimed(it: Case): Iterable<string> {
 }
 
 /** A first line that says "deployed" names only the pull request's own apps, in versions that have run well since its merge. */
-function* miscalled({ verdictOf, number, apps, runs, ms }: Case): Iterable<string> {
+function* miscalled({ verdictOf, number, apps, appsElsewhere, runs, ms }: Case): Iterable<string> {
   const [, own, instead] =
     /^✅ (.*?) (?:is|are|was|were) deployed to|^↪️ .*; (\w+ .*?) (?:is|are) deployed$/.exec(verdictOf(number)) ?? [];
   const subjects = own ?? instead;
   for (const [app = "", ...words] of subjects?.split(/, | and /).map((it) => it.split(" ")) ?? []) {
+    if (appsElsewhere?.includes(app)) continue;
     // The version of a sidecar is the last word too: "cart (redis 7.2 → 7.4)".
     const version = words.at(-1)?.replace(/\)$/, "");
     const isItsImage = ([key, value]: [string, unknown]) => appOf(key) === app && String(value).endsWith(`:${version}`);

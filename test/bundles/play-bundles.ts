@@ -5,10 +5,11 @@ import { disagreements } from "../apps/agreement.ts";
 import { gather } from "../apps/gather.ts";
 import { stringify } from "yaml";
 import { Dice } from "../../simulator/simulation/dice.ts";
-import { columnsOf } from "../samples/ask-history.ts";
-import { type Estate, startEstate } from "./estate.ts";
+import { drawFleet, type DrawnFleet, estateOf, fleetText } from "../random-stories/fleet.ts";
+import { askHistory, columnsOf } from "../samples/ask-history.ts";
+import { type Estate, type Part, startEstate } from "./estate.ts";
 import { judgeBundles, type Merge, type Run, type Values, valuesOf } from "./judge.ts";
-import { verdictOf } from "../../simulator/world/comment-table.ts";
+import { statesOf, verdictOf } from "../../simulator/world/comment-table.ts";
 
 /** "canary" is also the name of a stage. */
 const apps = ["cart", "canary-checker", "wiki"];
@@ -50,6 +51,7 @@ function drawChange(dice: Dice, settings: Settings, undoings: readonly Settings[
 }
 
 interface Playing {
+  readonly fleet?: Partial<DrawnFleet>;
   /** Gives the statuses `scope: apps`, and lets some requests to the git host fail. By default, half of the seeds do that. */
   readonly byApp?: boolean;
   /** Changes a status on its way to the host. */
@@ -64,7 +66,7 @@ function watchStatuses({ stage, now }: Estate, dice: Dice, sabotage: Playing["sa
     if (sha === undefined || body === "") return await pass();
     const fault = dice.weighted({ none: 14, refused: 1, lost: 1 });
     if (fault === "refused") return new Response("", { status: 502 });
-    const status = { ms: now(), sha, ...(JSON.parse(body) as Pick<WrittenStatus, "state" | "description">) };
+    const status = { ms: now(), sha, ...(JSON.parse(body) as Pick<WrittenStatus, "context" | "state" | "description">) };
     written.push(sabotage?.(status, written) ?? status);
     const answer = await pass();
     if (fault === "lost") throw new TypeError("fetch failed");
@@ -73,23 +75,25 @@ function watchStatuses({ stage, now }: Estate, dice: Dice, sabotage: Playing["sa
   return written;
 }
 
-/** Plays a random story of one GitRepo with three bundles, and judges it at each rest. With an even seed, Pods are read. Returns the story and its first findings. */
+/** Plays a random story of three bundles, and judges each GitRepo at each rest. With an even seed, Pods are read. Returns the story and its first findings. */
 export async function playBundles(
   seed: number,
-  { byApp = seed % 4 > 1, sabotage }: Playing = {},
+  { byApp = seed % 4 > 1, sabotage, fleet: given }: Playing = {},
 ): Promise<{ story: readonly string[]; findings: readonly string[] }> {
-  const dice = new Dice(seed).fork("bundles");
+  // No label names a stage here, so the texts name clusters.
+  const [dice, fleet] = [new Dice(seed).fork("bundles"), drawFleet(seed, ["east", "west"], given)];
   const settings: Settings = {};
   const readsPods = seed % 2 === 0;
   await using estate = await startEstate({
     files: filesOf(settings),
+    ...estateOf(fleet, apps),
     seed,
     logsApps: true,
     workloadAccess: readsPods ? everyCluster : undefined,
     status: byApp ? { scope: "apps" } : {},
   });
-  const [story, undoings, merges, runs] = [[] as string[], [] as Settings[], [] as Merge[], [] as Run[]];
-  const modified = new Set<string>();
+  const [story, undoings, merges] = [[fleetText(fleet)], [] as Settings[], [] as Merge[]];
+  const parts = estate.partsOf(apps).map((it): Followed => ({ ...it, runs: [], modified: new Set() }));
   const written = byApp ? watchStatuses(estate, dice.fork("faults"), sabotage) : undefined;
   const commits = new Map<number, readonly string[]>();
   const trees = new Map([[estate.first, valuesOf(await estate.host.git.files(estate.first))]]);
@@ -111,52 +115,78 @@ export async function playBundles(
         .map((it) => it.join("="))
         .join(", ")}; ${pauseMs / 1_000} s${then}`,
     );
-    await watch(estate, { trees, runs, pauseMs });
-    const rested = pauseMs === restMs && { merges, runs, modified, readsPods, ...(await saidIn(estate, commits)) };
-    const marked = written && { written, commitsOf: (it: number) => commits.get(it)! };
-    const findings = rested ? [...judgeBundles(rested), ...(marked ? judgeStatuses(rested, marked) : [])] : [];
-    if (rested) findings.push(...disagreements(await gather(estate)));
+    await watch(estate, { trees, parts, pauseMs });
+    const findings = pauseMs === restMs ? await judge(estate, { parts, merges, commits, readsPods, written }) : [];
     if (findings.length > 0) return { story, findings };
     if (then === "; restart") await estate.stage.restart(0);
     if (then !== "; wiki is modified") continue;
-    modified.add("wiki");
-    estate.stage.fleet.setWhole({ gitRepo: "house", path: "apps/wiki", cluster: "c1" }, false);
+    const place = estate.placeOf("wiki", "c1");
+    parts.find((it) => it.gitRepo === place.gitRepo)!.modified.add("wiki");
+    estate.stage.fleet.setWhole(place, false);
   }
   return { story, findings: [] };
 }
 
-/** Lets time pass, and notes each second what both clusters run. */
+type Followed = Part & { readonly runs: Run[]; readonly modified: Set<string> };
+
+interface Played {
+  readonly parts: readonly Followed[];
+  readonly merges: readonly Merge[];
+  /** By pull request: its commit on the branch, and its head. */
+  readonly commits: ReadonlyMap<number, readonly string[]>;
+  readonly readsPods: boolean;
+  readonly written: readonly WrittenStatus[] | undefined;
+}
+
+/** Judges each GitRepo as if the repository had only its apps. Then the law of agreement reads them all together. */
+async function judge(estate: Estate, { parts, merges, commits, readsPods, written }: Played): Promise<readonly string[]> {
+  const ofParts = parts.map(async (part) => {
+    const own = (values: Values) => new Map([...values].filter(([key]) => part.apps.includes(key.split("/")[0]!)));
+    const rested = {
+      ...part,
+      merges: merges.map((it) => ({ ...it, before: own(it.before), after: own(it.after) })),
+      appsElsewhere: apps.filter((it) => !part.apps.includes(it)),
+      readsPods,
+      ...(await saidIn(estate, part, commits)),
+    };
+    const commitsOf = (number: number) => commits.get(number)!;
+    const ofStatuses =
+      written && judgeStatuses(rested, { written: written.filter((it) => it.context === part.context), commitsOf });
+    return [...judgeBundles(rested), ...(ofStatuses ?? [])].map((it) => `${it} (${part.gitRepo})`);
+  });
+  return [...(await Promise.all(ofParts)).flat(), ...disagreements(await gather(estate))];
+}
+
+/** Lets time pass, and notes each second what all clusters of a GitRepo run. */
 async function watch(
-  { stage, now }: Estate,
-  { trees, runs, pauseMs }: { trees: Map<string, Values>; runs: Run[]; pauseMs: number },
+  { stage, now, liveOn }: Estate,
+  { trees, parts, pauseMs }: { trees: Map<string, Values>; parts: readonly Followed[]; pauseMs: number },
 ) {
+  const watched = parts.flatMap((part) => part.apps.map((app) => ({ ...part, app })));
   for (let ms = 0; ms < pauseMs; ms += 1_000) {
     await stage.pass(1_000);
-    for (const app of apps) {
-      const [one, other] = ["c1", "c2"].map((it) => stage.fleet.runs(it, "house").get(`apps/${app}`)!);
-      if (one!.manifest !== other!.manifest) continue;
-      const run = {
-        app,
-        values: trees.get(one!.sha)!,
-        isHealthy: one!.isHealthy && other!.isHealthy,
-        fromMs: now(),
-        untilMs: now(),
-      };
+    for (const { app, clusters, runs } of watched) {
+      const lives = clusters.map((it) => liveOn(app, it)!);
+      if (new Set(lives.map((it) => it.manifest)).size > 1) continue;
+      const [values, isHealthy] = [trees.get(lives[0]!.sha)!, lives.every((it) => it.isHealthy)];
       const last = runs.findLast((it) => it.app === app);
-      if (last?.values === run.values && last.isHealthy === run.isHealthy) last.untilMs = now();
-      else runs.push(run);
+      if (last?.values === values && last.isHealthy === isHealthy) last.untilMs = now();
+      else runs.push({ app, values, isHealthy, fromMs: now(), untilMs: now() });
     }
   }
 }
 
-async function saidIn({ rows, comment, status, stateOn }: Estate, commits: ReadonlyMap<number, readonly string[]>) {
-  const states = new Map<number, readonly string[]>();
-  for (const [number, shas] of commits) states.set(number, await Promise.all(shas.map(stateOn)));
+async function saidIn({ comment, host, stage }: Estate, { gitRepo, context }: Part, commits: Played["commits"]) {
+  const successOn = async (sha: string) =>
+    [(await host.statuses(sha)).get(context)].flatMap((it) => (it?.state === "success" ? it.description : []));
+  const successes = new Map<number, readonly string[]>();
+  for (const [number, shas] of commits) successes.set(number, (await Promise.all(shas.map(successOn))).flat());
+  const histories = stage.histories.all.filter((it) => it.gitRepo === gitRepo);
   return {
-    successesOf: (number: number) => states.get(number)!.filter((it) => it.startsWith("success")),
+    successesOf: (number: number) => successes.get(number)!,
     verdictOf: (number: number) => verdictOf(comment(number)),
-    rowOf: (number: number) => rows(number).join(),
-    placesOf: (pullRequest: number) => columnsOf(status({ pullRequest }), "APP", "STATE"),
-    apps: columnsOf(status(), "APP", "VERSION", "STATE", "TITLE"),
+    rowOf: (number: number) => statesOf(comment(number), gitRepo).join(),
+    placesOf: (pullRequest: number) => columnsOf(askHistory("status", histories, { pullRequest }), "APP", "STATE"),
+    apps: columnsOf(askHistory("status", histories), "APP", "VERSION", "STATE", "TITLE"),
   };
 }

@@ -1,6 +1,6 @@
 // The judge of the random stories. It reads only what people were told, and what the simulated clusters run.
 
-/** What is true at a rest, by the simulator. */
+/** What is true of one GitRepo at a rest, by the simulator. */
 export interface Truth {
   /** The apps whose Bundle was deleted by hand, that no Job has written since, and that some cluster has lacked all the time. */
   readonly deleted: readonly string[];
@@ -9,8 +9,15 @@ export interface Truth {
   /** True if the last Job has failed for the chart of cache. */
   readonly isBlocked: boolean;
   readonly hasClusters: boolean;
-  /** `runs`: each cluster that is targeted runs the version of this pull request. `hasRun`: some cluster has run it, or a later one. */
-  readonly changes: readonly { readonly app: string; readonly runs: boolean; readonly hasRun: boolean }[];
+  readonly changes: readonly {
+    readonly app: string;
+    /** The app lies in this GitRepo's paths. */
+    readonly isHere: boolean;
+    /** Each cluster that is targeted runs the version of this pull request. */
+    readonly runs: boolean;
+    /** Some cluster has run that version, or a later one. */
+    readonly hasRun: boolean;
+  }[];
 }
 
 /** What people have been told. */
@@ -18,8 +25,8 @@ export interface Told {
   /** The chat's messages since the last rest, as JSON. */
   readonly chat: readonly string[];
   readonly openAlerts: readonly string[];
-  /** For each pull request: all its comments, and the status of its merge commit. */
-  readonly changes: readonly { readonly comment: string; readonly status: string }[];
+  /** For each pull request: all its comments, and this GitRepo's row and status. */
+  readonly changes: readonly { readonly comment: string; readonly row: string; readonly status: string }[];
   /** The type of the last event about the whole GitRepo. */
   readonly lastEvent: string;
   readonly statusText: string;
@@ -43,9 +50,10 @@ function judgeBlame({ chat, changes }: Told): readonly string[] {
 }
 
 function judgeChanges(truth: Truth, told: Told): readonly string[] {
-  return truth.changes.flatMap(({ app, runs, hasRun }, index) => {
-    const { status } = told.changes[index]!;
+  return truth.changes.flatMap(({ app, isHere, runs, hasRun }, index) => {
+    const { row, status } = told.changes[index]!;
     const [isGreen, about] = [status.startsWith("success"), `#${index + 1} of ${app} has "${status}"`];
+    if (!isHere) return row + status === "" ? [] : `a change hears of another GitRepo: ${about} and "${row}"`;
     if (isGreen && (!hasRun || /removal|0\/0/.test(status))) return `a success for what never ran: ${about}`;
     return runs && !isGreen ? `a change that runs is not green: ${about}` : [];
   });

@@ -1,11 +1,12 @@
 import { Dice } from "../../simulator/simulation/dice.ts";
+import { statesOf } from "../../simulator/world/comment-table.ts";
 import { recordedTimings } from "../../simulator/world/fleet-timings.ts";
 import { pausesMs, restMs, withOutages } from "../apps/faults.ts";
+import type { Part } from "../bundles/estate.ts";
+import { drawFleet, type DrawnFleet, estateOf, fleetText, type Playing } from "../random-stories/fleet.ts";
 import { judgeMishaps, type Told, type Truth } from "./judge-mishaps.ts";
 import { release, type Shop, startShop } from "./world.ts";
 
-const stages = { c1: "dev", c2: "prod", c3: "prod" };
-const clusters = Object.keys(stages) as readonly (keyof typeof stages)[];
 const names = ["cart", "pay"];
 /** Fleet has polled, and its Job has ended. Signalman can tell a deletion by hand only from then on. */
 const jobMs = 60_000;
@@ -21,18 +22,19 @@ class Plot {
   readonly changed = ["pay"];
   readonly #it: Shop;
   readonly #dice: Dice;
+  readonly #fleet: DrawnFleet;
 
-  constructor(it: Shop, dice: Dice) {
-    [this.#it, this.#dice] = [it, dice];
+  constructor(it: Shop, dice: Dice, fleet: DrawnFleet) {
+    [this.#it, this.#dice, this.#fleet] = [it, dice, fleet];
   }
 
   get targeted(): readonly string[] {
-    return clusters.filter((it) => !this.unlabelled.has(it));
+    return this.#it.clusters.filter((it) => !this.unlabelled.has(it));
   }
 
   async act(act = this.#dice.weighted({ merge: 4, server: 2, sync: 3, delete: 2, label: 3 })): Promise<string> {
     const [it, app] = [this.#it, this.#dice.pick(names)];
-    if (act === "label") return this.#relabel(this.#dice.pick(clusters));
+    if (act === "label") return this.#relabel(this.#dice.pick(it.clusters));
     if (act === "server") {
       this.isServerDown = !this.isServerDown;
       it.setChartFault(this.isServerDown ? "serverDown" : null);
@@ -47,52 +49,88 @@ class Plot {
     else await it.merge(`Raise ${app}`, release(app, this.changed.push(app) + 1), 0);
     await it.pass(jobMs);
     this.isBlocked = this.isServerDown;
-    if (!this.isBlocked || it.fleetVersion === "0.17") this.deleted.clear();
+    const blocksOnlyCache = it.fleetVersion === "0.17" || this.#fleet.division === "a GitRepo for each app";
+    if (!this.isBlocked || blocksOnlyCache) this.deleted.clear();
     return act === "sync" ? "a forced sync" : `#${this.changed.length} raises ${app}`;
   }
 
-  #relabel(cluster: keyof typeof stages): string {
+  #relabel(cluster: string): string {
     const isBack = this.unlabelled.delete(cluster);
     if (!isBack) this.unlabelled.add(cluster);
     for (const it of this.deleted.values()) it.delete(cluster);
-    this.#it.fleet.setClusterLabels(cluster, isBack ? { stage: stages[cluster] } : {});
+    this.#it.fleet.setClusterLabels(cluster, isBack ? { stage: this.#fleet.stages[cluster]! } : {});
     return `${cluster} ${isBack ? "gets" : "loses"} its label`;
   }
 }
 
 /** The tag that each cluster runs of each app. #1 sets the tag 2. */
 function liveTags(it: Shop) {
-  return clusters.flatMap((cluster) =>
+  return it.clusters.flatMap((cluster) =>
     names.flatMap((app) => {
-      const manifest = it.fleet.runs(cluster, "house").get(`apps/${app}`)?.manifest;
+      const manifest = it.liveOn(app, cluster)?.manifest;
       return manifest === undefined ? [] : { cluster, app, tag: Number(new RegExp(`${app}:(\\d+)`).exec(manifest)![1]) };
     }),
   );
 }
 
-async function toldIn(it: Shop): Promise<Told> {
-  const changes = it.merges.map(async ({ number, sha }) => ({ comment: it.comment(number), status: await it.stateOn(sha) }));
+/** What the clusters run now, ran at the last rest, and have run after any act. */
+type Tags = Readonly<Record<"live" | "before" | "ever", ReturnType<typeof liveTags>>>;
+
+function truthOf({ apps, clusters }: Part, plot: Plot, { live, before, ever }: Tags): Truth {
+  const targeted = clusters.filter((it) => !plot.unlabelled.has(it));
+  const isHere = (it: Tags["live"][number]) => apps.includes(it.app) && clusters.includes(it.cluster);
+  const runsEverywhere = (app: string, tag: number) =>
+    targeted.length > 0 && targeted.every((one) => live.some((it) => it.cluster === one && it.app === app && it.tag === tag));
   return {
-    chat: it.newPosts("/slack").map((post) => JSON.stringify(post)),
-    openAlerts: it.openAlerts(),
-    changes: await Promise.all(changes),
-    lastEvent: String(it.posts.findLast(({ path }) => path === "/log")?.body["type"]),
-    statusText: it.sweptStatus().text(),
+    deleted: apps.filter((app) => clusters.some((it) => plot.deleted.get(app)?.has(it))),
+    uninstalled: before.filter((it) => isHere(it) && plot.unlabelled.has(it.cluster) && !plot.deleted.has(it.app)),
+    isBlocked: plot.isBlocked && apps.includes("cache"),
+    hasClusters: targeted.length > 0,
+    changes: plot.changed.map((app, index) => ({
+      app,
+      isHere: apps.includes(app),
+      runs: runsEverywhere(app, index + 2),
+      hasRun: ever.some((it) => isHere(it) && it.app === app && it.tag >= index + 2),
+    })),
   };
 }
 
-/** Plays sound changes among troubles that no commit causes. `sabotage` breaks a rule on purpose. */
-export async function playMishaps(seed: number, sabotage = (_it: Shop) => {}) {
-  const dice = new Dice(seed).fork("mishaps");
+async function toldOf({ gitRepo, context }: Part, it: Shop): Promise<Omit<Told, "chat">> {
+  const changes = it.merges.map(async ({ number, sha }) => {
+    const [comment, status] = [it.comment(number), (await it.host.statuses(sha)).get(context)];
+    return { comment, row: statesOf(comment, gitRepo).join(), status: status ? `${status.state}: ${status.description}` : "" };
+  });
+  const keys = it.alerts.flatMap(({ key, isOpen }) => (isOpen && key.startsWith(`${context}/`) ? key : []));
+  const last = it.posts.findLast(({ path, body }) => path === "/log" && String(body["stream"]).includes(`/${gitRepo}:`));
+  return {
+    openAlerts: keys.map((key) => key.replace(`${context}/`, "").replace(`${gitRepo}-apps-`, "")),
+    changes: await Promise.all(changes),
+    lastEvent: String(last?.body["type"]),
+    statusText: it.sweptStatus(gitRepo).text(),
+  };
+}
+
+async function judge(it: Shop, plot: Plot, tags: Tags): Promise<readonly string[]> {
+  const chat = it.newPosts("/slack").map((post) => JSON.stringify(post));
+  const ofParts = it
+    .partsOf(["cache", ...names])
+    .map(async (part) => judgeMishaps(truthOf(part, plot, tags), { ...(await toldOf(part, it)), chat }));
+  return [...new Set((await Promise.all(ofParts)).flat())];
+}
+
+/** Plays sound changes among troubles that no commit causes, and judges each GitRepo at each rest. */
+export async function playMishaps(seed: number, playing: Playing<Shop> = {}) {
+  const [dice, fleet] = [new Dice(seed).fork("mishaps"), drawFleet(seed, ["dev", "prod"], playing.fleet)];
   const fleetVersion = dice.pick(["0.16", "0.16", "0.17"] as const);
-  await using it = await startShop({ stages, seed, fleetVersion, fleetTimings: { ...recordedTimings, lostSyncs: 0.5 } });
+  const fleetTimings = { ...recordedTimings, lostSyncs: 0.5 };
+  await using it = await startShop({ ...estateOf(fleet, ["cache", ...names]), seed, fleetVersion, fleetTimings });
   await it.stage.notify("log", { destinations: [{ name: "log", webhook: { url: "https://receiver.example.com/log" } }] });
-  const [plot, outages, story] = [new Plot(it, dice), withOutages(it), [`Fleet ${fleetVersion}`]];
+  const [plot, outages, story] = [new Plot(it, dice, fleet), withOutages(it), [fleetText(fleet), `Fleet ${fleetVersion}`]];
   // The log begins with the next commit.
   story.push(await plot.act("merge"));
-  sabotage(it);
+  playing.sabotage?.(it);
   let before = liveTags(it);
-  const highest = new Map(before.map(({ app, tag }) => [app, tag]));
+  const ever = [...before];
   for (let act = 1; act <= 14; act += 1) {
     const [text, pauseMs, fault] = [
       await plot.act(),
@@ -105,23 +143,9 @@ export async function playMishaps(seed: number, sabotage = (_it: Shop) => {}) {
     story.push(`${text}; ${pauseMs} ms; ${fault}`);
     if (act % 2 === 0) await it.pass(restMs);
     const live = liveTags(it);
-    for (const { app, tag } of live) highest.set(app, Math.max(highest.get(app) ?? 0, tag));
+    ever.push(...live);
     if (act % 2 === 1) continue;
-    const { targeted } = plot;
-    const runsEverywhere = (app: string, tag: number) =>
-      targeted.length > 0 && targeted.every((one) => live.some((it) => it.cluster === one && it.app === app && it.tag === tag));
-    const truth: Truth = {
-      deleted: [...plot.deleted].flatMap(([app, lacking]) => (lacking.size > 0 ? app : [])),
-      uninstalled: before.filter(({ app, cluster }) => plot.unlabelled.has(cluster) && !plot.deleted.has(app)),
-      isBlocked: plot.isBlocked,
-      hasClusters: targeted.length > 0,
-      changes: plot.changed.map((app, index) => ({
-        app,
-        runs: runsEverywhere(app, index + 2),
-        hasRun: (highest.get(app) ?? 0) >= index + 2,
-      })),
-    };
-    const findings = judgeMishaps(truth, await toldIn(it));
+    const findings = await judge(it, plot, { live, before, ever });
     story.push("rest");
     if (findings.length > 0) return { story, findings };
     before = live;

@@ -39,5 +39,5 @@ test.each([
   ["a deleted Bundle is taken as wanted", overlooking("bundles"), /^a deleted app is green/],
   ["a lost label goes unnoticed", overlooking("deployments"), /^a loss is unheard/],
 ])("sabotage: it is found if %s", async (_, sabotage, finding, first?: number) => {
-  await expectFound(finding, (seed) => playMishaps(seed, sabotage), first);
+  await expectFound(finding, (seed) => playMishaps(seed, { sabotage }), first);
 });

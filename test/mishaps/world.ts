@@ -19,7 +19,10 @@ export type Shop = Awaited<ReturnType<typeof startShop>>;
 export async function startShop(options: Partial<WorldOptions> = {}) {
   const it = await startWorld({ files: apps("cache", "cart", "pay"), stages: { c1: "dev", c2: "prod" }, ...options });
   const { fleet } = it.stage;
-  fleet.changeGitRepo("house", selecting("dev", "prod"));
+  for (const { name, cluster } of it.gitRepos) {
+    const targets = selecting("dev", "prod").targets.map((target) => ({ ...target, ...(cluster && { clusterName: cluster }) }));
+    fleet.changeGitRepo(name, { targets });
+  }
   await it.pass(deploysMs);
   await it.merge("Pay", release("pay"), deploysMs);
   it.chat();
@@ -27,18 +30,20 @@ export async function startShop(options: Partial<WorldOptions> = {}) {
     ...it,
     fleet,
     /** Like `status`, once Signalman has marked the histories that it no longer keeps. */
-    sweptStatus() {
+    sweptStatus(gitRepo?: string) {
       const kept = keptAddresses(it.stage.state);
       const last = { writer: "", sequence: 0, createdMs: 0 };
-      const histories = it.stage.histories.all.map((history) => {
+      const asked = it.stage.histories.all.filter((history) => gitRepo === undefined || history.gitRepo === gitRepo);
+      const histories = asked.map((history) => {
         const isKept = history.deletedMs !== undefined || kept.has(`${history.namespace}/${historyName(history)}`);
         return shownHistory({ history, last, unkeptMs: isKept ? undefined : it.now() });
       });
       return askHistory("status", histories);
     },
     setChartFault: (fault: "serverDown" | "versionGone" | null) => fleet.mishaps.setChartFault("apps/cache", fault),
-    deleteBundle: (app: string) => fleet.mishaps.deleteBundle({ gitRepo: "house", path: `apps/${app}` }),
-    forceSync: () => fleet.forceSync("house"),
+    deleteBundle: (app: string) =>
+      it.gitRepos.forEach(({ name }) => fleet.mishaps.deleteBundle({ gitRepo: name, path: `apps/${app}` })),
+    forceSync: () => it.gitRepos.forEach(({ name }) => fleet.forceSync(name)),
   };
 }
 

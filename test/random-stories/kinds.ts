@@ -4,6 +4,8 @@ import { playBundles } from "../bundles/play-bundles.ts";
 import { playMishaps } from "../mishaps/play-mishaps.ts";
 import { playPromotions } from "../stages/play-promotions.ts";
 import { differences } from "../stages/twins.ts";
+import { undividedAndAlone } from "./fleet.ts";
+import { fleetDifferences } from "./fleet-twins.ts";
 
 export interface Judged {
   /** One line for each act. */
@@ -11,19 +13,25 @@ export interface Judged {
   readonly findings: readonly string[];
 }
 
-/** A twin doubles the time, so only each third story has one. */
+/** A twin doubles the time, so only each fifth story has one. */
 async function playAppsAndTwin(seed: number): Promise<Judged> {
   const withTargets = await playApps(seed);
-  if (withTargets.findings.length > 0 || seed % 3 !== 0) return withTargets;
-  return { ...withTargets, findings: differences(withTargets, await playApps(seed, undefined, { hasStages: false })) };
+  if (withTargets.findings.length > 0 || seed % 5 !== 3) return withTargets;
+  return { ...withTargets, findings: differences(withTargets, await playApps(seed, { hasStages: false })) };
 }
 
+/** Most twins have the plainest fleet. The others have the same fleet, and targets. */
 async function playPromotionsAndTwin(seed: number): Promise<Judged> {
-  const [withTargets, withLabels] = [await playPromotions(seed, { hasStages: true }), await playPromotions(seed)];
-  return { ...withLabels, findings: [...withLabels.findings, ...differences(withTargets, withLabels)] };
+  const drawn = await playPromotions(seed);
+  const isPlain = drawn.division === undividedAndAlone.division && !drawn.hasNeighbour;
+  const found =
+    isPlain || seed % 4 === 0
+      ? differences(await playPromotions(seed, { hasStages: true }), drawn)
+      : fleetDifferences(drawn, await playPromotions(seed, { fleet: undividedAndAlone }));
+  return { ...drawn, findings: [...drawn.findings, ...found] };
 }
 
-/** The random stories of one GitRepo with several apps, by their names in `npm run judge -- --kind`. */
+/** The random stories of a repository with several apps, by their names in `npm run judge -- --kind`. */
 export const kinds = {
   alerts: playAlerts,
   apps: playAppsAndTwin,

@@ -4,6 +4,7 @@ import { withOutages } from "../apps/faults.ts";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
 import { release, type Shop, startShop } from "../mishaps/world.ts";
+import { undividedAndAlone } from "./fleet.ts";
 import { knownStoryFaultOf, knownStoryFaults } from "./known-faults.ts";
 import { playApps } from "../apps/play-apps.ts";
 
@@ -26,7 +27,7 @@ async function block(it: Shop): Promise<void> {
   await it.merge("Cart", release("cart"), deploysMs);
 }
 
-const noCluster = ["c1", "c2", "c3"].map((it) => `${it} loses its label;`);
+const noCluster = ["one GitRepo; dev is c1; prod is c2, c3", ...["c1", "c2", "c3"].map((it) => `${it} loses its label;`)];
 const blocked = ["the chart's server is down;", "#3 raises cart;"];
 
 const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
@@ -56,7 +57,8 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
   },
   "deployed-with-the-next-change": {
     // No shorter story is known: the next commit must come after Fleet has applied this one, and before a poll confirms it.
-    play: async () => (await playApps(7_100_094)).findings,
+    play: async () =>
+      (await playApps(7_100_094, { fleet: { ...undividedAndAlone, stages: { c1: "staging", c2: "prod" } } })).findings,
     wrong: /This pull request is deployed to staging and prod/,
     finding: 'change: house in prod: the comment of #3 says "✅ This pull request is deployed to staging and prod"',
     acts: ["#3 staging wiki; 12205 ms; hostMs; 25000 ms"],
@@ -100,7 +102,7 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     },
     wrong: /success: No changes/,
     finding: 'a success for what never ran: #3 of pay has "success: No changes"',
-    acts: ["the Bundle of pay is deleted;", ...noCluster],
+    acts: [...noCluster, "the Bundle of pay is deleted;"],
   },
   "credited-with-other-apps": {
     async play() {

@@ -8,9 +8,10 @@ interface KnownFault {
   readonly appliesTo: (story: string, groups: readonly string[]) => boolean;
 }
 
-/** True if the GitRepo has had no cluster at some time. */
+/** True if some GitRepo has had no cluster at some time. A story's first line has its fleet. */
 function hadNoCluster(story: string): boolean {
-  let left = 3;
+  const [fleet = ""] = story.split("\n");
+  let left = fleet.includes("for each cluster") ? 1 : (fleet.match(/(?<= )c\d/g)?.length ?? Infinity);
   return [...story.matchAll(/ (loses|gets) its label/g)].some(([, verb]) => (left += verb === "gets" ? 1 : -1) === 0);
 }
 
@@ -33,12 +34,12 @@ export const knownStoryFaults = {
   },
   "held-up-by-another-broken-change": {
     kind: "apps",
-    finding: /^cause: house-apps-([\w-]+) .* "Held up by #(\d+), which failed in the same rollout", but the app is refused$/,
+    finding: /^cause: [\w-]+-apps-([\w-]+) .* "Held up by #(\d+), which failed in the same rollout", but the app is refused$/,
     appliesTo: (story, [app, number]) => new RegExp(`#${number} wrongTag ${app};(?:(?!\\nrest)[^])* refuse ${app};`).test(story),
   },
   "deployed-with-the-next-change": {
     kind: "apps",
-    finding: /^change: house in prod: the comment of (#\d+) says "✅ This pull request is deployed to staging and prod"$/,
+    finding: /^change: [\w-]+ in prod: the comment of (#\d+) says "✅ This pull request is deployed to staging and prod"$/,
     appliesTo: (story, [number]) => new RegExp(`^${number} staging .*; hostMs;`, "m").test(story),
   },
   "loss-forgotten-in-a-crash": {

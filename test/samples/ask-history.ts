@@ -10,6 +10,8 @@ export interface Asked {
   /** An app, a GitRepo or a cluster. */
   readonly name?: string;
   readonly pullRequest?: number;
+  /** That of the pull request. */
+  readonly repository?: string;
   readonly cluster?: string;
   readonly at?: string;
   readonly present?: Present;
@@ -21,7 +23,7 @@ export function askHistory(subcommand: "status" | "history", all: readonly Rollo
   const { name = "", pullRequest: number, cluster = "", at = "", present = nothingPresent } = asked;
   const now = Math.max(...all.map((it) => it.current.sinceMs)) + 3_600_000;
   const view = { now, offsetAt: () => 0, width: Infinity, showsNamespaces: false, ...asked.view };
-  const askedPullRequest = number === undefined ? null : { number, repository: "" };
+  const askedPullRequest = number === undefined ? null : { number, repository: asked.repository ?? "" };
   const settings = { askedPullRequest, askedCommit: null, askedCluster: cluster, askedTime: at } as Settings;
   const question = { status: statusQuestion, history: historyQuestion }[subcommand](settings, view);
   const found = { ...foundOf(all, { name, cluster, mayBeCluster: true }), present };

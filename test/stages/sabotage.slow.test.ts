@@ -2,21 +2,48 @@ import { expect, test } from "vitest";
 import { type OnCall, plain, shipped } from "../apps/on-call.ts";
 import { playPromotions } from "./play-promotions.ts";
 import { differences } from "./twins.ts";
+import { undividedAndAlone } from "../random-stories/fleet.ts";
+import { fleetDifferences } from "../random-stories/fleet-twins.ts";
 import { altering, expectFound } from "../random-stories/sabotage.ts";
 
-const withTargets = await playPromotions(1, { hasStages: true });
+const fleet = { ...undividedAndAlone, stages: { c1: "dev", c2: "prod", c3: "test", c4: "production", c5: "prod" } };
+const withTargets = await playPromotions(1, { fleet, hasStages: true });
+const plainTwin = await playPromotions(1, { fleet });
 
 test.each([
   ["an event names every stage", altering(/"stages":\[[^\]]*\]/, '"stages":["dev","test","prod"]'), /only labels give .* in /],
   ["an event has another version", altering(/"after":"\d/g, '"after":"9'), /only labels give .* 9/],
   [
     "the clusters' labels are not read",
-    (it: OnCall) => ["c1", "c2", "c3", "c4"].forEach((name) => it.stage.fleet.setClusterLabels(name, { ring: "dev" })),
+    (it: OnCall) => it.clusters.forEach((name) => it.stage.fleet.setClusterLabels(name, { ring: "dev" })),
     /the comment says/,
   ],
 ])("sabotage: the law of twins finds it if %s", async (_, sabotage, finding) => {
-  const found = differences(withTargets, await playPromotions(1, { sabotage }));
+  const found = differences(withTargets, await playPromotions(1, { fleet, sabotage }));
   expect(found).toContainEqual(expect.stringMatching(finding));
+});
+
+test.each([
+  [
+    "the GitRepo of one cluster claims its whole stage, and mentions an author for its failures",
+    { division: "a GitRepo for each cluster" },
+    [altering(/prod \(c\d\)/g, "prod"), altering(/❌(?=.*house-c\d)/s, "❌ <@U1>")],
+  ],
+  [
+    "a neighbour's pull requests are taken for the repository's own",
+    { hasNeighbour: true },
+    [altering(/by stranger/g, "by author1 <@U1>")],
+  ],
+] as const)("sabotage: the law of fleets finds it if %s", async (_, other, alterations) => {
+  const sabotage = (it: OnCall) => alterations.forEach((alter) => alter(it));
+  const found = fleetDifferences(await playPromotions(1, { fleet: { ...fleet, ...other }, sabotage }), plainTwin);
+  expect(found).toContainEqual(expect.stringMatching(/only in this fleet: #\d runs on c\d, says the chat/));
+  expect(found).toContainEqual(expect.stringMatching(/only in this fleet: #1 is blamed in the chat/));
+});
+
+test("sabotage: it is found if an outage mentions the author of a deployed change", async () => {
+  const sabotage = altering(/no longer healthy/, "no longer healthy <@U7>");
+  await expectFound(/which is an outage: #7 is blamed in the chat/, (seed) => playPromotions(seed, { fleet, sabotage }));
 });
 
 test.each([
@@ -24,5 +51,5 @@ test.each([
   ["counts every stage", "true", /fails for \[\], but \[\w/],
 ])("sabotage: it is found if the filter %s", async (_, when, finding, first?: number) => {
   const sabotage = (it: OnCall) => it.stage.notify("pagerduty", plain(shipped("pagerduty", { when })));
-  await expectFound(finding, (seed) => playPromotions(seed, { sabotage }), first);
+  await expectFound(finding, (seed) => playPromotions(seed, { fleet, sabotage }), first);
 });

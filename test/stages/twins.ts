@@ -14,7 +14,10 @@ interface Event {
     readonly stages?: readonly string[];
     readonly apps: readonly { readonly name: string; readonly bundle?: string; readonly stages?: readonly string[] }[];
     readonly pullRequests: readonly { readonly number: number }[];
-    readonly rollout?: { readonly changes?: { readonly added: readonly Changed[]; readonly changed: readonly Changed[] } };
+    readonly rollout?: {
+      readonly clusters: object;
+      readonly changes?: { readonly added: readonly Changed[]; readonly changed: readonly Changed[] };
+    };
   };
 }
 
