@@ -1,5 +1,6 @@
 import { namedPullRequests, withoutState } from "../changes/pull-request-news.ts";
 import { vacatedSite } from "../changes/place-apps.ts";
+import { pushersAmong } from "../changes/pushers.ts";
 import { withoutWait } from "../commits/decide-in-time.ts";
 import { limits } from "../../limits.ts";
 import { type AppNews, listedAppsMax } from "../../message/app-news.ts";
@@ -57,6 +58,7 @@ export function appMessage(changes: readonly AppChange[], { base, pass, rule }: 
       ...first.details,
     },
     pullRequests,
+    ...(pass && pushersAmong(entriesIn(changes), rule, pass.knowledge)),
     ...(own && { commitText: { author: own.author, firstLine: own.firstLine } }),
     listsCulprits: first.event === "AppFailed",
   };
