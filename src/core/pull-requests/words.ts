@@ -30,7 +30,7 @@ export interface Success extends Moment {
   readonly isByBundle?: boolean;
   /** Set if only some bundles of the GitRepo are healthy. Returns true for an entry whose bundles are all among them. */
   readonly hasSettled?: ((entry: Entry) => boolean) | undefined;
-  readonly failingBeside?: EntryState["failingBeside"];
+  readonly failingBeside?: ((entry: Entry) => EntryState["failingBeside"]) | undefined;
 }
 
 type Said = Omit<EntryState, keyof Moment>;
@@ -93,7 +93,7 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
     if (isOpen(state) || hasReturnedOverwritten(entry))
       return isIdle
         ? { word: "unchanged" }
-        : { ...onceRunning(entry, { entries: ledger.entries, arriving, numberPrefix }), failingBeside };
+        : { ...onceRunning(entry, { entries: ledger.entries, arriving, numberPrefix }), failingBeside: failingBeside?.(entry) };
     return !isIdle && isIncompleteSuccess(state) && hasClusterReturned(state, momentFor(entry)) ? state : undefined;
   };
   const judged = withEntries(ledger, (entry) => {

@@ -9,7 +9,7 @@ import { cutToCause } from "../../message/errors/cut-to-cause.ts";
 import { errorLine } from "../../message/errors/error-text.ts";
 import { type FailedJob, withFailedJob, withoutFailedJob } from "../../pull-requests/failed-job.ts";
 import { type Trouble, withCulprits, withHeldUp } from "../../pull-requests/failures.ts";
-import type { Departure, Moment } from "../../pull-requests/entry-state.ts";
+import type { Departure, EntryState, Moment } from "../../pull-requests/entry-state.ts";
 import { type Ledger, bundlesOf } from "../../pull-requests/ledger.ts";
 import type { Stages } from "../../pull-requests/stage-files.ts";
 import { type MatchContext, withCutFolders, withMatchedBundles } from "../../pull-requests/match-bundles.ts";
@@ -131,12 +131,16 @@ function runningPart(
   return {
     hasSettled: (entry) =>
       awaitsBundles(entry) && entry.matching === undefined && bundlesOf(entry)?.every((it) => runs(entry, it)) === true,
-    failingBeside: failing.length === 0 ? undefined : namedAsApps(failing, appsOn(rollout, ledger)),
+    failingBeside: (entry) => {
+      // The entry's own app can fail in another stage. It must not be called an app that the entry did not change.
+      const others = failing.filter((it) => bundlesOf(entry)?.includes(it) !== true);
+      return others.length === 0 ? undefined : namedAsApps(others, appsOn(rollout, ledger));
+    },
   };
 }
 
 /** An entry keeps the names of the apps, because it may outlive their bundles. */
-function namedAsApps(bundles: readonly string[], { partOf }: AppsOn): Success["failingBeside"] {
+function namedAsApps(bundles: readonly string[], { partOf }: AppsOn): EntryState["failingBeside"] {
   return { count: bundles.length, names: bundles.slice(0, limits.namesInDescriptionMax).map((it) => partOf(it).name) };
 }
 
