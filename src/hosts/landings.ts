@@ -1,5 +1,5 @@
 import type { UnknownOriginal } from "../core/git/copies.ts";
-import { type ChangedFile, type Landing, type Landings, withCarried } from "../core/git/landing.ts";
+import { type ChangedFile, type Landing, type Landings, withCarried, withoutDropped } from "../core/git/landing.ts";
 import type { CommitNode, CommitText, LandedText, PullRequest } from "../core/git/relation.ts";
 import type { FoundCommit } from "../ports/git-host.ts";
 import type { CherryPicks, CommitSource } from "./cherry-picks.ts";
@@ -50,7 +50,7 @@ export async function landingsOf(git: Source, wanted: Wanted): Promise<Found> {
   const withFiles = ({ target: _target, commits, carries, ...it }: Outline): Landing => {
     const parts = commits.map((sha) => files.get(sha) ?? null);
     const isKnown = parts.length > 0 && parts.every((part): part is readonly ChangedFile[] => part !== null);
-    return { ...it, files: isKnown ? parts.flat() : null, carries: carries.map(withFiles) };
+    return { ...it, files: isKnown ? withoutDropped(parts.flat()) : null, carries: carries.map(withFiles) };
   };
   const landings = outlines.map(withFiles);
   const ends = new Set(withCarried(landings).flatMap((it) => (it.isOfCarrier ? [] : it.commit)));

@@ -46,5 +46,15 @@ export const backportedFix: readonly Act[] = [
   ...release("v1.0.1", "release-1"),
 ];
 
+/** A rebased stack for cart, which adds a file of pay and deletes it again. */
+export const droppingForPay = {
+  kind: "change",
+  name: "lower",
+  folder: "cart",
+  commits: 1,
+  method: "rebase",
+  stacked: { name: "upper", folder: "pay", isDropped: true },
+} as const satisfies Act;
+
 export const second: Act = { kind: "pause", ms: 1_000 };
 export const trunk = { flow: "trunk", webhookMs: null, unchanged: "skip", scope: "apps" } as const;

@@ -1,4 +1,4 @@
-import { backportedFix, bump, change, mend, nextRelease, promote, revert, trunk } from "./acts.ts";
+import { backportedFix, bump, change, droppingForPay, mend, nextRelease, promote, revert, trunk } from "./acts.ts";
 import { type Case, caseOf } from "./case.ts";
 import { type Finding, headingOf } from "./judge.ts";
 import type { Played } from "./play.ts";
@@ -20,15 +20,6 @@ interface KnownFault {
   /** Whether a pull request is in the story's situation. The same finding in another situation is a new fault. */
   readonly appliesTo: (it: Case) => boolean;
 }
-
-const droppingForPay: Act = {
-  kind: "change",
-  name: "lower",
-  folder: "cart",
-  commits: 1,
-  method: "rebase",
-  stacked: { name: "upper", folder: "pay", isDropped: true },
-};
 
 const stackForCart: Act = { ...droppingForPay, commits: 2, stacked: { name: "upper", folder: "cart", isDropped: false } };
 
@@ -80,16 +71,7 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     finding: /^bystander: .*Reverted by /,
     appliesTo: (it) => isUndoneLater(it) || (it.request.kind === "stacked" && isInStackWithDroppedPart(it)),
   },
-  // A stack for cart adds a file of pay, and deletes it again. Rebased, it counts as a change of pay.
-  "told-for-a-dropped-part": {
-    story: {
-      ...trunk,
-      rounds: [[change("one", "pay", "squash")], [droppingForPay, revert("one", "hand", "squash")]],
-    },
-    finding: /^bystander: /,
-    appliesTo: (it) => it.request.kind === "change" && isInStackWithDroppedPart(it),
-  },
-  // Such a stack is reverted. "Reverted by" then names a commit that is not the revert.
+  // A stack with a dropped part is reverted. "Reverted by" then names a commit that is not the revert.
   "wrong-revert-of-a-dropped-part": {
     story: {
       ...trunk,

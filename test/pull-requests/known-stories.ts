@@ -1,4 +1,17 @@
-import { backportedFix, bump, change, mend, nextRelease, promote, release, revert, second, stack, trunk } from "./acts.ts";
+import {
+  backportedFix,
+  bump,
+  change,
+  droppingForPay,
+  mend,
+  nextRelease,
+  promote,
+  release,
+  revert,
+  second,
+  stack,
+  trunk,
+} from "./acts.ts";
 import { type Story, sharedFolder } from "./story.ts";
 
 /** Short stories that are played on every host, also on the real Gitea. Each has shown a fault. */
@@ -121,6 +134,11 @@ export const furtherStories: Readonly<Record<string, Story>> = {
   "dropped-from-stack": {
     ...trunk,
     rounds: [[stack("squashed", "cart", "squash", true), stack("merged", "pay", "merge", true)]],
+  },
+  // The stack is no change of pay, although pay changes in the same poll.
+  "dropped-from-another-app": {
+    ...trunk,
+    rounds: [[change("one", "pay", "squash")], [droppingForPay, revert("one", "hand", "squash")]],
   },
   "beside-pushes": {
     ...trunk,

@@ -106,6 +106,21 @@ function blocksOf(patch: string): readonly Block[] {
   return blocks;
 }
 
+/**
+ * Takes the files of a landing's commits, oldest first. Leaves out a file if one commit only added lines to it, and the next one
+ * took just these away. A squash of the same commits would not have that file either.
+ */
+export function withoutDropped(files: readonly ChangedFile[]): readonly ChangedFile[] {
+  const byPath = Map.groupBy(files, (it) => it.path);
+  return files.filter((it) => !isDropped(byPath.get(it.path) ?? []));
+}
+
+function isDropped(changes: readonly ChangedFile[]): boolean {
+  if (changes.length !== 2 || changes.some((it) => it.path !== it.oldPath || it.blocks?.length !== 1)) return false;
+  const [made, taken] = changes.flatMap((it) => it.blocks ?? []) as [Block, Block];
+  return made.removed + taken.added === 0 && made.line === taken.line && made.added === taken.removed;
+}
+
 /** True for fleet.yaml, and for any file that it may name in `valuesFiles`. */
 export function mayHoldValues({ path }: Pick<ChangedFile, "path">): boolean {
   return /\.(?:ya?ml|json)$/.test(path) && !/(?:^|\/)(?:Chart\.yaml$|templates\/)/.test(path);
