@@ -118,6 +118,15 @@ test("a crash loop beside a sick app is told too", async () => {
   expect([ofProd(it).length, headline(it)]).toEqual([1, "⚠️ cart 1.1.0 crashes in prod"]);
 });
 
+test("a crash loop that begins together with another app's outage is told, and blames no change", async () => {
+  await using it = await withCartDeployed(several);
+  it.setHealthy("wiki", "c2", false);
+  await crash(it, { restartCount: 1, downMs: 30_000 });
+  const warnings = ofProd(it);
+  expect(warnings).toEqual([expect.stringMatching(/^⚠️ cart 1.1.0 crashes in prod/)]);
+  expect([warnings[0]!.includes("author1"), headline(it)]).toEqual([false, expect.stringMatching(/^✅/)]);
+});
+
 test("a neighbour's change is green beside the loop, and a fix leaves what was wrong in the comment", async () => {
   await using it = await withCartDeployed(several);
   await crash(it, { restartCount: 1, downMs: 30_000 });

@@ -51,6 +51,11 @@ export interface Entry extends Trace {
    * Invariant: `ran.version <= version`.
    */
   readonly ran?: { readonly version: number; readonly ms: number } | undefined;
+  /**
+   * Set while the entry's apps are down together with apps that it did not touch (outages.ts). Trouble that began until `untilMs`
+   * stays excused, even if those other apps recover first.
+   */
+  readonly outage?: { readonly untilMs: number } | undefined;
   readonly state: EntryState;
   /**
    * The ledger's version at which the entry got its state; 0 if nobody is to be told. The entry is news to a receiver that has

@@ -17,13 +17,11 @@ import { isOverwritten } from "./trace.ts";
 import { namesBeside, said } from "./words.ts";
 import { readFailureMessage } from "../released/cause.ts";
 import { noCauseCommit } from "../verdict/blanks.ts";
+import { unhealthyAfterSuccessMs } from "./outages.ts";
 
-/** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
-export const unhealthyAfterSuccessMs = 3_600_000;
-
-/** True if the entry was deployed so recently that it may be blamed for trouble that begins now. */
-export function isSoonAfterSuccess({ state, ran }: Entry, now: number): boolean {
-  return state.word === "deployed" && ran !== undefined && now - ran.ms <= unhealthyAfterSuccessMs;
+/** True if a deployed entry may be blamed for trouble that begins now: its success is recent, and no outage excuses it. */
+export function answersForLaterTrouble({ state, ran, outage }: Entry, now: number): boolean {
+  return state.word === "deployed" && outage === undefined && ran !== undefined && now - ran.ms <= unhealthyAfterSuccessMs;
 }
 
 export interface Trouble extends Moment {
@@ -172,7 +170,7 @@ function suspicion({ entries, lastChange }: Pick<Ledger, "entries" | "lastChange
   const ranMs = entries.findLast((it) => it.cameWith === cause && it.impact === "own")?.ran?.ms ?? -Infinity;
   const isSoon = (standingSinceMs ?? trouble.ms) - ranMs <= unhealthyAfterSuccessMs;
   return (entry) => {
-    if (!mayHaveChanged(entry)) return false;
+    if (!mayHaveChanged(entry) || entry.outage !== undefined) return false;
     const { state, cameWith, ran } = entry;
     const hasRun = isGreen(state) || (state.word === "failed" && ran !== undefined);
     if (hasRun) return (isSoon && ran?.ms === ranMs) || failedNames.some((it) => state.offline?.names.includes(it));

@@ -5,6 +5,8 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { parseRepository, repositoryKeyOf } from "../git/parse-repository.ts";
 import type { CoreState } from "./core-state.ts";
 import { type ReaderOfGit, knownGitOf } from "./known-git-of.ts";
+import { outagesIn } from "./outages-in.ts";
+import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
 
 interface Reader extends Pick<GitRepoRecord, "branch">, ReaderOfGit {
   readonly paths?: readonly string[] | undefined;
@@ -12,12 +14,9 @@ interface Reader extends Pick<GitRepoRecord, "branch">, ReaderOfGit {
 
 /** The history of one repository, as a stream reads it. `branch` is where pull requests were merged; "" for any branch. */
 export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, rule = null }: Reader, now: number): Knowledge {
-  const { gitRepos } = state;
   const git = knownGitOf(state, { namespace, repo, rule });
   const repository = parseRepository(repo);
   const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule) };
-  // Another namespace's GitRepo must not be able to silence a report here.
-  const otherPaths = () => gitRepos.of(repositoryKeyOf(repo)).flatMap((it) => (it.namespace === namespace && it.paths) || []);
   // A comment or a history waits for access to pull requests, or it would lack them for ever. Others are useful without them.
   const { keepsRow, keepsRollouts = false } = traitsOf(rule?.config.type ?? "");
   const awaitsAccess = keepsRow || keepsRollouts;
@@ -27,9 +26,20 @@ export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, 
     refusesLandings: () => git.refusesLandings(repository),
     pullRequest: (number) => git.pullRequest({ repository, number }, now),
     lateLanding: (head, { isRecent }) => git.lateLanding({ ...wanted, head }, { isRecent, now }),
-    layout: paths && { paths, otherPaths },
+    layout: paths && { paths, otherPaths: () => otherPathsOf(state, { repo, namespace }) },
+    outages: outagesIn(state, { namespace, repo }, now),
     commitText: (commit) => git.commitText({ repository, commit }),
     revision: git.revision,
     isElsewhere: repository === null || git === state.knownGit.withoutGrant || !state.isOwnHost(repository.host),
   };
+}
+
+/** The folders of the repository's GitRepos, in every shard. Only those of one owner count, so no tenant can silence another's report. */
+function otherPathsOf(
+  { gitRepos, gitReposElsewhere }: CoreState,
+  { repo, namespace }: Pick<GitRepoRecord, "repo" | "namespace">,
+): readonly string[] {
+  const isOfSameOwner = (it: GitRepoRecord) => it.namespace === namespace || [namespace, it.namespace].every(isPlatformNamespace);
+  const all = [gitRepos, gitReposElsewhere].flatMap((it) => it.of(repositoryKeyOf(repo)));
+  return all.filter(isOfSameOwner).flatMap((it) => it.paths ?? []);
 }

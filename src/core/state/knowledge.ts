@@ -1,6 +1,7 @@
 import type { LandedText, PullRequest, RelationOf, Unknown } from "../git/relation.ts";
 import type { Landing, Landings } from "../git/landing.ts";
 import type { Layout } from "../pull-requests/folders.ts";
+import type { Outages } from "../pull-requests/outages.ts";
 
 /** The known git history of the repository. Reading an unknown fact records a question (core/git/known-git.ts). */
 export interface Knowledge {
@@ -16,6 +17,8 @@ export interface Knowledge {
   readonly commitText?: (commit: string) => LandedText | null;
   /** Absent if the stream is about the whole repository. */
   readonly layout?: Layout | undefined;
+  /** The apps that are down beside those of the stream, and which landings changed them. Records no question. */
+  readonly outages?: Outages;
   /** Set for the stream of a preview: the one pull request that all its messages are for. */
   readonly preview?: PullRequest;
   /** Grows with each answer about relations. While it is unchanged, so are the results of `relation`. Absent if not tracked. */

@@ -48,6 +48,7 @@ const unusual = z.object({
   cameWith: text.optional(),
   leftWith: text.optional(),
   ran: z.object({ version: number, ms: number }).nullish(),
+  outage: z.object({ untilMs: number }).optional(),
   isLeftOut: z.literal(true).optional(),
   state: storedEntryState.partial().optional(),
 } satisfies Record<Exclude<FlatField, "number" | "commit" | "version" | "hashes">, z.ZodType>);

@@ -153,10 +153,9 @@ export function failureOf(subject: Subject, { health, due }: { health: Failed; d
  * The app's last change, if the ledger blames it for trouble that came soon after its success. A person's edit is no change's
  * fault.
  */
-function blamedEntries({ bundle }: Subject, { failure }: Rollout, { entriesOf, targetBundles }: AppPass): readonly Entry[] {
-  const isOwn = (it: Entry) => targetBundles.byName.size === 1 || it.bundles?.length === 1;
+function blamedEntries({ bundle }: Subject, { failure }: Rollout, { entriesOf }: AppPass): readonly Entry[] {
   if (failure?.isOnlyModified === true) return [];
-  return likeliestOf(entriesOf(bundle.facts.name)).filter((it) => it.state.word === "failed" && isOwn(it));
+  return likeliestOf(entriesOf(bundle.facts.name)).filter((it) => it.state.word === "failed");
 }
 
 /** The record of an alert that stays open, brought up to date without a message. */

@@ -64,8 +64,8 @@ export function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppC
 
 /** The commit that has changed the bundle, unless the ledger knows its files and has found them to be about other apps. */
 function unlistedCommit({ changedBy, facts }: TargetBundle, { stream }: AppPass): string {
-  const isOfOthers = stream.ledger.entries.some((it) => it.commit === changedBy && it.bundles?.includes(facts.name) === false);
-  return isOfOthers ? "" : changedBy;
+  const isOfOthers = (it: Entry) => it.impact === "none" || it.bundles?.includes(facts.name) === false;
+  return stream.ledger.entries.some((it) => it.commit === changedBy && isOfOthers(it)) ? "" : changedBy;
 }
 
 /** The landings that have changed the app since it last ran well, without those that were undone, or lost lines after trouble. */

@@ -1,5 +1,5 @@
 import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
-import { isSoonAfterSuccess } from "../../pull-requests/failures.ts";
+import { answersForLaterTrouble } from "../../pull-requests/failures.ts";
 import { likeliestOf } from "../../pull-requests/ledger.ts";
 import { reasonOf } from "../../verdict/reasons/find-reasons.ts";
 import type { PodTrouble } from "../../verdict/rollout.ts";
@@ -19,7 +19,7 @@ export function warningOfApp(subject: Subject, pass: AppPass): AppChange | undef
   const reason = { ...reasonOf("NotReady", pass.alarm.now), bundle: bundle.facts.name, message };
   // The warning puts the cause into a message that is edited in place, so no AppWaiting is needed for the same cause.
   const underWay = told?.underWay && { stamp: bundle.facts.revision, cause: own.causeId ?? told.underWay.cause };
-  const lastChange = likeliestOf(pass.entriesOf(bundle.facts.name)).filter((it) => isSoonAfterSuccess(it, pass.alarm.now));
+  const lastChange = likeliestOf(pass.entriesOf(bundle.facts.name)).filter((it) => answersForLaterTrouble(it, pass.alarm.now));
   return {
     ...change,
     after: { ...change.after, warning: { stamp: stampOf(bundle), fault }, underWay },

@@ -1,6 +1,6 @@
 import { findingChanges } from "../../app/changes.ts";
 import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
-import { isSoonAfterSuccess } from "../../pull-requests/failures.ts";
+import { answersForLaterTrouble } from "../../pull-requests/failures.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { type Ledger, hasLeft, isGreen, likeliestOf, withDetails, withEntries } from "../../pull-requests/ledger.ts";
 import { said } from "../../pull-requests/words.ts";
@@ -29,7 +29,7 @@ export function withCrashLoops(ledger: Ledger, { targetBundles }: Rollout, now: 
   return withEntries(ledger, (entry) => {
     const { crash } = entry.state;
     if (crash === undefined) {
-      const own = isSoonAfterSuccess(entry, now) ? looping.find((it) => isOwn(entry, it.bundle)) : undefined;
+      const own = answersForLaterTrouble(entry, now) ? looping.find((it) => isOwn(entry, it.bundle)) : undefined;
       return own === undefined ? entry : withCrash(entry, own);
     }
     // A later change has replaced this one while its Pods still crashed, so its comment keeps the cause.

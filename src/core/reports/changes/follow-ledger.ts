@@ -25,6 +25,8 @@ import { isJobSlow, withOwnWaits } from "./own-wait.ts";
 import { namesPullRequests, numberPrefixOf, followsBundles } from "./pull-request-news.ts";
 import { limits } from "../../limits.ts";
 import { namedLate } from "../../pull-requests/named-late.ts";
+import { withOutages } from "../../pull-requests/outages.ts";
+import { withoutBystandersAtFirst, withoutBystandersOfBlock } from "./bystanders.ts";
 
 export interface Followed {
   readonly ledger: Ledger;
@@ -100,11 +102,9 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   const reading = { place: placing(knowledge.layout), numberPrefix: numberPrefixOf(rule) };
   const known = move === "unknownEver" ? { gained: [], lost: [], isExact: false } : move;
   const tags = tagsAfterMove(ledger.tags, known, reading.place);
-  const next = moved(
-    { ...ledger, ...(tags && { tags }) },
-    { ...known, to: momentOf(rollout.clusters, { commit: turn.commit, ms: now }) },
-    reading,
-  );
+  const to = momentOf(rollout.clusters, { commit: turn.commit, ms: now });
+  const arrived = moved({ ...ledger, ...(tags && { tags }) }, { ...known, to }, reading);
+  const next = ledger.commit === "" ? withoutBystandersAtFirst(arrived, to, following) : arrived;
   const hasGap = move === "unknownEver" || ledger.commit === "";
   const bounds = { now, told: stream.toldVersion, keepsTold: traitsOf(rule.config.type).keepsRow };
   return bounded(hasGap ? { ...next, gapVersion: next.version, bundles: undefined } : next, bounds);
@@ -149,17 +149,23 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   // While Fleet has not applied this commit, the changes that it has applied belong to the earlier commits alone.
   const mixedWith = unapplied === undefined ? commitsMixedWith(turn, journal) : [];
   const underWay = withImpactsByFiles(
-    whileUnderWay(arrived, moment),
+    whileUnderWay(isCurrent || unapplied ? withoutBystandersOfBlock(arrived, moment, following) : arrived, moment),
     isCurrent && change !== "some" ? decidingPlaces(following) : [],
   );
   const ledger = withShownChange(underWay, { commit, change, rule, isFinal, mixedWith });
-  if (isCurrent) return judgeEntries(ledger, following);
+  if (isCurrent) return judgeEntries(withExcuses(ledger, following), following);
   const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
   if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger, unapplied) : ledger;
   const unreported = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
   const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unreported, numberPrefixOf(rule));
   // Until a commit is replaced, `when` may still let its success through.
   return turn.isLeftOut === true && turn.shows !== "ended" ? withoutNews(ran, { commit, isLeftOut: true }) : ran;
+}
+
+function withExcuses(ledger: Ledger, { rollout: { gitRepo, targetBundles }, knowledge: { outages } }: Following): Ledger {
+  return targetBundles && outages
+    ? withOutages(ledger, { gitRepoUid: gitRepo.uid, byName: targetBundles.byName, outages })
+    : ledger;
 }
 
 /** If Fleet cannot show what its commit changes, files in these places count as a change. A slow Job may still show it. */
@@ -211,7 +217,8 @@ function withShownChange(
   if (change === undefined || (change === "none" && !isFinal)) return ledger;
   const placed = withImpacts(ledger, { ...shown, change });
   // Under `unchanged: skip` such entries are never reported, and their files show that a rollback does not affect them.
-  const isSkipped = ({ impact, place }: Entry) => impact === "none" && !mayConcern(place);
+  // A bystander has its word already. It stays, or its commit would be cited in its place.
+  const isSkipped = ({ impact, place, state }: Entry) => impact === "none" && !mayConcern(place) && state.word !== "unchanged";
   // A status by app must know of such a commit that it changed nothing.
   if (rule.unchanged !== "skip" || marksByApp(rule) || !placed.entries.some(isSkipped)) return placed;
   return { ...placed, entries: placed.entries.filter((it) => !isSkipped(it)) };

@@ -140,7 +140,9 @@ export function decide(
   };
   const dueMs = earliestMs(draft, now);
   if (dueMs > now) return nothing("tooSoon", dueMs);
-  const awaitsLedger = isBehind && !isBare && (isNaming(draft) || commitResults.some(isSuccess));
+  // In a new GitRepo, only the ledger can show whether the commit has anything to do with it.
+  const mayBeBystander = marksByApp(rule) && ledger.commit === "";
+  const awaitsLedger = isBehind && !isBare && (isNaming(draft) || mayBeBystander || commitResults.some(isSuccess));
   return decideDraft(draft, { knowledge: details ?? knowledge, awaitsLedger }, now);
 }
 

@@ -1,6 +1,6 @@
 import { mayAskFor } from "../../message/asks-for.ts";
 import type { EventType } from "../../notification/rule.ts";
-import { unhealthyAfterSuccessMs } from "../../pull-requests/failures.ts";
+import { unhealthyAfterSuccessMs } from "../../pull-requests/outages.ts";
 import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../../delivery/stream/event-meaning.ts";
 import { lacksCause } from "../../delivery/stream/received.ts";
 import { type ReceiverPosition, attemptOf, possiblePositions } from "../../delivery/stream/receiver-position.ts";

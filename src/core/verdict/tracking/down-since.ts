@@ -1,0 +1,19 @@
+import { limits } from "../../limits.ts";
+import type { Assignment } from "./assignment.ts";
+import { runsSinceMs } from "./health.ts";
+
+/**
+ * Since when a bundle is down on a cluster; Infinity if it runs, or only waits. New work does not begin that time anew. Neither
+ * does a round of a crash loop: all its rounds count as if they had no gap.
+ */
+export function downSinceMs({ health, symptom, earlier }: Assignment, now: number): number {
+  const { hasRelapsed, unhealthyMs, brokenMs, codeMs } = health;
+  const runsMs = runsSinceMs(health);
+  if (runsMs !== Infinity) {
+    const isBetweenRounds = hasRelapsed && now - runsMs < Math.min(unhealthyMs, limits.steadyMaxMs);
+    return isBetweenRounds ? runsMs - unhealthyMs : Infinity;
+  }
+  if (earlier !== null) return earlier.sinceMs;
+  if (symptom === null) return Infinity;
+  return hasRelapsed ? Math.min(brokenMs, codeMs - unhealthyMs) : brokenMs;
+}
