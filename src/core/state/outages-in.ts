@@ -2,7 +2,7 @@ import { streamsNamed } from "../delivery/stream/state.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { clusterKeyOf, keyOf } from "../fleet/record-key.ts";
 import { repositoryKeyOf } from "../git/parse-repository.ts";
-import { mayHaveChanged } from "../pull-requests/ledger.ts";
+import { mayHaveChanged, narrowed } from "../pull-requests/ledger.ts";
 import type { Down, Outages } from "../pull-requests/outages.ts";
 import { downSinceMs } from "../verdict/tracking/down-since.ts";
 import { type RolloutMemory, newMemory, track } from "../verdict/tracking/track.ts";
@@ -46,9 +46,10 @@ function mayHaveTouched(
     .filter((it) => it.orphanedFor === "" && it.ledger.bundles !== undefined)
     .map((it) => it.ledger);
   if (ledgers.length === 0) return repositoryKeyOf(gitRepo.repo) === repositoryKeyOf(repo);
-  return ledgers.some(({ entries }) =>
-    entries.some((it) => it.commit === commit && mayHaveChanged(it) && it.bundles?.includes(bundle) !== false),
-  );
+  const entries = ledgers.flatMap((ledger) => ledger.entries.filter((it) => it.commit === commit));
+  // Some streams are stored late. After a restart, their entries may not be matched to bundles yet.
+  const matched = narrowed(entries, (it) => it.matching === undefined);
+  return matched.some((it) => mayHaveChanged(it) && it.bundles?.includes(bundle) !== false);
 }
 
 /** A cache, because in an outage each stream asks about each GitRepo. An entry holds until its GitRepo is tracked again. */
