@@ -55,6 +55,11 @@ test.each([true, false])(
   },
 );
 
+test("namesakes: the cart and the pay of another repository do not stand in for those that left prod1", async () => {
+  const { texts } = await heard("namesakes");
+  expect(headlines(texts("slack"))).toContain("🗑️ cart and pay are uninstalled from prod1");
+});
+
 test("owned: a ConfigMap that another bundle has adopted is not missing, and pages nobody", async () => {
   const { texts } = await heard("owned");
   expect(texts("slack").at(-1)).toMatch(/^⚠️ cart 1\.0\.0 .* ConfigMap owned-prod\/shared has another owner \(on prod1\)$/);

@@ -1,4 +1,4 @@
-import type { ClusterStage } from "../app/stage.ts";
+import { type ClusterStage, parted } from "../app/stage.ts";
 import type { ClusterStages } from "../state/cluster-stages.ts";
 import { rulesOf } from "../active-rules/notifications.ts";
 import { helmOpNameOf } from "../fleet/helm-op.ts";
@@ -6,6 +6,7 @@ import type { GitRepoView } from "../fleet/inventory.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { DeploymentPlace } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
+import { viewsBeside } from "../state/app-clusters.ts";
 import { withAppNames } from "../state/app-names.ts";
 import { targetOf } from "../state/cluster-claims.ts";
 import type { CoreState } from "../state/core-state.ts";
@@ -98,22 +99,33 @@ function describing(state: CoreState, view: GitRepoView): (loss: Untargeted) => 
 }
 
 /**
- * Returns a test for whether a cluster has a bundle's app from any GitRepo of the namespace. The first call costs O(the
- * namespace's BundleDeployments).
+ * Returns a test for whether a cluster has a bundle's app from any GitRepo. Many apps have the same name, so it must also come from
+ * the same repository or from another stage of the GitRepo, and have the same namespace apart from a stage's word. The first call
+ * costs O(the BundleDeployments of those GitRepos).
  */
 function findingApps(state: CoreState, view: GitRepoView): (place: DeploymentPlace) => boolean {
-  const keyOf = ({ gitRepo }: GitRepoView, place: DeploymentPlace) =>
-    `${clusterKeyOf(place)} ${gitRepo.bundleApps?.byName.get(place.bundleName)?.name ?? gitRepo.app?.name}`;
   const keysOf = (named: GitRepoView) =>
-    [...named.bundleDeployments.values()].flatMap((it) => (it.deleting ? [] : keyOf(named, it)));
+    [...named.bundleDeployments.values()].filter((it) => !it.deleting).map(keyingApps(named));
+  const keyOf = keyingApps(view);
   let present: ReadonlySet<string> | undefined;
   return (place) => {
-    present ??= new Set(
-      [...state.inventory.gitRepos()].flatMap(({ uid, namespace }) => {
-        const other = namespace === view.gitRepo.namespace ? state.inventory.view(uid) : null;
-        return other === null ? [] : keysOf(withAppNames(state, other));
-      }),
-    );
-    return present.has(keyOf(view, place));
+    present ??= new Set([...viewsBeside(state, view), ...otherStagesOf(state, view)].flatMap(keysOf));
+    return present.has(keyOf(place));
+  };
+}
+
+/** The GitRepos `shop-dev` and `shop-prod` of one bundle each are one app, whichever repositories they read. */
+function otherStagesOf(state: CoreState, { gitRepo }: GitRepoView): readonly GitRepoView[] {
+  const isStageOfApp = gitRepo.app?.stage !== undefined && gitRepo.bundleApps?.isDivided !== true;
+  const alike = isStageOfApp ? state.gitRepos.namedLike(gitRepo) : [];
+  return alike.flatMap((it) => state.inventory.view(it.uid) ?? []).map((it) => withAppNames(state, it));
+}
+
+function keyingApps({ gitRepo, bundles }: GitRepoView): (place: DeploymentPlace) => string {
+  const namespaces = new Map([...bundles.values()].map((it) => [it.name, it.releaseNamespace]));
+  return (place) => {
+    const { name } = gitRepo.bundleApps?.byName.get(place.bundleName) ?? gitRepo.app ?? gitRepo;
+    const namespace = namespaces.get(place.bundleName) ?? "";
+    return `${clusterKeyOf(place)} ${name} ${parted(namespace)?.stem ?? namespace}`;
   };
 }
