@@ -1,4 +1,5 @@
 import { gzipSync } from "node:zlib";
+import { storedPlaces } from "../core/delivery/storage/stored-named-apps.ts";
 import { isSameValue } from "../core/fleet/same-record.ts";
 import { type Version, versionKinds } from "../core/fleet/version.ts";
 import { rereadSentence, rereadWholeError } from "../core/former/error-texts.ts";
@@ -90,13 +91,14 @@ function landingsOf({ pullRequests, pushes = [] }: Pick<PastRollout, "pullReques
 }
 
 function changesRow({ addedCount, changedCount, removedCount, added, changed, removed }: Changes): Row {
-  const bundleRow = ({ name, chartVersion, images, sources, keepsResources, app }: BundleChange) => [
+  const bundleRow = ({ name, chartVersion, images, sources, keepsResources, app, places }: BundleChange) => [
     name,
     chartVersion && [chartVersion.before, chartVersion.after],
     sources?.map((it) => [it.name, it.before, it.after]),
     keepsResources,
     images?.map((it) => [it.name, it.before, it.after, ...flagCell(it)]),
     app && [app.name, app.stage],
+    ...(places === undefined ? [] : [places]),
   ];
   return [addedCount, changedCount, removedCount, added.map(bundleRow), changed.map(bundleRow), removed.map(bundleRow)];
 }
@@ -215,5 +217,6 @@ function bundleOf(value: unknown): BundleChange {
     sources: optional(cells[2], row)?.map(namedSides),
     keepsResources: cells[3] === true || undefined,
     app: optional(cells[5], (it) => ({ name: text(row(it)[0]), stage: optional(row(it)[1], text) })),
+    places: optional(cells[6], (it) => storedPlaces.parse(it)),
   };
 }

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
+import { columnsOf } from "../samples/ask-history.ts";
 import { chart, deploysMs, startWorld, tags } from "./world.ts";
 
 // Production has several clusters. Its name stands alone only for a change that is on all of the app's clusters there.
@@ -45,6 +46,10 @@ test.each([
     "✅ mail 1.0 → 1.1 (set in values) is deployed to prod (mole)",
     "✅ wiki 1.0 → 1.1 is deployed to prod (mole)",
   ]);
+  for (const pullRequest of [1, 2])
+    expect(columnsOf(it.status({ pullRequest }), "STAGE", "STATE").filter((row) => row.endsWith("runs"))).toEqual([
+      "prod (mole) | runs",
+    ]);
 });
 
 test("a comment adds up the clusters of its GitRepos, and counts those that are too many to name", async () => {

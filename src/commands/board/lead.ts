@@ -2,6 +2,7 @@ import { appVersionOf } from "../../core/app/version.ts";
 import { objectNameOf } from "../../core/fleet/helm-op.ts";
 import type { App, Stage } from "../../core/history/questions/apps.ts";
 import { troubleBesideBlock } from "../../core/history/questions/blocks.ts";
+import { changedPartOf } from "../../core/history/questions/stage-names.ts";
 import { shownOutcome } from "../../core/history/recognised.ts";
 import type { PastRollout, Recognised } from "../../core/history/rollout-history.ts";
 import { troubledCommitOf } from "./own-changes.ts";
@@ -130,8 +131,10 @@ function rolloutRow(member: Member, rollout: PastRollout): Row {
   if (rollout === history.rollouts[0] && !isFailing && isTroubled(member) && now !== "behind") return presentRow(member);
   const before = history.rollouts.find((it) => it.startedMs < startedMs && it.deployedMs !== undefined);
   const isRemoval = removedMs !== undefined && removedMs === deployedMs;
+  const app = named(member, { before, now: isRemoval ? {} : rollout });
   return {
-    ...named(member, { before, now: isRemoval ? {} : rollout }),
+    ...app,
+    stages: app.stages.map((it) => changedPartOf(it, rollout)),
     address: appAddressOf(history),
     state: isRemoval ? "removed" : shownOutcome(rollout),
     cause: failure?.cause ?? "",

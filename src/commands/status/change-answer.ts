@@ -4,6 +4,7 @@ import { bundlesIn } from "../../core/history/questions/bundle-apps.ts";
 import type { Change } from "../../core/history/questions/change.ts";
 import { type AskedChange, appsOfChange, findChanges } from "../../core/history/questions/find-changes.ts";
 import { type PresenceState, presenceIn } from "../../core/history/questions/presence.ts";
+import { changedPartOf } from "../../core/history/questions/stage-names.ts";
 import { type Whereabouts, whereaboutsIn } from "../../core/history/questions/whereabouts.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { line, table } from "../terminal/table.ts";
@@ -86,6 +87,7 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
   const rows = places.map((it) => ({
     cells: {
       ...stageCells(it.app, it.stage),
+      ...(it.stage.name !== "" && it.state === "runs" && { STAGE: changedPartOf(it.stage.name, it.rollout) }),
       STATE: stateWords[it.state] ?? it.state,
       SINCE: agoText(it.sinceMs, view),
       DETAIL: detailOf(it, view),

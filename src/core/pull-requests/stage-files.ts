@@ -40,8 +40,8 @@ function stageOfFile(path: string, { own, others, clusters }: Stages): FilesStag
     .map(labelOf)
     .filter(Boolean);
   // The values of prod are not only for a cluster that is called prod.
-  const unusual = labels.filter((it) => it !== labelOf(own) && usualPlaceOf(it) === undefined);
-  const named = clusters?.all.filter((it) => unusual.includes(labelOf(it))) ?? [];
+  const unusual = new Set(labels.filter((it) => it !== labelOf(own) && usualPlaceOf(it) === undefined));
+  const named = clusters?.all.filter((it) => unusual.has(labelOf(it))) ?? [];
   if (named.length > 0) return named.some((it) => clusters?.own.includes(it)) ? "own" : "other";
   if (own === "") return "any";
   const ownLabel = labelOf(own);

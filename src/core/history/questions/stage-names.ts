@@ -1,11 +1,12 @@
 import { commonWords, gitRepoOf, without } from "../../app/same-app.ts";
 import { stageText } from "../../app/stage.ts";
 import { objectNameOf } from "../../fleet/helm-op.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import { wordsOf } from "../../fleet/stage-words.ts";
 import { limits } from "../../limits.ts";
 import { clustersText } from "../../message/sentences/app-words.ts";
-import type { RolloutHistory } from "../rollout-history.ts";
+import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
 
 /** One of an app's histories, with the stage that a label, a name or a folder gives it. */
 export interface Staged {
@@ -36,6 +37,19 @@ export function stageNamesOf(all: readonly Staged[]): ReadonlyMap<RolloutHistory
     return histories.map((it) => [it, { name: stage === "" ? placeOf(it) : `${stage} (${placeOf(it)})`, isCluster }] as const);
   });
   return new Map<RolloutHistory, StageName>(named);
+}
+
+/** A stage's name with the clusters that a rollout has changed, unless those are all: `prod (oslo)`, `prod (all but oslo)`. */
+export function changedPartOf(stage: string, rollout: PastRollout | undefined): string {
+  const { changed = [], changedCount = 0, addedCount = 0 } = rollout?.changes ?? {};
+  const choices = changed.map(({ places }) => places?.partly?.[0] ?? places);
+  const [first] = choices;
+  const isPartial = changed.length === changedCount + addedCount && choices.every((it) => it?.clusters.length);
+  if (first === undefined || !isPartial) return stage;
+  if (choices.some((it) => !isSameValue(it, first))) return `${stage} (some clusters)`;
+  const { clusters, isExcept } = first;
+  const names = clusters.length > limits.namesInDescriptionMax ? clustersText(clusters.length) : clusters.join(", ");
+  return `${stage} (${isExcept ? "all but " : ""}${names})`;
 }
 
 /** The clusters' names, such as `berlin, oslo`; "" if they are too many to name, or not known. */
