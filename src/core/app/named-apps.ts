@@ -4,12 +4,12 @@ import type { Version } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import type { BeforeAndAfter, BundleChange, Changes } from "../verdict/bundles/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../verdict/bundles/named-apps.ts";
-import type { BundleFacts, Rollout } from "../verdict/rollout.ts";
+import type { BundleFacts, Rollout, TargetBundle } from "../verdict/rollout.ts";
 import type { AppsOn } from "./apps-on.ts";
 import { failureOf } from "./health.ts";
 import { leadingVersionOf, namedLikeApp, ownerOf, withOwner } from "./version.ts";
 import { wholeGitRepo } from "../verdict/blanks.ts";
-import { hasChildAmong } from "../verdict/bundles/parent-bundle.ts";
+import { onlyFollowsIn } from "../verdict/bundles/parent-bundle.ts";
 
 interface Naming {
   readonly rollout: Rollout;
@@ -34,16 +34,17 @@ export function namedApps(naming: Naming): NamedApps {
   const moved = changedOrAdded(changes);
   // In a GitRepo of one bundle, landings are not matched to bundles, so the list is empty.
   const isOfSole = naming.bundles.length === 0 && present.length === 1;
-  const bundles = isOfSole ? present : withoutParents(naming, moved);
+  const bundles = isOfSole ? present : withoutParents(naming);
   const count = naming.count - naming.bundles.length + bundles.length;
   const isOneApp = apps.isOneApp && !bundles.some(apps.isUnmade);
   const { named, moreRemoved } = isOneApp ? { named: [], moreRemoved: 0 } : firstApps(bundles, naming, moved);
   const [sole] = isOneApp && present.length === 1 ? present : [];
   const whole = sole === undefined ? { name: apps.whole.name, bundle: wholeGitRepo } : { ...apps.nameOf(sole), bundle: sole };
+  const versionsOfWhole = () => withoutIdleJobs(versionsOf(), [...(targetBundles?.byName.values() ?? [])], moved);
   const clusters = clusterNames(rollout, named.length === 0 ? present : bundles);
   return {
     commit: key.commit,
-    listed: named.length === 0 ? [withVersion(whole, isOneApp ? versionsOf() : [], moved)] : distinct(named),
+    listed: named.length === 0 ? [withVersion(whole, isOneApp ? versionsOfWhole() : [], moved)] : distinct(named),
     ...(named.length > 0 && count > named.length && { more: count - named.length }),
     ...(moreRemoved > 0 && { moreRemoved }),
     ...(apps.whole.stage && { stage: apps.whole.stage }),
@@ -82,11 +83,8 @@ function ofBundle(bundle: string, naming: Naming, moved: readonly BundleChange[]
   const keepsResources = changes?.removed.find((it) => it.name === bundle)?.keepsResources;
   if (isRemoved(bundle, naming)) return { ...app, isRemoved: true, ...(keepsResources && { keepsResources }) };
   if (found === undefined || !found.isKnown || !found.isOnTarget) return app;
-  return withVersion(
-    app,
-    versionsOf(found.facts),
-    moved.filter((it) => it.name === bundle),
-  );
+  const own = moved.filter((it) => it.name === bundle);
+  return withVersion(app, withoutIdleJobs(versionsOf(found.facts), [found], own), own);
 }
 
 function isRemoved(bundle: string, { rollout, changes }: Naming): boolean {
@@ -120,17 +118,31 @@ function clusterNames({ targetBundles, clusters }: Rollout, bundles: readonly st
   return names.size > limits.namesInDescriptionMax ? [] : [...names.values()].sort();
 }
 
-/**
- * Leaves out a parent folder's bundle that changed along with a bundle below it, unless the parent fails or has a new version.
- */
-function withoutParents({ bundles, rollout }: Naming, moved: readonly BundleChange[]): readonly string[] {
+/** Leaves out the parent folders that have no change of their own, unless they fail or nothing else is left to name. */
+export function withoutParents({
+  bundles,
+  rollout,
+  changes,
+}: Pick<Naming, "bundles" | "rollout" | "changes">): readonly string[] {
   const named = new Set(bundles);
-  return bundles.filter((name) => {
+  const kept = bundles.filter((name) => {
     const bundle = rollout.targetBundles?.byName.get(name);
-    if (bundle === undefined || !hasChildAmong(bundle.record, named)) return true;
-    const hasMoved = moved.some((it) => it.name === name && (it.images !== undefined || chartMove(it).length > 0));
-    return hasMoved || failureOf(bundle, rollout) !== undefined;
+    return (
+      bundle === undefined || !onlyFollowsIn(changes, bundle, (it) => named.has(it)) || failureOf(bundle, rollout) !== undefined
+    );
   });
+  return kept.length > 0 ? kept : bundles;
+}
+
+/** Leaves out the images of Jobs that the change has not moved. A nightly Job may have an old image of the app itself. */
+function withoutIdleJobs(versions: readonly Version[], bundles: readonly TargetBundle[], moved: readonly BundleChange[]) {
+  const isOfJobs = ({ name }: Version) =>
+    bundles.some((it) => it.record.jobImages?.includes(name)) &&
+    bundles.every(
+      ({ record, facts }) => record.jobImages?.includes(name) === true || !facts.versions?.some((it) => it.name === name),
+    );
+  const isMoved = ({ name }: Version) => moved.some(({ images }) => images?.some((it) => it.name === name));
+  return versions.filter((it) => it.kind !== "image" || !isOfJobs(it) || isMoved(it));
 }
 
 /** Adds the app's version. If the change replaced only another version, such as a sidecar's, adds that version and its owner. */

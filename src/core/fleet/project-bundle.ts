@@ -11,7 +11,10 @@ import { stageTargetsOf } from "./stage-targets.ts";
 import { heldBackOf } from "./held-back.ts";
 
 /** What a Bundle's files show. */
-export type BundleContent = Pick<BundleRecord, "versions" | "digests" | "taggedImage" | "isConfiguration" | "below">;
+export type BundleContent = Pick<
+  BundleRecord,
+  "versions" | "digests" | "taggedImage" | "isConfiguration" | "below" | "ownFiles" | "jobImages"
+>;
 export type ContentOf = (bundle: RawObject) => BundleContent;
 
 /** A Bundle that belongs to a GitRepo or a HelmOp; null for other Bundles, which have no commit. */

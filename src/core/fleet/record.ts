@@ -147,6 +147,10 @@ export interface BundleRecord {
   readonly isConfiguration?: true;
   /** The names that Bundles of this Bundle's subfolders would have. Fleet puts their files into this Bundle too. */
   readonly below?: readonly string[];
+  /** A hash of the files that lie in none of `below`, if there is any such folder. "" if no file at all can be deployed. */
+  readonly ownFiles?: string | undefined;
+  /** The names of the images that only Jobs and CronJobs have. */
+  readonly jobImages?: readonly string[];
   /** `helm.releaseName`, and the namespace that fleet.yaml names. Each is absent if it is not set, or is a template. */
   readonly releaseName?: string;
   readonly releaseNamespace?: string;

@@ -9,7 +9,7 @@ import { versionsReadOn } from "../verdict/bundles/running-images.ts";
 import { cut } from "../text/cut.ts";
 import { oneLine } from "../text/one-line.ts";
 import { placesOfChange } from "../verdict/bundles/places.ts";
-import { hasChildAmong } from "../verdict/bundles/parent-bundle.ts";
+import { onlyFollowsChildren } from "../verdict/bundles/parent-bundle.ts";
 
 const listedBundlesMax = 10;
 export const imagesMax = 3;
@@ -42,7 +42,8 @@ export function changesSince(
   const all = new Set([...added.map((it) => it.facts.name), ...[...differing, ...removed].map((it) => it.before.name)]);
   const changed = differing.filter(
     ({ before, now }) =>
-      now?.record === undefined || !hasChildAmong(now.record, all) || !isSameValue(before.versions, now.facts.versions),
+      now?.record === undefined ||
+      !onlyFollowsChildren({ ...now, record: now.record }, { before, isChanged: (it) => all.has(it) }),
   );
   const withPlaces = (change: BundleChange): BundleChange => {
     const { before, now: { facts, clusters } = {} } = revised.find((it) => it.before.name === change.name) ?? {};

@@ -269,8 +269,10 @@ export interface BundleFacts {
   readonly running?: readonly RunningImages[] | undefined;
   /** The stages that its clusters give the bundle. Absent if they give none. */
   readonly stages?: readonly string[] | undefined;
-  /** Set if the clusters read different content, and neither the target nor the app names a stage. */
+  /** Set if the clusters read different content. */
   readonly parts?: readonly PartFacts[] | undefined;
+  /** See `BundleRecord.ownFiles`. Set only if there are Bundles below this one. */
+  readonly ownFiles?: string | undefined;
   readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
   readonly keepsResources?: true | undefined;
 }

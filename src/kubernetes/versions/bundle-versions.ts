@@ -19,6 +19,7 @@ import { type Variant, digestsOf } from "./variant-digests.ts";
 /** The clusters of further variants show no versions. */
 const variantsMax = 20;
 const subfoldersMax = 1_000;
+const jobImagesMax = 12;
 const depthMax = 8;
 
 /** Reads each Bundle's files only when its spec has changed. Most events are about its status. */
@@ -52,6 +53,8 @@ export function contentOf(bundle: RawObject): BundleContent {
     ...checkedImage(objectOf(read.taggedImage)),
     ...(read.isConfiguration === true && { isConfiguration: true }),
     ...(read.below.length > 0 && { below: read.below }),
+    ...(read.ownFiles !== undefined && { ownFiles: read.ownFiles }),
+    ...(read.jobImages.length > 0 && { jobImages: read.jobImages.slice(0, jobImagesMax) }),
   };
 }
 
@@ -61,9 +64,11 @@ function checkedImage({ name: written, isDefault }: RawObject): Pick<BundleConte
 }
 
 /** A recording has what the files showed in place of them. */
-function recordedVariants({ versions, digests, taggedImage, isConfiguration, below }: RawObject) {
+function recordedVariants({ versions, digests, taggedImage, isConfiguration, below, ownFiles, jobImages }: RawObject) {
   return {
     below: listOf(below).slice(0, subfoldersMax).map(nameOf),
+    ownFiles: typeof ownFiles === "string" ? nameOf(ownFiles) : undefined,
+    jobImages: listOf(jobImages).map(nameOf),
     taggedImage,
     isConfiguration,
     versions: Object.entries(objectOf(versions)).map(([key, it]) => [key, recorded(it)] as const),
@@ -93,11 +98,13 @@ function readVariants(spec: RawObject, resources: readonly unknown[], name: stri
     folder: pathOf(objectOf(kustomize)["dir"]),
     overlays: listOf(objectOf(yaml)["overlays"]).map(nameOf),
   }));
-  const versions = readers.map((it) => [it.key, versionsWith(it, { files, isOverridden, name })] as const);
+  const read = readers.map((it) => ({ key: it.key, ...versionsWith(it, { files, isOverridden, name }) }));
   const lacksChart = ({ repo, chart }: RawObject, index: number) => Boolean(repo || chart) && readers[index]?.chart === null;
   const isAllRead = variants.length < variantsMax && !variants.some(([, it], index) => lacksChart(objectOf(it["helm"]), index));
   return {
-    versions,
+    versions: read.map((it) => [it.key, it.versions] as const),
+    jobImages: jobImagesAmong(read.flatMap((it) => it.containers)),
+    ownFiles: isAllRead ? unlessUncertain(() => [ownFilesOf(new BundleFiles(resources))])[0] : undefined,
     below: name === "" ? [] : subfoldersOf(files).map((it) => bundleNameOf(name, it)),
     taggedImage: isAllRead && gitValuesOf(spec) && unlessUncertain(() => [sharedTaggedImage(readers, files)])[0],
     isConfiguration: isAllRead && unlessUncertain(() => [isOnlyConfiguration(files)])[0],
@@ -106,9 +113,30 @@ function readVariants(spec: RawObject, resources: readonly unknown[], name: stri
   };
 }
 
-/** A chart's templates, and what Fleet has downloaded, are no Bundles. */
+function jobImagesAmong(containers: readonly Container[]): readonly string[] {
+  const byImage = [...Map.groupBy(containers, (it) => it.image.name).values()];
+  const ofJobs = byImage.filter((same) => same.every((it) => /^(?:Cron)?Job\//.test(it.workload)));
+  return [...new Set(ofJobs.flat().flatMap((it) => imageVersion(it.image)?.name ?? []))];
+}
+
+/** The value of `BundleRecord.ownFiles`. A downloaded chart is left out, because it may be for other clusters. */
+function ownFilesOf(files: BundleFiles): string | undefined {
+  const { names } = files;
+  const mayDeploy = (name: string) =>
+    /(?:^|\/)(?:Chart|kustomization)\.ya?ml$/.test(name) || /\bkind["']? *:/.test(files.text(name));
+  if (names.length > 0 && !names.some(mayDeploy)) return "";
+  if (names.every((it) => subfolderOf(it) === "")) return undefined;
+  const own = names.filter((it) => subfolderOf(it) === "" && !it.startsWith(".chart/")).sort();
+  return hash("sha256", own.map((it) => `${it} ${files.hashOf(it)}`).join("\n"), "base64url").slice(0, 12);
+}
+
+/** The folder of a file, as far as that can be another Bundle. A chart's templates, and what Fleet has downloaded, are none. */
+function subfolderOf(file: string): string {
+  return posix.dirname(file).replace(/(?:^|\/)(?:\.|templates(?:\/|$)).*/, "");
+}
+
 function subfoldersOf({ names }: BundleFiles): readonly string[] {
-  const folders = new Set(names.map((it) => posix.dirname(it).replace(/(?:^|\/)(?:\.|templates(?:\/|$)).*/, "")));
+  const folders = new Set(names.map(subfolderOf));
   const around = [...folders].slice(0, subfoldersMax).flatMap((folder) => {
     const parts = folder.split("/", depthMax);
     return folder === "" ? [] : parts.map((_, index) => parts.slice(0, index + 1).join("/"));
@@ -137,7 +165,7 @@ function merged(base: RawObject, target: RawObject): RawObject {
 function versionsWith(
   { chart, folder, overlays }: Variant,
   source: { files: BundleFiles; isOverridden: boolean; name: string },
-): readonly Version[] {
+): { versions: readonly Version[]; containers: readonly Container[] } {
   const { files } = source;
   const containers = (): readonly Container[] => {
     const ofChart = chart === null ? null : chartImages(chart, source);
@@ -154,7 +182,8 @@ function versionsWith(
     ...found.flatMap((it) => (it.isChart !== true && it.image.name !== "" && imageVersion(it.image)) || []),
   ]);
   // Beside a chart of unknown version, a helper's number would pass for the app's.
-  return [...inFolder, ...objects].every((it) => it.version !== "") ? versions : namedLikeApp(source.name, versions);
+  const areChartsKnown = [...inFolder, ...objects].every((it) => it.version !== "");
+  return { versions: areChartsKnown ? versions : namedLikeApp(source.name, versions), containers: found };
 }
 
 function unlessUncertain<Found>(read: () => readonly Found[]): readonly Found[] {

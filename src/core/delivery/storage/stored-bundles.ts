@@ -23,6 +23,7 @@ export const bundleFacts = z.object({
   byVariant: z.record(z.string(), z.array(storedVersion)).optional(),
   stages: z.array(z.string()).optional(),
   parts: z.array(storedPart.extend(content)).optional(),
+  ownFiles: z.string().optional(),
   sourceLabels: z.record(z.string(), z.string()).optional(),
   keepsResources: z.literal(true).optional(),
 } satisfies Record<keyof SeenBundle, z.ZodType>);

@@ -4,7 +4,7 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { hasLeft, idOf } from "../../pull-requests/ledger.ts";
 import { differenceOf } from "../../verdict/bundles/bundle-difference.ts";
-import { changesWithChild } from "../../verdict/bundles/parent-bundle.ts";
+import { changedWith, onlyFollowsChildren } from "../../verdict/bundles/parent-bundle.ts";
 import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { readStamp } from "../../verdict/bundles/stamp.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
@@ -72,8 +72,9 @@ export function isEcho(change: AppChange): boolean {
   const { byName } = pass.targetBundles;
   const bundle = byName.get(after.identity.bundle);
   if (bundle === undefined || ownEvents.has(event) || (before && isUnsettled(before.record))) return false;
-  const followsOther = changesWithChild(bundle, byName) || hasOptionsFromFleet(change, bundle, pass);
-  return followsOther && isSameValue(before?.record.ran?.versions, bundle.facts.versions);
+  const ran = before?.record.ran;
+  if (onlyFollowsChildren(bundle, { before: ran, isChanged: changedWith(bundle, byName) })) return true;
+  return hasOptionsFromFleet(change, bundle, pass) && isSameValue(ran?.versions, bundle.facts.versions);
 }
 
 /**

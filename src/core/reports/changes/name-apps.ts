@@ -1,7 +1,7 @@
 import { appsOn } from "../../app/apps-on.ts";
 import { changesOfAny } from "../../app/changes.ts";
 import { type FailedApp, blockingFailure, verdictsApart } from "../../app/health.ts";
-import { namedApps } from "../../app/named-apps.ts";
+import { namedApps, withoutParents } from "../../app/named-apps.ts";
 import { versionsByBundle } from "../../app/versions-on.ts";
 import type { AppName } from "../../fleet/record.ts";
 import type { Message } from "../../message/message.ts";
@@ -103,7 +103,8 @@ export function namedAppsOf({ bundles, count = bundles.length, ...named }: Named
 /** Like `namedAppsOf`, with the places that the text concerns and the versions there. */
 export function placedAppsOf({ places, only, ...named }: Named & Concern, sources: Sources): NamedApps {
   const { rollout } = sources;
-  const bundles = named.bundles.length > 0 ? named.bundles : [...(rollout.targetBundles?.byName.keys() ?? [])];
+  const bundles =
+    named.bundles.length > 0 ? withoutParents({ ...named, rollout }) : [...(rollout.targetBundles?.byName.keys() ?? [])];
   const nameOn = (app: NamedApp, cluster: StagedCluster) => {
     const own = { ...named, bundles: app.bundle ? [app.bundle] : named.bundles, count: undefined };
     return namedAppsOf(own, sourcesOn(sources, cluster)).listed[0] ?? app;

@@ -16,9 +16,11 @@ import type { Rollout, TargetBundle, TargetBundles } from "../../verdict/rollout
 import { runningImages, versionsOnCluster } from "../../verdict/bundles/running-images.ts";
 import { type Stamp, readDigest, writeStamp } from "../../verdict/bundles/stamp.ts";
 import { mayBeOnTarget } from "../../verdict/bundles/target-bundles.ts";
+import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
+import { rolloutChanges } from "./since-last-run.ts";
 import type { Draft } from "../pass.ts";
 import { numberPrefixOf } from "./pull-request-news.ts";
-import { changesWithChild, hasChildAmong } from "../../verdict/bundles/parent-bundle.ts";
+import { changedWith, onlyFollowsIn } from "../../verdict/bundles/parent-bundle.ts";
 
 type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
 
@@ -33,6 +35,7 @@ export function bundlesReportOf(draft: Draft, landings: BundlesReport["landings"
     shortNaming(gitRepo, ledger.cutFolders),
     versionsByBundle(draft),
   ];
+  const changes = rolloutChanges(draft);
   const each = bundles.map((bundle): BundleReport => {
     const { facts, record, phase, isKnown, clusterCount } = bundle;
     const health = healthOf(bundle, rollout);
@@ -53,7 +56,7 @@ export function bundlesReportOf(draft: Draft, landings: BundlesReport["landings"
         : { phase, failure: null, clusters: targetBundles.countsOf([name]), waitingFor: [] },
       error: wholeError(own?.failure ?? null),
       failed: failed && { verdict: reportedRollout(failed), error: wholeError(failed.failure) },
-      followsChild: (phase !== "failed" && followsChild(bundle, { landings, byName })) || undefined,
+      followsChild: (phase !== "failed" && followsChild(bundle, { landings, byName, changes })) || undefined,
       isSkipped: bundle.isSkipped,
       runsWellMeanwhile: bundle.runsWellMeanwhile,
       isUnready: isUnready(bundle, rollout),
@@ -132,13 +135,16 @@ function sortedBundles({ targetBundles }: Rollout): readonly TargetBundle[] {
 
 function followsChild(
   bundle: TargetBundle,
-  { landings, byName }: Pick<BundlesReport, "landings"> & Pick<TargetBundles, "byName">,
+  {
+    landings,
+    byName,
+    changes,
+  }: Pick<BundlesReport, "landings"> & Pick<TargetBundles, "byName"> & { changes: Changes | undefined },
 ): boolean {
-  if (bundle.record.below === undefined) return false;
-  const own = landings.filter((it) => it.bundles?.includes(bundle.record.name) === true);
+  const own = landings.flatMap(({ bundles = [] }) => (bundles.includes(bundle.record.name) ? [bundles] : []));
   return own.length === 0
-    ? changesWithChild(bundle, byName)
-    : own.every((it) => hasChildAmong(bundle.record, new Set(it.bundles)));
+    ? onlyFollowsIn(changes, bundle, changedWith(bundle, byName))
+    : own.every((together) => onlyFollowsIn(changes, bundle, (it) => together.includes(it)));
 }
 
 function hasVariants({ record }: TargetBundle): boolean {

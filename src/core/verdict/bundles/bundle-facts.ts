@@ -20,11 +20,14 @@ interface Sum {
   readonly byId: Map<string, string>;
 }
 
+/** What a bundle's own objects do not show. */
+type Known = Pick<TargetBundle, "isKnown"> & Pick<BundleFacts, "app" | "stages" | "ownFiles"> & { readonly stageOf: StageOf };
+
 /** Describes the content of a bundle that a target should run. `judged` are the bundle's BundleDeployments on the target. */
 export function factsOf(
   bundle: BundleRecord,
   judged: readonly JudgedDeployment[],
-  { isKnown, app, stages, stageOf }: Pick<TargetBundle, "isKnown"> & Pick<BundleFacts, "app" | "stages"> & { stageOf: StageOf },
+  { isKnown, app, stages, ownFiles, stageOf }: Known,
 ): Pick<TargetBundle, "facts" | "values"> {
   const { name, uid, generation, sourceLabels, gitValues } = bundle;
   const sum = sumOf(judged);
@@ -42,6 +45,7 @@ export function factsOf(
     ...(byVariant !== undefined && { byVariant }),
     ...(stages !== undefined && { stages }),
     ...(parts.length > 0 && { parts: parts.map((it) => factsOfPart(bundle, it)) }),
+    ...(ownFiles !== undefined && { ownFiles }),
     ...(sourceLabels !== undefined && { sourceLabels }),
     ...(isKept && { keepsResources: true }),
   };
