@@ -1,5 +1,7 @@
+import type { RepositoryTruth, TrueCommit } from "../simulation/repository-truth.ts";
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import { gitRepoOf, isOfGroup } from "./contexts.ts";
+import { isByApp } from "./own-apps.ts";
 import { repositoryWith } from "./repository-with.ts";
 import type { Checker, Violation } from "./violation.ts";
 
@@ -13,7 +15,7 @@ const differs = / differs| is missing| is not in the commit/;
 export const blame: Checker<SimulatedWorld> = (world) => {
   if (world.hurtMs !== -Infinity) return [];
   return world.ledger.of("status").flatMap(({ ms, sha, context, state, description }): Violation[] => {
-    if (state !== "failure" || isOfGroup(context) || !/ clusters? failed/.test(description)) return [];
+    if (state !== "failure" || isOfGroup(context) || !/ clusters? failed|^[^:;]+ failed (?:on|in) /.test(description)) return [];
     if (differs.test(description)) return [];
     const repository = repositoryWith(world.find(gitRepoOf(context)), sha);
     // A status on a pull request's head is about the merge commit.
@@ -22,6 +24,15 @@ export const blame: Checker<SimulatedWorld> = (world) => {
     const strays = world.fleet.strayClones.filter((it) => it.gitRepo === gitRepoOf(context) && it.commit === sha && it.ms <= ms);
     const isRefused = (it: string) => repository.commits.get(it)?.isGood !== true;
     if (isHead || isRefused(sha) || strays.some((it) => isRefused(it.sha))) return [];
+    // A status by app names the changes that it cannot tell apart.
+    if (isByApp(world, context) && sharersIn(description, repository).some((it) => !it.isGood)) return [];
     return [{ promise: "blame", ms, text: `${context}: "${description}" on ${sha}, which no cluster refuses` }];
   });
 };
+
+/** The commits that a failure says it is shared with. If it counts some without naming them, any may be meant. */
+function sharersIn(description: string, { commits }: RepositoryTruth): readonly TrueCommit[] {
+  const names = /\(in one rollout with ([^)]+)\)/.exec(description)?.[1]?.split(/,? /) ?? [];
+  const isNamed = ({ sha, pullRequest }: TrueCommit) => names.includes(pullRequest ? `#${pullRequest.number}` : sha.slice(0, 7));
+  return [...commits.values()].filter((it) => names.includes("more") || isNamed(it));
+}

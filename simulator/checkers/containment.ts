@@ -7,6 +7,7 @@ import { type FinalState, finalStates } from "./final-state.ts";
 import { hidesCommits } from "./hides-commits.ts";
 import { type Marks, marksOf } from "./marks.ts";
 import type { ObservedWorld } from "./observed-world.ts";
+import { hasLostApp } from "./own-apps.ts";
 import { isReturn } from "./returns.ts";
 import type { Checker, Violation } from "./violation.ts";
 
@@ -109,7 +110,8 @@ function wrongMarks(
     // A pull request's head that was itself deployed or wanted (by a tag or a pin) shows its own outcome, not the merge's.
     if (status === undefined || headSha === commit || world.wanted.ever(name).includes(headSha)) return [];
     const isRolledBack = status.description.startsWith("Rolled back to ");
-    const says = status.state === "success" ? "deployed" : isRolledBack ? "rolledBack" : "other";
+    const isInDoubt = status.description.startsWith("Not confirmed") && hasLostApp(repository, sha, commit);
+    const says = status.state === "success" || isInDoubt ? "deployed" : isRolledBack ? "rolledBack" : "other";
     return isRight({ relation: repository.relation(sha, commit), says }) ? [] : [text(status)];
   });
   return [...others.map(text), ...heads];
@@ -138,8 +140,11 @@ function wrongRows(world: ObservedWorld): string[] {
       const { name, repository } = gitRepo;
       const [state] = statesOf(comments.get(`${repository.name} ${number}`) ?? "", name);
       if (state === undefined) return [];
-      const isWhole = repository.lines.isWholeIn(sha, commit);
-      const says = isDeployedRow(state, { isWhole }) ? "deployed" : state.includes("Rolled back to ") ? "rolledBack" : "other";
+      const says = isDeployedRow(state, { repository, sha, commit })
+        ? "deployed"
+        : state.includes("Rolled back to ")
+          ? "rolledBack"
+          : "other";
       if (isRight({ relation: repository.relation(sha, commit), says })) return [];
       return [`#${number} says "${state}" of ${name} while ${commit} runs`];
     }),

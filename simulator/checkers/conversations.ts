@@ -43,8 +43,7 @@ const unsaid: Checker = (world) => {
     return merged.flatMap(({ sha, pushedMs, pullRequest }): Violation[] => {
       const [row] = statesOf(comments.get(`${repository.name} ${pullRequest?.number ?? 0}`) ?? "", name);
       const isNewer = pushedMs > first.ms && !repository.commit(first.sha).contains.has(sha);
-      const isWhole = repository.lines.isWholeIn(sha, commit);
-      if (!isNewer || isDeployedRow(row ?? "", { isWhole }) || pushedMs < knownMs) return [];
+      if (!isNewer || isDeployedRow(row ?? "", { repository, sha, commit }) || pushedMs < knownMs) return [];
       const said = row ?? "nothing";
       return [
         {

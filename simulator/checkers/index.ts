@@ -19,6 +19,7 @@ import { nothingLost } from "./nothing-lost.ts";
 import { outcomeKept } from "./outcome-kept.ts";
 import { order } from "./order.ts";
 import { pendings } from "./pendings.ts";
+import { statusesByApp } from "./statuses-by-app.ts";
 import { targets } from "./targets.ts";
 import { truth } from "./truth.ts";
 import { silence } from "./silence.ts";
@@ -34,6 +35,7 @@ const visible = [
   truth,
   order,
   nothingLost,
+  statusesByApp,
   noDuplicates,
   webhookIdentity,
   continuity,

@@ -25,7 +25,9 @@ export const noDuplicates: Checker = (world) => {
     shown.set(`comment ${id}`, text);
   }
   for (const { repository, number, bodies } of world.gitHub.comments()) {
-    if (bodies.length <= world.shards.length) continue;
+    // An announcement's hidden line has its serial number, and each number may come once.
+    const kinds = Map.groupBy(bodies, (it) => /%2Ffailure -->\n.*announcements=(\d+)/.exec(it)?.[1]);
+    if ([...kinds.values()].every((it) => it.length <= world.shards.length)) continue;
     violations.push({
       promise: "no duplicates",
       ms: world.nowMs,

@@ -3,6 +3,7 @@ import type { ObservedNotification, ObservedWorld } from "./observed-world.ts";
 import { type FinalState, finalStates } from "./final-state.ts";
 import { isFirstSight } from "./first-sight.ts";
 import { type Marks, marksOf } from "./marks.ts";
+import { appsOf } from "./own-apps.ts";
 import { toldStreams } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
@@ -49,6 +50,16 @@ export function streamLoss(
   return [{ promise: "nothing lost", ms: world.nowMs, text: `${stream} was told ${said} at last; ${commit} is ${phase}` }];
 }
 
+const stateOfWhole = { ready: "success", failed: "failure" } as const;
+
+/** The states that Fleet's commit may show by app. It needs none if it changes no app. */
+function statesByApp(world: ObservedWorld, { gitRepo: { name, repository }, commit, phase }: FinalState): readonly string[] {
+  const apps = appsOf(repository, commit);
+  if (apps.length === 0) return ["none", "success", stateOfWhole[phase]];
+  const runs = world.truth.wasTrue({ gitRepo: name, tree: repository.commit(commit).tree, apps }, [world.nowMs, world.nowMs]);
+  return [runs ? "success" : "failure"];
+}
+
 function statusLoss(world: ObservedWorld, state: FinalState & { by: ObservedNotification }, marks: Marks): Violation[] {
   const { gitRepo, commit, phase, by } = state;
   const names = marks.namesOf(gitRepo.name);
@@ -57,13 +68,13 @@ function statusLoss(world: ObservedWorld, state: FinalState & { by: ObservedNoti
   const statuses = world.gitHub.latestStatuses().filter(isOurs);
   // A commit keeps its outcome under the original context, even if the context changes later (docs/reference/guarantees-in-detail.md).
   const onCommit = statuses.filter(({ sha, state }) => sha === commit && (names.length === 1 || state !== "error"));
-  const expected = phase === "ready" ? "success" : "failure";
-  const shown = onCommit.find((it) => it.state === expected) ?? onCommit.at(-1);
+  const expected = world.isByApp && marks.destination === "status" ? statesByApp(world, state) : [stateOfWhole[phase]];
+  const shown = onCommit.find((it) => expected.includes(it.state)) ?? onCommit.at(-1);
   // A recreated GitRepo has a new first sight.
   const isUntold = statuses.length === 0 || (shown === undefined && (world.isDisturbed || by.isChanged));
   const stream = { by: by.name, destination: marks.destination, gitRepo: gitRepo.name };
   if (isUntold && isFirstSight(world, state, stream)) return [];
-  if (shown?.state === expected) return [];
+  if (expected.includes(shown?.state ?? "none")) return [];
   const said = shown === undefined ? "nothing" : `${shown.state} "${shown.description}"`;
   const context = marks.nameOf(gitRepo.name);
   return [{ promise: "nothing lost", ms: world.nowMs, text: `${context} shows ${said} on ${commit}, which is ${phase}` }];

@@ -35,6 +35,8 @@ export interface ObservedWorld {
   readonly marksMore: boolean;
   /** The Notification has targets, and clusters join, leave and move between them. */
   readonly isDivided: boolean;
+  /** The Notification has the README's settings, so its status is about the apps that a commit changed. */
+  readonly isByApp: boolean;
   /** Each shard writes its own comments. */
   readonly shards: readonly unknown[];
   /** GitRepos that changed their shard, by name. */

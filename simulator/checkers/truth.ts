@@ -2,6 +2,7 @@ import type { Status } from "../simulation/ledger.ts";
 import type { RepositoryTruth, TrueCommit } from "../simulation/repository-truth.ts";
 import { gitRepoOf, isOfGroup, targetOf } from "./contexts.ts";
 import type { ObservedWorld } from "./observed-world.ts";
+import { appsOf, isByApp, landingsAt } from "./own-apps.ts";
 import { repositoryWith } from "./repository-with.ts";
 import { isOfEvery, toldEvent } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
@@ -37,13 +38,41 @@ function statusLie(world: ObservedWorld, status: Status): Violation[] {
   const { commits, span } = claimOf(world, repository, status);
   const leftOut = saysDrift(status) ? Infinity : leftOutBy(status.description);
   if (commits.some(({ sha }) => held(world, { gitRepo, target, sha, span, leftOut }))) return [];
+  if (isByApp(world, status.context) && isTrueOfOwnApps(world, status, leftOut)) return [];
   const text = `${gitRepo}: success on ${status.sha} ("${status.description}"): the clusters deny it`;
   return [{ promise: "truth", ms: status.ms, text }];
 }
 
+/** The longest time of any world in which a deployed app may be ill before its commit turns red. */
+const graceMaxMs = 120_000;
+
+/**
+ * A success by app says that the commit's own apps ran well, as they are in that commit or in a later one that has its lines. Once
+ * Fleet was meant to run another commit, the success may tell of an earlier time.
+ */
+function isTrueOfOwnApps(world: ObservedWorld, status: Status, leftOut: number): boolean {
+  const { context, description, sinceMs, ms } = status;
+  const gitRepo = gitRepoOf(context);
+  const repository = repositoryWith(world.find(gitRepo), status.sha);
+  return landingsAt(repository, status.sha).some(({ sha }) => {
+    const own = appsOf(repository, sha);
+    if (description === "No changes") return own.length === 0;
+    // A file outside the apps may be shared by them, so its commit can get the success of a rollout that it was in.
+    const apps = own.length === 0 ? undefined : own;
+    const isReplaced = world.wanted
+      .of(gitRepo)
+      .some((it) => it.sha !== sha && it.fromMs <= ms && it.toMs > repository.commit(sha).pushedMs);
+    const span = [isReplaced || saysDrift(status) ? -Infinity : sinceMs - world.unseenMs - graceMaxMs, ms] as const;
+    const needsNoLines = own.length === 0 || /^Replaced|; changed since/.test(description);
+    return [...repository.commits.values()]
+      .filter((it) => (own.length > 0 && repository.lines.isWholeIn(sha, it.sha)) || (needsNoLines && it.contains.has(sha)))
+      .some((it) => held(world, { gitRepo, target: "", sha: it.sha, span, leftOut, apps }));
+  });
+}
+
 /** Drift is no success, but it claims that the commit once ran unchanged. */
 function saysDrift({ description }: Status): boolean {
-  return /(?:^C|, then c)hanged outside git on /.test(description);
+  return /(?:^C|, then c|(?:was|were) c)hanged outside git /.test(description);
 }
 
 /** How many clusters a success leaves out by its own count: 1 for "9/10 clusters". Infinity if it has no count. */
@@ -84,11 +113,19 @@ export function held(
     sha,
     span: [fromMs, toMs],
     leftOut = Infinity,
-  }: { leftOut?: number; gitRepo: string; target: string; sha: string; span: readonly [fromMs: number, toMs: number] },
+    apps,
+  }: {
+    apps?: readonly string[] | undefined;
+    leftOut?: number;
+    gitRepo: string;
+    target: string;
+    sha: string;
+    span: readonly [fromMs: number, toMs: number];
+  },
 ): boolean {
   const found = world.find(gitRepo);
   const { absences } = found;
   const absence = absences.find((it) => it.fromMs <= toMs && toMs < it.toMs);
   const span = [Math.min(fromMs, (absence?.fromMs ?? Infinity) - world.unseenMs), toMs] as const;
-  return world.truth.wasTrue({ gitRepo, target, leftOut, tree: repositoryWith(found, sha).commit(sha).tree }, span);
+  return world.truth.wasTrue({ gitRepo, target, leftOut, apps, tree: repositoryWith(found, sha).commit(sha).tree }, span);
 }

@@ -52,7 +52,7 @@ function rewritten(
     ...(commitStatus !== undefined && {
       github: {
         ...(token > 0 && { auth: { tokenSecretRef: { name: tokenName(destination.name, token), key: "token" } } }),
-        commitStatus: place === "" ? commitStatus : { context: placed(commitStatus, place) },
+        commitStatus: place === "" ? commitStatus : { ...commitStatus, context: placed(commitStatus, place) },
       },
     }),
     ...(webhook !== undefined && {

@@ -6,6 +6,7 @@ import { isOfGroup } from "../../src/core/group/repository-group.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { isSha } from "../../src/core/verdict/ready-rule/is-confirmed.ts";
 import { HttpError } from "../../src/http/http-error.ts";
+import { byAppSabotages } from "./by-app-sabotages.ts";
 import { everySabotages } from "./every-sabotages.ts";
 import { gateSabotages } from "./gate-sabotages.ts";
 import { gitHubSabotages } from "./github-sabotages.ts";
@@ -21,6 +22,7 @@ import { changeStream } from "../../src/core/delivery/stream/change.ts";
 /** By the name that `npm run simulate -- --sabotage NAME` takes. */
 export const sabotages: Readonly<Record<string, Sabotage>> = {
   ...storeSabotages,
+  ...byAppSabotages,
   "acknowledged-alone": sabotage("a commit is compared only with the acknowledged position", {
     clock: (clock, state) => eachTurn(clock, state, forgetPossible),
   }),

@@ -23,6 +23,18 @@ export function labelsOf(stage: string): Readonly<Record<string, string>> {
   return stage === "" ? {} : { stage };
 }
 
+const plainDestinations = [
+  { name: "status", github: { commitStatus: {} } },
+  { name: "pr", github: { pullRequestComment: {} } },
+] as const;
+
+/** What the chart installs with `recommended=byApp`. */
+export const recommendedDestinations = [
+  { name: "status", unchanged: "skip", github: { commitStatus: { scope: "apps" } } },
+  { name: "pr", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
+  { name: "history", history: {} },
+] as const;
+
 /** The Notification of a world: every destination there is, both orders, and timings that differ from world to world. */
 export function simulatedNotification(
   dice: Dice,
@@ -32,6 +44,7 @@ export function simulatedNotification(
     marksMore,
     isDivided,
     isGrouped,
+    isByApp,
     settleMs,
   }: {
     hasNews: boolean;
@@ -39,6 +52,7 @@ export function simulatedNotification(
     marksMore: boolean;
     isDivided: boolean;
     isGrouped: boolean;
+    isByApp: boolean;
     settleMs: number;
   },
 ): NotificationMaker {
@@ -50,8 +64,7 @@ export function simulatedNotification(
   };
   const events = ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"];
   const destinations: object[] = [
-    { name: "status", github: { commitStatus: {} } },
-    { name: "pr", github: { pullRequestComment: {} } },
+    ...(isByApp ? recommendedDestinations : plainDestinations),
     {
       name: "chat",
       webhook: { url: `https://${receivers.latest}/hook`, auth: { bearer: { secretRef: { name: "hook", key: "token" } } } },

@@ -1,7 +1,6 @@
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
 import type { CoreInput } from "../../src/core/step.ts";
 import { Fleet } from "../world/fleet.ts";
-import type { Act } from "./act.ts";
 import { CheckinTimeline } from "./checkin-timeline.ts";
 import { Dice } from "./dice.ts";
 import type { FaultPlan } from "./fault-plan.ts";
@@ -60,6 +59,7 @@ export class SimulatedWorld {
   readonly marksMore: boolean;
   readonly isDivided: boolean;
   readonly isGrouped: boolean;
+  readonly isByApp: boolean;
   /** Each cluster's target, if the Notification has targets. */
   readonly stages = new Map<string, string>();
   /** The Notification that selects every GitRepo. */
@@ -106,6 +106,7 @@ export class SimulatedWorld {
     this.fleet = new Fleet({ startMs, objects: this.objects, git: gitOf(this.repositories), random, timings, version });
     this.isDivided = setting.isDivided;
     this.isGrouped = setting.isGrouped;
+    this.isByApp = setting.isByApp;
     this.skewMs = setting.replicas.length === 0 ? 0 : skewMaxMs;
     this.shards = setting.shards.map((name) => this.#shardOf(name, { setting, dice }));
     const { clusters, stageOrder = ["prod", "dev"] } = setting;
@@ -209,8 +210,7 @@ export class SimulatedWorld {
   }
 
   #inputOf(notification: NotificationOfWorld): CoreInput {
-    const object = this.seams.notification(notification.object);
-    return { kind: "notification", change: { kind: "put", object } };
+    return { kind: "notification", change: { kind: "put", object: this.seams.notification(notification.object) } };
   }
 
   removeNotification(notification: NotificationOfWorld): void {
@@ -297,4 +297,4 @@ export class SimulatedWorld {
   }
 }
 
-export type { Act, GitRepoOfWorld };
+export type { GitRepoOfWorld };

@@ -31,6 +31,16 @@ interface Looked {
   readonly stages?: ReadonlyMap<string, string>;
 }
 
+/** What a success says that the clusters run. */
+interface Running {
+  readonly gitRepo: string;
+  readonly tree: FleetTree;
+  readonly target?: string;
+  /** The paths of the bundles that count; by default all. A bundle that the tree lacks must be gone. */
+  readonly apps?: readonly string[] | undefined;
+  readonly leftOut?: number;
+}
+
 /** The true content of the clusters over time, for each GitRepo. */
 export class TruthTimeline {
   readonly #held = new Map<string, Held[]>();
@@ -105,7 +115,7 @@ export class TruthTimeline {
    * `leftOut`: how many offline clusters the success admits to leave out; by default all that `maxOffline` allows.
    */
   wasTrue(
-    { gitRepo, tree, target, leftOut = Infinity }: { gitRepo: string; tree: FleetTree; target?: string; leftOut?: number },
+    { gitRepo, tree, target, apps, leftOut = Infinity }: Running,
     [fromMs, toMs]: readonly [fromMs: number, toMs: number],
   ): boolean {
     const held = this.#held.get(gitRepo) ?? [];
@@ -114,7 +124,7 @@ export class TruthTimeline {
       return (
         it.fromMs <= toMs &&
         untilMs > fromMs &&
-        clustersHold(withoutAbsent(linesOf(it, tree, target), Math.min(leftOut, this.maxOffline)))
+        clustersHold(withoutAbsent(onlyOf(apps, linesOf(it, tree, target)), Math.min(leftOut, this.maxOffline)))
       );
     });
   }
@@ -139,6 +149,13 @@ function linesOf({ signature, targets }: Held, tree: FleetTree, target?: string)
   return target === undefined ? lines : lines.filter((_, index) => targets[index] === target);
 }
 
+function onlyOf(apps: Running["apps"], lines: readonly Line[]): readonly Line[] {
+  if (apps === undefined) return lines;
+  const isKept = (part: string) => part === offlineMark || apps.some((it) => part.startsWith(`${it}=`));
+  const kept = (text: string) => text.split(";").filter(isKept).join(";");
+  return lines.map(({ runs, wanted }) => ({ runs: kept(runs), wanted: kept(wanted) }));
+}
+
 /** Leaves out the offline clusters that do not run the tree, unless there are more than `most`. */
 function withoutAbsent(lines: readonly Line[], most: number): readonly Line[] {
   const kept = lines.filter((it) => !it.runs.startsWith(offlineMark) || clustersHold([it]));
@@ -152,7 +169,7 @@ function clustersHold(lines: readonly Line[]): boolean {
 /** A bundle that was removed while a cluster was offline stays there, and no Fleet object shows it (docs/guarantees.md). */
 function holdsMore(cluster: string, wanted: string): boolean {
   const held = cluster.split(";");
-  return held[0] === offlineMark && wanted.split(";").every((bundle) => held.includes(bundle));
+  return held[0] === offlineMark && wanted.split(";").every((bundle) => bundle === "" || held.includes(bundle));
 }
 
 const offlineMark = "offline";

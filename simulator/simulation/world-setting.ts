@@ -1,5 +1,6 @@
 import { absentDestinations } from "./absent-destinations.ts";
 import { Dice } from "./dice.ts";
+import { isByAppWorld } from "./is-by-app-world.ts";
 import { isDividedWorld } from "./is-divided-world.ts";
 import { type FaultPlace, FaultPlan } from "./fault-plan.ts";
 import { hasClusterNews } from "./has-cluster-news.ts";
@@ -7,7 +8,7 @@ import { maxOfflineOf, withMaxOffline } from "./max-offline.ts";
 import { RepositoryTruth } from "./repository-truth.ts";
 import { hasTeam } from "./has-team.ts";
 import type { NotificationMaker } from "./notification-of-world.ts";
-import { simulatedNotification } from "./simulated-notification.ts";
+import { recommendedDestinations, simulatedNotification } from "./simulated-notification.ts";
 import { shardsOf } from "./shards-of.ts";
 import { type ReplicaSetting, skewMaxMs } from "./simulated-replica.ts";
 import { stagedRollout } from "./staged-rollout.ts";
@@ -64,6 +65,8 @@ export interface WorldSetting {
   readonly isDivided: boolean;
   /** The GitRepos of a repository also share a group status. */
   readonly isGrouped: boolean;
+  /** The Notification has the README's settings, so its status is about the apps that a commit changed. */
+  readonly isByApp: boolean;
   /** A second Notification selects some GitRepos. */
   readonly hasTeam: boolean;
   readonly notification: NotificationMaker;
@@ -82,7 +85,7 @@ const cutMaxMs = 20_000;
  */
 const seenLateMs = 6_000;
 
-export function randomSetting(seed: number): WorldSetting {
+export function randomSetting(seed: number, isByApp = isByAppWorld(seed)): WorldSetting {
   const dice = new Dice(seed);
   const shape = dice.fork("shape");
   const faults = new FaultPlan(dice.fork("faults"), randomRates(dice.fork("rates")));
@@ -105,7 +108,7 @@ export function randomSetting(seed: number): WorldSetting {
   const replicas = isElectedWorld(seed) ? randomReplicas(dice.fork("clocks")) : [];
   const hasNews = !isDivided && dice.fork("news").chance(0.3);
   const marksMore = dice.fork("marks").chance(0.25);
-  const kind = { hasNews, hasClusterNews: hasClusterNews(seed), marksMore, isDivided, isGrouped };
+  const kind = { hasNews, hasClusterNews: hasClusterNews(seed), marksMore, isDivided, isGrouped, isByApp };
   const notification = simulatedNotification(dice.fork("notification"), { ...kind, settleMs });
   return {
     faults,
@@ -121,7 +124,7 @@ export function randomSetting(seed: number): WorldSetting {
     ...kind,
     hasTeam: hasTeam(seed),
     notification: withMaxOffline(notification, maxOfflineOf(seed)),
-    absent: absentDestinations(seed),
+    absent: absentDestinations(seed).filter((name) => !isByApp || recommendedDestinations.every((it) => it.name !== name)),
     replicas,
     shards: shardsOf(seed),
   };

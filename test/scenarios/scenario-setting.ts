@@ -1,4 +1,9 @@
-import { namespace, notificationName, receivers } from "../../simulator/simulation/simulated-notification.ts";
+import {
+  namespace,
+  notificationName,
+  receivers,
+  recommendedDestinations,
+} from "../../simulator/simulation/simulated-notification.ts";
 import { RepositoryTruth } from "../../simulator/simulation/repository-truth.ts";
 import type { WorldSetting } from "../../simulator/simulation/world-setting.ts";
 import type { ScenarioSetting } from "./scenario.ts";
@@ -9,6 +14,8 @@ const events = ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRol
 /** The destinations that a scenario may name. `log` has `order: every` and gets all events. */
 const destinations: Readonly<Record<string, object>> = {
   status: { name: "status", github: { commitStatus: {} } },
+  /** The status of the README's install. It takes the place of `status`. */
+  apps: recommendedDestinations[0],
   /** Holds a context that `status` can collide with when its own context changes. */
   holder: { name: "holder", github: { commitStatus: { context: "deploy/shop/held" } } },
   gate: { name: "gate", github: { commitStatus: { healthyFor: "30m" } } },
@@ -82,6 +89,7 @@ export function settingOf(scenario: ScenarioSetting, faults: ScriptedFaults): Wo
     marksMore: false,
     isDivided: false,
     isGrouped: false,
+    isByApp: scenario.destinations.includes("apps"),
     hasTeam: false,
     absent: [],
     notification: ({ isSuspended, generation }) => ({

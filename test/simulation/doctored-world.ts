@@ -28,7 +28,7 @@ export function doctoredWorld(parents: Readonly<Record<string, readonly string[]
   const repository = new RepositoryTruth("repo0");
   const gitRepo = { name: "shop0", repository, isThere: true, absences: [], branch: "main", revision: "", movedMs: -Infinity };
   const setting = {
-    ...randomSetting(1),
+    ...randomSetting(1, false),
     repositories: [repository],
     gitRepos: [gitRepo],
     replicas: [],

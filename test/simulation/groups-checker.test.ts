@@ -32,6 +32,7 @@ function findings(state: string, { isGrouped = true, shownOn = context } = {}) {
     find: (name) => gitRepos.find((it) => it.name === name) ?? gitRepos[0]!,
     objects: { uidOf: (name) => name },
     marksMore: false,
+    isByApp: false,
     isDivided: false,
     isGrouped,
     shards: [""],

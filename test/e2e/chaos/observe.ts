@@ -45,6 +45,7 @@ export function observe(world: ChaosWorld, startsMs: readonly number[]): Observe
     marksMore: false,
     isDivided: false,
     isGrouped: false,
+    isByApp: false,
     shards: [""],
     given: new Map(),
     notification: {

@@ -1,0 +1,40 @@
+import type { RepositoryTruth, TrueCommit } from "../simulation/repository-truth.ts";
+import { contexts } from "./contexts.ts";
+import { type FinalState, finalStates } from "./final-state.ts";
+import { storedFromMs } from "./first-sight.ts";
+import { hidesCommits } from "./hides-commits.ts";
+import type { ObservedWorld } from "./observed-world.ts";
+import { appsOf, hasLostApp } from "./own-apps.ts";
+import type { Checker, Violation } from "./violation.ts";
+
+/**
+ * Checks that each commit which changed an app has a status once a later commit runs, even if Fleet skipped it. That status is a
+ * success if the commit is sound and all of it runs. Commits from before first sight are left out, and so are worlds in which
+ * first sight may have come again.
+ */
+export const statusesByApp: Checker = (world) => {
+  const wasRewritten = world.notification.forms.ever("status").length > 1;
+  if (!world.isByApp || world.isDisturbed || wasRewritten) return [];
+  return finalStates(world)
+    .filter(({ phase, gitRepo }) => phase === "ready" && !hidesCommits(gitRepo.repository))
+    .flatMap((state) => missingOutcomes(world, state));
+};
+
+function missingOutcomes(world: ObservedWorld, { gitRepo: { name, repository }, commit }: FinalState): Violation[] {
+  const context = contexts.status(name);
+  const shown = new Map(world.ledger.of("status").flatMap((it) => (it.context === context ? [[it.sha, it] as const] : [])));
+  const knownMs = storedFromMs(world, { by: world.notification.name, destination: "status", gitRepo: name });
+  const changes = firstParents(repository, commit).filter((it) => it.pushedMs > knownMs && appsOf(repository, it.sha).length > 0);
+  return changes.flatMap(({ sha, isGood }): Violation[] => {
+    const status = shown.get(sha);
+    const runs = isGood && repository.lines.isWholeIn(sha, commit) && !hasLostApp(repository, sha, commit);
+    if (runs ? status?.state === "success" : status !== undefined) return [];
+    const said = status === undefined ? "nothing" : `${status.state} "${status.description}"`;
+    return [{ promise: "by app", ms: world.nowMs, text: `${context} shows ${said} on ${sha} while ${commit} runs` }];
+  });
+}
+
+function firstParents(repository: RepositoryTruth, sha: string): readonly TrueCommit[] {
+  const [parent] = repository.commit(sha).parents;
+  return parent === undefined ? [] : [repository.commit(parent), ...firstParents(repository, parent)];
+}
