@@ -29,8 +29,9 @@ type Sources = Pick<Draft, "rule" | "rollout" | "journal" | "ledger">;
 /** What a commit shows of its own apps; undefined if it gets the outcome of the whole GitRepo. */
 function statusOn(commit: string, sources: Sources): OwnStatus | undefined {
   const { rule, rollout, journal, ledger } = sources;
-  // A pinned commit is a release, so its status covers all landings that came with it.
-  const isOfIt = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && it.cameWith === commit);
+  // A pinned commit is a release, so its status covers all landings that came with it, but none that it took away.
+  const isReleased = (it: Entry) => it.cameWith === commit && (!hasLeft(it) || it.leftWith === commit);
+  const isOfIt = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && isReleased(it));
   const entries = ledger.entries.filter((it) => isOfIt(it) && copiedAs(it) === undefined);
   const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
   const isBystander = entries.length > 0 && entries.every((it) => it.state.word === "unchanged");
