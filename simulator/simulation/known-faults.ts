@@ -4,7 +4,6 @@ import type { Violation } from "../checkers/violation.ts";
 import type { Status } from "./ledger.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 import { outcomesOf } from "../world/fleet-content.ts";
-import type { TrueCommit } from "./repository-truth.ts";
 
 /** An open fault. Its story is the file of its name in test/scenarios/known-faults. The README there or the manual describes it. */
 interface KnownFault {
@@ -62,18 +61,15 @@ function namesFailedAncestor({ sha, description }: Status, { repositories }: Sim
   return ancestors.some((it) => description === `${it.slice(0, 7)}, which contains this commit, failed`);
 }
 
-/** The status waits for a commit that Fleet cannot apply, and a commit between the two is broken, or the waiting one is. */
-function waitsForFailedJob({ text }: Violation, { repositories }: SimulatedWorld): boolean {
-  const [, sha = "", awaited = ""] = / of (\w+) is left pending: "Replaced by (\w+); waiting for it"$/.exec(text) ?? [];
-  return repositories.some(({ commits }) => {
-    const last = [...commits.values()].find((it) => it.contains.has(sha) && it.sha.startsWith(awaited));
-    const between = [...commits.values()].filter((it) => it !== last && it.contains.has(sha) && last?.contains.has(it.sha));
-    return last !== undefined && failsJob(last) && between.some((it) => !it.isGood && !failsJob(it));
-  });
-}
-
-function failsJob({ tree }: TrueCommit): boolean {
-  return outcomesOf(tree).some((it) => it.kind === "jobFails");
+/** The status waits for a commit that Fleet cannot apply. It is by app, or Signalman has restarted since that commit came. */
+function waitsForFailedJob({ text }: Violation, world: SimulatedWorld): boolean {
+  const [, context = "", description = ""] = /^(.+) of \w+ is left pending: "(.*)"$/.exec(text) ?? [];
+  const gitRepo = world.find(gitRepoOf(context));
+  const { sha, tree, pushedMs } = gitRepo.repository.commit(gitRepo.repository.wanted(gitRepo));
+  if (outcomesOf(tree).every((it) => it.kind !== "jobFails")) return false;
+  if (/no outcome while Fleet cannot apply a later commit/i.test(description)) return true;
+  const hasRestarted = world.ledger.of("look").some((it) => it.why === "start" && it.ms > pushedMs);
+  return hasRestarted && description === `Replaced by ${sha.slice(0, 7)}; waiting for it`;
 }
 
 /** The pull request had not been told a success when a broken commit came on top of it. */

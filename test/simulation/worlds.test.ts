@@ -5,7 +5,7 @@ import { play } from "../../simulator/simulation/play.ts";
 import { sabotages } from "../../simulator/simulation/sabotages.ts";
 
 test.each([52001434, 52002665])("seed %i: an unchanged commit's deployment is not left without a status", async (seed) => {
-  expect(check(await play({ seed }))).toEqual([]);
+  expect(check(await play({ seed, isByApp: false }))).toEqual([]);
 });
 
 test("the same seed produces the same messages", async () => {
@@ -25,7 +25,7 @@ test("an exception counts as a broken promise, and its location is reported", as
   ]);
 });
 
-/** Worlds that once exposed a bug, each with its situation. */
+/** Worlds that once exposed a bug with statuses of the whole GitRepo, each with its situation. */
 test.each([
   [4_200_118, "a GitRepo is deleted while its last message is being resent"],
   [162_094_084, "the process dies after an older commit was marked unhealthy, and the commit recovers"],
@@ -46,6 +46,8 @@ test.each([
   [900_010_029, "a commit fails as soon as it is seen, because the Job before it had cloned it"],
   [741_069_256, "the fix of an unconfirmed commit has its label on a failed cluster before its ids"],
   [940_125_200, "a stored message is about a target whose clusters all wait for a BundleDeployment"],
+  [1_798_883_950, "a commit's Pods are ill, and the Job for the next one fails"],
+  [1_798_883_891, "a pull request adds an app that the next commit removes before it ran"],
 ])("world %i keeps every promise: %s", async (seed) => {
-  expect(check(await play({ seed }))).toEqual([]);
+  expect(check(await play({ seed, isByApp: false }))).toEqual([]);
 });

@@ -1,3 +1,4 @@
+import { failedApps } from "../../app/health.ts";
 import type { CommitResult } from "../../message/message.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { type Journal, unmarkedSeenCommitsMax } from "../../delivery/stream/journal.ts";
@@ -16,7 +17,10 @@ export function unappliedCommits({ turns }: Journal, { applied, targetBundles, k
   return new Set([...turns.slice(last + 1).map((it) => it.commit), key.commit]);
 }
 
-/** An earlier commit that has no outcome yet goes on waiting. It does not share the failure of one that Fleet could not apply. */
+/**
+ * An earlier commit that has no outcome yet does not share the failure of one that Fleet could not apply. The clusters still have
+ * it, so it waits until it runs there, or fails there.
+ */
 export function withoutBlameForUnapplied(
   commitResults: readonly CommitResult[],
   { journal, rollout }: Pick<Draft, "journal" | "rollout">,
@@ -25,6 +29,8 @@ export function withoutBlameForUnapplied(
   if (unapplied === undefined || rollout.key.commit === journal.runs) return commitResults;
   return commitResults.flatMap((it) => {
     if (it.result !== "failed" || it.hasFailed === true || unapplied.has(it.commit)) return it;
+    if (failedApps(rollout).length > 0)
+      return it.commit === rollout.targetBundles?.appliedBefore ? { ...it, hasFailed: true } : it;
     const { shows } = journal.turns.find((turn) => turn.commit === it.commit) ?? {};
     return shows === "waiting" || shows === "crowdedOut" ? [] : { commit: it.commit, result: "waiting" };
   });
