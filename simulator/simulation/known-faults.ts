@@ -61,15 +61,12 @@ function namesFailedAncestor({ sha, description }: Status, { repositories }: Sim
   return ancestors.some((it) => description === `${it.slice(0, 7)}, which contains this commit, failed`);
 }
 
-/** The status waits for a commit that Fleet cannot apply. It is by app, or Signalman has restarted since that commit came. */
+/** A status by app waits for a later commit, and Fleet's Job does fail for that commit. */
 function waitsForFailedJob({ text }: Violation, world: SimulatedWorld): boolean {
-  const [, context = "", description = ""] = /^(.+) of \w+ is left pending: "(.*)"$/.exec(text) ?? [];
-  const gitRepo = world.find(gitRepoOf(context));
-  const { sha, tree, pushedMs } = gitRepo.repository.commit(gitRepo.repository.wanted(gitRepo));
-  if (outcomesOf(tree).every((it) => it.kind !== "jobFails")) return false;
-  if (/no outcome while Fleet cannot apply a later commit/i.test(description)) return true;
-  const hasRestarted = world.ledger.of("look").some((it) => it.why === "start" && it.ms > pushedMs);
-  return hasRestarted && description === `Replaced by ${sha.slice(0, 7)}; waiting for it`;
+  const [, context] = /^(.+) of \w+ is left pending: ".*no outcome while Fleet cannot apply a later commit/i.exec(text) ?? [];
+  if (context === undefined) return false;
+  const { repository, ...followed } = world.find(gitRepoOf(context));
+  return outcomesOf(repository.commit(repository.wanted(followed)).tree).some((it) => it.kind === "jobFails");
 }
 
 /** The pull request had not been told a success when a broken commit came on top of it. */

@@ -37,6 +37,8 @@ const stored = z.object({
   stuckSinceMs: z.number().nullable(),
   /** Absent unless Fleet is behind its branch. */
   behindMs: z.number().optional(),
+  /** Absent once Fleet has applied the rollout's commit. Until then, the commit before can still get its outcome. */
+  former: z.object({ commit: z.string(), sinceMs: z.number() }).optional(),
   failingApps: z.string().optional(),
   absences: z.string().optional(),
   /** Since when parts of rule A do not hold. */
@@ -89,6 +91,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     wanted: memory.polls.later >= 2,
     stuckSinceMs: !memory.hasMetRule && isOld(memory.progressMs) ? memory.progressMs : null,
     behindMs: memory.behindMs === Infinity ? undefined : memory.behindMs,
+    former: lastAppliedOf(memory),
     failingApps: memory.failingApps || undefined,
     absences: storeAbsences(memory.absences),
     waits: Object.fromEntries([...memory.waits].filter(([, sinceMs]) => isOld(sinceMs))),
@@ -108,8 +111,12 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
   return { text: JSON.stringify(value), changesMs: alarm.nextMs };
 }
 
+function lastAppliedOf({ former, firstAppliedMs, job }: RolloutMemory): z.input<typeof stored>["former"] {
+  return former !== null && (firstAppliedMs === Infinity || job.outcome === "failed") ? former : undefined;
+}
+
 /** The fields that change with every commit, even with a commit that changes no bundle. */
-const progressFields = new Set(["commit", "startedMs", "commitMs", "held", "applied", "confirmed", "wanted"]);
+const progressFields = new Set(["commit", "former", "startedMs", "commitMs", "held", "applied", "confirmed", "wanted"]);
 
 /** True if two texts of `storeMemory` have the same assignments, failures and long waits. */
 export function differsOnlyInProgress(one: string, other: string): boolean {
@@ -148,6 +155,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
     hasMetRule: value.held,
     progressMs: value.stuckSinceMs ?? Infinity,
     behindMs: value.behindMs ?? Infinity,
+    former: value.former ?? null,
     failingApps: value.failingApps ?? "",
     absences: restoreAbsences(value.absences),
     job: { ...empty.job, outcome: value.job, message: safeText(value.jobMessage, false) },
