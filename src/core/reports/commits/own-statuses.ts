@@ -52,8 +52,12 @@ const worstFirst = ["failure", "error", "pending", "success"] as const;
 /** Leaves out the landings of a commit that lost their lines to another of them. That commit never asked for these lines to run. */
 function withoutUndone(entries: readonly Entry[], numberPrefix: string): readonly Entry[] {
   const names = new Set(entries.map((it) => nameOf(it, numberPrefix)));
-  const isLost = ({ state }: Entry) => !isOpen(state) && !isGreen(state);
   return narrowed(entries, (it) => !(isLost(it) && it.state.by?.some((name) => names.has(name)) === true));
+}
+
+/** True if the landing has ended without a success, as by a revert. */
+function isLost({ state }: Entry): boolean {
+  return !isOpen(state) && !isGreen(state);
 }
 
 /** Under `unchanged: skip`, a landing that has left the target as it was only corrects a status that its commit already has. */
@@ -69,7 +73,7 @@ function entryStatus(entry: Entry, { isCurrent }: { isCurrent: boolean }, { rule
  */
 function isIdle(entry: Entry): boolean {
   const mayBeHidden = entry.isJudgedInGroup === true && entry.place === "inside";
-  return mayBeHidden ? entry.state.word === "unchanged" : showsNoChange(entry);
+  return mayBeHidden ? entry.state.word === "unchanged" : showsNoChange(entry) && !isLost(entry);
 }
 
 /** True if no app of the target has changed with the landing, or its files say that none will. */

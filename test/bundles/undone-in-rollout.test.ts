@@ -1,0 +1,47 @@
+import { expect, test } from "vitest";
+import { apps } from "../apps/on-call.ts";
+import { deploysMs, startWorld } from "../stages/world.ts";
+import { bundles } from "./estate.ts";
+
+const start = () =>
+  startWorld({
+    files: { ...apps("cart", "pay"), ...bundles({ "tools/wiki": "acme/wiki:1" }) },
+    gitRepos: [
+      { name: "house", paths: ["apps"] },
+      { name: "tools", paths: ["tools"] },
+    ],
+  });
+
+test("a change that is reverted behind a failed Job does not turn green with the repair", async () => {
+  await using it = await start();
+  await it.merge("Break", { "apps/pay/fleet.yaml": "[\n" }, deploysMs);
+  const { sha, headSha } = await it.merge("Try", bundles({ "apps/cart": "acme/cart:2" }), deploysMs);
+  await it.merge("Revert", apps("cart"), 0);
+  await it.merge("Repair", bundles({ "apps/pay": "acme/pay:2" }), deploysMs);
+  expect([await it.stateOn(sha), await it.stateOn(headSha)]).toEqual(Array(2).fill("failure: Reverted by #3"));
+});
+
+test("a pinned release of several apps is green, although it has a change and its revert", async () => {
+  await using it = await start();
+  it.stage.fleet.setRevision("house", it.first);
+  await it.pass(deploysMs);
+  await it.merge("Try", bundles({ "apps/cart": "acme/cart:2" }), 0);
+  await it.merge("Revert", apps("cart"), 0);
+  const { sha } = await it.merge("Release", bundles({ "apps/cart": "acme/cart:3" }), 0);
+  it.stage.fleet.setRevision("house", sha);
+  await it.pass(deploysMs);
+  expect(await it.stateOn(sha)).toMatch(/^success: cart/);
+});
+
+test("a release that has failed stays red when the next one reverts its fault", async () => {
+  await using it = await start();
+  it.stage.fleet.setRevision("house", it.first);
+  await it.pass(deploysMs);
+  await it.merge("Try", bundles({ "apps/cart": "nowhere/cart:2" }), 0);
+  const { sha } = await it.merge("Release", bundles({ "apps/pay": "acme/pay:2" }), 0);
+  it.stage.fleet.setRevision("house", sha);
+  await it.pass();
+  it.stage.fleet.setRevision("house", (await it.merge("Revert", apps("cart"), 0)).sha);
+  await it.pass(deploysMs);
+  expect(await it.stateOn(sha)).toMatch(/^failure/);
+});
