@@ -5,7 +5,14 @@ import type { PastRollout } from "../core/history/rollout-history.ts";
 import { packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 
 const images = [{ name: "acme/db", before: "1", after: "2" }];
-const bundle = { name: "db", images, sources: [{ name: "cart", before: "a", after: "b" }], keepsResources: true } as const;
+const places = { stages: ["prod"], clusters: [], partly: [{ stage: "prod", clusters: ["oslo"] }] };
+const bundle = {
+  name: "db",
+  images,
+  places,
+  sources: [{ name: "cart", before: "a", after: "b" }],
+  keepsResources: true,
+} as const;
 const push = {
   commit: sampleCommit(7),
   title: "Bump",

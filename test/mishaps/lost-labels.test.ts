@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { failsMs, plain, shipped } from "../apps/on-call.ts";
-import { deploysMs } from "../stages/world.ts";
+import { deploysMs, startWorld } from "../stages/world.ts";
 import { release, selecting, type Shop, startShop } from "./world.ts";
 import { bundles } from "../bundles/estate.ts";
 
@@ -19,6 +19,27 @@ test("label-lost: the chat hears which apps left each cluster and why, nobody is
   }
   expect(it.alerts).toEqual([]);
   expect(it.stage.requested.slice(before).filter((request) => request.includes("/statuses/"))).toEqual([]);
+});
+
+test.each([
+  ["shop-dev", []],
+  ["library", [expect.stringContaining("cart and pay are uninstalled from c2")]],
+])("apps of another GitRepo stand in for those of shop-prod only in the same namespace: %s", async (namespace, expected) => {
+  const inFolder = (folder: string) => bundles({ [`${folder}/cart`]: "acme/cart:1", [`${folder}/pay`]: "acme/pay:1" });
+  // The simulator deploys to a namespace that is called like the GitRepo.
+  await using it = await startWorld({
+    files: { ...inFolder("apps"), ...inFolder("others") },
+    gitRepos: [
+      { name: "shop-prod", paths: ["apps"] },
+      { name: namespace, paths: ["others"] },
+    ],
+  });
+  it.stage.fleet.changeGitRepo("shop-prod", selecting("prod"));
+  await it.pass(deploysMs);
+  it.chat();
+  it.stage.fleet.setClusterLabels("c2", { stage: "dev" });
+  await it.pass(deploysMs);
+  expect(it.chat().filter((text) => text.includes("uninstalled"))).toEqual(expected);
 });
 
 test("a cluster that loses its label opens no stage without a name", async () => {

@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { viewAt } from "../../src/commands/board/view-at.ts";
+import { appsOf } from "../../src/core/history/questions/apps.ts";
+import { nothingPresent } from "../../src/core/history/questions/present.ts";
 import { failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
 import { columnsOf } from "../samples/ask-history.ts";
@@ -50,6 +53,9 @@ test.each([
     expect(columnsOf(it.status({ pullRequest }), "STAGE", "STATE").filter((row) => row.endsWith("runs"))).toEqual([
       "prod (mole) | runs",
     ]);
+  const known = { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() };
+  const page = viewAt({ app: "fleet-default/mail", commit: it.merges[0]!.sha }, known);
+  expect(JSON.stringify(page)).toContain('"stages":["prod (mole)"]');
 });
 
 test("a comment adds up the clusters of its GitRepos, and counts those that are too many to name", async () => {
@@ -98,8 +104,21 @@ test("an app that leaves one cluster has not left the stage", async () => {
   );
 });
 
-test("the stage stands alone for an app that has only one of its clusters", async () => {
+test("a new app names its clusters, because others may follow. After that, its only cluster is its whole stage", async () => {
   await using it = await startSites();
   await it.merge("Add", inFolders("kiosk", { mole: "1.0" }), deploysMs);
-  expect(it.headlines()).toEqual(["✅ kiosk 1.0 is deployed to prod"]);
+  await it.merge("Raise", inFolders("kiosk", { mole: "1.1" }), deploysMs);
+  expect(it.headlines()).toEqual(["✅ kiosk 1.0 is deployed to prod (mole)", "✅ kiosk 1.0 → 1.1 is deployed to prod"]);
+  expect((await it.toldTo(1))[1]).toBe("success: kiosk 1.0 is deployed to prod (mole)");
+  await it.merge("Add to all", inFolders("till", onEach(three, "1.0")), deploysMs);
+  expect((await it.toldTo(3))[0]).toBe("✅ till 1.0 is deployed to prod");
+});
+
+test("the clusters of a tenant do not count, although its GitRepo reads the same repository", async () => {
+  await using it = await startSites({ sites: ["mole"] });
+  it.stage.fleet.addCluster({ name: "hut", namespace: "tenant", labels: { stage: "prod" } });
+  it.stage.fleet.addGitRepo({ name: "hut", namespace: "tenant", repo: it.host.url, branch: "main", paths: ["sites/mole"] });
+  await it.pass(deploysMs);
+  await it.merge("Raise", inFolders("wiki", { mole: "1.1" }), deploysMs);
+  expect(it.headlines()).toEqual(["✅ wiki 1.0 → 1.1 is deployed to prod"]);
 });

@@ -5,7 +5,7 @@ import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { repositoryKeyOf } from "../git/parse-repository.ts";
 import type { TargetSet } from "../notification/rule.ts";
-import type { AppClusters } from "../verdict/stage.ts";
+import { type AppClusters, anyApp } from "../verdict/stage.ts";
 import { withAppNames } from "./app-names.ts";
 import { type CoreState, stagingOf } from "./core-state.ts";
 import type { Staging } from "./staging.ts";
@@ -64,10 +64,13 @@ function clustersByPlace({ gitRepo, bundleDeployments }: GitRepoView, staging: S
     const target = staging.targetOn(it);
     // The BundleDeployments of a removed Bundle stay for a moment.
     if (target === undefined || it.deleting || gitRepo.bundleApps?.byName.has(it.bundleName) === false) continue;
-    const place = placeKey(appOfBundle(gitRepo, it.bundleName).name, target, staging.stageOn(it, target).name);
-    const clusters = byPlace.get(place) ?? [];
-    clusters.push(clusterKeyOf(it));
-    byPlace.set(place, clusters);
+    const [cluster, stage] = [clusterKeyOf(it), staging.stageOn(it, target).name];
+    for (const app of [appOfBundle(gitRepo, it.bundleName).name, anyApp]) {
+      const place = placeKey(app, target, stage);
+      const clusters = byPlace.get(place) ?? [];
+      clusters.push(cluster);
+      byPlace.set(place, clusters);
+    }
   }
   knownPlaces.set(staging, byPlace);
   return byPlace;

@@ -40,6 +40,9 @@ export interface TargetStages<Verdict> {
 /** The keys of the target's clusters that have an app in a stage, from any GitRepo of the repository. */
 export type AppClusters = (app: string, stage: string) => ReadonlySet<string>;
 
+/** With this for its app, `AppClusters` has the clusters of all apps. */
+export const anyApp = "";
+
 export interface StagedCluster {
   readonly name: string;
   readonly stage: Stage;

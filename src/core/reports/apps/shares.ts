@@ -33,7 +33,7 @@ export function sharesOf(all: readonly AppChange[], whole: AppPass): readonly Sh
       changes,
       bundles,
       moved,
-      concern: concernOf(changes),
+      concern: { ...concernOf(changes), added: moved.added },
     };
   });
 }

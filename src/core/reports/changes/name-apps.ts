@@ -109,7 +109,7 @@ export function placedAppsOf({ places, only, ...named }: Named & Concern, source
     const own = { ...named, bundles: app.bundle ? [app.bundle] : named.bundles, count: undefined };
     return namedAppsOf(own, sourcesOn(sources, cluster)).listed[0] ?? app;
   };
-  return placeApps(namedAppsOf(named, sources), { bundles, places, only, rollout, nameOn });
+  return placeApps(namedAppsOf(named, sources), { bundles, places, only, added: named.changes?.added, rollout, nameOn });
 }
 
 /** The stages that a message about a rollout concerns. If Fleet cannot apply the commit, it blocks all of them. */

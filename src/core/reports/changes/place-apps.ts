@@ -6,7 +6,7 @@ import { healthOf } from "../../app/health.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import { alikeIn } from "../../verdict/bundles/places.ts";
 import type { BundleOnCluster, Rollout, TargetBundle } from "../../verdict/rollout.ts";
-import { type PlacesByBundle, type Stage, type StagedCluster } from "../../verdict/stage.ts";
+import { type PlacesByBundle, type Stage, type StagedCluster, anyApp } from "../../verdict/stage.ts";
 import { ownClusters } from "../../pull-requests/own-clusters.ts";
 import { unnamedStage } from "../../verdict/blanks.ts";
 
@@ -16,6 +16,8 @@ import { unnamedStage } from "../../verdict/blanks.ts";
 export interface Concern {
   /** Where the bundles were changed. */
   readonly places?: PlacesByBundle | undefined;
+  /** The bundles that are new. */
+  readonly added?: readonly { readonly name: string }[] | undefined;
   /** Narrows the changed clusters to those that fail, or to those that show a problem or are not ready, if there are any. */
   readonly only?: "failing" | "unready" | undefined;
 }
@@ -65,8 +67,10 @@ export function sitesOf(name: string, concern: Concern, rollout: Rollout): reado
   if (bundle === undefined) return [];
   const stages = rollout.stages?.ofBundle(name) ?? [];
   const { name: app, stage: named } = appOfBundle(rollout.gitRepo, name);
+  // The GitRepos of other clusters may be about to bring a new app too, so its clusters are not known yet.
+  const counted = concern.added?.some((it) => it.name === name) === true ? anyApp : app;
   const totalIn = ({ name: stage }: Stage) =>
-    stage === unnamedStage || concern.only !== undefined ? 0 : (rollout.stages?.clustersOfApp?.(app, stage).size ?? 0);
+    stage === unnamedStage || concern.only !== undefined ? 0 : (rollout.stages?.clustersOfApp?.(counted, stage).size ?? 0);
   const siteOf = (cluster: StagedCluster): BundleSite => {
     const stage = cluster.stage.isOfCluster === true ? cluster.stage.name : stageText(rollout.target, named);
     return { bundle: name, stage, clusters: [], cluster };
