@@ -60,9 +60,9 @@ function* placesIn({ number, comments, statuses, chat, places }: Said, stages: F
     if (rows.every((it) => it.endsWith(" | runs"))) yield `runs as ${place}, says status`;
 }
 
-/** Reads "deployed to dev and prod (c2, c5)". A stage's name alone claims all of its clusters. */
+/** Reads "deployed to dev and prod (c2, c5)" and "cart in dev is deployed". A stage's name alone claims all of its clusters. */
 function clustersClaimedIn(text: string, stages: FleetTwin["stages"]): readonly string[] {
-  const [, places = ""] = /deployed to ([^·;]*)/.exec(text) ?? [];
+  const [places = ""] = /^[^·;]* deployed[^·;]*/.exec(text) ?? [];
   return [...places.matchAll(/(\w+)(?: \((c\d[^)]*)\))?/g)].flatMap(
     ([, name, some]) => some?.split(", ") ?? Object.keys(stages).filter((it) => it === name || stages[it] === name),
   );
