@@ -8,7 +8,7 @@ import { countClusters } from "../clusters/count-clusters.ts";
 import type { Findings } from "../reasons/find-reasons.ts";
 import { runsSinceMs, steadySinceMs } from "../tracking/health.ts";
 import { type JudgedDeployment, hasFormerIds, isLabelled, okMsOf } from "../clusters/judged.ts";
-import { withOwnVersions } from "./parent-bundle.ts";
+import { ownFilesOfParent, withOwnVersions } from "./parent-bundle.ts";
 import { phaseOf } from "../phase.ts";
 import { reasonCodes } from "../reasons/reason-codes.ts";
 import type { BundleOnCluster, Rollout, TargetBundle, TargetBundles } from "../rollout.ts";
@@ -63,6 +63,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       stageOf,
       stages: scope.staging?.clusterStagesOf(record.name, scope.target),
       app: view.gitRepo.bundleApps?.byName.get(record.name),
+      ownFiles: ownFilesOfParent(record, names),
     });
     let clusters: readonly BundleOnCluster[] | undefined;
     // This runs for each bundle in each verdict. An object that begins with a spread takes V8 several times as long to build.
