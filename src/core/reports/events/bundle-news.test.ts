@@ -37,7 +37,7 @@ function failedEverywhere(clusters: number) {
     gitRepo: sampleGitRepo(),
     bundles: new Map(),
     bundleDeployments,
-    clusterOf: () => null,
+    clusterOf: () => ({ lastSeenMs: now, checkinIntervalMs: 900_000 }),
     clusters: () => [],
   } as unknown as GitRepoView;
   const targets = [{ target: "", timing: rule.timing, modified: rule.modified }];
