@@ -122,6 +122,21 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     appliesTo: ({ record, request }) =>
       record.branch === "" && record.merged.some((it) => it.kind === "pick" && it.adds.join() === request.adds.join()),
   },
+  // A revert brings back an image that was overwritten while its app failed for another change. It counts as having failed.
+  "deployed-after-without-a-failure": {
+    story: {
+      ...trunk,
+      rounds: [
+        [change("broken-cart", "cart", "squash"), bump("one", "cart", "squash")],
+        [bump("two", "cart", "squash"), mend("broken-cart", "cart", "squash")],
+        [revert("two", "git", "squash"), change("later", "cart", "squash")],
+      ],
+    },
+    finding: /^wrong word: .* it never failed, but its row says "✅ Deployed, after /,
+    appliesTo: ({ record, request }) =>
+      request.kind === "revert" &&
+      record.merged.some((it) => it.brokenApps.includes(record.app) && it.adds.some((line) => request.adds.includes(line))),
+  },
   // A broken change has run with its fix, and then the pin goes back to a release without the fix. Its success is taken back.
   "failed-again-after-a-pin-back": {
     story: {
