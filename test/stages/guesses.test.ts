@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { bundles } from "../bundles/estate.ts";
 import {
   addGitRepo,
   pagingProduction,
@@ -105,4 +106,18 @@ test.each([
   await it.crash("books/ledger jetty");
   const news = await it.after(() => it.fleet.changeGitRepo("ledger", { targets }));
   expect([news.filter((line) => /^(?:trigger|✅)/.test(line)), series(it)]).toEqual([pages, open]);
+});
+
+test("a commit that changes an app and adds or removes its sibling uninstalls nothing else", async () => {
+  await using it = await start("gitops-dev", "town");
+  await it.merge("Shop", bundles({ "workbench/shop-staging": "acme/shop:1" }));
+  await it.stage.pass(180_000);
+  expect(takeNews(it)).toEqual(["✅ shop-staging (shop 1) is deployed to prod"]);
+  await it.merge("Both", bundles({ "workbench/shop-staging": "acme/shop:2", "workbench/shop-prod": "acme/shop:2" }));
+  await it.stage.pass(180_000);
+  expect(takeNews(it)).toEqual([expect.stringMatching(/^✅ shop .* staging/)]);
+  const removed = { "workbench/shop-prod/fleet.yaml": null, "workbench/shop-prod/main.yaml": null };
+  await it.merge("Alone", { ...bundles({ "workbench/shop-staging": "acme/shop:3" }), ...removed });
+  await it.stage.pass(180_000);
+  expect(takeNews(it)).toEqual(["✅ shop-staging (shop 2 → 3) is deployed to prod", "🗑️ shop is uninstalled from prod"]);
 });

@@ -19,7 +19,7 @@ export function unitsOf(whole: AppPass): ReadonlyMap<string, Unit> {
   };
   for (const [clusterStage, rollout] of whole.rollout.stages?.verdicts() ?? []) {
     const pass = { ...passOn(whole, { clusterStage, rollout }), bundleOf };
-    add(pass, (bundle) => bundle.isOnTarget || (!bundle.isKnown && clusterStage !== "" && isTold({ bundle, pass })));
+    add(pass, (bundle) => bundle.isOnTarget || (!bundle.isKnown && clusterStage !== "" && mayRemain({ bundle, pass })));
   }
   // A bundle that no stage has so far is judged on all clusters.
   const placed = new Set([...units.values()].map((it) => it.bundle.facts.name));
@@ -27,9 +27,10 @@ export function unitsOf(whole: AppPass): ReadonlyMap<string, Unit> {
   return units;
 }
 
-function isTold(unit: Unit): boolean {
+/** True if the receiver knows the bundle in this stage. An app that has got a stage of its own is in none that clusters give. */
+function mayRemain(unit: Unit): boolean {
   const told = recordOf(unit);
-  return told !== undefined && told.record.isGone !== true;
+  return told !== undefined && told.record.isGone !== true && unit.pass.identityOf(unit.bundle.record).stage === undefined;
 }
 
 function passOn(whole: AppPass, { clusterStage, rollout }: { clusterStage: string; rollout: Rollout }): AppPass {
