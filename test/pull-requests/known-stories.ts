@@ -217,6 +217,16 @@ export const furtherStories: Readonly<Record<string, Story>> = {
       [revert("broken-cart", "git", "squash"), revert("undo-broken-cart", "git", "squash")],
     ],
   },
+  // A promotion carries a revert, and the push that took it back. That revert never runs in production.
+  "revert-undone-by-a-promoted-push": {
+    ...trunk,
+    flow: "promotion",
+    unchanged: "report",
+    rounds: [
+      [change("one", "pay", "squash"), promote("first")],
+      [revert("one", "hand", "squash"), revert("undo-one", "git", "push"), change("two", "cart", "squash"), promote("second")],
+    ],
+  },
   // Any app may read a shared file, also if the file comes without its commit.
   "shared-file-in-a-squashed-promotion": {
     ...trunk,

@@ -128,10 +128,13 @@ class Moving {
     const [entry, former] = [this.entries.get(id), before.get(id)];
     if (entry === undefined || entry.state.word === "deployed") return;
     const lines = linesOf(entry);
+    const isExplained = lines.every(({ key }) => !rest.lines.has(key));
+    // A carried push has its carrier's name, so only the lines show that it has undone the entry, and the carrier has not.
+    if (isExplained && entry.content === "undone") return;
     const isMissing = entry.content === "whole" && lines.some(({ key, made }) => made > 0 && !diff.lines.has(key));
     // After a squashed promotion, the next merge leaves out the revert of a promoted change. Such a revert is not deployed.
     const isLeftBehind = lines.every(({ key }) => !diff.lines.has(key)) && this.#opposesWhole(entry, before);
-    if (!isMissing && !isLeftBehind && lines.every(({ key }) => !rest.lines.has(key))) return;
+    if (!isMissing && !isLeftBehind && isExplained) return;
     if (isLeftBehind || lines.some(({ key }) => diff.lines.has(key)))
       this.#put({ ...entry, ...inDoubt({ ...entry, content: "unknown" }) });
     else if (former === undefined) this.entries.delete(id);
