@@ -20,12 +20,14 @@ export const blame: Checker<SimulatedWorld> = (world) => {
     const repository = repositoryWith(world.find(gitRepoOf(context)), sha);
     // A status on a pull request's head is about the merge commit.
     const isHead = [...repository.commits.values()].some((it) => it.pullRequest?.headSha === sha);
-    // If the commit's Job cloned another commit, that one fails under this commit's name (src/core/verdict/README.md#failed).
-    const strays = world.fleet.strayClones.filter((it) => it.gitRepo === gitRepoOf(context) && it.commit === sha && it.ms <= ms);
+    // A status by app names the changes that it cannot tell apart, and one of them must be at fault.
+    const suspects = [sha, ...(isByApp(world, context) ? sharersIn(description, repository) : []).map((it) => it.sha)];
+    // If a commit's Job cloned another commit, that one fails under this commit's name (src/core/verdict/README.md#failed).
+    const strays = world.fleet.strayClones.filter(
+      (it) => it.gitRepo === gitRepoOf(context) && suspects.includes(it.commit) && it.ms <= ms,
+    );
     const isRefused = (it: string) => repository.commits.get(it)?.isGood !== true;
-    if (isHead || isRefused(sha) || strays.some((it) => isRefused(it.sha))) return [];
-    // A status by app names the changes that it cannot tell apart.
-    if (isByApp(world, context) && sharersIn(description, repository).some((it) => !it.isGood)) return [];
+    if (isHead || suspects.some(isRefused) || strays.some((it) => isRefused(it.sha))) return [];
     return [{ promise: "blame", ms, text: `${context}: "${description}" on ${sha}, which no cluster refuses` }];
   });
 };

@@ -6,6 +6,7 @@ import type { Wanted } from "../simulation/wanted-timeline.ts";
 import { checkinMs, worldTimings } from "../simulation/world-timings.ts";
 import { contexts, inPlace } from "./contexts.ts";
 import { storedFromMs } from "./first-sight.ts";
+import { appsOf } from "./own-apps.ts";
 import { repositoryWith } from "./repository-with.ts";
 import { type ToldEvent, toldStreams, whoseStream } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
@@ -194,7 +195,11 @@ function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...w
   const { gitRepo, by } = listener;
   // Two later polls confirm a step back if GitHub does not (core/verdict/is-wanted.ts).
   const confirmedMs = isForward(world, gitRepo, { ...wanted, sha: commit }) ? 0 : 2 * pollMaxMs(world);
-  const spells = world.truth.spells({ gitRepo: gitRepo.name, tree: repositoryWith(gitRepo, commit).commit(commit).tree });
+  const repository = repositoryWith(gitRepo, commit);
+  // A status by app has the states of the commit's own apps, and none if there are no such apps.
+  const apps = world.isByApp && listener.marksCommits === true ? appsOf(repository, commit) : undefined;
+  if (apps?.length === 0) return [];
+  const spells = world.truth.spells({ gitRepo: gitRepo.name, tree: repository.commit(commit).tree, apps });
   return spells.flatMap((spell): State[] => {
     const span = { fromMs: Math.max(spell.fromMs, wanted.fromMs), toMs: Math.min(spell.toMs, wanted.toMs) };
     if (span.fromMs >= span.toMs || spell.kind === "unknown") return [];

@@ -25,7 +25,7 @@ export function hasLostApp(repository: RepositoryTruth, sha: string, later: stri
 }
 
 /** The paths of the apps that differ in two trees. */
-export function appsBetween(one: FleetTree, other: FleetTree): readonly string[] {
+function appsBetween(one: FleetTree, other: FleetTree): readonly string[] {
   return [...new Set([...one.keys(), ...other.keys()])].filter((path) => manifestOf(one, path) !== manifestOf(other, path));
 }
 

@@ -102,11 +102,13 @@ export class TruthTimeline {
   }
 
   /** The states of a tree on the clusters while the GitRepo existed, oldest first. */
-  spells({ gitRepo, tree }: { gitRepo: string; tree: FleetTree }): readonly Spell[] {
+  spells({ gitRepo, tree, apps }: Pick<Running, "gitRepo" | "tree" | "apps">): readonly Spell[] {
     const held = this.#held.get(gitRepo) ?? [];
     return held.flatMap((it, index) => {
       if (it.signature === null) return [];
-      return [{ fromMs: it.fromMs, toMs: held[index + 1]?.fromMs ?? Infinity, kind: spellKindOf(linesOf(it, tree)) }];
+      return [
+        { fromMs: it.fromMs, toMs: held[index + 1]?.fromMs ?? Infinity, kind: spellKindOf(onlyOf(apps, linesOf(it, tree))) },
+      ];
     });
   }
 
