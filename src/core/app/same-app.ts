@@ -1,5 +1,5 @@
 import { helmOpNameOf, objectNameOf } from "../fleet/helm-op.ts";
-import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
+import { ownerKeyOf } from "../fleet/platform-namespace.ts";
 import type { AppName } from "../fleet/record.ts";
 import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
 import { repositoryKeyOf } from "../git/parse-repository.ts";
@@ -36,7 +36,7 @@ export function gitRepoOf({ namespace, gitRepo }: Pick<AppSource, "namespace" | 
  * such a tenant's history is kept apart from those of other namespaces.
  */
 export function tenantOf({ namespace, isGranted }: Pick<AppSource, "namespace" | "isGranted">): string {
-  return isGranted === true || isPlatformNamespace(namespace) ? "" : namespace;
+  return isGranted === true ? "" : ownerKeyOf(namespace);
 }
 
 export function wordsOfName(source: Pick<AppSource, "gitRepo">): readonly string[] {
@@ -95,7 +95,7 @@ export function stemKeyOf(source: Pick<AppSource, "namespace" | "gitRepo">): str
  */
 function labelKeys(source: AppSource, app: string): readonly string[] {
   const { namespace, repo } = source;
-  const scopes = [[isPlatformNamespace(namespace) ? "" : namespace], [tenantOf(source), repositoryKeyOf(repo) || namespace]];
+  const scopes = [[ownerKeyOf(namespace)], [tenantOf(source), repositoryKeyOf(repo) || namespace]];
   return scopes.map((it) => JSON.stringify([app.toLowerCase(), ...it]));
 }
 

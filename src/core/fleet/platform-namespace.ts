@@ -4,3 +4,8 @@ export const platformNamespaces: readonly string[] = ["fleet-default", "fleet-lo
 export function isPlatformNamespace(namespace: string): boolean {
   return platformNamespaces.includes(namespace);
 }
+
+/** A key that is equal for the namespaces of one owner. It is "" for the platform's. */
+export function ownerKeyOf(namespace: string): string {
+  return isPlatformNamespace(namespace) ? "" : namespace;
+}

@@ -1,8 +1,7 @@
 import { appOfBundle } from "../app/apps-on.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
-import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
+import { ownerKeyOf } from "../fleet/platform-namespace.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
-import type { GitRepoRecord } from "../fleet/record.ts";
 import { repositoryKeyOf } from "../git/parse-repository.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import { type AppClusters, anyApp } from "../verdict/stage.ts";
@@ -17,12 +16,8 @@ export function viewsBeside(state: CoreState, view: GitRepoView): readonly GitRe
   const { gitRepo } = view;
   const repository = repositoryKeyOf(gitRepo.repo);
   const all = repository === "" ? [] : state.gitRepos.of(repository);
-  const others = all.filter((it) => it.uid !== gitRepo.uid && ownerOf(it) === ownerOf(gitRepo));
+  const others = all.filter((it) => it.uid !== gitRepo.uid && ownerKeyOf(it.namespace) === ownerKeyOf(gitRepo.namespace));
   return [view, ...others.flatMap((it) => state.inventory.view(it.uid) ?? []).map((it) => withAppNames(state, it))];
-}
-
-function ownerOf({ namespace }: GitRepoRecord): string {
-  return isPlatformNamespace(namespace) ? "" : namespace;
 }
 
 interface Asked {
@@ -38,7 +33,7 @@ export function findingAppClusters(state: CoreState, { view, targets: set, targe
     const { gitRepo } = view;
     const targets = set.written ?? set;
     const place = placeKey(app, targets.targets.some((it) => it.name === asked) ? asked : "", stage);
-    const key = [repositoryKeyOf(gitRepo.repo) || gitRepo.uid, ownerOf(gitRepo), targets.key, place].join("\n");
+    const key = [repositoryKeyOf(gitRepo.repo) || gitRepo.uid, ownerKeyOf(gitRepo.namespace), targets.key, place].join("\n");
     const keysIn = (it: GitRepoView) => clustersByPlace(it, stagingOf(state, it, targets)).get(place) ?? [];
     const clusters = state.stagings.appClusters.get(key) ?? new Set(viewsBeside(state, view).flatMap(keysIn));
     state.stagings.appClusters.set(key, clusters);

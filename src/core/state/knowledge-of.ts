@@ -6,7 +6,7 @@ import { parseRepository, repositoryKeyOf } from "../git/parse-repository.ts";
 import type { CoreState } from "./core-state.ts";
 import { type ReaderOfGit, knownGitOf } from "./known-git-of.ts";
 import { outagesIn } from "./outages-in.ts";
-import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
+import { ownerKeyOf } from "../fleet/platform-namespace.ts";
 
 interface Reader extends Pick<GitRepoRecord, "branch">, ReaderOfGit {
   readonly paths?: readonly string[] | undefined;
@@ -39,7 +39,6 @@ function otherPathsOf(
   { gitRepos, gitReposElsewhere }: CoreState,
   { repo, namespace }: Pick<GitRepoRecord, "repo" | "namespace">,
 ): readonly string[] {
-  const isOfSameOwner = (it: GitRepoRecord) => it.namespace === namespace || [namespace, it.namespace].every(isPlatformNamespace);
   const all = [gitRepos, gitReposElsewhere].flatMap((it) => it.of(repositoryKeyOf(repo)));
-  return all.filter(isOfSameOwner).flatMap((it) => it.paths ?? []);
+  return all.filter((it) => ownerKeyOf(it.namespace) === ownerKeyOf(namespace)).flatMap((it) => it.paths ?? []);
 }

@@ -2,7 +2,7 @@ import { commonWords, gitRepoOf, without } from "../../app/same-app.ts";
 import { stageText } from "../../app/stage.ts";
 import { objectNameOf } from "../../fleet/helm-op.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
+import { ownerKeyOf } from "../../fleet/platform-namespace.ts";
 import { wordsOf } from "../../fleet/stage-words.ts";
 import { limits } from "../../limits.ts";
 import { clustersText } from "../../message/sentences/app-words.ts";
@@ -67,7 +67,7 @@ function placeNaming(histories: readonly RolloutHistory[]): (history: RolloutHis
   const namings: ((history: RolloutHistory) => string)[] = [
     fewClustersOf,
     (it) => objectNameOf(it.gitRepo),
-    (it) => (isPlatformNamespace(it.namespace) ? "" : it.namespace),
+    (it) => ownerKeyOf(it.namespace),
     (it) => without(wordsOfBundle(it), common).join("-") || it.gitRepo,
     clustersOf,
     gitRepoOf,

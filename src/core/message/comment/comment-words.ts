@@ -1,5 +1,5 @@
 import { appOfGitRepo } from "../../app/name.ts";
-import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
+import { ownerKeyOf } from "../../fleet/platform-namespace.ts";
 import { cut } from "../../text/cut.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
 import { type AppsInStage, appsInStage } from "../sentences/app-words.ts";
@@ -31,7 +31,7 @@ export function stageNaming(rows: readonly CommentRow[]): RowNaming {
 
 /** True if all rows belong to one tenant, or all to the platform. Otherwise "prod" could mean the stage of another tenant. */
 export function hasOneOwner(rows: readonly CommentRow[]): boolean {
-  return new Set(rows.map(namespaceOf).map((it) => (isPlatformNamespace(it) ? "" : it))).size === 1;
+  return new Set(rows.map(namespaceOf).map(ownerKeyOf)).size === 1;
 }
 
 export function appsOfRow(row: CommentRow, apps = row.apps): AppsInStage {
