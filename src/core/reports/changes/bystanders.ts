@@ -5,13 +5,15 @@ import type { Moment } from "../../pull-requests/entry-state.ts";
 import { anyFolder, mayConcern } from "../../pull-requests/folders.ts";
 import { type Ledger, hasLeft, withEntries } from "../../pull-requests/ledger.ts";
 import { said } from "../../pull-requests/words.ts";
-import type { Pass } from "../pass.ts";
+import type { Draft } from "../pass.ts";
 import { isWebhook } from "../../destination/kinds.ts";
+import { blockingFailure } from "../../app/health.ts";
+import { unappliedCommits } from "./unapplied.ts";
 
 // Usually Fleet's ids show whether a landing has changed a GitRepo. They cannot if the GitRepo is new, because all its ids are new,
 // or if it is blocked, because it gets none. Then the files decide, and a landing outside the GitRepo is "unchanged" at once.
 
-type Judged = Pick<Pass, "rule" | "rollout">;
+type Judged = Pick<Draft, "rule" | "rollout" | "journal">;
 
 /** Clears the landing of the commit at which a ledger begins, unless it has files in the GitRepo's folders. */
 export function withoutBystandersAtFirst(ledger: Ledger, moment: Moment, pass: Judged): Ledger {
@@ -24,8 +26,12 @@ export function withoutBystandersAtFirst(ledger: Ledger, moment: Moment, pass: J
 
 /** Clears the landings that plainly belong to something else, if they come with a block of the GitRepo or with its end. */
 export function withoutBystandersOfBlock(ledger: Ledger, moment: Moment, pass: Judged): Ledger {
-  const { failure, applied, isRepair = false } = pass.rollout;
-  const isOfBlock = isRepair || (failure !== null && !applied);
+  const { rollout, journal } = pass;
+  const isBlocked = !rollout.applied && blockingFailure(rollout) !== null;
+  const isOfBlock =
+    moment.commit === rollout.key.commit
+      ? isBlocked || rollout.isRepair === true
+      : isBlocked && unappliedCommits(journal, rollout)?.has(moment.commit) === true;
   return isOfBlock && !answersForAll(pass) ? cleared(ledger, moment, (it) => !mayConcern(it.place)) : ledger;
 }
 

@@ -149,7 +149,7 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   // While Fleet has not applied this commit, the changes that it has applied belong to the earlier commits alone.
   const mixedWith = unapplied === undefined ? commitsMixedWith(turn, journal) : [];
   const underWay = withImpactsByFiles(
-    whileUnderWay(isCurrent || unapplied ? withoutBystandersOfBlock(arrived, moment, following) : arrived, moment),
+    whileUnderWay(withoutBystandersOfBlock(arrived, moment, following), moment),
     isCurrent && change !== "some" ? decidingPlaces(following) : [],
   );
   const ledger = withShownChange(underWay, { commit, change, rule, isFinal, mixedWith });

@@ -140,10 +140,13 @@ export function decide(
   };
   const dueMs = earliestMs(draft, now);
   if (dueMs > now) return nothing("tooSoon", dueMs);
-  // In a new GitRepo, only the ledger can show whether the commit has anything to do with it.
-  const mayBeBystander = marksByApp(rule) && ledger.commit === "";
-  const awaitsLedger = isBehind && !isBare && (isNaming(draft) || mayBeBystander || commitResults.some(isSuccess));
+  const awaitsLedger = isBehind && !isBare && (isNaming(draft) || mayBeBystander(draft) || commitResults.some(isSuccess));
   return decideDraft(draft, { knowledge: details ?? knowledge, awaitsLedger }, now);
+}
+
+/** In a new GitRepo, only the ledger can show whether the commit has anything to do with it. */
+function mayBeBystander({ rule, ledger }: Draft): boolean {
+  return marksByApp(rule) && ledger.commit === "";
 }
 
 /** The success of another commit needs the ledger, which knows whether that commit's lines are still there. */

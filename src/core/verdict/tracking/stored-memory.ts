@@ -38,7 +38,7 @@ const stored = z.object({
   /** Absent unless Fleet is behind its branch. */
   behindMs: z.number().optional(),
   /** Absent once Fleet has applied the rollout's commit. Until then, the commit before can still get its outcome. */
-  former: z.object({ commit: z.string(), sinceMs: z.number() }).optional(),
+  former: z.object({ commit: z.string(), sinceMs: z.number() }).nullable().default(null),
   failingApps: z.string().optional(),
   absences: z.string().optional(),
   /** Since when parts of rule A do not hold. */
@@ -155,7 +155,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
     hasMetRule: value.held,
     progressMs: value.stuckSinceMs ?? Infinity,
     behindMs: value.behindMs ?? Infinity,
-    former: value.former ?? null,
+    former: value.former,
     failingApps: value.failingApps ?? "",
     absences: restoreAbsences(value.absences),
     job: { ...empty.job, outcome: value.job, message: safeText(value.jobMessage, false) },
