@@ -129,6 +129,13 @@ test.each(files.filter((it) => !it.includes("/")))("%s: each success is true", a
   expect(successes.filter(({ request, ms }) => !truth.isDeployed(request.url.split("/").at(-1)!, ms))).toEqual([]);
 });
 
+// One test for all these would come near the time limit of a test.
+test.each(files.filter((it) => it.includes("/")))("%s is replayed, and has texts", async (file) => {
+  const { lines } = await toldOf(file);
+  linesByFile.set(file, lines);
+  expect(lines.slice(1, -1)).not.toEqual([]);
+});
+
 test("each real recording has the texts of texts.txt", async () => {
   const lines: string[] = [];
   for (const file of files) lines.push(...(linesByFile.get(file) ?? (await toldOf(file)).lines));

@@ -45,7 +45,7 @@ async function start(names = ["cart"]) {
 
 test("a bad bump of another app in the same poll is not the application's failure", async () => {
   await using it = await start();
-  await it.develop("docs/basket.md");
+  await it.develop("docs/basket.txt");
   const cart = await it.develop("src/basket.go");
   await it.merge("Bump cart", { ...labelled({ cart }), ...tags("cart", { dev: "1.1", prod: "1.1" }) }, 0);
   await it.merge("Bump pay", tags("pay", { dev: "1.l", prod: "1.l" }), failsMs);
