@@ -151,7 +151,8 @@ export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
   const matched = exposed.filter((it) => isMatched(it) || (isRedeployed && changesNoBundle(it) && it.cameWith === commit));
   const lastChange = matched.findLast((it) => it.impact === "own")?.cameWith ?? "";
   const isOfWhole = bundle === undefined && matched.length === present.length;
-  const suspects = matched.filter(suspicion(isOfWhole ? ledger : { entries: matched, lastChange }, trouble));
+  const isSuspect = suspicion(isOfWhole ? ledger : { entries: matched, lastChange }, trouble);
+  const suspects = matched.filter((it) => isSuspect(it) || (standingSinceMs === undefined && mayLoseItsFix(it, ledger)));
   // A file outside all apps may be shared by them. But a change in the bundle's own folder is the more likely cause.
   const changing = narrowed(
     suspects.filter((it) => !changesNoBundle(it)),
@@ -159,6 +160,16 @@ export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
   );
   const likeliestFirst = [changing.filter(isCertain), changing.filter((it) => it.place === "inside"), changing];
   return likeliestFirst.find((it) => it.length > 0) ?? suspects;
+}
+
+/** True if the change first ran with a later one of the same app, which Fleet now takes back. */
+export function mayLoseItsFix(entry: Entry, { entries }: Ledger): boolean {
+  // The time is 0 for a change that ran before the ledger began.
+  const { ms = 0 } = entry.ran ?? {};
+  const isLeaving = (it: Entry) => hasLeft(it) && it.state.word === "deployed";
+  return (
+    entry.impact === "own" && ms !== 0 && entries.some((it) => isLeaving(it) && it.ran?.ms === ms && sharesBundle(entry, it))
+  );
 }
 
 /** Returns a test for the entries that may have caused the trouble. */

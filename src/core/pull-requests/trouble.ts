@@ -1,6 +1,7 @@
 import type { TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 import type { Entry, TroubledBundle } from "./entry.ts";
 import { type Ledger, hasLeft, idOf, isCertain, isOpen, isRevert, withEntries } from "./ledger.ts";
+import { mayLoseItsFix } from "./failures.ts";
 import { formerDigestOf } from "./match-bundles.ts";
 import { isOverwritten } from "./trace.ts";
 import { isWellOnOwnClusters } from "./own-clusters.ts";
@@ -32,8 +33,9 @@ export function withTrouble(ledger: Ledger, { byName }: TargetBundles, numberPre
     const found = troubled.filter(
       (it) => isOwn(it) && !isWellOnOwnClusters(entry, it) && noted.every(({ name }) => name !== it.facts.name),
     );
-    // A revert is meant to restore the bundle's former digest, so that digest is no sign that the revert was switched off.
-    const isUndoing = () => isRevert(entry, ledger, numberPrefix);
+    // A revert is meant to restore the bundle's former digest, so that digest is no sign that the revert was switched off. Nor is
+    // the digest from before a rollback, with which the entry has run.
+    const isUndoing = () => isRevert(entry, ledger, numberPrefix) || mayLoseItsFix(entry, ledger);
     const added = found
       .slice(0, troubledMax - noted.length)
       .map((it) => ({ ...noteOf(it), ...(isUndoing() && { formerDigest: undefined }) }));
