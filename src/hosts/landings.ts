@@ -74,6 +74,15 @@ function commitsOf(outlines: readonly Outline[]): readonly string[] {
   return outlines.flatMap((it) => [...commitsOf(it.carries), ...it.commits]);
 }
 
+/**
+ * The commits that were pushed to a branch before this pull request moved it forwards. A host may name a promotion only for its last
+ * commit. So a commit without a pull request shows a push only if the host names this one for an earlier commit than its last.
+ */
+function pushedBefore({ number, mergeCommit }: PullRequest, line: readonly FoundCommit[]): ReadonlySet<string> {
+  const first = line.findIndex((it) => it.pullRequest?.number === number && it.sha !== mergeCommit);
+  return new Set(line.slice(0, Math.max(first, 0)).flatMap((it) => (it.pullRequest === null ? it.sha : [])));
+}
+
 /** Cuts commits into lines of first parents: the branch itself, and the branches that were merged into it. */
 class Lines {
   readonly #untaken: Map<string, FoundCommit>;
@@ -115,8 +124,11 @@ class Lines {
       }
       for (const promotion of promotions) {
         if (layers?.some((it) => it.pullRequest?.number === promotion.pullRequest.number)) continue;
-        // A promotion carries all that came since the last pull request into the same branch.
-        const promoted = outlines.splice(outlines.findLastIndex((it) => it.target === promotion.target) + 1);
+        // A promotion carries all that came since the last pull request or push into the same branch.
+        const pushed = pushedBefore(promotion.pullRequest, line);
+        const promoted = outlines.splice(
+          outlines.findLastIndex((it) => it.target === promotion.target || pushed.has(it.commit)) + 1,
+        );
         outlines.push({
           ...promotion,
           commit: sha,
