@@ -54,23 +54,6 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
     finding: /^bystander: .* its head has failure "Failing since /,
     appliesTo: ({ record, isHealthy }) => record.unchanged === "report" && !isHealthy,
   },
-  // The Job for a change of cart clones a newer change of pay. When the first is undone, it is called "Reverted" in pay too.
-  "reverted-in-another-app": {
-    story: {
-      ...trunk,
-      webhookMs: 1_500,
-      rounds: [
-        [
-          bump("one", "cart", "squash"),
-          { kind: "pause", ms: 3_000 },
-          change("broken-pay", "pay", "squash"),
-          revert("one", "hand", "push"),
-        ],
-      ],
-    },
-    finding: /^bystander: .*Reverted by /,
-    appliesTo: (it) => isUndoneLater(it) || (it.request.kind === "stacked" && isInStackWithDroppedPart(it)),
-  },
   // A stack with a dropped part is reverted. "Reverted by" then names a commit that is not the revert.
   "wrong-revert-of-a-dropped-part": {
     story: {

@@ -227,6 +227,24 @@ export const furtherStories: Readonly<Record<string, Story>> = {
       [revert("one", "hand", "squash"), revert("undo-one", "git", "push"), change("two", "cart", "squash"), promote("second")],
     ],
   },
+  // The Job for a change of cart clones a newer change of pay. The first is undone, which is nothing to pay.
+  "reverted-in-another-app": {
+    ...trunk,
+    webhookMs: 1_500,
+    rounds: [
+      [
+        bump("one", "cart", "squash"),
+        { kind: "pause", ms: 3_000 },
+        change("broken-pay", "pay", "squash"),
+        revert("one", "hand", "push"),
+      ],
+    ],
+  },
+  // A stack that is merged by a fast-forward looks like a promotion. The push before it is no part of it.
+  "push-before-a-forwarded-stack": {
+    ...trunk,
+    rounds: [[bump("pushed", "cart", "push"), stack("lower", "cart", "fast-forward"), revert("lower", "hand", "squash")]],
+  },
   // Any app may read a shared file, also if the file comes without its commit.
   "shared-file-in-a-squashed-promotion": {
     ...trunk,

@@ -17,6 +17,7 @@ import {
   withDetails,
   withEntries,
 } from "./ledger.ts";
+import { mayConcern } from "./folders.ts";
 import { inDoubt, isOverwritten } from "./trace.ts";
 import { maySwitchOff } from "./trouble.ts";
 import { hasLostItsClusters } from "./own-clusters.ts";
@@ -213,7 +214,9 @@ function isForOtherTargets(entry: Entry, { commit }: Moment): boolean {
 
 /** A revert must be the exact inverse, unless the change has failed: line counts cannot tell a revert from an edit or a move. */
 function isReverted(entry: Entry): boolean {
-  const { loss, state } = entry;
+  const { loss, state, place } = entry;
+  // A landing in another app's folder stays open, so that `withImpacts` can still clear it when a later commit explains the ids.
+  if (state.word === "open" && !mayConcern(place)) return false;
   return isUndone(entry) && (loss === "inverse" || (state.hasFailed === true && loss !== "overwrite"));
 }
 
