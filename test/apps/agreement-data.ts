@@ -25,8 +25,16 @@ export interface TrueApp extends Place {
   readonly isBehind: boolean;
   /** When a commit or a hand last changed it. */
   readonly changedMs: number;
-  /** The pull request that last changed it here. `isBroken`: that content cannot run. `isHeld`: the failing Job keeps it back. */
-  readonly lastChange?: { readonly number: number; readonly isBroken: boolean; readonly isHeld: boolean };
+  /** The pull request that last changed it here. */
+  readonly lastChange?: {
+    readonly number: number;
+    /** Its content cannot run. */
+    readonly isBroken: boolean;
+    /** It takes back a change that may have come in the same poll. */
+    readonly isUndoing: boolean;
+    /** The failing Job keeps it back. */
+    readonly isHeld: boolean;
+  };
 }
 
 /** What one pull request has got in one place. */

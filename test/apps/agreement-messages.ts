@@ -110,8 +110,9 @@ export function* inComment(app: Described, outputs: Outputs, all: readonly Descr
   for (const [, name] of open.matchAll(/\b(?:adds|changes|removes) `([^`]+)`/g))
     if (!all.some((it) => it.name === name)) yield ["name", `lists ${name}`];
   for (const other of all) yield* repeatsName(open, other);
-  // A first line claims no stage that is in doubt.
-  if (icon === "✅" && !open.includes("in one rollout") && subjects.some((it) => it.name === app.name))
+  // A first line claims no stage that is in doubt, and no GitRepo that got a change only together with its undoing.
+  const isSkipped = app.truth.lastChange!.isUndoing && !hasWord(open.replaceAll("/", " "), app.truth.gitRepo);
+  if (icon === "✅" && !open.includes("in one rollout") && !isSkipped && subjects.some((it) => it.name === app.name))
     yield* misplaced(text, app);
   const cause = open.match(/(?<=^> ).*/gm)?.join(" ") ?? "";
   yield* misjudged({ text, isGreen: icon === "✅", isRed: icon === "❌", cause }, app, report.everywhere);

@@ -105,7 +105,7 @@ function truthsIn(deployed: Deployed, { stage, merges }: Estate): readonly TrueA
         jobFails: !isReadable(trees.at(-1)!),
         isBehind: applied < trees.length - 1,
         changedMs: Math.max(merge?.ms ?? 0, ...lives.map(([, live]) => live?.touchedMs ?? 0)),
-        ...(merge && { lastChange: { number: merge.number, isBroken, isHeld: index > applied } }),
+        ...(merge && { lastChange: { number: merge.number, isBroken, isUndoing, isHeld: index > applied } }),
       };
     });
 }
