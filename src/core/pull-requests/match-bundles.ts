@@ -40,7 +40,7 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplic
   // Bundles that were on no cluster and are on none show nothing of a change. It has neither been deployed, nor removed them.
   const isShown = rollout.clusters.total > 0 || before.size > 0;
   const isFinal =
-    phase === "ready" || (targetBundles.isSettled && (phase === "failed" || (isShown && revised.every((it) => it.isKnown))));
+    phase === "ready" || (targetBundles.isSettled && isShown && (phase === "failed" || revised.every((it) => it.isKnown)));
   const fresh = ledger.entries.filter((it) => it.matching !== undefined && it.impact !== "none" && !hasLeft(it));
   const matches = (isOfApplication ? matchesOfBump : matchesOf)(fresh, {
     rollout,

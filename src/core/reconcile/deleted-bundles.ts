@@ -2,8 +2,9 @@ import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
 import { helmOpNameOf } from "../fleet/helm-op.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import { type DeletedBundle, keptOf, standInsOf } from "../fleet/stand-ins.ts";
+import { limits } from "../limits.ts";
 import type { Lost } from "../state/losses.ts";
-import type { Absences } from "../verdict/tracking/absences.ts";
+import type { Absences, Untargeted } from "../verdict/tracking/absences.ts";
 import { type RolloutMemory, noteAbsences } from "../verdict/tracking/memory.ts";
 import { track } from "../verdict/tracking/track.ts";
 
@@ -24,7 +25,7 @@ export function trackWithStandIns(tracked: Tracked, lost: Lost | undefined, now:
   const added = lost === undefined ? [] : deletedByHand(tracked, lost);
   if (memory.absences.deleted.length + added.length === 0) return track(memory, view, now);
   const all = [...memory.absences.deleted, ...added];
-  const left = leftClusters(tracked);
+  const left = leftClusters(tracked, all);
   keepStandIns(
     tracked,
     all.flatMap((it) => whileMissing(it, view, left)),
@@ -69,8 +70,12 @@ function deletedByHand({ view, memory }: Tracked, lost: Lost): readonly Deleted[
 }
 
 /** The keys of the clusters that have lost all other bundles of the GitRepo with their labels or groups. */
-function leftClusters({ view, memory: { absences } }: Tracked): ReadonlySet<string> {
-  const left = new Set(absences.untargeted.flatMap((it) => (it.former === undefined ? [] : clusterKeyOf(it))));
+function leftClusters({ view, memory: { absences } }: Tracked, deleted: readonly Deleted[]): ReadonlySet<string> {
+  // If the watch of BundleDeployments is ahead, those that go with a deleted Bundle look untargeted for a moment.
+  const deletionsMs = new Map(deleted.map((it) => [it.bundle.name, it.deletionMs]));
+  const hasGoneWithLabel = ({ former, bundleName, sinceMs }: Untargeted) =>
+    former !== undefined && sinceMs < (deletionsMs.get(bundleName) ?? Infinity) - limits.watchLagMs;
+  const left = new Set(absences.untargeted.filter(hasGoneWithLabel).map(clusterKeyOf));
   if (left.size === 0) return left;
   const standIns = new Set(absences.deleted.flatMap(uidsOf));
   for (const it of view.bundleDeployments.values()) if (!it.deleting && !standIns.has(it.uid)) left.delete(clusterKeyOf(it));

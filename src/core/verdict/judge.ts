@@ -122,7 +122,7 @@ function judgeScope(scope: Scope, { tally, findings }: { tally: Tally; findings:
       changed: change !== "none",
       ...(change === "inherited" && { isChangeInherited: true }),
       ...(memory.unconfirmedCommit !== "" && { mayHaveComeEarlier: true }),
-      ...(memory.failedJob !== null && memory.appliedMs !== Infinity && { isRepair: true }),
+      ...(memory.failedJob !== null && { followsFailedJob: true }),
       startedMs: memory.startedMs,
       wanted: isWanted(memory, view.gitRepo),
       ...(former !== undefined && { former }),

@@ -121,8 +121,8 @@ export interface Rollout {
   readonly isChangeInherited?: true;
   /** Set if the previous commit's Job may have cloned this commit. The deployment ids then mix the changes of both commits. */
   readonly mayHaveComeEarlier?: true;
-  /** Set if Fleet has applied this attempt, and its Job had failed for the attempt before. */
-  readonly isRepair?: true;
+  /** Set if Fleet's Job had failed for the attempt before. */
+  readonly followsFailedJob?: true;
   readonly startedMs: number;
   /**
    * True if Fleet is known to want this commit: `spec.revision` pins it, the host says that it is the branch's head, or two later

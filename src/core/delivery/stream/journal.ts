@@ -129,7 +129,7 @@ function changeShownBy(rollout: Rollout, turns: readonly SeenCommit[]): SeenComm
       ? "none"
       : undefined;
   // The author of a repair waits for its outcome in every target, also where an unhealthy app keeps the rollout from succeeding.
-  if (rollout.changed || rollout.isRepair === true) return "some";
+  if (rollout.changed || (rollout.applied && rollout.followsFailedJob === true)) return "some";
   return rollout.phase === "ready" || rollout.failure?.kind === "cluster" || looksSettled(rollout) ? "none" : undefined;
 }
 

@@ -11,7 +11,8 @@ import { blockingFailure } from "../../app/health.ts";
 import { unappliedCommits } from "./unapplied.ts";
 
 // Usually Fleet's ids show whether a landing has changed a GitRepo. They cannot if the GitRepo is new, because all its ids are new,
-// or if it is blocked, because it gets none. Then the files decide, and a landing outside the GitRepo is "unchanged" at once.
+// or if it is blocked or has no cluster, because it gets none. Then the files decide, and a landing outside the GitRepo is
+// "unchanged" at once.
 
 type Judged = Pick<Draft, "rule" | "rollout" | "journal">;
 
@@ -24,15 +25,23 @@ export function withoutBystandersAtFirst(ledger: Ledger, moment: Moment, pass: J
   return answersForAll(pass) ? ledger : cleared(ledger, moment, isBystander);
 }
 
+/** True while a GitRepo can deploy nothing, and in the attempt after a failed Job, whose ids also show what had been held up. */
+export function isOfBlock(rollout: Draft["rollout"]): boolean {
+  return isBlocked(rollout) || rollout.clusters.total === 0 || rollout.followsFailedJob === true;
+}
+
+function isBlocked(rollout: Draft["rollout"]): boolean {
+  return !rollout.applied && blockingFailure(rollout) !== null;
+}
+
 /** Clears the landings that plainly belong to something else, if they come with a block of the GitRepo or with its end. */
 export function withoutBystandersOfBlock(ledger: Ledger, moment: Moment, pass: Judged): Ledger {
   const { rollout, journal } = pass;
-  const isBlocked = !rollout.applied && blockingFailure(rollout) !== null;
-  const isOfBlock =
+  const comesWithBlock =
     moment.commit === rollout.key.commit
-      ? isBlocked || rollout.isRepair === true
-      : isBlocked && unappliedCommits(journal, rollout)?.has(moment.commit) === true;
-  return isOfBlock && !answersForAll(pass) ? cleared(ledger, moment, (it) => !mayConcern(it.place)) : ledger;
+      ? isOfBlock(rollout)
+      : isBlocked(rollout) && unappliedCommits(journal, rollout)?.has(moment.commit) === true;
+  return comesWithBlock && !answersForAll(pass) ? cleared(ledger, moment, (it) => !mayConcern(it.place)) : ledger;
 }
 
 /** True if a commit's mark is about more than its own files: about the whole GitRepo, or about a pinned release. */

@@ -1,3 +1,4 @@
+import { isOfBlock } from "../changes/bystanders.ts";
 import { isFollowed } from "../../delivery/stream/followed.ts";
 import { admit } from "../../git/admit.ts";
 import { limits } from "../../limits.ts";
@@ -144,9 +145,9 @@ export function decide(
   return decideDraft(draft, { knowledge: details ?? knowledge, awaitsLedger }, now);
 }
 
-/** In a new GitRepo, only the ledger can show whether the commit has anything to do with it. */
-function mayBeBystander({ rule, ledger }: Draft): boolean {
-  return marksByApp(rule) && ledger.commit === "";
+/** In a new or blocked GitRepo, only the ledger can show whether the commit has anything to do with it. */
+function mayBeBystander({ rollout, rule, ledger }: Draft): boolean {
+  return marksByApp(rule) && (ledger.commit === "" || isOfBlock(rollout));
 }
 
 /** The success of another commit needs the ledger, which knows whether that commit's lines are still there. */
