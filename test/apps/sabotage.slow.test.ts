@@ -2,6 +2,7 @@ import { test } from "vitest";
 import type { OnCall } from "./on-call.ts";
 import { playAlerts } from "./play-alerts.ts";
 import { playApps } from "./play-apps.ts";
+import { undividedAndAlone } from "../random-stories/fleet.ts";
 import { altering, expectFound } from "../random-stories/sabotage.ts";
 
 const dropping = (pattern: RegExp) => (it: OnCall) => {
@@ -45,5 +46,7 @@ test.each([
   ["the gauge lacks a series", withGauge((series) => series.slice(1)), /^a series is missing/],
   ["the gauge keeps a series", withGauge((series) => [...series, "prod wiki down"]), /^a series is left over/],
 ])("sabotage at night: it is found if %s", async (_, sabotage, finding, first?: number) => {
-  await expectFound(finding, (seed) => playAlerts(seed, { sabotage }), first);
+  // A failure grows only in a GitRepo with many clusters.
+  const fleet = { ...undividedAndAlone, stages: { c1: "staging", c2: "prod", c3: "prod", c4: "prod", c5: "prod" } };
+  await expectFound(finding, (seed) => playAlerts(seed, { fleet, sabotage }), first);
 });

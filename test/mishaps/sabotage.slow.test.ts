@@ -4,6 +4,7 @@ import { broken } from "../../src/core/verdict/ready-rule/clause.ts";
 import { readyRule } from "../../src/core/verdict/ready-rule/ready-rule.ts";
 import { playMishaps } from "./play-mishaps.ts";
 import type { Shop } from "./world.ts";
+import { undividedAndAlone } from "../random-stories/fleet.ts";
 import { expectFound } from "../random-stories/sabotage.ts";
 
 /** Fleet's error names the folder of a changed app, and a cause that the change may have. */
@@ -39,5 +40,6 @@ test.each([
   ["a deleted Bundle is taken as wanted", overlooking("bundles"), /^a deleted app is green/],
   ["a lost label goes unnoticed", overlooking("deployments"), /^a loss is unheard/],
 ])("sabotage: it is found if %s", async (_, sabotage, finding, first?: number) => {
-  await expectFound(finding, (seed) => playMishaps(seed, { sabotage }), first);
+  const fleet = { ...undividedAndAlone, stages: { c1: "dev", c2: "prod", c3: "prod" } };
+  await expectFound(finding, (seed) => playMishaps(seed, { fleet, sabotage }), first);
 });

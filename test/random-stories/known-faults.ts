@@ -69,9 +69,11 @@ export const knownStoryFaults = {
   },
   "uninstalled-for-a-cluster-that-left": {
     kind: "mishaps",
-    finding: /^an author is blamed in the chat: .*"🗑️ (\w+) is uninstalled(?:; the failure is over)? · Raise /,
+    finding:
+      /^an author is blamed in the chat: .*"🗑️ (\w+) is uninstalled(?: from [c\d, and]+)?(?:; the failure is over)? · Raise /,
     appliesTo: (story, [app]) =>
-      whileBlocked(story).some((it) => it.includes("loses its label")) && story.includes(`the Bundle of ${app} is deleted`),
+      (story.startsWith("a GitRepo for each app") ? [story] : whileBlocked(story)).some((it) => it.includes("loses its label")) &&
+      story.includes(`the Bundle of ${app} is deleted`),
   },
 } satisfies Record<string, KnownFault>;
 
