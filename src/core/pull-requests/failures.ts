@@ -14,6 +14,7 @@ import {
   withEntries,
 } from "./ledger.ts";
 import { isOverwritten } from "./trace.ts";
+import { mayLoseItsFix } from "./trouble.ts";
 import { namesBeside, said } from "./words.ts";
 import { readFailureMessage } from "../released/cause.ts";
 import { noCauseCommit } from "../verdict/blanks.ts";
@@ -160,16 +161,6 @@ export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
   );
   const likeliestFirst = [changing.filter(isCertain), changing.filter((it) => it.place === "inside"), changing];
   return likeliestFirst.find((it) => it.length > 0) ?? suspects;
-}
-
-/** True if the change first ran with a later one of the same app, which Fleet now takes back. */
-export function mayLoseItsFix(entry: Entry, { entries }: Ledger): boolean {
-  // The time is 0 for a change that ran before the ledger began.
-  const { ms = 0 } = entry.ran ?? {};
-  const isLeaving = (it: Entry) => hasLeft(it) && it.state.word === "deployed";
-  return (
-    entry.impact === "own" && ms !== 0 && entries.some((it) => isLeaving(it) && it.ran?.ms === ms && sharesBundle(entry, it))
-  );
 }
 
 /** Returns a test for the entries that may have caused the trouble. */

@@ -1,7 +1,6 @@
 import type { TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 import type { Entry, TroubledBundle } from "./entry.ts";
-import { type Ledger, hasLeft, idOf, isCertain, isOpen, isRevert, withEntries } from "./ledger.ts";
-import { mayLoseItsFix } from "./failures.ts";
+import { type Ledger, hasLeft, idOf, isCertain, isOpen, isRevert, sharesBundle, withEntries } from "./ledger.ts";
 import { formerDigestOf } from "./match-bundles.ts";
 import { isOverwritten } from "./trace.ts";
 import { isWellOnOwnClusters } from "./own-clusters.ts";
@@ -41,6 +40,16 @@ export function withTrouble(ledger: Ledger, { byName }: TargetBundles, numberPre
       .map((it) => ({ ...noteOf(it), ...(isUndoing() && { formerDigest: undefined }) }));
     return added.length === 0 ? entry : { ...entry, troubled: [...noted, ...added], state: { ...state, hasFailed: true } };
   });
+}
+
+/** True if the change first ran with a later one of the same app, which Fleet now takes back. */
+export function mayLoseItsFix(entry: Entry, { entries }: Ledger): boolean {
+  // The time is 0 for a change that ran before the ledger began.
+  const { ms = 0 } = entry.ran ?? {};
+  const isLeaving = (it: Entry) => hasLeft(it) && it.state.word === "deployed";
+  return (
+    entry.impact === "own" && ms !== 0 && entries.some((it) => isLeaving(it) && it.ran?.ms === ms && sharesBundle(entry, it))
+  );
 }
 
 /** True if the entry's lines would make it a success, although a later change may have kept it from running. */
