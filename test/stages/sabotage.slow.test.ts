@@ -10,6 +10,10 @@ const fleet = { ...undividedAndAlone, stages: { c1: "dev", c2: "prod", c3: "test
 const withTargets = await playPromotions(1, { fleet, hasStages: true });
 const plainTwin = await playPromotions(1, { fleet });
 
+test("the twins agree without a sabotage", () => {
+  expect([...plainTwin.findings, ...differences(withTargets, plainTwin)]).toEqual([]);
+});
+
 test.each([
   ["an event names every stage", altering(/"stages":\[[^\]]*\]/, '"stages":["dev","test","prod"]'), /only labels give .* in /],
   ["an event has another version", altering(/"after":"\d/g, '"after":"9'), /only labels give .* 9/],
@@ -48,8 +52,8 @@ test("sabotage: it is found if an outage mentions the author of a deployed chang
 
 test.each([
   ["misses a spelling of production", 'stage == "prod"', /fails for \[\w.*, but \[\] page/, 5],
-  ["counts every stage", "true", /fails for \[\], but \[\w/],
-])("sabotage: it is found if the filter %s", async (_, when, finding, first?: number) => {
+  ["counts every stage", "true", /fails for \[\], but \[\w/, 2],
+])("sabotage: it is found if the filter %s", async (_, when, finding, first) => {
   const sabotage = (it: OnCall) => it.stage.notify("pagerduty", plain(shipped("pagerduty", { when })));
   await expectFound(finding, (seed) => playPromotions(seed, { fleet, sabotage }), first);
 });
