@@ -7,9 +7,11 @@ import type { Shop } from "./world.ts";
 import { undividedAndAlone } from "../random-stories/fleet.ts";
 import { expectFound } from "../random-stories/sabotage.ts";
 
-/** Fleet's error names the folder of a changed app, and a cause that the change may have. */
+/** Fleet's error is about a chart whose fleet.yaml each change touches, and has a cause that such a change may have. */
 function misleadingError(it: Shop): void {
   it.setChartFault = (fault) => it.fleet.mishaps.setChartFault("apps/cart", fault && "versionGone");
+  const { merge } = it;
+  it.merge = (title, files, passMs) => merge(title, { ...files, "apps/cart/fleet.yaml": `{} # ${it.merges.length}\n` }, passMs);
 }
 
 function awaitingOneField(it: Shop): void {
