@@ -44,6 +44,16 @@ test("trouble before red is remembered over a restart", async () => {
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "failure" }]);
 });
 
+test("a reverted line does not come back with an equal one elsewhere, although the line below it changes too", async () => {
+  await using it = await startEstate({ files });
+  await it.merge("Ingress on", settings(true, false));
+  await it.merge("Ingress off", settings(false, false));
+  await it.merge("Metrics on", {
+    "apps/web/settings.yaml": "ingress:\n  enabled: false\n  host: b\nmetrics:\n  enabled: true\n",
+  });
+  expect(saidTo(it, 1)).toEqual(["↩️ Reverted by #2", "reverted"]);
+});
+
 test("a line counts where it stands, also after lines above it have come", async () => {
   await using it = await startEstate({ files: { ...files, ...settings(false, true) } });
   await it.merge("Ingress on", settings(true, true));

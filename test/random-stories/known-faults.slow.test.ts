@@ -63,6 +63,20 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     finding: 'change: house in prod: the comment of #3 says "✅ This pull request is deployed to staging and prod"',
     acts: ["#3 staging wiki; 12205 ms; hostMs; 25000 ms"],
   },
+  "unconfirmed-beside-an-equal-line": {
+    async play() {
+      const settings = (cache: boolean, limit: number, ingress: boolean) => ({
+        "apps/cart/settings.yaml": `cache:\n  enabled: ${cache}\n  limit: ${limit}\ningress:\n  enabled: ${ingress}\n`,
+      });
+      await using it = await startStory({ files: { ...apps("cart"), ...settings(true, 10, false) } });
+      await it.merge("Cache off", settings(false, 10, false), 0);
+      await it.merge("Ingress on", settings(false, 20, true), deploysMs);
+      return it.rows(1);
+    },
+    wrong: /Not confirmed/,
+    finding: '#6 "⚠️ Not confirmed": false red: it runs, and nobody has touched its keys (cart)',
+    acts: ["#6 b4e6e07 cart cache.enabled=false; 20 s", "#7 10cc28b cart ingress.enabled=true, cart cache.limit=; 0 s"],
+  },
   "loss-forgotten-in-a-crash": {
     async play() {
       await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });

@@ -42,6 +42,12 @@ export const knownStoryFaults = {
     finding: /^change: [\w-]+ in prod: the comment of (#\d+) says "✅ This pull request is deployed to staging and prod"$/,
     appliesTo: (story, [number]) => new RegExp(`^${number} staging .*; hostMs;`, "m").test(story),
   },
+  "unconfirmed-beside-an-equal-line": {
+    kind: "bundles",
+    finding: /^(#\d+) "⚠️ Not confirmed": (?:false red: it runs|status does not say that it runs)/,
+    appliesTo: (story, [number]) =>
+      new RegExp(`^${number} .* (\\S+) (\\w+)\\.enabled=[^]*^(?=.* \\1 \\2\\.limit=).* \\1 \\w+\\.enabled=`, "m").test(story),
+  },
   "loss-forgotten-in-a-crash": {
     kind: "mishaps",
     finding: /^a loss is unheard: \w+ on (\w+)$/,

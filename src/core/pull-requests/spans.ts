@@ -34,6 +34,8 @@ export interface Meeting {
   readonly apart: ReadonlySet<string>;
   /** False if, in some file, the diff does not touch the last known position of the change. */
   readonly isInPlace: boolean;
+  /** Like `isInPlace`, but also false if the diff is known only to edit or remove the lines next to that position. */
+  readonly mayRestore: boolean;
   /** True if the diff is known to remove a line of the spans. */
   readonly removesLine: boolean;
   /** True if the diff is known to put lines where the change only removed some. */
@@ -56,6 +58,7 @@ export function meetingOf(text: string | undefined, blocks: Blocks, isNext: bool
       moved,
       isExact,
       isFar: near?.length === 0,
+      isBeside: isExact && within.length === 0 && near?.every((it) => it.added <= it.removed) === true,
       removing,
       isFilled: span.length === 0 && within.some((it) => it.added > it.removed),
     };
@@ -67,6 +70,7 @@ export function meetingOf(text: string | undefined, blocks: Blocks, isNext: bool
     spans: textOf(met.map((it) => it.moved)),
     apart: new Set(apart.map(([file]) => file)),
     isInPlace: byFile.every(([, all]) => all.some((it) => !it.isFar)),
+    mayRestore: byFile.every(([, all]) => all.some((it) => !it.isFar && !it.isBeside)),
     removesLine: met.some((it) => it.isExact && it.removing.length > 0),
     fillsGap: met.some((it) => it.isExact && it.isFilled),
     replacesLine: met.some((it) => it.removing.some((block) => block.added > 0)),

@@ -132,7 +132,7 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
   const meeting = meetingOf(trace.spans, diff.blocks, later.isNext);
   const { spans, apart, isInPlace } = meeting;
   // Equal lines in another place do not bring a change back.
-  if (trace.content === "undone" && trace.loss !== undefined && !isInPlace) return { ...trace, spans };
+  if (trace.content === "undone" && trace.loss !== undefined && !meeting.mayRestore) return { ...trace, spans };
   const isInverse = isInPlace && !hasSecondCopy(before, later) && isInverseOf(before, later);
   const countFor = (hash: CountedHash) => {
     const { key, left } = hash;
