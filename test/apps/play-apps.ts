@@ -129,6 +129,7 @@ export async function playApps(seed: number, playing: Playing<OnCall> & { readon
   const outcome = (findings: readonly string[]) => ({
     story,
     findings,
+    fleet,
     events: eventsOf(it),
     comments: it.merges.map(({ number }) => it.comment(number)),
   });

@@ -1,4 +1,5 @@
 import { verdictOf } from "../../simulator/world/comment-table.ts";
+import type { DrawnFleet } from "./fleet.ts";
 
 // The law of fleets: how a repository is divided into GitRepos does not change who is blamed, or where a change is said to run.
 // Nor does a neighbour. It reads what people were told, and imports no product.
@@ -16,15 +17,14 @@ export interface Said {
 }
 
 export interface FleetTwin {
-  /** By cluster. */
-  readonly stages: Readonly<Record<string, string>>;
+  readonly fleet: DrawnFleet;
   readonly rests: readonly { readonly after: string; readonly said: readonly Said[] }[];
 }
 
 /** Compares one story in two fleets that have the same clusters. */
 export function fleetDifferences(drawn: FleetTwin, plain: FleetTwin): readonly string[] {
   return drawn.rests.flatMap(({ after }, index) => {
-    const [one = [], other = []] = [drawn, plain].map(({ rests, stages }) =>
+    const [one = [], other = []] = [drawn, plain].map(({ rests, fleet: { stages } }) =>
       rests[index]!.said.flatMap((said) => [...blameIn(said), ...placesIn(said, stages)].map((it) => `#${said.number} ${it}`)),
     );
     return [
@@ -48,7 +48,7 @@ export function* blameIn({ number, comments, statuses, chat }: Said): Iterable<s
 }
 
 /** One GitRepo has one status for all clusters, and one row for a stage. So several count only if they all say that it runs. */
-function* placesIn({ number, comments, statuses, chat, places }: Said, stages: FleetTwin["stages"]): Iterable<string> {
+function* placesIn({ number, comments, statuses, chat, places }: Said, stages: DrawnFleet["stages"]): Iterable<string> {
   const texts = {
     "its comment": [verdictOf(comments)].filter((it) => it.startsWith("✅")),
     "a status": statuses.every((it) => it.state === "success") ? statuses.map((it) => it.description) : [],
@@ -61,7 +61,7 @@ function* placesIn({ number, comments, statuses, chat, places }: Said, stages: F
 }
 
 /** Reads "deployed to dev and prod (c2, c5)" and "cart in dev is deployed". A stage's name alone claims all of its clusters. */
-function clustersClaimedIn(text: string, stages: FleetTwin["stages"]): readonly string[] {
+function clustersClaimedIn(text: string, stages: DrawnFleet["stages"]): readonly string[] {
   const [places = ""] = /^[^·;]* deployed[^·;]*/.exec(text) ?? [];
   return [...places.matchAll(/(\w+)(?: \((c\d[^)]*)\))?/g)].flatMap(
     ([, name, some]) => some?.split(", ") ?? Object.keys(stages).filter((it) => it === name || stages[it] === name),

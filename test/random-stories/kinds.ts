@@ -23,7 +23,7 @@ async function playAppsAndTwin(seed: number): Promise<Judged> {
 /** Most twins have the plainest fleet. The others have the same fleet, and targets. */
 async function playPromotionsAndTwin(seed: number): Promise<Judged> {
   const drawn = await playPromotions(seed);
-  const isPlain = drawn.division === undividedAndAlone.division && !drawn.hasNeighbour;
+  const isPlain = drawn.fleet.division === undividedAndAlone.division && !drawn.fleet.hasNeighbour;
   const found =
     isPlain || seed % 4 === 0
       ? differences(await playPromotions(seed, { hasStages: true }), drawn)

@@ -127,6 +127,6 @@ export async function playPromotions(seed: number, playing: Playing<World> & { r
   const plot = new Plot(it, dice);
   while (it.merges.length < mergeCount) await (it.merges.length === 4 && dice.chance(0.3) ? plot.breakJob() : plot.promote());
   const events = it.newPosts("/log").filter((event) => !String(event["stream"]).includes(`/${neighbourName}:`));
-  const twin = { events, comments: it.merges.map(({ number }) => it.comment(number)) } as unknown as Twin;
-  return { story: [fleetText(fleet), ...plot.story], findings: plot.findings, rests: plot.rests, ...fleet, ...twin };
+  const twin = { fleet, events, comments: it.merges.map(({ number }) => it.comment(number)) } as unknown as Twin;
+  return { story: [fleetText(fleet), ...plot.story], findings: plot.findings, rests: plot.rests, ...twin };
 }

@@ -1,4 +1,5 @@
 import { verdictOf } from "../../simulator/world/comment-table.ts";
+import type { DrawnFleet } from "../random-stories/fleet.ts";
 
 // The law of twins: a story with `targets` and the same story with only labels name the same stages and versions for each change.
 // It reads what receivers got, and imports no product.
@@ -22,6 +23,7 @@ interface Event {
 }
 
 export interface Twin {
+  readonly fleet: DrawnFleet;
   readonly events: readonly Event[];
   /** The Markdown of each pull request's comments, from #1 on. */
   readonly comments: readonly string[];
@@ -31,7 +33,7 @@ export function differences(withTargets: Twin, withLabels: Twin): readonly strin
   return withTargets.comments.flatMap((comment, index) => {
     const number = index + 1;
     const found = [
-      ...ofComments(comment, withLabels.comments[index] ?? ""),
+      ...ofComments(comment, withLabels.comments[index] ?? "", withLabels.fleet),
       ...ofEvents(claims(withTargets, number), claims(withLabels, number)),
     ];
     return found.map((it) => `#${number}: ${it}`);
@@ -53,13 +55,18 @@ function stagesIn(text: string): readonly string[] {
  * A first line with targets sums up several rows by the worst. So only a success has the very same words, apart from the name of
  * a fix that only one stage has needed, and of a later edit that only one stage has run.
  */
-function ofComments(withTargets: string, withLabels: string): readonly string[] {
+function ofComments(withTargets: string, withLabels: string, { division, stages }: DrawnFleet): readonly string[] {
   const [one = "", other = ""] = [withTargets, withLabels].map((it) => (it === "" ? "" : withoutLater(verdictOf(it))));
+  // Trouble in the GitRepos of single clusters is told by the names of those clusters.
+  const named = stagesIn(
+    division === "a GitRepo for each cluster"
+      ? other.replaceAll(/\b(?:house-)?(c\d+)\b/g, (_, it: string) => stages[it] ?? "")
+      : other,
+  );
   const isAlike =
     one.startsWith("✅") || other.startsWith("✅")
       ? one === other
-      : stagesIn(one).length === 0 ||
-        (stagesIn(other).length > 0 && stagesIn(other).every((it) => stagesIn(withTargets).includes(it)));
+      : stagesIn(one).length === 0 || (named.length > 0 && named.every((it) => stagesIn(withTargets).includes(it)));
   return isAlike ? [] : [`the comment says "${one}" with targets, and "${other}" with labels`];
 }
 
