@@ -56,9 +56,8 @@ function reducedSpec(
   spec: RawObject,
   { hasSecretValues, metadata }: { hasSecretValues: boolean; metadata: RawObject },
 ): RawObject {
-  const [targets, targetRestrictions] = [spec["targets"], spec["targetRestrictions"]].map((list) =>
-    list === undefined ? undefined : listOf(list).map((it) => pick(objectOf(it), targetFields)),
-  );
+  const targets =
+    spec["targets"] === undefined ? undefined : listOf(spec["targets"]).map((it) => pick(objectOf(it), targetFields));
   switch (kind) {
     case "GitRepo":
       return { repo: addressOf(spec["repo"]), targets };
@@ -79,7 +78,8 @@ function reducedSpec(
         ...(isOfHelmOp && { helmOpOptions: {} }),
         resources,
         targets: gitValues === "byTarget" ? targets?.map((it) => ({ ...it, helm: {} })) : targets,
-        targetRestrictions,
+        // Only their number is read: it tells the GitRepo's targets from those of a fleet.yaml.
+        ...("targetRestrictions" in spec && { targetRestrictions: listOf(spec["targetRestrictions"]).map(() => ({})) }),
         ...(gitValues !== undefined && { valuesHash: "not recorded" }),
       };
     }
