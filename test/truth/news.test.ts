@@ -91,7 +91,7 @@ describe("a GitRepo's deletion", () => {
 
     test("is reported with the queued messages if deletion and resume happen while no process runs", () => {
       const order = "every";
-      const player = new CorePlayer(asked(false, { order }), ...modifiedRollout(shop));
+      const player = new CorePlayer(asked(false, { order }), ...put(cluster("c0"), "c0"), ...modifiedRollout(shop));
       player.outcome = down;
       player.pass(10 * minuteMs);
       player.pass(minuteMs, asked(true, { order }));
