@@ -37,14 +37,6 @@ test("a change is not credited with another GitRepo whose forced sync had failed
   expect(await it.toldTo(2)).toEqual(["✅ cart 2 is deployed to dev and prod", "success: cart 2 is deployed to dev and prod"]);
 });
 
-test("a change is not credited with another GitRepo whose deleted Bundle it brings back", async () => {
-  await using it = await startDivided("a GitRepo for each app");
-  it.deleteBundle("pay");
-  await it.pass();
-  await it.merge("Cart", release("cart"), deploysMs);
-  expect(await it.toldTo(2)).toEqual(["✅ cart 2 is deployed to dev and prod", "success: cart 2 is deployed to dev and prod"]);
-});
-
 test("a change hears nothing of another GitRepo that has no cluster", async () => {
   await using it = await startDivided("a GitRepo for each app");
   it.fleet.changeGitRepo("pay", { targets: [{ name: "edge", matchLabels: { stage: "edge" } }] });

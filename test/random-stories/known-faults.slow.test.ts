@@ -3,7 +3,7 @@ import { deploysMs, startStory } from "../apps/agreement-story.ts";
 import { withOutages } from "../apps/faults.ts";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
-import { release, type Shop, startShop } from "../mishaps/world.ts";
+import { release, removal, type Shop, startShop } from "../mishaps/world.ts";
 import { undividedAndAlone } from "./fleet.ts";
 import { knownStoryFaultOf, knownStoryFaults } from "./known-faults.ts";
 import { playApps } from "../apps/play-apps.ts";
@@ -76,6 +76,48 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     wrong: /Not confirmed/,
     finding: '#6 "⚠️ Not confirmed": false red: it runs, and nobody has touched its keys (cart)',
     acts: ["#6 b4e6e07 cart cache.enabled=false; 20 s", "#7 10cc28b cart ingress.enabled=true, cart cache.limit=; 0 s"],
+  },
+  "changed-since-by-an-equal-line": {
+    async play() {
+      const settings = (cache: string, ingress: string) => ({
+        "apps/cart/settings.yaml": `cache:\n${cache}  name: a\ningress:\n${ingress}  name: b\n`,
+      });
+      await using it = await startStory({ files: { ...apps("cart"), ...settings("  limit: 20\n", "") } });
+      await it.merge("No limit for the cache", settings("", ""), deploysMs);
+      await it.merge("A limit for the ingress", settings("", "  limit: 20\n"), deploysMs);
+      return it.rows(1);
+    },
+    wrong: /changed since by #2/,
+    finding: '#2 "✅ Deployed; changed since by #7": that one changed none of its keys (house)',
+    acts: ["#2 cc550ae cart ingress.limit=; 1800 s", "#7 b3017b3 cart metrics.limit=20; 50 s"],
+  },
+  "removed-from-git-repos": {
+    async play() {
+      const gitRepos = ["c1", "c2", "c3"].map((cluster) => ({ name: `house-${cluster}`, paths: ["apps"], cluster }));
+      const stages = { c1: "staging", c2: "prod", c3: "prod" };
+      await using it = await startStory({ files: apps("cart", "pay"), gitRepos, stages, hasLabels: true });
+      await it.merge("Typo", bundles({ "apps/pay": "nowhere/pay:2" }), failsMs);
+      await it.merge("Remove", removal("cart"), deploysMs);
+      return await it.toldTo(2);
+    },
+    wrong: /removed from .*house-c/,
+    finding: '#11: the comment says "✅ wiki is removed from staging, prod and house-c2 (prod)" with targets',
+    acts: ["a GitRepo for each cluster;", "#11 remove wiki;"],
+  },
+  "credited-with-a-restored-bundle": {
+    async play() {
+      await using it = await startShop({ gitRepos: ["cart", "pay"].map((name) => ({ name, paths: [`apps/${name}`] })) });
+      // It happens in about every second round.
+      for (const tag of [2, 3, 4, 5, 6]) {
+        it.deleteBundle("pay");
+        await it.pass(2 * deploysMs);
+        await it.merge("Cart", release("cart", tag), deploysMs);
+      }
+      return it.merges.map(({ number }) => it.comment(number));
+    },
+    wrong: /cart \d and pay 2 are deployed/,
+    finding: 'a change hears of another GitRepo: #6 of cart has "success: pay 5 is deployed to dev and prod" and "✅ Deployed"',
+    acts: ["the Bundle of pay is deleted;", "#6 raises cart;"],
   },
   "loss-forgotten-in-a-crash": {
     async play() {

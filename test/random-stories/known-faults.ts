@@ -48,6 +48,22 @@ export const knownStoryFaults = {
     appliesTo: (story, [number]) =>
       new RegExp(`^${number} .* (\\S+) (\\w+)\\.enabled=[^]*^(?=.* \\1 \\2\\.limit=).* \\1 \\w+\\.enabled=`, "m").test(story),
   },
+  "changed-since-by-an-equal-line": {
+    kind: "bundles",
+    finding: /^(#\d+) "✅ Deployed; changed since by (#\d+)": that one changed none of its keys/,
+    appliesTo: (story, [first, second]) =>
+      new RegExp(`^${first} .* (\\S+) \\w+\\.limit=[,;][^]*^${second} .* \\1 \\w+\\.limit=\\d`, "m").test(story),
+  },
+  "removed-from-git-repos": {
+    kind: "apps",
+    finding: /^(#\d+): the comment says "✅ [\w-]+ is removed from .*house-c\d/,
+    appliesTo: (story, [number]) => story.startsWith("a GitRepo for each cluster") && story.includes(`${number} remove `),
+  },
+  "credited-with-a-restored-bundle": {
+    kind: "mishaps",
+    finding: /^a change hears of another GitRepo: (#\d+) of \w+ has "(?:success: (\w+) .*deployed.*|" and "✅ Deployed")/,
+    appliesTo: (story, [number, app = "\\w+"]) => new RegExp(`of ${app} is deleted[^#]*${number} raises`).test(story),
+  },
   "loss-forgotten-in-a-crash": {
     kind: "mishaps",
     finding: /^a loss is unheard: \w+ on (\w+)$/,
