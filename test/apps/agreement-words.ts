@@ -26,7 +26,11 @@ export function subjectsOf(sentence: string): readonly Subject[] {
   const plain = sentence.replaceAll(/[Tt]he removal of |(?:This|A part of this) change of | \(set in values\)/g, "");
   const end = plain.search(verbs);
   if (end === -1 || !/^[a-z\d]/.test(plain)) return [];
-  const listed = plain.slice(0, end).replace(/ and \d+ more$/, "");
+  // Neither the clusters after a stage nor a second stage are further apps.
+  const listed = plain
+    .slice(0, end)
+    .replaceAll(/ and \d+ more$| \(c\d[^)]*\)/g, "")
+    .replaceAll(" in staging and prod", "");
   return listed.split(/, | and /).map((text) => {
     const [, name = "", number = "", stage] = /^(\S+) ?(.*?)(?: ?\bin (\S+))?$/.exec(text) ?? [];
     const version = number.replace(/\)$/, "").split(" ").at(-1)!;
