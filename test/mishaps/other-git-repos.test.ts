@@ -77,3 +77,16 @@ test("the newest pull request answers for a new GitRepo whose folder it changed"
     expect.stringContaining("<@U1>"),
   ]);
 });
+
+test("cart is not credited with pay's Bundle, which was deleted by hand and comes back with its commit", async () => {
+  await using it = await start("cart", "pay");
+  // Fleet's objects come in another order in each round.
+  for (const tag of [2, 3, 4, 5, 6]) {
+    it.fleet.mishaps.deleteBundle({ gitRepo: "pay", path: "apps/pay" });
+    await it.pass(2 * deploysMs);
+    const { number } = await it.merge("Cart", release("cart", tag), deploysMs);
+    const [verdict, statuses] = await it.toldTo(number);
+    // pay's context can be pending before the host has listed the files. It then ends with "No changes".
+    expect([verdict, ...statuses!.split(",").filter((text) => text !== "success: No changes")]).toEqual(cartIsDeployed(tag));
+  }
+});

@@ -104,21 +104,6 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     finding: '#11: the comment says "✅ wiki is removed from staging, prod and house-c2 (prod)" with targets',
     acts: ["a GitRepo for each cluster;", "#11 remove wiki;"],
   },
-  "credited-with-a-restored-bundle": {
-    async play() {
-      await using it = await startShop({ gitRepos: ["cart", "pay"].map((name) => ({ name, paths: [`apps/${name}`] })) });
-      // It happens in about every second round.
-      for (const tag of [2, 3, 4, 5, 6]) {
-        it.deleteBundle("pay");
-        await it.pass(2 * deploysMs);
-        await it.merge("Cart", release("cart", tag), deploysMs);
-      }
-      return it.merges.map(({ number }) => it.comment(number));
-    },
-    wrong: /cart \d and pay 2 are deployed/,
-    finding: 'a change hears of another GitRepo: #6 of cart has "success: pay 5 is deployed to dev and prod" and "✅ Deployed"',
-    acts: ["the Bundle of pay is deleted;", "#6 raises cart;"],
-  },
   "loss-forgotten-in-a-crash": {
     async play() {
       await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });

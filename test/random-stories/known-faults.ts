@@ -59,11 +59,6 @@ export const knownStoryFaults = {
     finding: /^(#\d+): the comment says "✅ [\w-]+ is removed from .*house-c\d/,
     appliesTo: (story, [number]) => story.startsWith("a GitRepo for each cluster") && story.includes(`${number} remove `),
   },
-  "credited-with-a-restored-bundle": {
-    kind: "mishaps",
-    finding: /^a change hears of another GitRepo: (#\d+) of \w+ has "(?:success: (\w+) .*deployed.*|" and "✅ Deployed")/,
-    appliesTo: (story, [number, app = "\\w+"]) => new RegExp(`of ${app} is deleted[^#]*${number} raises`).test(story),
-  },
   "loss-forgotten-in-a-crash": {
     kind: "mishaps",
     finding: /^a loss is unheard: \w+ on (\w+)$/,

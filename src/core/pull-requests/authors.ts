@@ -1,7 +1,7 @@
 import { type Difference, differenceOf } from "../verdict/bundles/bundle-difference.ts";
 import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
 import { filesBelow } from "./bundle-folders.ts";
-import { type FilePlace, anyFolder, isCleared, nearest } from "./folders.ts";
+import { type FilePlace, anyFolder, isCleared, mayConcern, nearest } from "./folders.ts";
 import type { Entry } from "./entry.ts";
 import { narrowed } from "./ledger.ts";
 import { type Stages, isForAllStages, stageOfFiles } from "./stage-files.ts";
@@ -84,6 +84,8 @@ function isBystander(
   explained: ReadonlySet<string>,
   { bundle }: ChangedBundle,
 ): boolean {
+  // Any commit brings back a Bundle that was deleted by hand. So a new Bundle shows nothing about the files of other GitRepos.
+  if (!mayConcern(entry.place) && bundle?.record.generation === 1) return true;
   if (entry.place !== "inside") return explained.has(entry.cameWith) && entry.matching?.folders.includes(anyFolder) !== true;
   // Fleet changes some bundles by itself, so a landing in another app's folder does not count. The exception is a bundle that has
   // just become unhealthy, because a symbolic link can reach into another app.
