@@ -10,7 +10,7 @@ import { expectFound } from "../random-stories/sabotage.ts";
 /** Fleet's error is about a chart whose fleet.yaml each change touches, and has a cause that such a change may have. */
 function misleadingError(it: Shop): void {
   it.setChartFault = (fault) => it.fleet.mishaps.setChartFault("apps/cart", fault && "versionGone");
-  const { merge } = it;
+  const merge = it.merge.bind(it);
   it.merge = (title, files, passMs) => merge(title, { ...files, "apps/cart/fleet.yaml": `{} # ${it.merges.length}\n` }, passMs);
 }
 
