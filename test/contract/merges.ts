@@ -105,11 +105,9 @@ export function mergesContract(start: () => Promise<HostUnderTest>): void {
     await commit();
     await mergeBranch(branch, "carrier", outer);
     const landings = await since(base);
-    // GitLab rebases the branch itself, and then moves forwards to it. No commit shows where that branch began.
+    // GitLab rebases the branch itself, and then moves forwards to it.
     const isRewritten = server.name === "gitlab" && outer === "rebase";
-    expect(outlineOf(landings)).toBe(
-      `${isRewritten ? "carrier(push, " : "push, carrier("}push, push, kept, push, dropped, push)`,
-    );
+    expect(outlineOf(landings)).toBe("push, carrier(push, push, kept, push, dropped, push)");
     expect(leftAfter(landings)).toEqual({
       carrier: "whole",
       kept: "whole",
