@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
-import { deploysMs, startWorld } from "../stages/world.ts";
+import { chart, deploysMs, startWorld, tags } from "../stages/world.ts";
 import { payIsDeployed, release, startShop } from "./world.ts";
 
 const names = ["cart", "pay", "web"];
@@ -140,4 +140,15 @@ test("pay goes down together with an app of another repository: its change stays
   for (const gitRepo of ["house", "other"]) it.fleet.setHealthy({ gitRepo, path: "apps/pay", cluster: "c2" }, false);
   await it.pass();
   expect([await it.toldTo(1), it.openAlerts().length]).toEqual([payIsDeployed, 2]);
+});
+
+test("an outage in prod blames no change, although the app's next change fails in dev", async () => {
+  const files = { ...apps("cart", "web"), ...chart("pay", { dev: "1", prod: "1" }) };
+  await using it = await startWorld({ files, stages: { c1: "dev", c2: "prod" } });
+  await it.merge("Pay", tags("pay", { dev: "2", prod: "2" }), deploysMs);
+  await it.merge("Try", tags("pay", { dev: "3.l" }), failsMs / 2);
+  await it.merge("Web", release("web"), deploysMs);
+  for (const app of ["cart", "pay"]) it.setHealthy(app, "c2", false);
+  await it.pass();
+  expect(await it.toldTo(1)).toEqual([expect.stringMatching(/^✅/), expect.stringMatching(/^success/)]);
 });

@@ -17,6 +17,8 @@ export interface Down {
   /** As in `BundleOnCluster.key`. */
   readonly cluster: string;
   readonly sinceMs: number;
+  /** False for new work that has never run there. */
+  readonly hasRun: boolean;
 }
 
 /** What is down in all GitRepos of a namespace. */
@@ -69,7 +71,9 @@ interface OwnDown extends Down {
 /** Where the entry's bundles went down on the target, so soon after its success that it may be blamed. */
 function downsOf(entry: Entry, { gitRepoUid, byName, outages }: Present): readonly OwnDown[] {
   const ranMs = entry.ran?.ms ?? Infinity;
-  const soon = outages.ofGitRepo(gitRepoUid).filter((it) => it.sinceMs >= ranMs && it.sinceMs <= ranMs + unhealthyAfterSuccessMs);
+  // A later change that fails on other clusters has its own culprit.
+  const stopped = outages.ofGitRepo(gitRepoUid).filter((it) => it.hasRun);
+  const soon = stopped.filter((it) => it.sinceMs >= ranMs && it.sinceMs <= ranMs + unhealthyAfterSuccessMs);
   return [...Map.groupBy(soon, (it) => it.bundle)].flatMap(([name, downs]) => {
     const bundle = byName.get(name);
     if (bundle === undefined || bundlesOf(entry)?.includes(name) === false) return [];
