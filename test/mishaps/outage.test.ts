@@ -142,13 +142,16 @@ test("pay goes down together with an app of another repository: its change stays
   expect([await it.toldTo(1), it.openAlerts().length]).toEqual([payIsDeployed, 2]);
 });
 
-test("an outage in prod blames no change, although the app's next change fails in dev", async () => {
-  const files = { ...apps("cart", "web"), ...chart("pay", { dev: "1", prod: "1" }) };
-  await using it = await startWorld({ files, stages: { c1: "dev", c2: "prod" } });
-  await it.merge("Pay", tags("pay", { dev: "2", prod: "2" }), deploysMs);
-  await it.merge("Try", tags("pay", { dev: "3.l" }), failsMs / 2);
-  await it.merge("Web", release("web"), deploysMs);
-  for (const app of ["cart", "pay"]) it.setHealthy(app, "c2", false);
-  await it.pass();
-  expect(await it.toldTo(1)).toEqual([expect.stringMatching(/^✅/), expect.stringMatching(/^success/)]);
-});
+test.each([15, 90])(
+  "an outage in prod blames no change, although the next one has failed in dev for %i minutes",
+  async (minutes) => {
+    const files = { ...apps("cart", "web"), ...chart("pay", { dev: "1", prod: "1" }) };
+    await using it = await startWorld({ files, stages: { c1: "dev", c2: "prod" } });
+    await it.merge("Pay", tags("pay", { dev: "2", prod: "2" }), deploysMs);
+    await it.merge("Try", tags("pay", { dev: "3.l" }), minutes * 60_000);
+    await it.merge("Web", release("web"), deploysMs);
+    for (const app of ["cart", "pay"]) it.setHealthy(app, "c2", false);
+    await it.pass();
+    expect(await it.toldTo(1)).toEqual([expect.stringMatching(/^✅/), expect.stringMatching(/^success/)]);
+  },
+);

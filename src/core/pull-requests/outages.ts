@@ -68,13 +68,14 @@ interface OwnDown extends Down {
   readonly isCrashLoop: boolean;
 }
 
-/** Where the entry's bundles went down on the target, so soon after its success that it may be blamed. */
+/** Where the entry's bundles went down on the target after its success, as far as it may be blamed for that. */
 function downsOf(entry: Entry, { gitRepoUid, byName, outages }: Present): readonly OwnDown[] {
   const ranMs = entry.ran?.ms ?? Infinity;
-  // A later change that fails on other clusters has its own culprit.
-  const stopped = outages.ofGitRepo(gitRepoUid).filter((it) => it.hasRun);
-  const soon = stopped.filter((it) => it.sinceMs >= ranMs && it.sinceMs <= ranMs + unhealthyAfterSuccessMs);
-  return [...Map.groupBy(soon, (it) => it.bundle)].flatMap(([name, downs]) => {
+  return [...Map.groupBy(outages.ofGitRepo(gitRepoUid), (it) => it.bundle)].flatMap(([name, all]) => {
+    // A bundle's failure is as old as its oldest trouble, on whichever cluster that is.
+    if (all.every((it) => it.sinceMs > ranMs + unhealthyAfterSuccessMs)) return [];
+    // A later change that fails on other clusters has its own culprit.
+    const downs = all.filter((it) => it.hasRun && it.sinceMs >= ranMs);
     const bundle = byName.get(name);
     if (bundle === undefined || bundlesOf(entry)?.includes(name) === false) return [];
     const statuses = new Map(bundle.clusters().map((it) => [it.key, it.status]));
