@@ -77,7 +77,7 @@ function downsOf(entry: Entry, { gitRepoUid, byName, outages }: Present): readon
     // A later change that fails on other clusters has its own culprit.
     const downs = all.filter((it) => it.hasRun && it.sinceMs >= ranMs);
     const bundle = byName.get(name);
-    if (bundle === undefined || bundlesOf(entry)?.includes(name) === false) return [];
+    if (downs.length === 0 || bundle === undefined || bundlesOf(entry)?.includes(name) === false) return [];
     const statuses = new Map(bundle.clusters().map((it) => [it.key, it.status]));
     const isCrashLoop = bundle.trouble?.pods?.isCrashLoop === true;
     return downs
