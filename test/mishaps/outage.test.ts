@@ -155,3 +155,10 @@ test.each([15, 90])(
     expect(await it.toldTo(1)).toEqual([expect.stringMatching(/^✅/), expect.stringMatching(/^success/)]);
   },
 );
+
+test("the bundle of a parent folder, which goes down with its child, excuses no change", async () => {
+  await using it = await startShop({ files: { ...apps("cache", "cart", "pay"), ...bundles({ apps: "acme/base:1" }) } });
+  for (const path of ["apps", "apps/pay"]) it.fleet.setHealthy({ gitRepo: "house", path, cluster: "c2" }, false);
+  await it.pass();
+  expect(await it.toldTo(1)).toEqual([expect.stringMatching(/^❌/), expect.stringMatching(/^failure/)]);
+});

@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 import { isOfGitRepo } from "../verdict/bundles/bundle-failure.ts";
-import type { BundleOnCluster, Failure, PodTrouble, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import type { BundleOnCluster, Failure, Rollout, TargetBundle } from "../verdict/rollout.ts";
 import { isPartlyApplied } from "../verdict/bundles/target-bundles.ts";
 import type { harms } from "../event-schema/app-data.ts";
 
@@ -93,11 +93,6 @@ export function verdictsApart(rollout: Rollout): readonly { readonly bundle: Tar
   return [...(rollout.targetBundles?.byName.values() ?? [])].flatMap((bundle) =>
     bundle.alone === undefined ? [] : { bundle, verdict: bundle.alone },
   );
-}
-
-/** The fault of Pods that ran, and now keep crashing. */
-export function crashLoopOf({ trouble }: TargetBundle): PodTrouble | undefined {
-  return trouble?.pods?.isCrashLoop === true ? trouble.pods : undefined;
 }
 
 /** The time at which a crash loop counts as over. A crashing Pod is ready between its crashes, so only a long quiet time shows that. */

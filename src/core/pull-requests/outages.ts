@@ -1,3 +1,4 @@
+import { crashLoopOf } from "../verdict/bundles/bundle-trouble.ts";
 import type { TargetBundle } from "../verdict/rollout.ts";
 import type { Entry } from "./entry.ts";
 import { type Ledger, bundlesOf, isGreen, withEntries } from "./ledger.ts";
@@ -44,8 +45,8 @@ export function withOutages(ledger: Ledger, present: Present): Ledger {
   });
 }
 
-function isInTrouble({ failed, trouble }: TargetBundle): boolean {
-  return failed !== undefined || trouble?.pods?.isCrashLoop === true;
+function isInTrouble(bundle: TargetBundle): boolean {
+  return bundle.failed !== undefined || crashLoopOf(bundle) !== undefined;
 }
 
 function outageOf(entry: Entry, present: Present): Entry["outage"] {
@@ -79,7 +80,7 @@ function downsOf(entry: Entry, { gitRepoUid, byName, outages }: Present): readon
     const bundle = byName.get(name);
     if (downs.length === 0 || bundle === undefined || bundlesOf(entry)?.includes(name) === false) return [];
     const statuses = new Map(bundle.clusters().map((it) => [it.key, it.status]));
-    const isCrashLoop = bundle.trouble?.pods?.isCrashLoop === true;
+    const isCrashLoop = crashLoopOf(bundle) !== undefined;
     return downs
       .filter((it) => statuses.has(it.cluster))
       .map((it) => ({ ...it, hasFailed: statuses.get(it.cluster) === "failed", isCrashLoop }));

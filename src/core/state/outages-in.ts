@@ -4,6 +4,7 @@ import { clusterKeyOf, keyOf } from "../fleet/record-key.ts";
 import { repositoryKeyOf } from "../git/parse-repository.ts";
 import { mayHaveChanged, narrowed } from "../pull-requests/ledger.ts";
 import type { Down, Outages } from "../pull-requests/outages.ts";
+import { hasChildren } from "../verdict/bundles/parent-bundle.ts";
 import { downSinceMs } from "../verdict/tracking/down-since.ts";
 import { type RolloutMemory, newMemory, track } from "../verdict/tracking/track.ts";
 import type { CoreState } from "./core-state.ts";
@@ -24,15 +25,20 @@ export function outagesIn(
   { namespace, repo }: Pick<GitRepoRecord, "namespace" | "repo">,
   now: number,
 ): Outages {
+  // A pass asks once for each failing cluster, so the healthy GitRepos are sorted out only once.
+  let troubled: readonly GitRepoRecord[] | undefined;
+  const isTroubled = (it: GitRepoRecord) =>
+    it.namespace === namespace && !it.deleting && downsOf(state, it.uid, now).byCluster.size > 0;
   return {
     ofGitRepo: (uid) => downsOf(state, uid, now).all,
-    hasUntouched: ({ commit, cluster, fromMs, untilMs }) =>
-      [...state.inventory.gitRepos()].some((gitRepo) => {
-        if (gitRepo.namespace !== namespace || gitRepo.deleting) return false;
+    hasUntouched: ({ commit, cluster, fromMs, untilMs }) => {
+      troubled ??= [...state.inventory.gitRepos()].filter(isTroubled);
+      return troubled.some((gitRepo) => {
         const there = downsOf(state, gitRepo.uid, now).byCluster.get(cluster) ?? [];
         const together = there.filter(({ sinceMs }) => sinceMs >= fromMs && sinceMs <= untilMs);
         return together.some(({ bundle }) => !mayHaveTouched(state, { repo, commit }, { gitRepo, bundle }));
-      }),
+      });
+    },
   };
 }
 
@@ -77,7 +83,6 @@ function downsIn({ deployments, bundlesByName, trackedMs }: RolloutMemory): Down
     return sinceMs === Infinity ? [] : { bundle: it.place.bundleName, cluster: clusterKeyOf(it.place), sinceMs, hasRun };
   });
   // New work can fail by itself. And the bundle of a parent folder fails along with its children, whose resources it has too.
-  const isParent = (name: string) => bundlesByName.get(name)?.below?.some((it) => bundlesByName.has(it)) === true;
-  const telling = all.filter((it) => it.hasRun && !isParent(it.bundle));
+  const telling = all.filter((it) => it.hasRun && !hasChildren(bundlesByName.get(it.bundle), bundlesByName));
   return { all, byCluster: Map.groupBy(telling, (it) => it.cluster) };
 }

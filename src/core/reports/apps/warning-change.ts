@@ -1,10 +1,11 @@
-import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
+import { crashLoopEndMs } from "../../app/health.ts";
 import { answersForLaterTrouble } from "../../pull-requests/failures.ts";
 import { likeliestOf } from "../../pull-requests/ledger.ts";
 import { reasonOf } from "../../verdict/reasons/find-reasons.ts";
 import type { PodTrouble } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
+import { crashLoopOf } from "../../verdict/bundles/bundle-trouble.ts";
 
 // A warning says that Pods show a fault, while the app's grace period is not over. It opens no alert.
 

@@ -1,5 +1,5 @@
 import { findingChanges } from "../../app/changes.ts";
-import { crashLoopEndMs, crashLoopOf } from "../../app/health.ts";
+import { crashLoopEndMs } from "../../app/health.ts";
 import { answersForLaterTrouble } from "../../pull-requests/failures.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { type Ledger, hasLeft, isGreen, likeliestOf, withDetails, withEntries } from "../../pull-requests/ledger.ts";
@@ -8,6 +8,7 @@ import type { Rollout } from "../../verdict/rollout.ts";
 import { causeLine } from "./own-cause.ts";
 import { isWellOnOwnClusters } from "../../pull-requests/own-clusters.ts";
 import { overlap } from "../../verdict/bundles/places.ts";
+import { crashLoopOf } from "../../verdict/bundles/bundle-trouble.ts";
 
 // A crash loop reaches its deadline only after many minutes, because its Pods are ready between the crashes. Until then, the
 // comment of the change that brought those Pods has a warning in place of its success.

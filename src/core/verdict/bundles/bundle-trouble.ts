@@ -4,7 +4,7 @@ import type { Alarm } from "../alarm.ts";
 import type { Assignment } from "../tracking/assignment.ts";
 import { type JudgedDeployment, isLabelled } from "../clusters/judged.ts";
 import { isMissingDependency } from "../reasons/reason-codes.ts";
-import type { BundleTrouble } from "../rollout.ts";
+import type { BundleTrouble, PodTrouble, TargetBundle } from "../rollout.ts";
 
 // This file finds early signs that a bundle will not run. A team often corrects a bad change before its deadline, and these signs
 // keep such a change from counting as a success.
@@ -41,4 +41,9 @@ function isTroubled({ verdict, deployment, assignment: { health } }: JudgedDeplo
   const isUnready = health.code === "NotReady" || health.code === "AwaitingAgent";
   const isApplied = deployment.appliedDeploymentId === deployment.deploymentId;
   return isUnready && isApplied && alarm.passed(health.codeMs + slowStartMs - health.unhealthyMs);
+}
+
+/** The fault of Pods that ran, and now keep crashing. */
+export function crashLoopOf({ trouble }: TargetBundle): PodTrouble | undefined {
+  return trouble?.pods?.isCrashLoop === true ? trouble.pods : undefined;
 }

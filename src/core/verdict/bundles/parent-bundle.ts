@@ -21,9 +21,15 @@ export function withOwnVersions(all: readonly BundleRecord[]): (bundle: BundleRe
   };
 }
 
+/** True if the bundle has the files of another one. `all` has the names of the GitRepo's bundles. */
+export function hasChildren(bundle: BundleRecord | undefined, all: Pick<ReadonlySet<string>, "has">): boolean {
+  return bundle?.below?.some((it) => all.has(it)) === true;
+}
+
 /** The value of `BundleFacts.ownFiles`. A child that has only a fleet.yaml leaves no file in its parent, and shows by its name. */
-export function ownFilesOfParent({ name, below = [], ownFiles }: BundleRecord, all: ReadonlySet<string>): string | undefined {
-  const isParent = ownFiles === "" ? [...all].some((it) => it.startsWith(`${name}-`)) : below.some((it) => all.has(it));
+export function ownFilesOfParent(bundle: BundleRecord, all: ReadonlySet<string>): string | undefined {
+  const { name, ownFiles } = bundle;
+  const isParent = ownFiles === "" ? [...all].some((it) => it.startsWith(`${name}-`)) : hasChildren(bundle, all);
   return isParent ? ownFiles : undefined;
 }
 
