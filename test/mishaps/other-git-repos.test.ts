@@ -90,3 +90,28 @@ test("cart is not credited with pay's Bundle, which was deleted by hand and come
     expect([verdict, ...statuses!.split(",").filter((text) => text !== "success: No changes")]).toEqual(cartIsDeployed(tag));
   }
 });
+
+test("cart is not credited with pay, which recovers by itself while cart's commit rolls out", async () => {
+  await using it = await start("cart", "pay");
+  for (const [index, delayMs] of [0, 10_000, 20_000].entries()) {
+    it.setHealthy("pay", "c2", false);
+    await it.pass();
+    it.chat();
+    const { number } = await it.merge("Cart", release("cart", index + 2), delayMs);
+    it.setHealthy("pay", "c2", true);
+    await it.pass();
+    expect(await it.toldTo(number)).toEqual(cartIsDeployed(index + 2));
+    expect(it.chat().filter((text) => text.includes("pay"))).toEqual([
+      expect.stringMatching(/^✅ pay 1 has stopped failing in [^·]*$/),
+    ]);
+  }
+});
+
+test("a blocked GitRepo holds up no change of another shard's GitRepo", async () => {
+  await using it = await start("pay");
+  it.fleet.addGitRepo({ repo: it.host.url, branch: "main", ...gitRepoOf("cart"), labels: { "fleet.cattle.io/shard-ref": "b" } });
+  await it.pass(deploysMs);
+  it.fleet.mishaps.setChartFault("apps/pay", "serverDown");
+  await it.merge("Cart", release("cart"), deploysMs);
+  expect([await it.toldTo(1), it.openAlerts().length]).toEqual([["", ""], 1]);
+});

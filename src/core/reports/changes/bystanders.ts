@@ -34,12 +34,17 @@ function isBlocked(rollout: Draft["rollout"]): boolean {
   return !rollout.applied && blockingFailure(rollout) !== null;
 }
 
-/** Clears the landings that plainly belong to something else, if they come with a block of the GitRepo or with its end. */
+/** True if a failure has ended with a commit that gave no cluster new work. The journal takes that commit for the fix. */
+function isPresumedFix({ rollout, journal }: Judged): boolean {
+  return journal.turns.at(-1)?.isRecovery === true && !rollout.changed;
+}
+
+/** Clears the landings that plainly belong to something else, if they come with a block of the GitRepo, or as a failure ends. */
 export function withoutBystandersOfBlock(ledger: Ledger, moment: Moment, pass: Judged): Ledger {
   const { rollout, journal } = pass;
   const comesWithBlock =
     moment.commit === rollout.key.commit
-      ? isOfBlock(rollout)
+      ? isOfBlock(rollout) || isPresumedFix(pass)
       : isBlocked(rollout) && unappliedCommits(journal, rollout)?.has(moment.commit) === true;
   return comesWithBlock && !answersForAll(pass) ? cleared(ledger, moment, (it) => !mayConcern(it.place)) : ledger;
 }
