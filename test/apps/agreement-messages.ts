@@ -105,7 +105,9 @@ export function* inComment(app: Described, outputs: Outputs, all: readonly Descr
   const [, icon = "", text = ""] = /^### (\S+) (.*)/m.exec(open) ?? [];
   const subjects = subjectsOf(text);
   const names = [...new Set(report.everywhere.map((it) => it.name))];
-  yield* inSubjects(subjects, app, app.truth.lastChange!.isHeld ? [...names, app.truth.gitRepo] : names);
+  // A new app that is held up has no Bundle that could name it. One comment speaks for all of its GitRepos.
+  const gitRepos = app.truth.lastChange!.isHeld ? report.everywhere.map((it) => it.truth.gitRepo) : [];
+  yield* inSubjects(subjects, app, [...names, ...gitRepos]);
   // The list is about the whole rollout, which may have brought other changes too.
   for (const [, name] of open.matchAll(/\b(?:adds|changes|removes) `([^`]+)`/g))
     if (!all.some((it) => it.name === name)) yield ["name", `lists ${name}`];

@@ -122,3 +122,19 @@ test("the clusters of a tenant do not count, although its GitRepo reads the same
   await it.merge("Raise", inFolders("wiki", { mole: "1.1" }), deploysMs);
   expect(it.headlines()).toEqual(["✅ wiki 1.0 → 1.1 is deployed to prod"]);
 });
+
+test("an app that leaves its clusters one after the other has left the stage", async () => {
+  await using it = await startSites();
+  it.stage.fleet.changeGitRepo("quay", { pollingIntervalMs: 2 * deploysMs });
+  await it.pass(30_000);
+  const files = Object.keys(inFolders("wiki", onEach(three, "")));
+  await it.merge("Drop", Object.fromEntries(files.map((path) => [path, null])), failsMs);
+  expect(await it.toldTo(1)).toEqual(["✅ wiki is removed from prod", expect.stringContaining("from prod (mole)")]);
+});
+
+test("a long list has an app once, although its clusters got different versions", async () => {
+  await using it = await startSites();
+  const others = ["cart", "kiosk", "till", "zoo"].map((app) => inFolders(app, onEach(three, "1.0")));
+  await it.merge("Add", Object.assign(inFolders("atlas", { harbour: "1.0", mole: "1.0", quay: "2.0" }), ...others), deploysMs);
+  expect((await it.toldTo(1))[0]).toBe("✅ atlas, cart 1.0, kiosk 1.0 and 2 more are deployed to prod");
+});

@@ -92,8 +92,9 @@ function statementOf(leading: readonly Clause[], all: readonly Clause[]): Statem
   const [first] = leading as [Clause];
   const { kind, row, more, moreRemoved } = leading.find((it) => it.row.remarks?.changedSince !== undefined) ?? first;
   const prefix = prefixOf(row, leading);
-  const mayJoin = hasOneOwner(all.map((it) => it.row)) && leading.every((it) => it.more === more);
-  const joined = mayJoin ? joinedRows(leading.map((it) => it.row)) : undefined;
+  const rowsOf = (clauses: readonly Clause[]) => clauses.map((it) => it.row);
+  const mayJoin = hasOneOwner(rowsOf(all)) && leading.every((it) => it.more === more);
+  const joined = mayJoin ? joinedRows(rowsOf(leading), rowsOf(all)) : undefined;
   if (joined !== undefined) return { prefix, more, moreRemoved, kind, ...joined, isOnClusters: false };
   for (const shown of [(app: NamedApp) => app, withoutVersion])
     for (const { placesOf, isOnClusters } of placings(leading, all)) {
@@ -104,7 +105,7 @@ function statementOf(leading: readonly Clause[], all: readonly Clause[]): Statem
       if (new Set(pairs).size === apps.length * places.length && leading.every((it) => it.more === more))
         return { prefix, apps, more, moreRemoved, kind, places: places.filter(Boolean), isOnClusters };
     }
-  const nameOf = stageNaming(all.map((it) => it.row));
+  const nameOf = stageNaming(rowsOf(all));
   const apps = [{ name: "This pull request" }, ...(prefix === "" && isSuccess(first) ? removedApps(leading, nameOf) : [])];
   return { apps, more: 0, kind, places: leading.map((it) => nameOf(it.row)), isOnClusters: false };
 }

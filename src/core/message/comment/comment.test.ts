@@ -264,3 +264,8 @@ test("stages of one cluster each that wait for the same share a note, which name
   });
   expect(commentBody({ marker, rows }).match(/^> .*/gm)).toEqual(["> no quota (on dev1, prod1)"]);
 });
+
+test("a stage's word in a GitRepo's name does not change the order of rows that have a target", () => {
+  const rows = ["cart", "dev-portal"].map((name) => row({ gitRepo: `a/${name}`, whole: { name }, target: "prod" }));
+  expect(commentBody({ marker, rows })).toContain("### ✅ cart and dev-portal are deployed to prod\n");
+});

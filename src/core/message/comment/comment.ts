@@ -115,10 +115,12 @@ export function inOrder(rows: readonly CommentRow[], targets: readonly string[] 
   return rows.toSorted((a, b) => rank(a) - rank(b) || byName(a, b));
 }
 
-/** Puts `shop-staging` before `shop-prod`. */
+/** Puts `shop-staging` before `shop-prod`. A row with a target has its stage, so `dev-portal` is then only a name. */
 function inStageOrder(rows: readonly CommentRow[]): CommentRow[] {
   const placeOf = (row: CommentRow) =>
-    stagePlaceOf(appsOfRow({ ...row, target: "" }).stage || (row.apps?.on?.stages[0] ?? gitRepoName(row)));
+    stagePlaceOf(
+      appsOfRow({ ...row, target: "" }).stage || (row.apps?.on?.stages[0] ?? (row.target === "" ? gitRepoName(row) : "")),
+    );
   return [...Map.groupBy(rows, placeOf)].sort(([one], [other]) => one - other).flatMap(([, same]) => same);
 }
 
