@@ -37,28 +37,44 @@ test("the condition names the spelling that the filter misses", async () => {
   expect(stage.condition("pay", "Ready")).toMatch(/^True .*Did you mean "production"\?.* exist: "dev", "production"\.$/);
 });
 
+function rendered(when: string, gitRepo = "pay") {
+  const file = JSON.stringify({
+    apiVersion: "signalman.dev/v1alpha1",
+    kind: "Notification",
+    metadata: { name: "chat", namespace: "fleet-default" },
+    spec: { destinations: [{ name: "chat", when, webhook: { preset: "slack", url: "https://hooks.example.com" } }] },
+  });
+  return runCommand(render, ["-", "--event", "AppFailed", "--gitrepo", `fleet-default/${gitRepo}`], file, stage.environment);
+}
+
+/** Which clusters the board lists for the app's stage "production". */
+async function boardClusters(app: string): Promise<readonly string[]> {
+  const board = await startSampleBoard(readFileSync(stage.environment["KUBECONFIG"]!, "utf8"));
+  try {
+    await fetch(new URL("view.json", board.url));
+    const clusters = await (await fetch(new URL(`clusters.json?app=fleet-default/${app}&target=production`, board.url))).text();
+    return ["berlin", "lisbon"].filter((it) => clusters.includes(it));
+  } finally {
+    await board.close();
+  }
+}
+
 test("render warns too, and tries a filter on each stage", async () => {
-  const file = (when: string) =>
-    JSON.stringify({
-      apiVersion: "signalman.dev/v1alpha1",
-      kind: "Notification",
-      metadata: { name: "chat", namespace: "fleet-default" },
-      spec: { destinations: [{ name: "chat", when, webhook: { preset: "slack", url: "https://hooks.example.com" } }] },
-    });
-  const rendered = (when: string) =>
-    runCommand(render, ["-", "--event", "AppFailed", "--gitrepo", "fleet-default/pay"], file(when), stage.environment);
   expect((await rendered('stage == "prod"')).stderr).toContain('Did you mean "production"?');
   const { stdout } = await rendered("production");
   expect([stdout.includes("failed in production"), stdout.includes("failed in dev")]).toEqual([true, false]);
 });
 
 test("the board lists only a stage's own clusters", async () => {
-  const board = await startSampleBoard(readFileSync(stage.environment["KUBECONFIG"]!, "utf8"));
-  try {
-    await fetch(new URL("view.json", board.url));
-    const clusters = await (await fetch(new URL("clusters.json?app=fleet-default/pay&target=production", board.url))).text();
-    expect([clusters.includes("berlin"), clusters.includes("lisbon")], clusters).toEqual([true, false]);
-  } finally {
-    await board.close();
-  }
+  expect(await boardClusters("pay")).toEqual(["berlin"]);
+});
+
+test("a lone word in a GitRepo's name hides production neither from render nor from the board", async () => {
+  const name = "sap-integration";
+  stage.notify(name, { destinations: [{ name: "history", history: {} }] });
+  await stage.commit(name);
+  stage.addGitRepo(name);
+  await until("the app runs", async () => (await shownStages()).includes("production deployed"));
+  expect((await rendered("production", name)).stdout).toContain("failed in production");
+  expect(await boardClusters(name)).toEqual(["berlin"]);
 });
