@@ -54,11 +54,11 @@ test("a change for only a deleted cluster is not green if Signalman stops before
   expect((await it.toldTo(1))[1]).toMatch(/^failure: Not confirmed/);
 });
 
-test.fails("known fault: a change for only a cluster that is deleted while Signalman is down reads as a removal", async () => {
+test("a change for only a cluster that is deleted while Signalman is down is not green", async () => {
   await using it = await waitForOnlyCluster({ prod: "2" });
   it.stage.kill();
   it.stage.fleet.removeCluster("c2");
   await it.pass(deploysMs);
   await it.stage.restart(deploysMs);
-  expect((await it.toldTo(1))[1]).not.toMatch(/^success/);
+  expect((await it.toldTo(1))[1]).toMatch(/^failure: Not confirmed/);
 });

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { bundles } from "../bundles/estate.ts";
 import { type DrawnFleet, estateOf } from "../random-stories/fleet.ts";
 import { deploysMs } from "../stages/world.ts";
-import { release, type Shop, startShop } from "./world.ts";
+import { release, removal, type Shop, startShop } from "./world.ts";
 
 function startDivided(division: DrawnFleet["division"]): Promise<Shop> {
   return startShop(estateOf({ division, stages: { c1: "dev", c2: "prod" }, hasNeighbour: false }, ["cache", "cart", "pay"]));
@@ -60,3 +61,34 @@ test("a GitRepo's only Bundle pages if it is deleted soon after its clusters got
     await it.pass(deploysMs);
   }
 });
+
+test("a change of a deleted Bundle waits while no cluster is left, and is deployed when one returns", async () => {
+  await using it = await startShop();
+  const label = async (cluster: string, labels = {}) => {
+    it.fleet.setClusterLabels(cluster, labels);
+    await it.pass(deploysMs);
+  };
+  await label("c1");
+  for (const app of ["cart", "pay"]) it.deleteBundle(app);
+  await it.pass();
+  await label("c1", { stage: "dev" });
+  for (const cluster of ["c2", "c1"]) await label(cluster);
+  await it.merge("Pay", release("pay", 3));
+  await it.pass();
+  expect(await it.toldTo(2)).toEqual(["", "pending: No clusters match this GitRepo"]);
+  await label("c1", { stage: "dev" });
+  expect(await it.toldTo(2)).toEqual(["✅ pay 3 is deployed to dev", "success: pay 3 is deployed to dev"]);
+});
+
+test.each(["one GitRepo", "a GitRepo for each cluster"] as const)(
+  "with %s, a failure and a removal beside it name stages",
+  async (division) => {
+    const fleet = { division, stages: { c1: "dev", c2: "prod", c3: "prod" }, hasNeighbour: false };
+    await using it = await startShop(estateOf(fleet, ["cache", "cart", "pay"]));
+    await it.merge("Typo", bundles({ "apps/pay": "nowhere/pay:3" }));
+    await it.pass();
+    await it.merge("Remove", removal("cart"), deploysMs);
+    expect(it.comment(2)).toMatch(/### ❌ pay 3 failed in dev and prod\n\n> .*\(on c1, c2, c3\)/);
+    expect(await it.toldTo(3)).toEqual(["✅ cart is removed from dev and prod", expect.not.stringContaining("clusters")]);
+  },
+);

@@ -3,7 +3,7 @@ import { deploysMs, startStory } from "../apps/agreement-story.ts";
 import { withOutages } from "../apps/faults.ts";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
-import { release, removal, type Shop, startShop } from "../mishaps/world.ts";
+import { release, type Shop, startShop } from "../mishaps/world.ts";
 import { undividedAndAlone } from "./fleet.ts";
 import { knownStoryFaultOf, knownStoryFaults } from "./known-faults.ts";
 import { playApps } from "../apps/play-apps.ts";
@@ -91,19 +91,6 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     finding: '#2 "✅ Deployed; changed since by #7": that one changed none of its keys (house)',
     acts: ["#2 cc550ae cart ingress.limit=; 1800 s", "#7 b3017b3 cart metrics.limit=20; 50 s"],
   },
-  "removed-from-git-repos": {
-    async play() {
-      const gitRepos = ["c1", "c2", "c3"].map((cluster) => ({ name: `house-${cluster}`, paths: ["apps"], cluster }));
-      const stages = { c1: "staging", c2: "prod", c3: "prod" };
-      await using it = await startStory({ files: apps("cart", "pay"), gitRepos, stages, hasLabels: true });
-      await it.merge("Typo", bundles({ "apps/pay": "nowhere/pay:2" }), failsMs);
-      await it.merge("Remove", removal("cart"), deploysMs);
-      return await it.toldTo(2);
-    },
-    wrong: /removed from .*house-c/,
-    finding: '#11: the comment says "✅ wiki is removed from staging, prod and house-c2 (prod)" with targets',
-    acts: ["a GitRepo for each cluster;", "#11 remove wiki;"],
-  },
   "loss-forgotten-in-a-crash": {
     async play() {
       await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });
@@ -130,20 +117,6 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     wrong: /Not confirmed/,
     finding: 'a change that runs is not green: #4 of cart has "failure: Not confirmed: 2f24e19 runs"',
     acts: noCluster,
-  },
-  "unchanged-without-any-cluster": {
-    async play() {
-      await using it = await startShop();
-      await setLabels(it, { c1: "" });
-      for (const app of ["cart", "pay"]) it.deleteBundle(app);
-      await it.pass();
-      for (const stages of [{ c1: "dev" }, { c2: "" }, { c1: "" }]) await setLabels(it, stages);
-      await it.merge("Pay", release("pay", 3), failsMs);
-      return await it.toldTo(2);
-    },
-    wrong: /success: No changes/,
-    finding: 'a success for what never ran: #3 of pay has "success: No changes"',
-    acts: [...noCluster, "the Bundle of pay is deleted;"],
   },
   "credited-with-other-apps": {
     async play() {

@@ -50,14 +50,9 @@ export const knownStoryFaults = {
   },
   "changed-since-by-an-equal-line": {
     kind: "bundles",
-    finding: /^(#\d+) "✅ Deployed; changed since by (#\d+)": that one changed none of its keys/,
+    finding: /^(#\d+) "(?:✅ Deployed; changed since|↩️ Reverted) by (#\d+)": that one changed none of its keys/,
     appliesTo: (story, [first, second]) =>
       new RegExp(`^${first} .* (\\S+) \\w+\\.limit=[,;][^]*^${second} .* \\1 \\w+\\.limit=\\d`, "m").test(story),
-  },
-  "removed-from-git-repos": {
-    kind: "apps",
-    finding: /^(#\d+): the comment says "✅ [\w-]+ is removed from .*house-c\d/,
-    appliesTo: (story, [number]) => story.startsWith("a GitRepo for each cluster") && story.includes(`${number} remove `),
   },
   "loss-forgotten-in-a-crash": {
     kind: "mishaps",
@@ -69,11 +64,6 @@ export const knownStoryFaults = {
     finding: /^a change that runs is not green: .* "failure: Not confirmed: /,
     appliesTo: hadNoCluster,
   },
-  "unchanged-without-any-cluster": {
-    kind: "mishaps",
-    finding: /^a success for what never ran: #\d+ of \w+ has "success: No changes"$/,
-    appliesTo: (story) => hadNoCluster(story) && /the Bundle of \w+ is deleted/.test(story),
-  },
   "credited-with-other-apps": {
     kind: "mishaps",
     finding: /^a success for what never ran: #\d+ of (\w+) has "success: (?!.*\1).* deployed to /,
@@ -81,7 +71,7 @@ export const knownStoryFaults = {
   },
   "blamed-in-a-stage-that-returned": {
     kind: "mishaps",
-    finding: /^an author is blamed in the chat: .*"❌ .* failed in .*: its Bundle was deleted/,
+    finding: /^an author is blamed in the chat: .*"❌ .* failed in .* its Bundle was deleted/,
     appliesTo: (story) => whileBlocked(story).some((it) => /gets its label[^]* is deleted/.test(it)),
   },
   "uninstalled-for-a-cluster-that-left": {

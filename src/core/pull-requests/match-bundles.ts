@@ -8,9 +8,10 @@ import { placesOfChange } from "../verdict/bundles/places.ts";
 import { placedAuthorsOf } from "./authors.ts";
 import { configuredAmong, foldersAround, placesAmong } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
-import { type Ledger, type SeenBundle, bundlesOf, hasLeft, withDetails, withEntries } from "./ledger.ts";
+import { type Ledger, type SeenBundle, bundlesOf, changesNoBundle, hasLeft, withDetails, withEntries } from "./ledger.ts";
 import type { Stages } from "./stage-files.ts";
 import { faultyBundlesOf, unwrittenBundlesOf } from "./unwritten-bundles.ts";
+import { asLost, hasLostItsPlaces } from "./own-clusters.ts";
 
 // Matches each new entry to the bundles that it changed. Fleet shows which bundles have changed, and the landings' files show
 // which landing caused each change (authors.ts).
@@ -37,10 +38,6 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplic
   if (targetBundles?.isWritten !== true) return ledger;
   const before = new Map(ledger.bundles?.map((it) => [it.name, it]));
   const revised = [...targetBundles.byName.values()].filter((it) => it.facts.revision !== before.get(it.facts.name)?.revision);
-  // Bundles that were on no cluster and are on none show nothing of a change. It has neither been deployed, nor removed them.
-  const isShown = rollout.clusters.total > 0 || before.size > 0;
-  const isFinal =
-    phase === "ready" || (targetBundles.isSettled && isShown && (phase === "failed" || revised.every((it) => it.isKnown)));
   const fresh = ledger.entries.filter((it) => it.matching !== undefined && it.impact !== "none" && !hasLeft(it));
   const matches = (isOfApplication ? matchesOfBump : matchesOf)(fresh, {
     rollout,
@@ -49,8 +46,12 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplic
     before,
     revised: ledger.bundles === undefined ? [] : revised,
   });
+  // Without any cluster, Fleet can only show that a change has taken bundles off their last one. Nothing proves "no changes".
+  const isShown = rollout.clusters.total > 0 || (before.size > 0 && ![...matches.values()].some(changesNoBundle));
+  const isFinal =
+    phase === "ready" || (targetBundles.isSettled && isShown && (phase === "failed" || revised.every((it) => it.isKnown)));
   const matched = withEntries(ledger, (entry) => {
-    if (entry.matching === undefined) return entry;
+    if (entry.matching === undefined) return isFinal && hasLostItsPlaces(entry, targetBundles, before) ? asLost(entry) : entry;
     const unwritten = unwrittenBundlesOf(entry, rollout);
     if (unwritten !== undefined)
       return withPartialMatch(entry, { unwritten, written: matches.get(entry)?.bundles ?? [], isFinal });

@@ -1,7 +1,8 @@
 import { isAmong } from "../verdict/bundles/places.ts";
-import type { BundleOnCluster, TargetBundle, TargetBundles } from "../verdict/rollout.ts";
+import type { BundleFacts, BundleOnCluster, TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 import type { Entry } from "./entry.ts";
 import { bundlesOf, isOpen } from "./ledger.ts";
+import { inDoubt } from "./trace.ts";
 
 // A change of only some clusters is judged on those. An app that is ill in production does not fail a change of dev's values.
 
@@ -39,4 +40,22 @@ export function hasLostItsClusters(entry: Entry, { byName }: TargetBundles): boo
   if (!isOpen(entry.state) || entry.impact !== "own") return false;
   const isGone = entry.state.wasDeployed === true && entry.content === "whole" && bundlesOf(entry)?.some((it) => !byName.has(it));
   return isGone === true || (bundlesOf(entry) ?? [...byName.keys()]).some((it) => isLost(byName.get(it)));
+}
+
+/**
+ * The same for a change of only some clusters, even if nobody has watched them go. The bundle was in the change's places when it
+ * was last `seen`, and no commit has touched it since.
+ */
+export function hasLostItsPlaces(entry: Entry, { byName }: TargetBundles, seen: ReadonlyMap<string, BundleFacts>): boolean {
+  if (!isOpen(entry.state) || entry.content !== "whole") return false;
+  return Object.entries(entry.places ?? {}).some(([name, places]) => {
+    const [bundle, before] = [byName.get(name), seen.get(name)];
+    if (bundle?.isKnown !== true || !bundle.isOnTarget || bundle.facts.revision !== before?.revision) return false;
+    return places?.stages.every((it) => before.stages?.includes(it)) === true && ownClusters(entry, bundle).length === 0;
+  });
+}
+
+/** A change without its clusters cannot be confirmed. A failure that has gone with them is no recovery. */
+export function asLost(entry: Entry): Entry {
+  return { ...entry, ...inDoubt(entry), troubled: undefined, state: { ...entry.state, wasDeployed: undefined } };
 }

@@ -20,7 +20,7 @@ import {
 import { mayConcern } from "./folders.ts";
 import { inDoubt, isOverwritten } from "./trace.ts";
 import { maySwitchOff } from "./trouble.ts";
-import { hasLostItsClusters } from "./own-clusters.ts";
+import { asLost, hasLostItsClusters } from "./own-clusters.ts";
 
 export interface Success extends Moment {
   /** How Fleet came from `commit` to the successful commit; undefined if Fleet has moved on since, so that this is no news. */
@@ -71,17 +71,18 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
   const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
   const ledger = withEntries(whileUnderWay(before, moment), (it) => {
     if (targetBundles === undefined || !isDue(it)) return it;
-    const isLost = hasLostItsClusters(it, targetBundles);
-    if (!isLost && !(it.place === "inside" && maySwitchOff(it, before, targetBundles))) return it;
-    // A failure that has gone with its clusters is no recovery.
-    return { ...it, ...inDoubt(it), troubled: undefined, state: isLost ? { ...it.state, wasDeployed: undefined } : it.state };
+    if (hasLostItsClusters(it, targetBundles)) return asLost(it);
+    const isInDoubt = it.place === "inside" && maySwitchOff(it, before, targetBundles);
+    return isInDoubt ? { ...it, ...inDoubt(it), troubled: undefined } : it;
   });
   const version = ledger.version + 1;
   const arriving = ledger.entries.filter((it) => isOpen(it.state) && it.impact === "own" && !hasLeft(it));
   const momentFor = (entry: Entry) => {
     const bundles = bundlesOf(entry);
     const counts = isByBundle && bundles !== undefined ? targetBundles?.countsOf(bundles, entry.places) : undefined;
-    return counts === undefined || counts.total === 0 ? moment : momentOf(counts, moment);
+    if (counts === undefined) return moment;
+    // A removed app has no clusters to count, and the trouble of other apps must not count against its removal.
+    return counts.total === 0 ? asAllReady(moment) : momentOf(counts, moment);
   };
   const wordFor = (entry: Entry): Said | undefined => {
     const { state, leftWith } = entry;
@@ -136,6 +137,11 @@ export function withLaterEdits(ledger: Ledger, hasSettled: Success["hasSettled"]
 export function momentOf(clusters: ClusterCounts, { commit, ms }: Pick<Moment, "commit" | "ms">): Moment {
   const { ready, total, offline: count, offlineNames: names } = clusters;
   return { commit, ms, ready, total, ...(count > 0 && { offline: { count, names } }) };
+}
+
+/** The moment as if every cluster that is not offline were ready. */
+export function asAllReady(moment: Moment): Moment {
+  return { ...moment, ready: moment.total - (moment.offline?.count ?? 0) };
 }
 
 /** Keeps the states that entries got with this commit from being reported: the receiver has them, or did not ask for them. */

@@ -10,7 +10,7 @@ import { moved } from "../../pull-requests/move.ts";
 import { type ShownChange, withImpacts, withImpactsByFiles } from "../../pull-requests/impacts.ts";
 import { afterUnseenFailure } from "../../pull-requests/trouble.ts";
 import { tagsAfterMove } from "../../pull-requests/value-tags.ts";
-import { afterSuccess, momentOf, whileUnderWay, withoutNews } from "../../pull-requests/words.ts";
+import { afterSuccess, asAllReady, momentOf, whileUnderWay, withoutNews } from "../../pull-requests/words.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { type Journal, type SeenCommit, hasRun, isDeliveredOrLeftOut } from "../../delivery/stream/journal.ts";
 import { receivedBy } from "../../delivery/stream/received.ts";
@@ -156,7 +156,7 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   if (isCurrent) return judgeEntries(withExcuses(ledger, following), following);
   const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
   if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger, unapplied) : ledger;
-  const unreported = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
+  const unreported = { ...asAllReady(moment), departureFrom: () => undefined };
   const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unreported, numberPrefixOf(rule));
   // Until a commit is replaced, `when` may still let its success through.
   return turn.isLeftOut === true && turn.shows !== "ended" ? withoutNews(ran, { commit, isLeftOut: true }) : ran;
