@@ -1,6 +1,7 @@
 import { shortSha } from "../../core/message/sentences/names.ts";
 import { gitRepoOf } from "../../core/history/questions/apps.ts";
 import { figuresOf } from "../../core/history/questions/figures.ts";
+import { changedPartOf } from "../../core/history/questions/stage-names.ts";
 import { numberText, plainTitle, shownOutcome } from "../../core/history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
@@ -21,6 +22,7 @@ export function rolloutsAnswer(asked: Listed, view: View): Answer {
         cells: {
           STARTED: timeText(rollout.startedMs, view),
           ...placeCells(history),
+          TARGET: history.target && changedPartOf(history.target, rollout),
           ...rolloutCells(asked.nameOf(history), rollout, view),
         },
         notes: notesOf(rollout, view),
