@@ -117,3 +117,13 @@ test("a forced sync beside a failing Job does not blame the last change for anot
   await it.pass(300_000);
   expect(it.comment(3)).not.toContain("@author");
 });
+
+test("a revert that has changed nothing is not credited with another app, when a later change repeats it", async () => {
+  await using it = await startShop();
+  const [broken, sound] = [{ "apps/cart/odd.yaml": "kind: Nothing\n" }, { "apps/cart/odd.yaml": null }];
+  await it.merge("Break", broken, 0);
+  await it.merge("Revert", sound, deploysMs);
+  await it.merge("Break again", broken, deploysMs);
+  await it.merge("Mend, and raise pay", { ...sound, ...release("pay", 3) }, deploysMs);
+  expect((await it.toldTo(3))[0]).toMatch(/^✅ cart .*is deployed to dev and prod/);
+});

@@ -190,7 +190,8 @@ class Moving {
       const isRestored = trace.content === "whole" && entry.content !== "whole";
       if (isRestored) restored.push(entry);
       // An entry that was undone before it changed any bundle is matched to bundles again, by the files that are restored.
-      const isUnmatched = isRestored && entry.ran === undefined && entry.matching === undefined && !entry.bundles?.length;
+      const hasBeenDeployed = entry.ran !== undefined && entry.impact !== "none";
+      const isUnmatched = isRestored && !hasBeenDeployed && entry.matching === undefined && !entry.bundles?.length;
       const files = landing.files?.filter((it) => isUnmatched && hasFile(entry, it.path)) ?? null;
       const rematch = isUnmatched && { matching: this.#matchingOf(files), bundles: undefined, places: undefined };
       // A change has not left if the new commits bring the same lines, as after a force-push.
