@@ -42,7 +42,7 @@ export function placedAuthorsOf(changed: ChangedBundle, candidates: readonly Can
   const { bundle, before } = changed;
   const touched = bundle === undefined || candidates.length < 2 ? [] : touchedSince(before, bundle);
   if (bundle === undefined || touched.length === 0)
-    return { found: authorsOf(changed, candidates), placesOf: () => placesOfChange(before, bundle) };
+    return { found: authorsOf(withOnlyStage(changed), candidates), placesOf: () => placesOfChange(before, bundle) };
   const each = touched.map((clusters) => {
     const [cluster] = clusters;
     const own = clusterStageIn(cluster.stage);
@@ -64,6 +64,14 @@ export function placedAuthorsOf(changed: ChangedBundle, candidates: readonly Can
         bundle,
       ),
   };
+}
+
+/** If the bundle's clusters all give one stage, files count for that stage. A GitRepo of one cluster has no parts to show it. */
+function withOnlyStage(changed: ChangedBundle): ChangedBundle {
+  const { bundle, before } = changed;
+  const [own, ...others] = new Set([before, bundle?.facts].flatMap((it) => it?.stages ?? []));
+  if (own === undefined || others.length > 0 || bundle?.clusters().some((it) => it.stage.name !== own)) return changed;
+  return { ...changed, stages: { own, others } };
 }
 
 function authorsOf(changed: ChangedBundle, candidates: readonly Candidate[]): Authors {
