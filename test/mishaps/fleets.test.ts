@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { bundles } from "../bundles/estate.ts";
 import { type DrawnFleet, estateOf } from "../random-stories/fleet.ts";
-import { deploysMs } from "../stages/world.ts";
+import { chart, deploysMs, startWorld, tags } from "../stages/world.ts";
 import { release, removal, type Shop, startShop } from "./world.ts";
 
 function startDivided(division: DrawnFleet["division"]): Promise<Shop> {
@@ -80,6 +80,19 @@ test("a change of a deleted Bundle waits while no cluster is left, and is deploy
   expect(await it.toldTo(2)).toEqual(["✅ pay 3 is deployed to dev", "success: pay 3 is deployed to dev"]);
 });
 
+test("a change of a deleted Bundle is no removal, if its only cluster has left while Signalman was down", async () => {
+  await using it = await startDivided("a GitRepo for each cluster");
+  it.deleteBundle("pay");
+  await it.pass();
+  it.stage.kill();
+  it.fleet.setClusterLabels("c2", {});
+  await it.pass(deploysMs);
+  await it.stage.restart(deploysMs);
+  await it.merge("Pay", release("pay", 3), deploysMs);
+  expect((await statusOf(it, 1, "house-c2"))?.description).not.toContain("removed");
+  expect(await statusOf(it, 2, "house-c2")).toMatchObject({ state: "pending" });
+});
+
 test.each(["one GitRepo", "a GitRepo for each cluster"] as const)(
   "with %s, a failure and a removal beside it name stages",
   async (division) => {
@@ -90,5 +103,21 @@ test.each(["one GitRepo", "a GitRepo for each cluster"] as const)(
     await it.merge("Remove", removal("cart"), deploysMs);
     expect(it.comment(2)).toMatch(/### ❌ pay 3 failed in dev and prod\n\n> .*\(on c1, c2, c3\)/);
     expect(await it.toldTo(3)).toEqual(["✅ cart is removed from dev and prod", expect.not.stringContaining("clusters")]);
+  },
+);
+
+test.each(["one GitRepo", "a GitRepo for each cluster"] as const)(
+  "with %s, dev's values do not reach prod with another change of their poll",
+  async (division) => {
+    const fleet = { division, stages: { c1: "dev", c2: "prod" }, hasNeighbour: false };
+    const files = { ...chart("cart", { dev: "1", prod: "1" }), ...release("pay", 1) };
+    await using it = await startWorld({ files, ...estateOf(fleet, ["cart", "pay"]) });
+    await it.pass(deploysMs);
+    await it.merge("Settings", { "apps/cart/more.yaml": "kind: ConfigMap\n" }, 0);
+    await it.merge("Dev", tags("cart", { dev: "2" }), deploysMs);
+    expect(await it.toldTo(2)).toEqual([
+      expect.stringMatching(/^✅ cart .*is deployed to dev$/),
+      expect.not.stringContaining("prod"),
+    ]);
   },
 );

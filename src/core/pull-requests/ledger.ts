@@ -90,7 +90,7 @@ export function mayHaveChanged({ impact, place }: Entry): boolean {
 }
 
 /** True if Fleet's deployment ids changed with the entry, but the entry changed nothing that the target's clusters read. */
-export function changesNoBundle({ bundles }: Pick<Entry, "bundles">): boolean {
+export function changesNoBundle({ bundles }: Entry): boolean {
   return bundles?.length === 0;
 }
 

@@ -8,7 +8,7 @@ import { placesOfChange } from "../verdict/bundles/places.ts";
 import { placedAuthorsOf } from "./authors.ts";
 import { configuredAmong, foldersAround, placesAmong } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
-import { type Ledger, type SeenBundle, bundlesOf, changesNoBundle, hasLeft, withDetails, withEntries } from "./ledger.ts";
+import { type Ledger, type SeenBundle, bundlesOf, hasLeft, withDetails, withEntries } from "./ledger.ts";
 import type { Stages } from "./stage-files.ts";
 import { faultyBundlesOf, unwrittenBundlesOf } from "./unwritten-bundles.ts";
 import { asLost, hasLostItsPlaces } from "./own-clusters.ts";
@@ -46,8 +46,8 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplic
     before,
     revised: ledger.bundles === undefined ? [] : revised,
   });
-  // Without any cluster, Fleet can only show that a change has taken bundles off their last one. Nothing proves "no changes".
-  const isShown = rollout.clusters.total > 0 || (before.size > 0 && ![...matches.values()].some(changesNoBundle));
+  // Without any cluster, Fleet shows nothing of a change. It has neither been deployed, nor removed an app, nor changed nothing.
+  const isShown = rollout.clusters.total > 0 || (before.size > 0 && fresh.length === 0);
   const isFinal =
     phase === "ready" || (targetBundles.isSettled && isShown && (phase === "failed" || revised.every((it) => it.isKnown)));
   const matched = withEntries(ledger, (entry) => {

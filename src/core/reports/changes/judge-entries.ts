@@ -103,12 +103,11 @@ function withTags(ledger: Ledger, rollout: Rollout): Ledger {
 /** Gives an entry its success once its own bundles are ready, as the next commit may come before the whole GitRepo is ready. */
 function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Ledger | null {
   const { rule, rollout } = following;
-  const { phase, targetBundles } = rollout;
+  const { phase, targetBundles, clusters } = rollout;
   const isByBundle = followsBundles(rule);
-  const part =
-    phase !== "ready" && isByBundle && targetBundles?.isSettled === true
-      ? runningPart(targetBundles, ledger, following)
-      : undefined;
+  // Every bundle looks ready while the GitRepo has no cluster.
+  const mayRunInPart = phase !== "ready" && isByBundle && clusters.total > 0;
+  const part = mayRunInPart && targetBundles?.isSettled === true ? runningPart(targetBundles, ledger, following) : undefined;
   if (phase !== "ready" && part === undefined) return ledger;
   const departures = departuresTo(moment.commit, ledger, following);
   if (departures === null) return null;
