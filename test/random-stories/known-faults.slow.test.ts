@@ -4,6 +4,7 @@ import { withOutages } from "../apps/faults.ts";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
 import { release, type Shop, startShop } from "../mishaps/world.ts";
+import { chart, tags } from "../stages/world.ts";
 import { undividedAndAlone } from "./fleet.ts";
 import { knownStoryFaultOf, knownStoryFaults } from "./known-faults.ts";
 import { playApps } from "../apps/play-apps.ts";
@@ -90,6 +91,30 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     wrong: /changed since by #2/,
     finding: '#2 "✅ Deployed; changed since by #7": that one changed none of its keys (house)',
     acts: ["#2 cc550ae cart ingress.limit=; 1800 s", "#7 b3017b3 cart metrics.limit=20; 50 s"],
+  },
+  "failed-until-all-its-stages-run": {
+    async play() {
+      await using it = await startShop({ files: { ...apps("pay"), ...chart("cart", { dev: "1", prod: "1" }) } });
+      for (const byStage of [{ dev: "2.l", prod: "2.l" }, { dev: "3" }, { dev: "4.l" }, { prod: "5" }])
+        await it.merge("Cart", tags("cart", byStage), failsMs);
+      return await it.toldTo(2);
+    },
+    wrong: /^❌/,
+    finding: "after heal cart on c3, only in one GitRepo without a neighbour: #3 is blamed in its comment",
+    acts: ["a GitRepo for each cluster;", '#3 cart {"prod":"3.l","dev":"3.l"}', '#7 cart {"dev":"7.l"}'],
+  },
+  "paged-for-a-cluster-that-left": {
+    async play() {
+      await using it = await startShop({ gitRepos: [{ name: "pay", paths: ["apps/pay"] }] });
+      it.deleteBundle("pay");
+      await it.pass();
+      await setLabels(it, { c1: "", c2: "" });
+      await it.pass();
+      return it.openAlerts().map(() => "an alert is open");
+    },
+    wrong: /an alert is open/,
+    finding: "an alert without trouble: /cart",
+    acts: ["a GitRepo for each app;", "the Bundle of cart is deleted;", "c2 loses its label;"],
   },
   "loss-forgotten-in-a-crash": {
     async play() {

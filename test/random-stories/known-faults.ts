@@ -54,6 +54,19 @@ export const knownStoryFaults = {
     appliesTo: (story, [first, second]) =>
       new RegExp(`^${first} .* (\\S+) \\w+\\.limit=[,;][^]*^${second} .* \\1 \\w+\\.limit=\\d`, "m").test(story),
   },
+  "failed-until-all-its-stages-run": {
+    kind: "promotions",
+    finding: /, only in one GitRepo without a neighbour: (#\d+) is blamed in its comment$/,
+    appliesTo: (story, [number]) =>
+      story.startsWith("a GitRepo for each cluster") &&
+      new RegExp(`^${number} (\\S+) .*\\.l",[^]*^#\\d+ \\1 .*\\.l"`, "m").test(story),
+  },
+  "paged-for-a-cluster-that-left": {
+    kind: "mishaps",
+    finding: /^an alert without trouble: \/(\w+)$/,
+    appliesTo: (story, [app]) =>
+      story.startsWith("a GitRepo for each app") && new RegExp(`of ${app} is deleted[^]*loses its label`).test(story),
+  },
   "loss-forgotten-in-a-crash": {
     kind: "mishaps",
     finding: /^a loss is unheard: \w+ on (\w+)$/,
