@@ -1,4 +1,4 @@
-import { crashLoopOf } from "../verdict/bundles/bundle-trouble.ts";
+import { crashLoopOf, failsOrCrashes } from "../verdict/bundles/bundle-trouble.ts";
 import type { TargetBundle } from "../verdict/rollout.ts";
 import type { Entry } from "./entry.ts";
 import { type Ledger, bundlesOf, isGreen, withEntries } from "./ledger.ts";
@@ -37,16 +37,12 @@ interface Present {
 
 /** Sets or removes `Entry.outage` on each change that has run. Call this before anybody is blamed. */
 export function withOutages(ledger: Ledger, present: Present): Ledger {
-  const hasTrouble = [...present.byName.values()].some(isInTrouble);
+  const hasTrouble = [...present.byName.values()].some(failsOrCrashes);
   return withEntries(ledger, (entry) => {
     const mayBeExcused = isGreen(entry.state) && entry.impact === "own" && (hasTrouble || entry.outage !== undefined);
     const outage = mayBeExcused ? outageOf(entry, present) : undefined;
     return outage?.untilMs === entry.outage?.untilMs ? entry : { ...entry, outage };
   });
-}
-
-function isInTrouble(bundle: TargetBundle): boolean {
-  return bundle.failed !== undefined || crashLoopOf(bundle) !== undefined;
 }
 
 function outageOf(entry: Entry, present: Present): Entry["outage"] {

@@ -117,10 +117,9 @@ export function inOrder(rows: readonly CommentRow[], targets: readonly string[] 
 
 /** Puts `shop-staging` before `shop-prod`. A row with a target has its stage, so `dev-portal` is then only a name. */
 function inStageOrder(rows: readonly CommentRow[]): CommentRow[] {
+  const guessOf = (row: CommentRow) => (row.target === "" ? gitRepoName(row) : "");
   const placeOf = (row: CommentRow) =>
-    stagePlaceOf(
-      appsOfRow({ ...row, target: "" }).stage || (row.apps?.on?.stages[0] ?? (row.target === "" ? gitRepoName(row) : "")),
-    );
+    stagePlaceOf(appsOfRow({ ...row, target: "" }).stage || (row.apps?.on?.stages[0] ?? guessOf(row)));
   return [...Map.groupBy(rows, placeOf)].sort(([one], [other]) => one - other).flatMap(([, same]) => same);
 }
 

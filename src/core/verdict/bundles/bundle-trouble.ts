@@ -47,3 +47,7 @@ function isTroubled({ verdict, deployment, assignment: { health } }: JudgedDeplo
 export function crashLoopOf({ trouble }: TargetBundle): PodTrouble | undefined {
   return trouble?.pods?.isCrashLoop === true ? trouble.pods : undefined;
 }
+
+export function failsOrCrashes(bundle: TargetBundle): boolean {
+  return bundle.failed !== undefined || crashLoopOf(bundle) !== undefined;
+}
