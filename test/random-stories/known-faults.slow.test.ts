@@ -3,6 +3,7 @@ import { deploysMs, startStory } from "../apps/agreement-story.ts";
 import { withOutages } from "../apps/faults.ts";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
+import { playMishaps } from "../mishaps/play-mishaps.ts";
 import { release, type Shop, startShop } from "../mishaps/world.ts";
 import { chart, tags } from "../stages/world.ts";
 import { undividedAndAlone } from "./fleet.ts";
@@ -115,6 +116,13 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     wrong: /an alert is open/,
     finding: "an alert without trouble: /cart",
     acts: ["a GitRepo for each app;", "the Bundle of cart is deleted;", "c2 loses its label;"],
+  },
+  "unchanged-for-a-bundle-that-returns": {
+    // No shorter story is known: the same acts seldom show it.
+    play: async () => (await playMishaps(111_019)).findings,
+    wrong: /hears of another GitRepo/,
+    finding: 'a change hears of another GitRepo: #3 of pay has "success: No changes" and ""',
+    acts: ["the Bundle of cart is deleted;", "#3 raises pay;"],
   },
   "loss-forgotten-in-a-crash": {
     async play() {

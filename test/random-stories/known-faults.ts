@@ -67,6 +67,11 @@ export const knownStoryFaults = {
     appliesTo: (story, [app]) =>
       story.startsWith("a GitRepo for each app") && new RegExp(`of ${app} is deleted[^]*loses its label`).test(story),
   },
+  "unchanged-for-a-bundle-that-returns": {
+    kind: "mishaps",
+    finding: /^a change hears of another GitRepo: (#\d+) of (\w+) has "success: No changes" and ""$/,
+    appliesTo: (story, [number, app]) => new RegExp(`Bundle of (?!${app})\\w+ is deleted[^]*${number} raises`).test(story),
+  },
   "loss-forgotten-in-a-crash": {
     kind: "mishaps",
     finding: /^a loss is unheard: \w+ on (\w+)$/,
