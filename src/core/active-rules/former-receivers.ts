@@ -33,7 +33,7 @@ export function noteAlerts({ delivery }: CoreState, effects: readonly CoreEffect
 
 /** Copies each end that is being sent, for the former receivers of its stream. */
 export function endFormerAlerts(state: CoreState, effects: readonly CoreEffect[], now: number): void {
-  for (const { stream: key, message, rule } of effects.flatMap((it) => (it.kind === "send" ? it.send : []))) {
+  for (const { stream: key, message, rule } of effects.flatMap((it) => (it.kind === "send" ? (it.send.parts ?? it.send) : []))) {
     const stream = state.delivery.streams.get(key);
     if (stream?.alerted !== undefined && isEnd(message) && !isAlertCleanup(stream.identity))
       copyEnds(state, { stream, rule }, now);

@@ -66,6 +66,8 @@ export class KnownGit {
   readonly #pullRequests = new Map<string, PullRequest | null>();
   /** The text of each range's newest commit, and of the last commit of each landing. */
   readonly #texts = new Map<string, LandedText>();
+  /** For the last commit of each landing: the key of a range that has it. */
+  readonly #rangeKeys = new Map<string, string>();
   readonly #heads = new Map<string, BranchHead>();
   /** The originals of cherry-picks that the repository does not have, by the newest commit of the range that names them. */
   readonly #unknownOriginals = new Map<string, readonly UnknownOriginal[]>();
@@ -151,6 +153,12 @@ export class KnownGit {
   /** The commit's text, if it came with the landings of a range; else null. Records no question. */
   commitText({ repository, commit }: { repository: Repository | null; commit: string }): LandedText | null {
     return repository === null ? null : (this.#texts.get(`${repositoryKey(repository)} ${commit}`) ?? null);
+  }
+
+  /** The landing that ends at the commit, if a range that is still kept has it. Records no question. */
+  landingAt({ repository, commit }: { repository: Repository | null; commit: string }): Landing | undefined {
+    const range = repository && this.#rangeKeys.get(`${repositoryKey(repository)} ${commit}`);
+    return this.#ranges.get(range ?? "")?.landings.find((it) => it.commit === commit);
   }
 
   /** The cherry-picks with an unknown original, in a range that ends at this commit. Records no question. */
@@ -262,6 +270,7 @@ export class KnownGit {
     const keyOf = (commit: string) => `${repositoryKey(inquiry.repository)} ${commit}`;
     if (answer.headText) this.#texts.set(keyOf(inquiry.head), answer.headText);
     for (const [commit, text] of answer.texts ?? []) this.#texts.set(keyOf(commit), text);
+    for (const { commit } of answer.landings) this.#rangeKeys.set(keyOf(commit), key);
     if (answer.unknownOriginals?.length) this.#unknownOriginals.set(keyOf(inquiry.head), answer.unknownOriginals);
     const range = { landings: answer.landings, root: answer.root, askedMs };
     // A promotion belongs to one branch, so each branch has its own answer. A pinned GitRepo has no branch, and uses any answer.
@@ -277,7 +286,7 @@ export class KnownGit {
   }
 
   #forgetOld(now: number): void {
-    const ofPullRequests = [this.#ranges, this.#pullRequests, this.#openPullRequests, this.#unknownOriginals];
+    const ofPullRequests = [this.#ranges, this.#rangeKeys, this.#pullRequests, this.#openPullRequests, this.#unknownOriginals];
     for (const known of [...ofPullRequests, this.#texts, this.#heads, this.#searches])
       forgetOldest(known, limits.inquiriesMax - 1);
     for (const [key, { askedMs }] of this.#ranges) {

@@ -21,6 +21,10 @@ export const removals = ["uninstalled", "unmanaged", "unreported"] as const;
 /** The fields that only a message about apps has. */
 export interface AppNews {
   readonly alertKey: string;
+  /** Equal for the messages that one request may carry (core/delivery/sending/joining.ts). Absent if the message goes alone. */
+  readonly cause?: string | undefined;
+  /** The host that Fleet's Job could not use, if no change is to blame for that. Untrusted. */
+  readonly server?: string | undefined;
   /** The message's apps. The list is never empty. Only the first app has its labels. */
   readonly listed: readonly AppIdentity[];
   /** For each of `listed`, the names of its stages. Absent if all apps have all the message's stages. */

@@ -29,6 +29,7 @@ export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, 
     layout: paths && { paths, otherPaths: () => otherPathsOf(state, { repo, namespace }) },
     outages: outagesIn(state, { namespace, repo }, now),
     commitText: (commit) => git.commitText({ repository, commit }),
+    landingAt: (commit) => git.landingAt({ repository, commit }),
     revision: git.revision,
     isElsewhere: repository === null || git === state.knownGit.withoutGrant || !state.isOwnHost(repository.host),
   };

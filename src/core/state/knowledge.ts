@@ -15,6 +15,8 @@ export interface Knowledge {
   readonly lateLanding?: (commit: string, options: { readonly isRecent: boolean }) => Landing | null;
   /** null if the text is not known. Records no question. */
   readonly commitText?: (commit: string) => LandedText | null;
+  /** A recent landing, by its last commit. Records no question. */
+  readonly landingAt?: (commit: string) => Landing | undefined;
   /** Absent if the stream is about the whole repository. */
   readonly layout?: Layout | undefined;
   /** The apps that are down beside those of the stream, and which landings changed them. Records no question. */

@@ -1,4 +1,3 @@
-import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { DeliveryEffect, Send } from "../stream/effect.ts";
 import type { Address } from "../stream/endpoint.ts";
@@ -9,13 +8,18 @@ import { possiblePositions } from "../stream/receiver-position.ts";
 import { numberFront, renewFront, forgetUnanswered } from "../stream/queue.ts";
 import { meansUnsettled } from "../stream/event-meaning.ts";
 import { type DeliveryState, markUnsaved, markUnsavedWithoutUrgency } from "../stream/state.ts";
-import { becomeQueued, becomeStoring, becomeStored, becomeSending } from "../stream/front.ts";
+import { becomeQueued, becomeStoring, becomeStored, becomeSending, deferUntil } from "../stream/front.ts";
 import { type StreamState, isMuted } from "../stream/stream.ts";
 import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
 import { awaitSettlingStages } from "./settling-stages.ts";
 import { SideLanes } from "./side-lanes.ts";
 import { withWebhookId } from "../stream/webhook-id.ts";
 import { withBoardOf } from "../../message/links/board-link.ts";
+import { joinedMessage } from "../../message/chat/joined-message.ts";
+import { joinsOf } from "../../notification/presets/joins.ts";
+import { awaitsSiblings } from "./expected-siblings.ts";
+import { type Part, endOfAlert, partsWith, routeOf } from "./joining.ts";
+import { leaveToSibling } from "./learn.ts";
 
 /**
  * Advances the first message of every due stream (see `FrontPhase`). Returns the due sends by `urgency`, as many as each endpoint
@@ -35,6 +39,7 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
     const address = nextAddress(stream, rule);
     if (stream.front.phase === "queued" && traitsOf(rule.config.type).keepsRow) awaitSettlingStages(state, { stream, rule });
     if (address.isSideLane !== true || sideLanes.admit(stream, address)) advance(state, stream, now);
+    if (heedSiblings(state, stream, now) === "left") continue;
     const { phase } = stream.front;
     // A stream that waits for a write is added again after it. A side lane keeps its streams, to count them in every pass.
     if (phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
@@ -46,14 +51,48 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
     due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.front.failures });
   }
   due.sort((a, b) => a.failures - b.failures || urgency(a) - urgency(b) || a.stream.triedSinceMs - b.stream.triedSinceMs);
-  return due.flatMap((it) => (endpoints.roomFromMs(it.address) > now ? [] : send(state, it, now)));
+  // An earlier request of this pass may have taken the message along.
+  const mayGo = (it: Due) => !state.inFlight.has(it.stream.key) && endpoints.roomFromMs(it.address) <= now;
+  return due.flatMap((it) => (mayGo(it) ? send(state, it, now) : []));
+}
+
+/** A message that waits for siblings looks again this often. All look at the same moments, so that one step serves them. */
+const siblingsPollMs = 1_000;
+
+/** Lets a stored message wait for its siblings, or leaves the end of an alert to them. */
+function heedSiblings(state: DeliveryState, stream: StreamState, now: number): "kept" | "left" {
+  if (stream.queue[0]?.appNews?.cause === undefined || pausedUntilMs(stream) > now) return "kept";
+  const part = storedIn(state, stream);
+  if (part === undefined) return "kept";
+  const end = endOfAlert(state, part);
+  if (end === "leave") {
+    leaveToSibling(state, part, now);
+    return "left";
+  }
+  const isOnItsWay = (it: StreamState) => it.queue.length > 0 && !isSilenced(it) && (isUnstored(it) || isToBeJudged(state, it));
+  if (end === "wait" || awaitsSiblings(state, { stream, isOnItsWay }, now))
+    deferUntil(stream, now - (now % siblingsPollMs) + siblingsPollMs);
+  return "kept";
+}
+
+function isUnstored({ front: { phase } }: StreamState): boolean {
+  return phase === "queued" || phase === "storing";
+}
+
+/** The stream's first message, if only a pause may keep it from being sent. */
+function storedIn(state: DeliveryState, stream: StreamState): Part | undefined {
+  const [rule, message] = [ruleToSendBy(state, stream), stream.queue[0]];
+  if (rule === null || message === undefined || stream.front.phase !== "stored") return undefined;
+  return hasOutdatedId({ stream, rule, message }) ? undefined : { stream, rule, message };
+}
+
+/** A changed template or destination changes the body. The message then needs a new id, which must be stored first. */
+function hasOutdatedId({ stream, rule, message }: Part): boolean {
+  return traitsOf(rule.config.type).repeatsMessage && withWebhookId(message, stream.key, rule).id !== message.id;
 }
 
 /** A message that may be sent now, unless the messages before it use up its endpoint's capacity. */
-interface Due {
-  readonly stream: StreamState;
-  readonly rule: Rule;
-  readonly message: Message;
+interface Due extends Part {
   readonly address: Address;
   readonly failures: number;
 }
@@ -127,23 +166,49 @@ function advance(state: DeliveryState, stream: StreamState, now: number): void {
   } else if (stream.front.phase === "storing" && isIntentStored(stream, message)) becomeStored(stream);
 }
 
-function send(state: DeliveryState, { stream, rule, message, address }: Due, now: number): DeliveryEffect[] {
+function send(state: DeliveryState, due: Due, now: number): DeliveryEffect[] {
+  const { stream, rule, message, address } = due;
   const { front } = stream;
-  // A changed template or destination changes the body. The message then needs a new id, which must be stored first.
-  if (traitsOf(rule.config.type).repeatsMessage && withWebhookId(message, stream.key, rule).id !== message.id) {
+  if (hasOutdatedId(due)) {
     renewFront(stream, message);
     advance(state, stream, now);
     return [];
   }
   state.endpoints.begin(address);
-  state.inFlight.set(stream.key, address);
-  forgetUnanswered(stream);
-  becomeSending(stream, now);
+  if (message.appNews !== undefined && joinsOf(rule.config) !== undefined)
+    return [{ kind: "send", send: sendJoined(state, due, now) }];
+  beginFlight(state, due, now);
   // The destination chooses the write budget by `isUnchanged`, so the flag is dropped if a real change waits behind the message.
   const { isUnchanged: _, ...urgent } = message;
   const linked = withBoardOf(rule, hasOnlyUnchanged(stream) ? message : urgent);
   const sent = { stream: stream.key, rule, message: linked, verify: front.verify };
   return [{ kind: "send", send: { ...sent, ...leftAtReceiver(stream, rule) } }];
+}
+
+function beginFlight(state: DeliveryState, { stream, address }: Pick<Due, "stream" | "address">, now: number): void {
+  state.inFlight.set(stream.key, address);
+  forgetUnanswered(stream);
+  becomeSending(stream, now);
+}
+
+function sendJoined(state: DeliveryState, due: Due, now: number): Send {
+  const found = partsWith(state, due, (it) => storedIn(state, it));
+  const whole = { ...(found[0] ?? due), message: joinedMessage(found.map((it) => it.message)) };
+  // A template that reads the number of apps could send the whole elsewhere than its parts.
+  const [{ stream, rule, message }, all] = routeOf(whole) === routeOf(due) ? [whole, found] : [due, [due]];
+  for (const part of all) beginFlight(state, { ...part, address: due.address }, now);
+  const parts = all.map((it) => ({ stream: it.stream.key, rule: it.rule, message: it.message }));
+  state.takenAlong.set(
+    stream.key,
+    parts.slice(1).map((it) => it.stream),
+  );
+  return {
+    stream: stream.key,
+    rule,
+    message: withBoardOf(rule, message),
+    verify: stream.front.verify,
+    ...(parts.length > 1 && { parts }),
+  };
 }
 
 /** The thread or the pending commits that a webhook's earlier messages left, and that the next message continues or closes. */

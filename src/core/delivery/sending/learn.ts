@@ -11,9 +11,10 @@ import { becomeParked, awaitRetry } from "../stream/front.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 import { acknowledgeThread } from "../stream/thread.ts";
+import { forgetAlerted } from "../stream/alerted.ts";
 
 /**
- * Applies the outcome of a send to its stream, and returns a note of what happened, which `afterSend` reads. After a failure the
+ * Applies the outcome of a send to its streams, and returns notes of what happened, which `afterSend` reads. After a failure the
  * GitRepo is also judged again (`touchAfter` in core/step.ts), which under `latest` withdraws a message that is no longer true.
  */
 export function learn(
@@ -22,6 +23,21 @@ export function learn(
   now: number,
 ): DeliveryEffect[] {
   settleEndpoint(state, { key, outcome }, now);
+  const others = state.takenAlong.get(key) ?? [];
+  state.takenAlong.delete(key);
+  for (const other of others) state.inFlight.delete(other);
+  return [key, ...others].flatMap((it) => learnPart(state, { key: it, outcome }, now));
+}
+
+/** Acknowledges the end of a shared alert without a request, because another stream will end the alert. */
+export function leaveToSibling(state: DeliveryState, part: { stream: StreamState; message: Message }, now: number): void {
+  deliver(state, part, now);
+  forgetAlerted(part.stream);
+  // The app's stream may close now, and further news of the app may have waited for this message.
+  state.toJudge.add(part.stream.gitRepoUid);
+}
+
+function learnPart(state: DeliveryState, { key, outcome }: { key: string; outcome: Outcome }, now: number): DeliveryEffect[] {
   const stream = state.streams.get(key);
   if (stream === undefined) return [];
   const { front, rule } = stream;

@@ -17,6 +17,7 @@ import { adoptObserved, recordLedger } from "../stream/observed.ts";
 import { adoptRows } from "../stream/rows.ts";
 import { adoptThread } from "../stream/thread.ts";
 import { noteAlerted } from "../stream/alerted.ts";
+import { noteSharedAlert } from "../stream/siblings.ts";
 
 /**
  * Merges a former Lease holder's late write of the Delivery. Receivers may have seen its positions, and its unsent messages must
@@ -138,6 +139,7 @@ function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }:
   const unanswered = other.unanswered ?? stream.unanswered;
   const sequence = Math.max(stream.stored.sequence, other.sequence);
   const { installation } = other.sequence >= stream.stored.sequence ? other : stream;
+  if (other.sequence >= stream.stored.sequence) noteSharedAlert(stream, other.sharedAlert);
   // The Delivery has the messages up to this number. After another conflict, they must not count as our own.
   noteStoredSequence(stream, sequence);
   if (stream.rule?.order === "latest" && own.length > 0) {

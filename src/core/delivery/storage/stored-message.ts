@@ -250,7 +250,7 @@ export const storedMessage = z.looseObject({
   isUnchanged: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
 } satisfies Shape<
-  Omit<Message, "isTrial" | "runningUnreported" | "gate" | "own" | "sharedWith" | "boardUrl" | "commitResults"> & {
+  Omit<Message, "isTrial" | "runningUnreported" | "gate" | "own" | "sharedWith" | "boardUrl" | "joined" | "commitResults"> & {
     unheard: string;
     fates: unknown;
   }

@@ -79,6 +79,8 @@ export const storedIdentity = z.object({
 
 export const storedAppNews = z.object({
   alertKey: text,
+  cause: text.optional(),
+  server: text.optional(),
   listed: z.array(storedIdentity).min(1),
   listedStages: z.array(z.array(text)).optional(),
   count: number,

@@ -92,6 +92,9 @@ const storedStream = z.object({
   deployedRow: storedRow.nullable().default(null),
   thread: storedThread.nullable().default(null),
   alerted: z.array(storedReceiver).optional(),
+  sharedAlert: z
+    .object({ key: z.string(), id: z.string(), origin: z.string(), sinceMs: z.number(), openedMs: z.number() })
+    .optional(),
   /** The stored name of `StreamState.stuck`. */
   heldBack: z.object({ cause: z.string(), reason: z.string(), sinceMs: z.number() }).optional(),
   dropped: z.number(),
@@ -147,6 +150,7 @@ export function storeStream(stream: StreamState): string {
     deployedRow: storeRow(stream.deployedRow),
     thread: stream.thread ?? undefined,
     alerted: stream.alerted,
+    sharedAlert: stream.sharedAlert,
     heldBack: stream.stuck,
     dropped: stream.dropped,
     lastSentMs: stream.lastSentMs,

@@ -29,6 +29,8 @@ interface AboutMessage {
 export interface Send extends AboutMessage {
   /** True if an earlier try may have arrived. */
   readonly verify: boolean;
+  /** Set if `message` is made of the stored messages of several streams. The one answer counts for them all. */
+  readonly parts?: readonly AboutMessage[];
   /** What the last delivered message left for follow-ups. */
   readonly thread?: Thread;
   /** For a webhook with `perCommit`: the commits that the receiver may show as pending. */

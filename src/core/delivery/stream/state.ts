@@ -16,6 +16,7 @@ import { ActiveStreams } from "./active-streams.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { onChange, stopListening } from "./change.ts";
 import { otherRequestMs } from "./thread.ts";
+import { SiblingIndex } from "./sibling-index.ts";
 
 /**
  * The most streams in one Delivery. A message waits for the write of its whole Delivery, and larger Deliveries are slower (p50
@@ -31,6 +32,7 @@ export interface DeliveryState {
   readonly streamsAbout: StreamIndex;
   /** The streams by the key of their repository. */
   readonly streamsIn: StreamIndex;
+  readonly siblings: SiblingIndex;
   /** The orphans that have changed since `sweepOrphans` ran, and the time when each of the others can be forgotten. */
   readonly orphans: { readonly changed: Set<StreamState>; readonly ends: Wakes<StreamState> };
   /** The Delivery that holds each stream, by the stream's key. */
@@ -44,6 +46,8 @@ export interface DeliveryState {
   readonly endpoints: Endpoints;
   /** The address of each message in flight, by stream key. The stream may be gone or have a new address when the answer comes. */
   readonly inFlight: Map<string, Address>;
+  /** For a request in flight that carries several messages: the keys of the further streams, by the key of the first. */
+  readonly takenAlong: Map<string, readonly string[]>;
   /**
    * The streams that `dispatch` serves. It removes those that have no message or that wait for a write. A stream is added when it
    * gets a message, and when its Delivery is saved.
@@ -70,6 +74,7 @@ export function newDeliveryState(shard: string): DeliveryState {
     streams: new Map(),
     streamsAbout: new StreamIndex(),
     streamsIn: new StreamIndex(),
+    siblings: new SiblingIndex(),
     orphans: { changed: new Set(), ends: new Wakes() },
     deliveryOf: new Map(),
     groups: new Map(),
@@ -77,6 +82,7 @@ export function newDeliveryState(shard: string): DeliveryState {
     deliveriesMade: 0,
     endpoints,
     inFlight: new Map(),
+    takenAlong: new Map(),
     active: new ActiveStreams(endpoints),
     toJudge: new Set(),
     undecided: new Map(),
@@ -98,6 +104,7 @@ export function addStream(state: DeliveryState, stream: StreamState, delivery: D
   state.streamsAbout.add(aboutOf(gitRepoNameOf(stream)), stream);
   state.streamsIn.add(repositoryKeyOf(stream.repo), stream);
   recheckOrphan(state, stream);
+  state.siblings.noteChange(stream);
   followChanges(state, stream);
   state.deliveryOf.set(stream.key, delivery);
   delivery.streams.set(stream.key, stream);
@@ -109,6 +116,7 @@ function followChanges(state: DeliveryState, stream: StreamState): void {
   let { repo } = stream;
   onChange(stream, () => {
     state.active.wake(stream);
+    state.siblings.noteChange(stream);
     recheckOrphan(state, stream);
     if (stream.repo === repo) return;
     state.streamsIn.delete(repositoryKeyOf(repo), stream);
@@ -158,6 +166,7 @@ export function closeStream(state: DeliveryState, stream: StreamState, now: numb
   stopListening(stream);
   state.streamsAbout.delete(aboutOf(gitRepoNameOf(stream)), stream);
   state.streamsIn.delete(repositoryKeyOf(stream.repo), stream);
+  state.siblings.delete(stream);
   state.orphans.changed.delete(stream);
   state.orphans.ends.delete(stream);
   state.deliveryOf.delete(stream.key);

@@ -8,6 +8,11 @@ export class StreamIndex {
     return [...(this.#streams.get(name) ?? [])];
   }
 
+  /** Makes no copy, so a search costs only as much as it reads. */
+  each(name: string): IteratorObject<StreamState> {
+    return (this.#streams.get(name) ?? []).values();
+  }
+
   add(name: string, stream: StreamState): void {
     this.#streams.set(name, (this.#streams.get(name) ?? new Set()).add(stream));
   }

@@ -14,6 +14,7 @@ import type { Threaded } from "./thread.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Apps } from "./told-apps.ts";
 import type { Alerted } from "./alerted.ts";
+import type { Siblings } from "./siblings.ts";
 
 /** Names a stream: the ordered messages for one (Notification, destination, GitRepo, target, subject). */
 export interface StreamIdentity {
@@ -32,7 +33,7 @@ export interface StreamIdentity {
 
 /** A stream's state, all read-only. Each group of fields has a file in this folder, and only that file changes the group. */
 export interface StreamState
-  extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Received, Rows, Threaded, Apps, Alerted {
+  extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Received, Rows, Threaded, Apps, Alerted, Siblings {
   readonly key: string;
   readonly identity: StreamIdentity;
 }

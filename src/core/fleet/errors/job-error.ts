@@ -81,3 +81,8 @@ export function mayPass(message: string): boolean {
 export function isOnlyInLog(message: string): boolean {
   return message === "Unknown error";
 }
+
+/** The host of the first address in the error, if the Job has failed only for what a server answered; otherwise undefined. */
+export function serverIn(message: string): string | undefined {
+  return mayPass(message) ? /(?::\/\/(?:[^\s/@]{1,200}@)?|\bgit@)([-\w.]{0,252}\w)/.exec(message)?.[1]?.toLowerCase() : undefined;
+}

@@ -5,7 +5,7 @@ import type { Brief } from "../../event-schema/brief-data.ts";
 import { linkTarget } from "../../text/escape-markdown.ts";
 import { oneLine } from "../../text/one-line.ts";
 import type { AppNews } from "../app-news.ts";
-import { type AppsInStage, enumerated, stageVersionsText, versionText } from "../sentences/app-words.ts";
+import { type AppsInStage, appText, enumerated, placeNames, stageVersionsText, versionText } from "../sentences/app-words.ts";
 import { commitUrls } from "../links/commit-urls.ts";
 import { fitBrief } from "./fit-brief.ts";
 import type { Message } from "../message.ts";
@@ -74,7 +74,9 @@ function commitAfter(message: Message, { apps }: AppsInStage): string {
 }
 
 /** The names of the message's apps if the headline cannot name them all; else empty. */
-function namesOf({ appNews, apps }: Message): readonly string[] {
+function namesOf({ appNews, apps, joined }: Message): readonly string[] {
+  if (joined !== undefined && (apps?.more !== undefined || joined.isOutage || appNews?.server !== undefined))
+    return joined.apps.map(({ name, on }) => appText({ name, stage: on && enumerated(placeNames(on)) }));
   if (appNews === undefined || apps?.more === undefined || appNews.count === 1) return [];
   return appNews.listed.map((it) => it.name);
 }

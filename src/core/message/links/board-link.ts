@@ -27,10 +27,10 @@ export function boardLink({ boardUrl }: { readonly boardUrl?: string | undefined
  * address (deploy/chart/templates/app-alerts.yaml).
  */
 export function appLink(message: Message): string {
-  const { gitRepo, appNews, bundle, rollout } = message;
+  const { gitRepo, appNews, bundle, rollout, joined } = message;
   if (gitRepo.name === "") return "";
   // A group of GitRepos has no page of its own.
-  if (rollout.gitRepos !== undefined) return boardLink(message);
+  if (rollout.gitRepos !== undefined || (joined?.gitRepoCount ?? 1) > 1) return boardLink(message);
   const only = appNews?.count === 1 ? appNews.listed[0]?.bundle : bundle?.name;
   return boardLink(message, { gitRepo: `${gitRepo.namespace}/${gitRepo.name}`, bundle: only });
 }

@@ -40,8 +40,9 @@ export function trialMark({ isTrial }: Message): string {
   return isTrial === true ? "Trial: " : "";
 }
 
-function subject({ gitRepo, cluster, target }: Message): string {
+function subject({ gitRepo, cluster, target, joined }: Message): string {
   const scope = target === "" ? "" : ` (${cut(oneLine(target), limits.nameInTextMax)})`;
+  if (joined !== undefined && joined.gitRepoCount > 1) return `${oneLine(gitRepo.namespace)}${scope}`;
   if (gitRepo.name !== "" || cluster === undefined) return `${oneLine(gitRepo.namespace)}/${oneLine(gitRepo.name)}${scope}`;
   return `cluster ${oneLine(cluster.namespace)}/${cut(oneLine(cluster.name), limits.nameInTextMax)}${scope}`;
 }

@@ -1,5 +1,5 @@
 import { appOfGitRepo } from "../../app/name.ts";
-import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
+import type { NamedApp, NamedApps, NamedPlaces } from "../../verdict/bundles/named-apps.ts";
 import { cut } from "../../text/cut.ts";
 import {
   type AppsInStage,
@@ -8,6 +8,7 @@ import {
   enumerated,
   namedClusters,
   placeNames,
+  shortText,
   withShortVersion,
   withoutFormerVersion,
   withoutVersion,
@@ -15,7 +16,7 @@ import {
 import { errorLine } from "../errors/error-text.ts";
 import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message, MessageRollout } from "../message.ts";
-import { shortSha } from "./names.ts";
+import { listNames, shortSha } from "./names.ts";
 import { offlineText, progress } from "./progress.ts";
 import { type Sentence, causeIn, sentenceAbout } from "./sentence.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
@@ -142,7 +143,7 @@ function troubleIn(message: Message): AppVerdict {
 
 /** `, which blocks prod` if Fleet cannot apply a commit to stages that the statement does not name; else "". */
 function blockedText(message: Message): string {
-  if (message.appNews?.harm !== "blocked" || message.target !== "") return "";
+  if (message.appNews?.harm !== "blocked" || message.target !== "" || message.joined !== undefined) return "";
   const { stage, on } = appsOf(message);
   const named = new Set(["", stage, ...(on?.stages ?? [])]);
   const others = (message.stages ?? []).map((it) => it.name).filter((it) => !named.has(it));
@@ -169,6 +170,8 @@ const shortNameMax = 30;
  * new ones, and at last the ends of the apps' names. It is not cut at its end, because that says what has happened, and where.
  */
 export function statementOf(message: Message, said: AppVerdict & AppsInStage): string {
+  const ofCause = statementOfCause(message, said);
+  if (ofCause !== undefined) return ofCause;
   const fits = (statement: string) => statement.length + (said.rest ?? "").length <= statementMax;
   const withVersions = [said.apps, said.apps.map(withoutFormerVersion), said.apps.map(withShortVersion)];
   const fitting = withVersions.map((it) => wholeStatementOf(message, { ...said, apps: it })).find(fits);
@@ -179,12 +182,34 @@ export function statementOf(message: Message, said: AppVerdict & AppsInStage): s
   return wholeStatementOf(message, { ...said, apps: apps.map((it) => ({ ...it, name: cut(it.name, shortNameMax) })) });
 }
 
+/** `prod1: 6 apps are no longer healthy in prod`, or `charts.example.com blocks 8 GitRepos`; undefined if the apps come first. */
+function statementOfCause({ joined, appNews, rollout, stages = [] }: Message, { kind }: AppVerdict): string | undefined {
+  if (joined === undefined || appNews === undefined) return undefined;
+  if (appNews.server !== undefined) return `${shortText(appNews.server)} blocks ${joined.gitRepoCount} GitRepos`;
+  if (!joined.isOutage) return undefined;
+  const clusters = listNames(rollout.clusters.failedNames, rollout.clusters.failed);
+  const names = [...new Set(appNews.listedStages?.flat() ?? stages.flatMap((it) => it.name || []))];
+  const where = names.length === 0 ? "" : ` in ${enumerated(names.map(shortText))}`;
+  return `${clusters}: ${appNews.count} apps ${verdictWords[kind].verb?.many}${where}`;
+}
+
+/** Where the statement of a message without stages is true. */
+export function clustersOf(message: Message): NamedPlaces {
+  const verdict = verdictIn(message);
+  const { total } = countsOf(message);
+  if (verdict?.count === total && total > 0)
+    return { stages: [], count: total, clusters: namedClusters(message.apps, total, total) };
+  return { stages: verdict ? placesOf(message, { ...verdict, ...appsOf(message) }) : [], count: 0, clusters: [] };
+}
+
 /** The line below the statement: why the apps fail or wait, without the clusters and the count that the statement has. */
 export function causeBelow(message: Message, said: AppVerdict & AppsInStage): string {
   if (said.cause === undefined) return "";
   // Without a stage or places of their own, the statement counts the failed clusters itself.
   const isCounted = said.on === undefined && said.stage === "" && message.rollout.failure?.kind === "cluster";
   const sentence = isCounted ? { ...said.cause, plainOpening: "" } : said.cause;
+  if (message.joined?.isOutage === true)
+    return writeCauseFirst(sentence, limits.summaryMax, message.rollout.clusters.failedNames);
   return writeCauseFirst(sentence, limits.summaryMax, said.stage === "" ? placesOf(message, said) : []);
 }
 

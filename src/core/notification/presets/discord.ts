@@ -20,6 +20,7 @@ export const discord: Preset = {
   service: "discord",
   description: "a message in a Discord channel",
   events: outcomeEvents,
+  joins: "message",
   group: { pattern: /^\d{1,20}$/, wanted: 'the id of a role in quotes, like "123456789012345678"' },
   webhook: {
     // Without this, Discord answers before it has saved the message. It then reports no error, and gives no id for an edit.

@@ -12,6 +12,7 @@ export const mattermost: Preset = {
   service: "mattermost",
   description: "a message in a Mattermost channel, by an incoming webhook",
   events: outcomeEvents,
+  joins: "message",
   group: { pattern: /^[\w.-]+$/, wanted: "the name of a group, like on-call" },
   // The user name applies only if the System Console lets integrations override it.
   webhook: { body: `{ "username": "Fleet", "text": ${message} }\n` },

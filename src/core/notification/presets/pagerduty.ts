@@ -18,6 +18,7 @@ export const pagerDuty: Preset = {
   service: "pagerduty",
   description: "an alert in PagerDuty for each failing app, which resolves itself",
   events: alertEvents,
+  joins: "alert",
   // An app that was only edited by hand pages nobody.
   when: 'harm != "edited" && (rollout.failure != null || endsFailure)',
   // While the git host is down, a page waits this long for the order of the commits.

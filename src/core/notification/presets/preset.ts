@@ -14,6 +14,8 @@ export interface Preset {
   /** What the receiver gets, for the list of presets. */
   readonly description: string;
   readonly events: readonly AppEvent[];
+  /** What the apps of one cause share, also across GitRepos. Read it with `joinsOf`. */
+  readonly joins?: "message" | "alert";
   /** The preset's own condition. If the user writes a `when` too, both must be true. */
   readonly when?: string;
   /** The default timing for this destination. It does not change the Notification's other destinations. */

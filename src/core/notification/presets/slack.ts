@@ -22,6 +22,7 @@ export const slack: Preset = {
   service: "slack",
   description: "a message in a Slack channel, by an incoming webhook",
   events: outcomeEvents,
+  joins: "message",
   group: { pattern: /^S[A-Z0-9]+$/, wanted: "the id of a user group, like S0123456789", isDistinct: true },
   webhook: {
     body: `{

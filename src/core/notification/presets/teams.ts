@@ -42,6 +42,7 @@ export const teams: Preset = {
   service: "teams",
   description: "a card in Microsoft Teams, by a workflow",
   events: outcomeEvents,
+  joins: "message",
   webhook: { body },
   example: { urlSecretRef: { name: "teams", key: "url" } },
 };

@@ -117,7 +117,7 @@ function presentLandings(entries: readonly Entry[]): readonly string[] {
   return entries.filter((it) => !hasLeft(it)).map(idOf);
 }
 
-function deployedEvent({ stream }: AppPass): AppEvent {
+export function deployedEvent({ stream }: AppPass): AppEvent {
   return stream.apps?.rolledBackFrom ? "AppRolledBack" : "AppDeployed";
 }
 

@@ -68,7 +68,7 @@ export interface AppChange {
   readonly names?: readonly string[] | undefined;
   /** Set for an AppFailed that only brings its open alert up to date. */
   readonly isUpdate?: true;
-  readonly details?: Pick<AppNews, "isLater" | "removal" | "remark" | "podFault" | "isStillEdited">;
+  readonly details?: Pick<AppNews, "isLater" | "removal" | "remark" | "podFault" | "isStillEdited" | "server">;
 }
 
 export function endsOwnFailure({ before, after }: AppChange): boolean {

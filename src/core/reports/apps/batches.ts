@@ -1,6 +1,6 @@
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { type Apps, type ToldApp, isUnsettled, recordKeyOf } from "../../delivery/stream/told-apps.ts";
-import { limits } from "../../limits.ts";
+import { isMany } from "../../message/chat/joined-message.ts";
 import type { Alarm } from "../../verdict/alarm.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import { type AppChange, bundleCountOf } from "./app-pass.ts";
@@ -53,7 +53,11 @@ function compareApps(one: ToldApp, other: ToldApp): number {
 
 /** True if so many apps fail for one reason that they share an alert. Fewer get one each. */
 export function isMass({ changes, expected }: Pick<Batch, "changes" | "expected">): boolean {
-  return bundleCountOf([...changes, ...expected]) > limits.namesInDescriptionMax;
+  return isMany(bundleCountOf([...changes, ...expected]));
+}
+
+function waitName(event: AppEvent, { after }: AppChange): string {
+  return `${event} ${recordKeyOf(after)}`;
 }
 
 /** Lets news wait for a short time, so that apps which change together get one message, with its pull requests. */
@@ -75,6 +79,11 @@ export class Gathering {
     return sinceMs;
   }
 
+  /** Since when the batch has waited. */
+  beganMs({ event, changes }: Batch): number {
+    return changes.reduce((ms, it) => Math.min(ms, this.#before?.get(waitName(event, it)) ?? ms), this.#alarm.now);
+  }
+
   /** `lacksDetails`: an answer of the git host is missing. */
   isDue(batch: Batch, { lacksDetails }: { readonly lacksDetails: boolean }): boolean {
     const { event, changes, expected } = batch;
@@ -83,7 +92,7 @@ export class Gathering {
     const isComplete = !lacksDetails && !awaitsOthers && changes.every((it) => it.timing === "due");
     const isOfSameApp = (other: AppChange) => changes.some((it) => it.after.identity.bundle === other.after.identity.bundle);
     if (isComplete && !(event === "AppWarning" && expected.some(isOfSameApp))) return true;
-    const sinceMs = changes.reduce((ms, it) => Math.min(ms, this.sinceMs(`${event} ${recordKeyOf(it.after)}`)), Infinity);
+    const sinceMs = changes.reduce((ms, it) => Math.min(ms, this.sinceMs(waitName(event, it))), Infinity);
     return this.#alarm.passed(sinceMs + (isComplete ? otherStagesMs : gatherMs));
   }
 }

@@ -12,9 +12,12 @@ import { type AppChange, type AppPass, mayAskForApp, nextRecord } from "./app-pa
 import type { RecordInStream } from "./app-records.ts";
 import { blamesNobody, breaksJob } from "../../pull-requests/job-culprits.ts";
 import { noCauseCommit, wholeGitRepo } from "../../verdict/blanks.ts";
+import { serverIn } from "../../fleet/errors/job-error.ts";
+import { shortHash } from "../../fleet/short-hash.ts";
+import { errorForm } from "../../message/errors/error-form.ts";
 
-/** The `AppChange.cause` of every change that is about the whole GitRepo. */
-const cause = "GitRepo";
+/** The start of `AppChange.cause` in every change that is about the whole GitRepo. */
+const ofGitRepo = "GitRepo";
 
 /**
  * Finds the start or the end of a failure that no bundle is blamed for, such as a failure of Fleet's Job. Such a failure is
@@ -32,7 +35,7 @@ function recoveryOfGitRepo(before: RecordInStream | undefined, { rollout, target
   if (before?.record.failure === undefined || isBlocked(rollout, true)) return undefined;
   return {
     before,
-    cause,
+    cause: ofGitRepo,
     entries: [],
     changedBy: "",
     event: "AppRecovered",
@@ -60,9 +63,11 @@ function failureOfGitRepo(failure: Failure, before: RecordInStream | undefined, 
   const entries = isKnown || unreported.length > 0 ? unreported : arrivedWith(stamp || rollout.key.commit, pass);
   const apps = unreadableApps(entries, pass);
   const identity = reported === undefined ? blamedApp(apps, pass) : reported.identity;
+  const { cause, server } = causeOfFailure(failure, { entries, identity });
   return {
     before,
     cause,
+    ...(server !== undefined && { details: { server } }),
     entries,
     changedBy: isKnown ? "" : stamp,
     event: "AppFailed",
@@ -76,6 +81,16 @@ function failureOfGitRepo(failure: Failure, before: RecordInStream | undefined, 
     verdict: rollout,
     names: apps.length > 0 ? apps.map((it) => it.name) : undefined,
   };
+}
+
+/** GitRepos are blocked for one reason if the same changes are blamed, or if none is and their errors differ only in names. */
+function causeOfFailure(
+  { kind, message }: Failure,
+  { entries, identity }: { entries: readonly Entry[]; identity: AppIdentity },
+): { cause: string; server?: string | undefined } {
+  if (entries.length > 0) return { cause: `${ofGitRepo} ${shortHash(entries.map((it) => it.commit).join())}` };
+  const server = kind === "job" ? serverIn(message) : undefined;
+  return { cause: `${ofGitRepo} ${server ?? shortHash(errorForm(message, [identity.name]))}`, server };
 }
 
 /** Fleet applies a commit to all its stages or to none. undefined if the GitRepo has no cluster yet. */

@@ -39,6 +39,8 @@ import { moveRecords } from "./moved-records.ts";
 import { withAlikeFailures } from "./failing-alike.ts";
 import type { FollowedStream } from "../commits/consider.ts";
 import { unknownCommit } from "../../verdict/blanks.ts";
+import { showOutlook } from "./outlook.ts";
+import { awaitsVerdicts } from "./sibling-wait.ts";
 
 /*
  * The events about apps. Each pass compares the verdict on every bundle with the record of what the receiver knows:
@@ -47,6 +49,7 @@ import { unknownCommit } from "../../verdict/blanks.ts";
  * 2. app-change.ts, app-removal.ts and git-repo-failure.ts find what has happened to each app. alert-change.ts has the table for alerts.
  * 3. batches.ts joins the changes of one cause, and lets them wait a moment for each other.
  * 4. tell.ts asks the rule, chooses the stream, and queues the message together with the new records.
+ * 5. outlook.ts and sibling-wait.ts let that message meet those of other streams that have its cause.
  *
  * The order and the ledger come from the GitRepo's own stream, so they need no further request to the host.
  */
@@ -162,19 +165,25 @@ function tellChanges(
   const isNews = (it: AppChange) => isNewsTo(appRecords.rule, it) && !isEcho(it);
   const { due = [], others = [] } = Object.groupBy(found, (it) => (isNews(it) ? "due" : "others"));
   keepRecords(appRecords, { records: others.flatMap(unreportedRecord) }, alarm.now);
-  if (due.length === 0) return [];
   const news = withAlikeFailures(due, { units, whole: pass, isNews });
+  showOutlook(pass, { units: all, news, isNews });
+  if (news.length === 0) return [];
   const changed = new Set(news.map((it) => recordKeyOf(it.after)));
   const expected = [...units].flatMap(([key, it]) =>
     ofUnits.get(it) || changed.has(key) ? [] : expectedOfApp(it.bundle, it.pass),
   );
   const base = baseMessage(pass);
-  return batchesOf([...news, ...expected.filter(isNews)]).flatMap((batch) => {
-    if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) })) return [];
+  const effects = batchesOf([...news, ...expected.filter(isNews)]).flatMap((batch) => {
+    if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) }) || awaitsVerdicts(batch, pass)) return [];
     // The commit that a message names is stored with it, for the order after a restart.
     markUnsaved(appRecords.state, pass.stream, { isUrgent: false, now: alarm.now });
-    return tell(appRecords, { batch, base, pass }, alarm.now);
+    return tell(appRecords, { batch, base, pass, beganMs: gathering.beganMs(batch) }, alarm.now);
   });
+  const isUntold = ({ after, before }: AppChange) =>
+    appRecords.byKey.get(recordKeyOf(after))?.record.serial === before?.record.serial &&
+    before?.record.failure?.isUnreported !== true;
+  showOutlook(pass, { units: all, news: news.filter(isUntold), isNews });
+  return effects;
 }
 
 function baseMessage({ stream, rollout, alarm }: AppPass): Message {

@@ -22,9 +22,13 @@ import { type AppRecords, appStreamRule, keepRecords, unsettledIn } from "./app-
 import { awaitingAlert, streamFor } from "./app-stream.ts";
 import { byRoute } from "./routes.ts";
 import { clusterStageIn } from "../../verdict/stage.ts";
+import { noteSharedAlert, noteSiblingWait } from "../../delivery/stream/siblings.ts";
+import { meetSiblings } from "./sibling-wait.ts";
 
 interface Telling extends Omit<Sources, "rule"> {
   readonly batch: Batch;
+  /** Since when the batch has waited. */
+  readonly beganMs?: number;
 }
 
 /** Queues the messages of a batch that the rule asks for, and records all its changes. */
@@ -80,30 +84,40 @@ export function unreportedRecord({ event, before, after }: AppChange): readonly 
 }
 
 function send(appRecords: AppRecords, telling: Telling, now: number): DeliveryEffect[] {
-  const { state, rule } = appRecords;
+  const { rule } = appRecords;
   const { batch, base } = telling;
   const stream = streamFor(appRecords, batch);
   followGitRepo(stream, base.gitRepo);
   followRule(stream, appStreamRule(rule));
   // An app's messages keep their order, so another stream must have sent its last one first.
-  if (
-    batch.changes.some(
-      ({ before }) => before && before.stream !== stream && isAppStream(before.stream.identity) && before.stream.queue.length > 0,
-    )
-  )
-    return [];
+  const others = batch.changes.flatMap(({ before }) => (before && before.stream !== stream ? before.stream : []));
+  const unsent = others.filter((it) => isAppStream(it.identity) && it.queue.length > 0);
+  for (const other of unsent) noteSiblingWait(other, undefined);
+  if (unsent.length > 0) return [];
+  const hasAlert = () => unsettledIn(appRecords, stream).some((it) => it.failure !== undefined);
+  const opensAlert = !hasAlert();
   const escalated = isEscalated(appRecords, stream, batch.changes);
   keepRecords(appRecords, { records: recordsOf(batch, escalated), into: stream }, now);
   const message = messageIn(appRecords, { ...telling, stream });
-  if (message?.appNews === undefined) return [];
-  const { appNews, endsFailure = false } = message;
-  state.active.add(stream);
-  return alertKeysOf(stream, { isEscalated: escalated, endsFailure }).flatMap((alertKey) => {
-    const keyed = { ...message, appNews: { ...appNews, alertKey } };
-    const { superseded, news } = rule.order === "latest" ? superseding(stream, keyed) : { superseded: 0, news: keyed };
-    const { overflowed } = enqueue(stream, appStreamRule(rule), news);
-    return [...noteUnsent("superseded", stream.key, superseded), ...noteUnsent("fellOff", stream.key, overflowed)];
+  const keys = alertKeysOf(stream, { isEscalated: escalated, endsFailure: message?.endsFailure === true });
+  const effects = keys.flatMap((alertKey) => {
+    if (message?.appNews === undefined) return [];
+    const keyed = { ...message, appNews: { ...message.appNews, alertKey } };
+    const shared = meetSiblings(appRecords, { ...telling, stream, message: keyed, opensAlert });
+    return queueIn(appRecords, stream, { ...keyed, appNews: { ...keyed.appNews, ...shared } });
   });
+  if (!hasAlert()) noteSharedAlert(stream, undefined);
+  return effects;
+}
+
+function queueIn({ state, rule }: AppRecords, stream: StreamState, message: Message): DeliveryEffect[] {
+  // A message that has only waited for its siblings would otherwise have arrived by now, so nothing replaces it.
+  const hasOnlyWaited = stream.queue.length === 1 && stream.front.deferredUntilMs >= message.createdMs && stream.lastError === "";
+  const mayReplaceWaiting = rule.order === "latest" && !hasOnlyWaited;
+  const { superseded, news } = mayReplaceWaiting ? superseding(stream, message) : { superseded: 0, news: message };
+  const { overflowed } = enqueue(stream, appStreamRule(rule), news);
+  state.active.add(stream);
+  return [...noteUnsent("superseded", stream.key, superseded), ...noteUnsent("fellOff", stream.key, overflowed)];
 }
 
 /** The records of the batch's apps, with the fields that describe their whole alert: `isEscalated` and `expected`. */

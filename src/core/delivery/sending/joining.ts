@@ -1,0 +1,132 @@
+import { hash } from "node:crypto";
+import { isWebhook } from "../../destination/kinds.ts";
+import { errorFormOf, isMany } from "../../message/chat/joined-message.ts";
+import { templateContext } from "../../message/event-document.ts";
+import type { Message } from "../../message/message.ts";
+import { joinsOf } from "../../notification/presets/joins.ts";
+import type { Rule } from "../../notification/rule.ts";
+import { isTemplate } from "../../template/is-template.ts";
+import { renderField } from "../../template/render-field.ts";
+import { TemplateError } from "../../template/template-problem.ts";
+import { type SharedAlert, type SiblingWait, siblingNames } from "../stream/siblings.ts";
+import type { DeliveryState } from "../stream/state.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { isAppStream } from "../stream/told-apps.ts";
+import { areTogether, expectedSiblings, hasSiblingBehind } from "./expected-siblings.ts";
+
+/*
+ * Decides what is joined, so that people hear of a cause once. Each app's message is still filtered, queued and stored in its own
+ * stream, which keeps its order and its delivery. Only two things are shared:
+ *
+ * - One request carries the first messages of several streams (`partsWith`).
+ * - Several streams give their alert one key (`alertToShare`), and only the last end is sent (`endOfAlert`).
+ */
+
+/** A stream's first message. */
+export interface Part {
+  readonly stream: StreamState;
+  readonly rule: Rule;
+  readonly message: Message;
+}
+
+/** A cache, because a webhook's settings are long. */
+const receivers = new WeakMap<Rule, string>();
+
+/** A key for `facts` that is equal only within one namespace, and for one receiver with the same settings. */
+export function keyAt(rule: Rule, namespace: string, facts: readonly unknown[]): string {
+  const { notification, destination, target, owner, boardUrl, config } = rule;
+  const receiver = receivers.get(rule) ?? digest([notification, destination, target, owner, boardUrl, config]);
+  receivers.set(rule, receiver);
+  return digest([receiver, namespace, facts]);
+}
+
+function digest(facts: readonly unknown[]): string {
+  return hash("sha256", JSON.stringify(facts), "base64url").slice(0, 22);
+}
+
+/** Equal for messages that go the same way. A template can choose a channel by any field of the message. */
+export function routeOf({ stream, rule, message }: Part): string {
+  const { config } = rule;
+  const templates = isWebhook(config)
+    ? [config.url, config.channel ?? "", ...Object.values(config.headers)].filter(isTemplate)
+    : [];
+  const render = (source: string) =>
+    renderField(config, { source, contentType: "text/plain", context: templateContext(message, stream.key) });
+  try {
+    return keyAt(rule, message.gitRepo.namespace, templates.map(render));
+  } catch (error) {
+    // The message goes alone, and is parked with this error.
+    if (error instanceof TemplateError) return stream.key;
+    throw error;
+  }
+}
+
+/** The messages for one request, with `due` among them. `storedIn` gives a stream's first message if that may be sent. */
+export function partsWith(state: DeliveryState, due: Part, storedIn: (stream: StreamState) => Part | undefined): readonly Part[] {
+  const { cause, isLater } = due.message.appNews ?? {};
+  if (cause === undefined || !mayJoin(due)) return [due];
+  const [kind, route] = [kindOf(due), routeOf(due)];
+  const siblings = [...state.siblings.of(siblingNames.holding(cause))].flatMap((it) => storedIn(it) ?? []);
+  const parts = siblings.filter((it) => mayJoin(it) && kindOf(it) === kind && routeOf(it) === route);
+  // A few apps can go down together by chance, and a message shows only one error.
+  const needsSameError = isLater === true && !isMany(parts.reduce((sum, it) => sum + (it.message.appNews?.count ?? 0), 0));
+  const alike = needsSameError ? parts.filter((it) => errorFormOf(it.message) === errorFormOf(due.message)) : parts;
+  return alike.sort((one, other) => (one.stream.key < other.stream.key ? -1 : 1));
+}
+
+/** A refusal may be the fault of one part, which must not keep the others from their receiver. */
+function mayJoin({ rule, stream: { front } }: Part): boolean {
+  return joinsOf(rule.config) !== undefined && front.parkedFor !== "Refused" && front.parkedFor !== "TemplateFailed";
+}
+
+/** Equal for messages of which one sentence is true. A request that has failed is repeated with the same parts. */
+function kindOf({ message: { event, installation, commit, appNews }, stream: { front } }: Part): string {
+  const { cause, harm, isLater, podFault, removal, isStillEdited, remark } = appNews ?? {};
+  const details = [isLater, podFault, removal, isStillEdited, harm !== "blocked" && remark, event === "AppFailed" && harm];
+  return JSON.stringify([
+    cause,
+    event,
+    installation,
+    event === "AppRolledBack" && commit,
+    details,
+    front.failures > 0 && front.leftMs,
+  ]);
+}
+
+/** The alert that a new failure joins, or opens for its siblings too; undefined if the failure gets its app's own alert. */
+export function alertToShare(state: DeliveryState, part: Part, wait: SiblingWait): SharedAlert | undefined {
+  const { appNews, createdMs, gitRepo } = part.message;
+  if (appNews === undefined || appNews.harm === "edited") return undefined;
+  const origin = digest([wait.cause, routeOf(part), part.rule.installation]);
+  const isOfServer = appNews.server !== undefined;
+  // An app that was well when the alert opened has a new outage, which must call somebody.
+  const covers = (alert: SharedAlert) =>
+    isOfServer || (areTogether(alert, wait) && (appNews.isLater !== true || wait.sinceMs <= alert.openedMs));
+  const open = state.siblings
+    .of(siblingNames.alerting(origin))
+    .find((it) => it.sharedAlert !== undefined && covers(it.sharedAlert));
+  if (open !== undefined) return open.sharedAlert;
+  const likely = new Set(expectedSiblings(state, wait).flatMap((it) => (it.isLikely ? [it.app] : []))).size;
+  // A Job fails without an earlier sign, so nothing tells how many will follow.
+  const isShared =
+    appNews.harm === "blocked"
+      ? isOfServer || likely > 0 || hasSiblingBehind(state, wait)
+      : likely > 0 && isMany(appNews.count + likely);
+  if (!isShared) return undefined;
+  const key = `${appNews.alertKey}+${Math.floor(createdMs / 1_000)}`;
+  return { key, id: keyAt(part.rule, gitRepo.namespace, [key]), origin, sinceMs: wait.sinceMs, openedMs: createdMs };
+}
+
+/**
+ * What becomes of a stored message that may end a shared alert. It is left to another stream that has the alert open or has a
+ * message of it. That stream must have stored its share, or after a crash nobody would end the alert.
+ */
+export function endOfAlert(state: DeliveryState, { stream, rule, message }: Part): "send" | "leave" | "wait" {
+  const cause = message.appNews?.cause;
+  const isEnd = cause !== undefined && message.rollout.failure === null && joinsOf(rule.config) === "alert";
+  if (!isEnd || !isAppStream(stream.identity)) return "send";
+  if (stream.sharedAlert?.id === cause) return stream.stored.sequence >= stream.sequence ? "leave" : "wait";
+  const others = () => state.siblings.of(siblingNames.holding(cause)).filter((it) => it !== stream && isAppStream(it.identity));
+  if (others().some((it) => it.stored.sequence >= it.sequence)) return "leave";
+  return others().next().done === true ? "send" : "wait";
+}

@@ -1,0 +1,32 @@
+import { siblingNamesOf } from "./siblings.ts";
+import { StreamIndex } from "./stream-index.ts";
+import type { StreamState } from "./stream.ts";
+
+/** Finds streams by `siblingNames`. A stream changes far more often than it is looked for, so its names are made only then. */
+export class SiblingIndex {
+  readonly #index = new StreamIndex();
+  readonly #names = new WeakMap<StreamState, readonly string[]>();
+  readonly #changed = new Set<StreamState>();
+
+  noteChange(stream: StreamState): void {
+    const hasApps = stream.apps !== undefined || stream.queue[0]?.appNews !== undefined;
+    if (hasApps || this.#names.has(stream)) this.#changed.add(stream);
+  }
+
+  delete(stream: StreamState): void {
+    this.#rename(stream, []);
+  }
+
+  /** A stream that has moved to another shard is nobody's sibling. */
+  of(name: string): IteratorObject<StreamState> {
+    for (const stream of this.#changed) this.#rename(stream, stream.orphanedFor === "moved" ? [] : siblingNamesOf(stream));
+    return this.#index.each(name);
+  }
+
+  #rename(stream: StreamState, names: readonly string[]): void {
+    for (const name of this.#names.get(stream) ?? []) this.#index.delete(name, stream);
+    for (const name of names) this.#index.add(name, stream);
+    this.#names.set(stream, names);
+    this.#changed.delete(stream);
+  }
+}

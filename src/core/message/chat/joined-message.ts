@@ -1,0 +1,68 @@
+import { hash } from "node:crypto";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
+import { limits } from "../../limits.ts";
+import { type AppNews, listedAppsMax } from "../app-news.ts";
+import { errorForm } from "../errors/error-form.ts";
+import { errorLine } from "../errors/error-text.ts";
+import type { Message } from "../message.ts";
+import { failureCause } from "../sentences/failure-sentence.ts";
+import { joinedApps, stagesOfListed } from "./joined-apps.ts";
+
+/** True for so many apps that they share an alert, and that a first line only counts some of them. */
+export function isMany(appCount: number): boolean {
+  return appCount > limits.namesInDescriptionMax;
+}
+
+/** Equal for messages whose errors differ only in names. */
+export function errorFormOf({ rollout: { failure, waitingFor }, appNews }: Message): string {
+  const error = failure === null ? errorLine(waitingFor[0]?.message ?? "") : (failureCause(failure)?.text ?? "");
+  return errorForm(error, appNews?.listed.map((it) => it.name) ?? []);
+}
+
+/** One message that says what all these say. They are about apps, and of one kind. The first one gives the error. */
+export function joinedMessage(parts: readonly Message[]): Message {
+  const [first] = parts as [Message];
+  const news = parts.flatMap((it) => it.appNews ?? []);
+  const { named, all, count } = joinedApps(parts);
+  const gitRepoCount = new Set(parts.map((it) => it.gitRepo.name)).size;
+  const joined = { apps: all, gitRepoCount, isOutage: isMany(count) && parts.every((it) => isDownLike(it, first)) };
+  if (first.appNews === undefined || parts.length === 1) return joined.isOutage ? { ...first, joined } : first;
+  // The link to a push is made from the first part's repository.
+  const ofRepository = parts.filter((it) => repositoryKeyOf(it.gitRepo.repo) === repositoryKeyOf(first.gitRepo.repo));
+  const appNews: AppNews = {
+    ...first.appNews,
+    listed: news.flatMap((it) => it.listed).slice(0, listedAppsMax),
+    listedStages: parts.flatMap(stagesOfListed).slice(0, listedAppsMax),
+    count,
+    pushes: distinct(
+      ofRepository.flatMap((it) => it.appNews?.pushes ?? []),
+      (it) => it.commit,
+    ),
+    remark: new Set(news.map((it) => it.remark)).size === 1 ? first.appNews.remark : undefined,
+  };
+  return {
+    ...first,
+    id: `msg_${hash("sha256", parts.map((it) => it.id).join(), "base64url").slice(0, 27)}`,
+    apps: named,
+    appNews,
+    joined,
+    pullRequests: distinct(
+      parts.flatMap((it) => it.pullRequests),
+      (it) => `${it.number} ${it.url}`,
+    ),
+    pushers: [...new Set(parts.flatMap((it) => it.pushers ?? []))],
+    ...(parts.some((it) => it.endsFailure) && { endsFailure: true }),
+  };
+}
+
+/** True if the message's apps ran well, and have gone down on the same clusters as those of `other`. */
+function isDownLike({ event, appNews, rollout: { clusters } }: Message, other: Message): boolean {
+  const { failed, failedNames } = other.rollout.clusters;
+  const isDown = event === "AppFailed" && appNews?.isLater === true && appNews.harm === "down";
+  return isDown && failedNames.length > 0 && clusters.failed === failed && isSameValue(clusters.failedNames, failedNames);
+}
+
+function distinct<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] {
+  return [...new Map(items.map((it) => [keyOf(it), it])).values()];
+}

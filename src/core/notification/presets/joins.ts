@@ -1,0 +1,13 @@
+import { type DestinationConfig, isWebhook } from "../../destination/kinds.ts";
+import type { Preset } from "./preset.ts";
+import { presets } from "./presets.ts";
+
+const byBody = new Map(Object.values(presets).flatMap((it) => (it.joins ? [[it.webhook.body, it.joins] as const] : [])));
+
+/**
+ * What the apps of one cause share at this destination; undefined if nothing. Only a shipped body is known to be read by people.
+ * Any other may rely on `gitRepo`, `stream` and `sequence`, and a thread belongs to one stream.
+ */
+export function joinsOf(config: DestinationConfig): Preset["joins"] {
+  return isWebhook(config) && config.followUp === null && config.perCommit !== true ? byBody.get(config.body) : undefined;
+}

@@ -1,0 +1,108 @@
+import { alertToShare } from "../../delivery/sending/joining.ts";
+import { type SiblingWait, noteSharedAlert, noteSiblingWait } from "../../delivery/stream/siblings.ts";
+import type { StreamState } from "../../delivery/stream/stream.ts";
+import type { Landing } from "../../git/landing.ts";
+import type { AppNews } from "../../message/app-news.ts";
+import type { Message } from "../../message/message.ts";
+import { joinsOf } from "../../notification/presets/joins.ts";
+import { withParents } from "../../pull-requests/folders.ts";
+import type { AppChange, AppPass } from "./app-pass.ts";
+import type { AppRecords } from "./app-records.ts";
+import type { Batch } from "./batches.ts";
+import { deployedCommitOf, prospectKey, sharedCauseOf } from "./outlook.ts";
+
+/** The longest wait for siblings. With storing and sending, a message is at most a minute later, and a page 15 s. */
+const waitMaxMs = { message: 58_000, alert: 10_000 };
+/** A change that has taken longer was held up by something. */
+const heldUpMs = 120_000;
+/** How long a page waits for the verdicts on other GitRepos. */
+const verdictsMs = 3_000;
+
+interface Queued {
+  readonly stream: StreamState;
+  readonly message: Message;
+  readonly batch: Batch;
+  readonly pass?: AppPass | undefined;
+  /** Since when the news has waited for the apps of its own GitRepo. */
+  readonly beganMs?: number | undefined;
+  /** True if the stream had no open alert before this message. */
+  readonly opensAlert: boolean;
+}
+
+/** Notes whom a message may wait for, and which alert it shares. Returns the fields by which its siblings know it. */
+export function meetSiblings(appRecords: AppRecords, queued: Queued): Partial<Pick<AppNews, "cause" | "alertKey">> {
+  const { state, rule } = appRecords;
+  const { stream, message, opensAlert, beganMs = message.createdMs } = queued;
+  const joins = joinsOf(rule.config);
+  const wait = joins && { ...waitOf(appRecords, queued), untilMs: beganMs + waitMaxMs[joins] };
+  const isNewAlert = joins === "alert" && opensAlert && message.event === "AppFailed";
+  if (isNewAlert && wait) noteSharedAlert(stream, alertToShare(state, { stream, rule, message }, wait));
+  noteSiblingWait(stream, joins === "message" || isNewAlert ? wait : undefined);
+  if (stream.sharedAlert !== undefined) return { cause: stream.sharedAlert.id, alertKey: stream.sharedAlert.key };
+  return joins === "message" ? { cause: wait?.cause } : {};
+}
+
+/** True while a sudden failure, as after a start, must wait for other GitRepos to show whether they have it too. */
+export function awaitsVerdicts({ event, changes }: Batch, { appRecords, stream, rollout, alarm }: AppPass): boolean {
+  const { state, rule } = appRecords;
+  if (event !== "AppFailed" || joinsOf(rule.config) === undefined || state.toJudge.size === 0) return false;
+  const [first] = changes as [AppChange];
+  const prospect = stream.outlook?.prospects[prospectKey(sharedCauseOf(first, rule, rollout.gitRepo), first)];
+  return prospect !== undefined && !alarm.passed(prospect.sinceMs + verdictsMs);
+}
+
+function waitOf({ rule, own }: AppRecords, { message, batch: { changes }, pass }: Queued): Omit<SiblingWait, "untilMs"> {
+  const [first] = changes as [AppChange];
+  const { gitRepo, createdMs } = message;
+  const cause = sharedCauseOf(first, rule, gitRepo);
+  const commit = deployedCommitOf(first);
+  const arrivedMs = Math.min(message.rollout.startedMs, first.entries.at(-1)?.state.ms ?? Infinity);
+  return {
+    cause,
+    commit,
+    sinceMs: own?.outlook?.prospects[prospectKey(cause, first)]?.sinceMs ?? createdMs,
+    branch: own?.outlook?.branch ?? "",
+    gitRepoUid: gitRepo.uid,
+    bundles: changes.map((it) => it.after.identity.bundle),
+    isFreed: commit !== undefined && createdMs - Math.min(arrivedMs, own?.journal.openSinceMs ?? Infinity) > heldUpMs,
+    ...reachOf(first, pass),
+  };
+}
+
+/** Which other GitRepos will meet the change's cause when they get its commit. */
+function reachOf(
+  { entries, changedBy, details }: AppChange,
+  pass: AppPass | undefined,
+): Pick<SiblingWait, "earlierCommits" | "folders"> {
+  if (pass !== undefined && details?.server !== undefined) {
+    const { commit } = pass.rollout.key;
+    return { earlierCommits: commitsBefore({ commit, cameWith: commit }, pass.stream), folders: "all" };
+  }
+  const newest = entries.at(-1) ?? { commit: changedBy, cameWith: changedBy };
+  if (pass === undefined || details?.isLater === true || newest.commit === "") return { earlierCommits: [], folders: new Set() };
+  return { earlierCommits: commitsBefore(newest, pass.stream), folders: foldersIn(pass.knowledge.landingAt?.(newest.commit)) };
+}
+
+/** The stream's own memory has the order, so the git host is not asked. "" is where a new GitRepo stands. */
+function commitsBefore(
+  { commit, cameWith }: { commit: string; cameWith: string },
+  { journal, ledger }: StreamState,
+): readonly string[] {
+  const before = (all: readonly { readonly commit: string }[], end: string) => {
+    const commits = all.map((it) => it.commit);
+    return commits.slice(0, Math.max(0, commits.indexOf(end)));
+  };
+  return [...new Set(["", ...before(journal.turns, cameWith), ...before(ledger.entries, commit)])].filter((it) => it !== commit);
+}
+
+/** A cache, because each of hundreds of GitRepos asks about a landing that has touched them all. */
+const knownFolders = new WeakMap<Landing, ReadonlySet<string>>();
+
+function foldersIn(landing: Landing | undefined): SiblingWait["folders"] {
+  if (landing === undefined) return new Set();
+  // The host lists no files of a very large change.
+  if (landing.files === null) return "all";
+  const folders = knownFolders.get(landing) ?? new Set(landing.files.flatMap((it) => [it.path, it.oldPath]).flatMap(withParents));
+  knownFolders.set(landing, folders);
+  return folders;
+}
