@@ -107,3 +107,15 @@ export function noteUnknownCommit(open: OpenInquiry, now: number): void {
 export function hasFailed({ failures, hopeless, refusedSinceMs }: OpenInquiry): boolean {
   return failures > 0 || hopeless || refusedSinceMs !== undefined;
 }
+
+/** Two commits that a reader asks about. Without a repository, there is no host to ask. */
+export interface Pair {
+  readonly repository: Repository | null;
+  readonly base: string;
+  readonly head: string;
+}
+
+export interface Range extends Pair {
+  readonly branch: string;
+  readonly withOriginals?: boolean;
+}

@@ -9,6 +9,8 @@ import {
   isRoutine,
   hasFailed,
   type OpenInquiry,
+  type Pair,
+  type Range,
   noteUnknownCommit,
 } from "./inquiry.ts";
 import type { InquiryAnswer } from "./inquiry-answer.ts";
@@ -23,17 +25,6 @@ import { Refusals } from "./refusals.ts";
 
 /** A branch's head is asked for at most this often for each branch. */
 export const branchHeadMs = 15_000;
-
-interface Pair {
-  readonly repository: Repository | null;
-  readonly base: string;
-  readonly head: string;
-}
-
-interface Range extends Pair {
-  readonly branch: string;
-  readonly withOriginals?: boolean;
-}
 
 interface OpenPullRequests {
   readonly pullRequests: readonly PullRequest[];
