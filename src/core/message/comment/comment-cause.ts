@@ -25,8 +25,7 @@ import {
 } from "./row-cause.ts";
 import { type VerdictKind, verdictWords } from "../sentences/verdict-words.ts";
 import { causeMax } from "../sentences/cause-first.ts";
-
-type Rows = [CommentRow, ...CommentRow[]];
+import { alikeNote, type Rows, type SharedCause, sharedCauses } from "./shared-causes.ts";
 
 /** What a note needs to know of the text above it. */
 interface Above {
@@ -36,30 +35,38 @@ interface Above {
 }
 
 /** The notes on why rows fail or wait, in Markdown. Rows with the same cause share a note. A note about all rows names no row. */
-export function causeNotes(rows: readonly CommentRow[], { nameOf, verdict }: Above): string[] {
+export function causeNotes(rows: readonly CommentRow[], above: Above): string[] {
   const troubled = rows.filter((it) => whyOf(it) !== undefined);
-  const alike = Map.groupBy(troubled, (it) =>
-    JSON.stringify([it.state, it.isDrift, it.failed > 0, generalForms(it).map(formText).at(-1)]),
-  );
-  return [...alike.values()].map((same) => causeNote(same as Rows, same.length < rows.length ? nameOf : undefined, verdict));
+  return sharedCauses(
+    troubled,
+    (it) => generalForms(it).map(formText).at(-1) ?? "",
+    (it) => JSON.stringify([it.state, it.isDrift, it.failed > 0]),
+  ).map((it) => causeNote(it, above, rows.length));
 }
 
 /**
  * One note: the cause, and a title unless the first line has said what happened where. The whole error follows in a folded block,
  * if it says more than the cause.
  */
-function causeNote(rows: Rows, nameOf: RowNaming | undefined, verdict: string): string {
+function causeNote(shared: SharedCause, { nameOf, verdict }: Above, rowCount: number): string {
+  const rows: Rows = [...shared.shown, ...shared.alike];
   const [first] = rows;
-  const sum = sumOf(rows);
-  const isTold = first.state !== "failed" || (first.failed > 0 && ownFailures.has(rowVerdict(first).kind));
-  const title = nameOf === undefined && isTold ? "" : titleOf(sum, nameOf ? ` in ${enumerated(rows.map(nameOf))}` : "");
-  const clusters = first.state === "failed" ? { names: sum.failedNames, count: sum.failed } : {};
-  const cause = belowText({ ...sharedSentence(rows), ...clusters }, { rows, above: `${verdict} ${escapeMarkdown(title)}` });
+  const [sum, ofShown] = [sumOf(rows), sumOf(shared.shown)];
+  const hasAllClusters = first.failed > 0 && ofShown.failed === sum.failed;
+  const isTold = first.state !== "failed" || (hasAllClusters && ownFailures.has(rowVerdict(first).kind));
+  const where = rows.length < rowCount ? ` in ${enumerated(rows.map(nameOf))}` : "";
+  const title = where === "" && isTold ? "" : titleOf(sum, where);
+  const clusters = first.state === "failed" ? { names: ofShown.failedNames, count: ofShown.failed } : {};
+  const cause = belowText(
+    { ...sharedSentence(shared.shown), ...clusters },
+    { rows, above: `${verdict} ${escapeMarkdown(title)}` },
+  );
   const advice = first.state === "failed" && first.failed === 0 ? retryAdvice(first.failureMessage) : "";
   const whole = wholeErrorOf(first);
   return [
     ...(title === "" ? [] : [`**${escapeMarkdown(title)}**`]),
     ...(cause === "" ? [] : [`> ${escapeMarkdown(cause)}\n`]),
+    ...alikeNote(shared, nameOf),
     ...workloadLink(first),
     ...(advice === "" ? [] : [`${advice}\n`]),
     ...(whole === "" ? [] : [folded("The whole error", fencedBlock(whole))]),
@@ -94,12 +101,16 @@ export function moveNotes(rows: readonly CommentRow[]): string[] {
 }
 
 /** The notes on what was wrong with a change that is no longer there, such as a change that failed and was reverted. */
-export function formerCauseNotes(rows: readonly CommentRow[], verdict: string): string[] {
-  const causes = rows.flatMap((it) => (it.formerCause ? aboutApps({ opening: "", cause: causeIn(it.formerCause) }, it) : []));
-  return [...Map.groupBy(causes, (it) => formText(withoutCluster(it))).values()].map(
-    (same) =>
-      `**What was wrong**\n> ${escapeMarkdown(belowText(withSeenOn(same[0] as Sentence, same), { rows, above: verdict }))}\n`,
-  );
+export function formerCauseNotes(rows: readonly CommentRow[], { nameOf, verdict }: Above): string[] {
+  const troubled = rows.filter((it) => it.formerCause);
+  return sharedCauses(troubled, (it) => formText(withoutCluster(formerSentence(it)))).map((it) => {
+    const cause = belowText(withSeenOn(formerSentence(it.shown[0]), it.shown.map(formerSentence)), { rows, above: verdict });
+    return ["**What was wrong**", `> ${escapeMarkdown(cause)}\n`, ...alikeNote(it, nameOf)].join("\n");
+  });
+}
+
+function formerSentence(row: CommentRow): Sentence {
+  return aboutApps({ opening: "", cause: causeIn(row.formerCause) }, row);
 }
 
 /** `2 clusters failed in prod: c1, c7`, as plain text. */

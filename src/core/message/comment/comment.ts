@@ -54,7 +54,7 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
     ...fitting(causeNotes([...shown], { nameOf, verdict }), "error"),
     ...(isUnfolded ? [...table, ""] : []),
     ...(concerned.some((it) => it.state === "unconfirmed") ? [unconfirmedNote] : []),
-    ...fitting(formerCauseNotes([...shown], verdict), "error"),
+    ...fitting(formerCauseNotes([...shown], { nameOf, verdict }), "error"),
     ...fitting(changeLists(concerned, nameOf), "rollout"),
     ...fitting(neighbourNotes(concerned, nameOf), "remark"),
     ...(isUnfolded || table.length === 0 ? [] : [folded("Clusters", table.join("\n"))]),
