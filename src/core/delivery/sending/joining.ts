@@ -11,8 +11,9 @@ import { TemplateError } from "../../template/template-problem.ts";
 import { type SharedAlert, type SiblingWait, siblingNames } from "../stream/siblings.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { isAppStream } from "../stream/told-apps.ts";
+import { appPrefix, isAppStream } from "../stream/told-apps.ts";
 import { areTogether, expectedSiblings, hasSiblingBehind } from "./expected-siblings.ts";
+import { type AppNews, alertKeyOf } from "../../message/app-news.ts";
 
 /*
  * Decides what is joined, so that people hear of a cause once. Each app's message is still filtered, queued and stored in its own
@@ -98,23 +99,29 @@ export function alertToShare(state: DeliveryState, part: Part, wait: SiblingWait
   const { appNews, createdMs, gitRepo } = part.message;
   if (appNews === undefined || appNews.harm === "edited") return undefined;
   const origin = digest([wait.cause, routeOf(part), part.rule.installation]);
-  const isOfServer = appNews.server !== undefined;
-  // An app that was well when the alert opened has a new outage, which must call somebody.
-  const covers = (alert: SharedAlert) =>
-    isOfServer || (areTogether(alert, wait) && (appNews.isLater !== true || wait.sinceMs <= alert.openedMs));
   const open = state.siblings
     .of(siblingNames.alerting(origin))
-    .find((it) => it.sharedAlert !== undefined && covers(it.sharedAlert));
+    .find((it) => it.sharedAlert !== undefined && covers(it.sharedAlert, wait, appNews));
   if (open !== undefined) return open.sharedAlert;
   const likely = new Set(expectedSiblings(state, wait).flatMap((it) => (it.isLikely ? [it.app] : []))).size;
   // A Job fails without an earlier sign, so nothing tells how many will follow.
   const isShared =
     appNews.harm === "blocked"
-      ? isOfServer || likely > 0 || hasSiblingBehind(state, wait)
+      ? appNews.server !== undefined || likely > 0 || hasSiblingBehind(state, wait)
       : likely > 0 && isMany(appNews.count + likely);
   if (!isShared) return undefined;
-  const key = `${appNews.alertKey}+${Math.floor(createdMs / 1_000)}`;
+  const { identity } = part.stream;
+  const key = alertKeyOf(identity, `${identity.subject.slice(appPrefix.length)}+${Math.floor(createdMs / 1_000)}`);
   return { key, id: keyAt(part.rule, gitRepo.namespace, [key]), origin, sinceMs: wait.sinceMs, openedMs: createdMs };
+}
+
+/** Each repository meets a broken server only with its next commit. After this time, that calls somebody again. */
+const sameServerMs = 3_600_000;
+
+/** True if a failure of the alert's cause belongs to it. An app that was well when the alert opened has a new outage. */
+function covers(alert: SharedAlert, wait: SiblingWait, { server, isLater }: AppNews): boolean {
+  if (server !== undefined) return wait.sinceMs <= alert.openedMs + sameServerMs;
+  return areTogether(alert, wait) && (isLater !== true || wait.sinceMs <= alert.openedMs);
 }
 
 /**

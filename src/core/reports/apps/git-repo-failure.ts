@@ -90,7 +90,9 @@ function causeOfFailure(
 ): { cause: string; server?: string | undefined } {
   if (entries.length > 0) return { cause: `${ofGitRepo} ${shortHash(entries.map((it) => it.commit).join())}` };
   const server = kind === "job" ? serverIn(message) : undefined;
-  return { cause: `${ofGitRepo} ${server ?? shortHash(errorForm(message, [identity.name]))}`, server };
+  // The steps before a server's answer name the repository or the chart.
+  const error = server === undefined ? message : `${server} ${message.split(": ").at(-1)}`;
+  return { cause: `${ofGitRepo} ${shortHash(errorForm(error, [identity.name]))}`, server };
 }
 
 /** Fleet applies a commit to all its stages or to none. undefined if the GitRepo has no cluster yet. */

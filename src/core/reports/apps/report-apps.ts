@@ -174,7 +174,8 @@ function tellChanges(
   );
   const base = baseMessage(pass);
   const effects = batchesOf([...news, ...expected.filter(isNews)]).flatMap((batch) => {
-    if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) }) || awaitsVerdicts(batch, pass)) return [];
+    if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) }) || awaitsVerdicts(batch, pass, gathering))
+      return [];
     // The commit that a message names is stored with it, for the order after a restart.
     markUnsaved(appRecords.state, pass.stream, { isUrgent: false, now: alarm.now });
     return tell(appRecords, { batch, base, pass, beganMs: gathering.beganMs(batch) }, alarm.now);

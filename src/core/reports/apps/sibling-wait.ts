@@ -8,7 +8,7 @@ import { joinsOf } from "../../notification/presets/joins.ts";
 import { withParents } from "../../pull-requests/folders.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import type { AppRecords } from "./app-records.ts";
-import type { Batch } from "./batches.ts";
+import type { Batch, Gathering } from "./batches.ts";
 import { deployedCommitOf, prospectKey, sharedCauseOf } from "./outlook.ts";
 
 /** The longest wait for siblings. With storing and sending, a message is at most a minute later, and a page 15 s. */
@@ -43,12 +43,17 @@ export function meetSiblings(appRecords: AppRecords, queued: Queued): Partial<Pi
 }
 
 /** True while a sudden failure, as after a start, must wait for other GitRepos to show whether they have it too. */
-export function awaitsVerdicts({ event, changes }: Batch, { appRecords, stream, rollout, alarm }: AppPass): boolean {
+export function awaitsVerdicts(
+  { event, changes }: Batch,
+  { appRecords, stream, rollout, alarm }: AppPass,
+  gathering: Gathering,
+): boolean {
   const { state, rule } = appRecords;
   if (event !== "AppFailed" || joinsOf(rule.config) === undefined || state.toJudge.size === 0) return false;
   const [first] = changes as [AppChange];
   const prospect = stream.outlook?.prospects[prospectKey(sharedCauseOf(first, rule, rollout.gitRepo), first)];
-  return prospect !== undefined && !alarm.passed(prospect.sinceMs + verdictsMs);
+  const isSudden = first.before?.record.failure === undefined && alarm.now < (prospect?.sinceMs ?? 0) + verdictsMs;
+  return isSudden && !alarm.passed(gathering.sinceMs("verdicts") + verdictsMs);
 }
 
 function waitOf({ rule, own }: AppRecords, { message, batch: { changes }, pass }: Queued): Omit<SiblingWait, "untilMs"> {
