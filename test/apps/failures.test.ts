@@ -105,8 +105,7 @@ test.each([false, true])("a deleted GitRepo ends its alerts; after a restart: %s
   it.stage.fleet.removeGitRepo("house");
   await it.pass();
   expect(it.chat().filter((text) => / prod/.test(text))).toEqual([
-    "🗑️ cart and pay are uninstalled from prod · The GitRepo was deleted",
-    "🗑️ wiki is uninstalled from prod; the failure is over · The GitRepo was deleted",
+    "🗑️ cart, pay and wiki are uninstalled from prod; the failure is over · The GitRepo was deleted",
   ]);
   expect([it.openAlerts(), (await it.stage.stored()).filter(({ spec }) => spec.destination === "pagerduty")]).toEqual([[], []]);
 });

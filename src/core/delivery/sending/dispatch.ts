@@ -29,6 +29,7 @@ import { leaveToSibling } from "./learn.ts";
 export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
   const { endpoints } = state;
   const due: Due[] = [];
+  const left: StreamState[] = [];
   const sideLanes = new SideLanes(state, now);
   for (const stream of state.active.takeDue(now, (it) => sideLaneOf(state, it))) {
     const rule = ruleToSendBy(state, stream);
@@ -39,7 +40,10 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
     const address = nextAddress(stream, rule);
     if (stream.front.phase === "queued" && traitsOf(rule.config.type).keepsRow) awaitSettlingStages(state, { stream, rule });
     if (address.isSideLane !== true || sideLanes.admit(stream, address)) advance(state, stream, now);
-    if (heedSiblings(state, stream, now) === "left") continue;
+    if (heedSiblings(state, stream, now) === "left") {
+      left.push(stream);
+      continue;
+    }
     const { phase } = stream.front;
     // A stream that waits for a write is added again after it. A side lane keeps its streams, to count them in every pass.
     if (phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
@@ -53,7 +57,10 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
   due.sort((a, b) => a.failures - b.failures || urgency(a) - urgency(b) || a.stream.triedSinceMs - b.stream.triedSinceMs);
   // An earlier request of this pass may have taken the message along.
   const mayGo = (it: Due) => !state.inFlight.has(it.stream.key) && endpoints.roomFromMs(it.address) <= now;
-  return due.flatMap((it) => (mayGo(it) ? send(state, it, now) : []));
+  const sends = due.flatMap((it) => (mayGo(it) ? send(state, it, now) : []));
+  // Further news of these apps may have waited for their ends. This comes last, because it stops all streams of their GitRepos.
+  for (const { gitRepoUid } of left) state.toJudge.add(gitRepoUid);
+  return sends;
 }
 
 /** A message that waits for siblings looks again this often. All look at the same moments, so that one step serves them. */

@@ -24,6 +24,7 @@ export function* expectedSiblings(state: DeliveryState, wait: SiblingWait): Gene
 export function hasSiblingBehind(state: DeliveryState, { branch, earlierCommits, folders, gitRepoUid }: SiblingWait): boolean {
   const isBehind = (it: StreamState) =>
     it.gitRepoUid !== gitRepoUid && (folders === "all" || readsAny(it.outlook?.paths, folders));
+  if (folders === "all" && reporting(state, siblingNames.applying(branch)).some(isBehind)) return true;
   return earlierCommits.some((commit) => reporting(state, siblingNames.standingAt(branch, commit)).some(isBehind));
 }
 

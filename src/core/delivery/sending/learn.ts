@@ -33,8 +33,6 @@ export function learn(
 export function leaveToSibling(state: DeliveryState, part: { stream: StreamState; message: Message }, now: number): void {
   deliver(state, part, now);
   forgetAlerted(part.stream);
-  // The app's stream may close now, and further news of the app may have waited for this message.
-  state.toJudge.add(part.stream.gitRepoUid);
 }
 
 function learnPart(state: DeliveryState, { key, outcome }: { key: string; outcome: Outcome }, now: number): DeliveryEffect[] {

@@ -27,6 +27,8 @@ export interface Outlook {
   readonly shownCommit: string;
   /** False if Fleet will not deploy a further commit within a message's wait. */
   readonly isFollowing: boolean;
+  /** True while Fleet's Job runs. A changed Secret starts it without a commit. */
+  readonly isApplying: boolean;
   readonly paths?: readonly string[] | undefined;
 }
 
@@ -84,6 +86,7 @@ export const siblingNames = {
   alerting: (origin: string) => `alerting ${origin}`,
   /** The GitRepos that have shown nothing of any commit after this one. */
   standingAt: (branch: string, commit: string) => `at ${branch} ${commit}`,
+  applying: (branch: string) => `applying ${branch}`,
   /** The streams that expect a success of this commit, or have queued one. */
   succeeding: (branch: string, commit: string) => `succeeding ${branch} ${commit}`,
 };
@@ -94,6 +97,7 @@ export function siblingNamesOf({ queue, outlook, siblingWait, sharedAlert }: Sib
   if (queue.length > 0 && siblingWait?.commit) names.push(siblingNames.succeeding(siblingWait.branch, siblingWait.commit));
   if (outlook === undefined) return names;
   if (outlook.isFollowing) names.push(siblingNames.standingAt(outlook.branch, outlook.shownCommit));
+  if (outlook.isApplying) names.push(siblingNames.applying(outlook.branch));
   for (const { cause, commit } of Object.values(outlook.prospects)) {
     names.push(siblingNames.expecting(cause));
     if (commit) names.push(siblingNames.succeeding(outlook.branch, commit));

@@ -82,6 +82,7 @@ function placeOnBranch({ stream, rollout, targetBundles, appRecords }: AppPass):
     branch: keyAt(appRecords.rule, gitRepo.namespace, [repositoryKeyOf(gitRepo.repo), followedBranch(gitRepo)]),
     shownCommit: isShown ? key.commit : (stream.outlook?.shownCommit ?? ""),
     isFollowing: !gitRepo.paused && gitRepo.gitPolling?.status !== "False" && (polls || !isShown),
+    isApplying: !isShown || gitRepo.gitJobStatus === "InProgress",
     paths: gitRepo.paths,
   };
 }
