@@ -21,6 +21,7 @@ function folderOf(path: string): string {
 export function matcherOf(paths: readonly string[]): (folder: string) => boolean {
   const all = new Set(paths);
   const patterns = [...all].filter((it) => it.includes("*")).map((it) => it.split("/"));
+  if (patterns.length === 0) return (folder) => all.has(folder);
   return (folder) => {
     const names = folder.split("/");
     const fits = (pattern: readonly string[]) =>

@@ -36,7 +36,7 @@ export function placing(layout: Layout | undefined): Placing {
     if (folders.some(isOthers)) return "elsewhere";
     return undeployed.test(path) ? "nowhere" : "unclear";
   };
-  return ({ path, oldPath }) => nearest([placeOf(path), placeOf(oldPath)]);
+  return ({ path, oldPath }) => (path === oldPath ? placeOf(path) : nearest([placeOf(path), placeOf(oldPath)]));
 }
 
 /** The place of a whole change: the nearest of its files' places, or "unclear" if no file is known. */
@@ -96,7 +96,9 @@ export function isUndeployed(folder: string): boolean {
 
 /** `a/b` gives `a` and `a/b`. */
 export function withParents(path: string): readonly string[] {
-  return path.split("/").map((_, index, names) => names.slice(0, index + 1).join("/"));
+  const parents: string[] = [];
+  for (let end = path.indexOf("/"); end !== -1; end = path.indexOf("/", end + 1)) parents.push(path.slice(0, end));
+  return [...parents, path];
 }
 
 export interface MovedFolder {
