@@ -105,6 +105,7 @@ function statesOfStream(text: string): readonly string[] {
   }
   const { ledger, journal } = restoreStream(text)!;
   states.push(...ledger.entries.map((it) => `entry ${it.state.word}`), ...Object.keys(stream).map((name) => `with ${name}`));
+  if (ledger.entries.some((it) => it.carrier?.isCopy)) states.push("with a cherry-pick");
   // Every type of destination stores these parts alike, so one stream for each of their fields is enough.
   const parts = { ledger, lastRun: journal.lastRun, journal: stream.history };
   return [...states.map((it) => `${destinationType} ${it}`), ...fieldsIn(parts)];
