@@ -122,6 +122,8 @@ test("a crash loop that begins together with another app's outage is told, and b
   await using it = await withCartDeployed(several);
   it.setHealthy("wiki", "c2", false);
   await crash(it, { restartCount: 1, downMs: 30_000 });
+  // The warning waits for the other app, whose Pods may show the same fault.
+  await it.pass(60_000);
   const warnings = ofProd(it);
   expect(warnings).toEqual([expect.stringMatching(/^⚠️ cart 1.1.0 crashes in prod/)]);
   expect([warnings[0]!.includes("author1"), headline(it)]).toEqual([false, expect.stringMatching(/^✅/)]);

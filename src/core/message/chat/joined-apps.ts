@@ -39,12 +39,14 @@ function placedAppsIn(message: Message): readonly PlacedApp[] {
     on: stage ? inStages([stageText(target, stage)]) : (on ?? ofAll),
   }));
   if (apps?.more === undefined) return named;
+  // If the named apps differ in their places, only its stages are known of a further app.
+  const ofFurther = apps.listed.every((it) => (it.on ?? it.stage) === undefined) ? ofAll : inStages([]);
   const counted = (appNews?.listed ?? []).map(({ name, bundle }, index) => {
     const stages = appNews?.listedStages?.[index];
     return {
       name,
       bundle,
-      on: stages?.length ? { ...inStages(stages), partly: ofAll.partly?.filter((it) => stages.includes(it.stage)) } : ofAll,
+      on: stages?.length ? { ...inStages(stages), partly: ofAll.partly?.filter((it) => stages.includes(it.stage)) } : ofFurther,
     };
   });
   return [...named, ...counted.filter(({ name }) => named.every((it) => it.name !== name))];

@@ -27,7 +27,9 @@ export function joinedMessage(parts: readonly Message[]): Message {
   const { named, all, count } = joinedApps(parts);
   const gitRepoCount = new Set(parts.map((it) => it.gitRepo.name)).size;
   const joined = { apps: all, gitRepoCount, isOutage: isMany(count) && parts.every((it) => isDownLike(it, first)) };
-  if (first.appNews === undefined || parts.length === 1) return joined.isOutage ? { ...first, joined } : first;
+  if (first.appNews === undefined) return first;
+  const isMassFailure = first.event === "AppFailed" && first.appNews.harm !== "blocked" && isMany(count);
+  if (parts.length === 1) return isMassFailure ? { ...first, appNews: { ...first.appNews, count }, joined } : first;
   // The link to a push is made from the first part's repository.
   const ofRepository = parts.filter((it) => repositoryKeyOf(it.gitRepo.repo) === repositoryKeyOf(first.gitRepo.repo));
   const appNews: AppNews = {

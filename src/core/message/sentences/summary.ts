@@ -7,7 +7,7 @@ import { oneLine } from "../../text/one-line.ts";
 import { errorLine } from "../errors/error-text.ts";
 import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message } from "../message.ts";
-import { shortSha } from "./names.ts";
+import { listNames, shortSha } from "./names.ts";
 import { countReady, offlineText, progress } from "./progress.ts";
 import { failedCommit, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
@@ -17,7 +17,7 @@ import { verdictWords } from "./verdict-words.ts";
 
 /**
  * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`. A named target is added in
- * brackets. At most `limits.summaryMax` code points. The line must be clear without the earlier messages.
+ * brackets. At most `limits.summaryMax` code points, before `joinedNames`. The line must be clear without the earlier messages.
  */
 export function summary(message: Message): string {
   const sentence = happened(message);
@@ -32,7 +32,17 @@ export function summary(message: Message): string {
     },
     limits.summaryMax - pending.length,
   );
-  return text + pending;
+  return text + pending + joinedNames(message);
+}
+
+/** So many names still fit into PagerDuty's summary of 1,024 characters. */
+const joinedNamesMax = 8;
+
+/** ` · cart, mail, pay, shop` after a line that only counts some of its apps. Only the pager's preset shows such a summary. */
+function joinedNames({ joined, appNews, apps }: Message): string {
+  if (joined === undefined || (apps?.more === undefined && appNews?.server === undefined)) return "";
+  const names = joined.apps.map((it) => it.name);
+  return ` · ${listNames(names, appNews?.count ?? 0, joinedNamesMax)}`;
 }
 
 /** The prefix for the texts of `signalman send`, so that no reader takes a trial for a real event. */

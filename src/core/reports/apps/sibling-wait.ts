@@ -12,11 +12,11 @@ import type { Batch, Gathering } from "./batches.ts";
 import { deployedCommitOf, prospectKey, sharedCauseOf } from "./outlook.ts";
 
 /** The longest wait for siblings. With storing and sending, a message is at most a minute later, and a page 15 s. */
-const waitMaxMs = { message: 58_000, alert: 10_000 };
+const waitMaxMs = { message: 58_000, alert: 11_000 };
 /** A change that has taken longer was held up by something. */
 const heldUpMs = 120_000;
 /** How long a page waits for the verdicts on other GitRepos. */
-const verdictsMs = 3_000;
+const verdictsMs = 2_000;
 
 interface Queued {
   readonly stream: StreamState;

@@ -1,0 +1,66 @@
+import { expect, test } from "vitest";
+import type { NamedPlaces } from "../../verdict/bundles/named-apps.ts";
+import { composeNews } from "../compose-news.ts";
+import type { Message } from "../message.ts";
+import { summary } from "../sentences/summary.ts";
+import { briefOf } from "./brief.ts";
+import { joinedMessage } from "./joined-message.ts";
+
+const commit = "a".repeat(40);
+
+function inStage(stage: string, cluster?: string): NamedPlaces {
+  return {
+    stages: [stage],
+    count: 0,
+    clusters: [],
+    ...(cluster && { partly: [{ stage, count: 1, total: 3, clusters: [cluster] }] }),
+  };
+}
+
+function deployed(name: string, on: NamedPlaces, version = "1"): Message {
+  const gitRepo = {
+    uid: name,
+    namespace: "fleet-default",
+    name,
+    repo: "https://github.com/acme/house",
+    branch: "",
+    revision: "",
+  };
+  const key = { commit, generation: 1, forceSyncGeneration: 0 };
+  return {
+    ...composeNews({ event: "AppDeployed", target: "", gitRepo, key, startedMs: 0, failure: "" }, 0),
+    apps: { commit, listed: [{ name, bundle: name, version }], on },
+    appNews: { alertKey: "", listed: [{ name, bundle: name, namespace: "" }], count: 1, pushes: [] },
+  };
+}
+
+function textOf(...parts: readonly Message[]): string {
+  return briefOf(joinedMessage(parts)).text;
+}
+
+test("an app that the first line only counts is not said to run where the others do", () => {
+  const inProd = ["cart", "mail", "pay"].map((it) => deployed(it, inStage("prod")));
+  expect(textOf(...inProd, deployed("wiki", inStage("dev")))).toBe(
+    "✅ cart 1 in prod, mail 1 in prod, pay 1 in prod and 1 more are deployed · cart in prod, mail in prod, pay in prod, wiki in dev",
+  );
+});
+
+test("a stage stands alone only if the parts have all its clusters", () => {
+  const parts = ["c1", "c2", "c3"].map((it) => deployed("cart", inStage("prod", it)));
+  expect([textOf(...parts.slice(1)), textOf(...parts)]).toEqual([
+    "✅ cart 1 is deployed to prod (c2, c3)",
+    "✅ cart 1 is deployed to prod",
+  ]);
+});
+
+test("an app is named once, with the version of each stage", () => {
+  expect(textOf(deployed("cart", inStage("prod")), deployed("cart", inStage("dev"), "2"))).toBe(
+    "✅ cart (2 in dev, 1 in prod) is deployed to dev and prod",
+  );
+});
+
+test("a summary lists the apps that it has only counted, and fits a page", () => {
+  const summaryOf = (names: readonly string[]) => summary(joinedMessage(names.map((it) => deployed(it, inStage("prod")))));
+  expect(summaryOf(["art", "law", "music", "sport"])).toMatch(/^fleet-default: .* · art, law, music, sport$/);
+  expect(summaryOf(Array.from({ length: 500 }, (_, index) => `${index}`.padEnd(80, "x"))).length).toBeLessThan(900);
+});
