@@ -1,0 +1,121 @@
+import { expect, test } from "vitest";
+import { copied, failsMs, plain, shipped } from "./on-call.ts";
+import { divisions, type FiveApps, four, startFiveApps } from "./one-cause-world.ts";
+
+const [open, ended] = ["open cart mail pay shop", "ended cart mail pay shop"];
+const unavailable = () => ({ status: 503, headers: {}, body: "" });
+
+async function startOutage(division?: (typeof divisions)[number]) {
+  const it = await startFiveApps(division);
+  it.takeDown(four);
+  await it.pass();
+  expect([it.told(), it.calls()]).toEqual([["❌ cart mail pay shop"], [open]]);
+  return it;
+}
+
+async function callsAfterRecoveryOf(it: FiveApps, ...names: readonly string[]) {
+  it.bringUp(names);
+  await it.pass();
+  return it.calls();
+}
+
+test.each([false, true])("a shared alert ends with its last app; with restarts: %s", async (restarts) => {
+  await using it = await startOutage();
+  for (const app of four) {
+    if (restarts) await it.stage.restart();
+    expect([await callsAfterRecoveryOf(it, app), it.told()]).toEqual([[app === "shop" ? ended : open], [`✅ ${app}`]]);
+  }
+});
+
+test.each(divisions)("with %s, an open alert does not swallow a later outage with the same symptom", async (division) => {
+  await using it = await startOutage(division);
+  it.takeDown(["wiki"]);
+  await it.pass();
+  expect([it.told(), it.calls()]).toEqual([["❌ wiki"], [open, "open wiki"]]);
+  expect(await callsAfterRecoveryOf(it, ...four)).toEqual([ended, "open wiki"]);
+});
+
+test("the app that gave the alert its key calls anew if it recovers and fails again", async () => {
+  await using it = await startOutage();
+  const first = four.find((app) => it.alerts[0]!.key.includes(app))!;
+  await callsAfterRecoveryOf(it, first);
+  it.takeDown([first]);
+  await it.pass();
+  expect(it.calls()).toEqual([open, `open ${first}`]);
+  expect(await callsAfterRecoveryOf(it, first)).toEqual([open, `ended ${first}`]);
+});
+
+test("an outage that begins and ends while Signalman is down is one message and one alert each time", async () => {
+  await using it = await startFiveApps();
+  const unseen = async (act: typeof it.takeDown) => {
+    it.stage.kill();
+    act(four);
+    await it.pass();
+    await it.stage.restart(failsMs);
+    return [...it.told(), ...it.calls()];
+  };
+  expect(await unseen(it.takeDown)).toEqual(["❌ cart mail pay shop", open]);
+  expect(await unseen(it.bringUp)).toEqual(["✅ cart mail pay shop", ended]);
+});
+
+test("alerts that were opened singly, by a copied recipe, end under their own keys with the preset", async () => {
+  await using it = await startFiveApps();
+  await it.stage.notify("pagerduty", plain(copied("pagerduty")));
+  it.takeDown(four);
+  await it.pass();
+  await it.stage.notify("pagerduty", plain(shipped("pagerduty")));
+  await it.stage.restart();
+  expect((await callsAfterRecoveryOf(it, ...four)).sort()).toEqual(four.map((app) => `ended ${app}`));
+});
+
+test("a muted member keeps the alert open until it is heard to be well", async () => {
+  await using it = await startOutage();
+  it.fleet.annotateGitRepo("shop", { "signalman.dev/suspend": "true" });
+  await it.stage.restart();
+  expect(await callsAfterRecoveryOf(it, "cart", "mail", "pay")).toEqual([open]);
+  it.fleet.annotateGitRepo("shop", { "signalman.dev/suspend": "false" });
+  expect(await callsAfterRecoveryOf(it, "shop")).toEqual([ended]);
+});
+
+test("a deleted member ends the alert only if it is the last", async () => {
+  await using it = await startOutage();
+  it.fleet.removeGitRepo("cart");
+  expect(await callsAfterRecoveryOf(it, "mail", "pay")).toEqual([open]);
+  it.fleet.removeGitRepo("shop");
+  await it.pass();
+  expect(it.calls()).toEqual([ended]);
+});
+
+test("ends that wait for the pager survive a crash, and end the alert", async () => {
+  await using it = await startOutage();
+  it.answerWith(unavailable);
+  expect(await callsAfterRecoveryOf(it, ...four)).toEqual([open]);
+  it.answerWith(it.carryOut);
+  await it.stage.restart(failsMs);
+  expect(it.calls()).toEqual([ended]);
+});
+
+test("ends that replace their triggers while the pager is down leave the alert to the app that still fails", async () => {
+  await using it = await startFiveApps();
+  it.answerWith(unavailable);
+  it.takeDown(four);
+  await it.pass();
+  await callsAfterRecoveryOf(it, "cart", "mail", "pay");
+  it.answerWith(it.carryOut);
+  await it.pass();
+  expect(it.calls()).toEqual(["open shop"]);
+  expect(await callsAfterRecoveryOf(it, "shop")).toEqual(["ended shop"]);
+});
+
+test("an end that replaces its trigger ends the alert that the others have opened", async () => {
+  await using it = await startFiveApps();
+  it.answerWith((request) => (it.alerts.length > 0 ? unavailable() : it.carryOut(request)));
+  it.takeDown(["cart", "mail", "pay"]);
+  it.stage.after(60_000, () => it.takeDown(["shop"]));
+  await it.pass();
+  await callsAfterRecoveryOf(it, "cart", "mail", "pay");
+  expect(await callsAfterRecoveryOf(it, "shop")).toEqual(["open cart mail pay"]);
+  it.answerWith(it.carryOut);
+  await it.pass();
+  expect(it.calls()).toEqual(["ended cart mail pay"]);
+});
