@@ -12,6 +12,7 @@ import { latency } from "./figures/latency.ts";
 import { growth } from "./figures/growth.ts";
 import { history } from "./figures/history.ts";
 import { monorepo } from "./figures/monorepo.ts";
+import { push } from "./figures/push.ts";
 import { scale } from "./figures/scale.ts";
 import { simulate } from "./figures/simulate.ts";
 import { slowReceivers } from "./figures/receivers.ts";
@@ -34,6 +35,7 @@ const figures: readonly Figure[] = [
   slowReceivers,
   deadReceiver,
   monorepo,
+  push,
   aged,
   history,
   manyBundles,

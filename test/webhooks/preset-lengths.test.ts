@@ -7,29 +7,11 @@ import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { summary } from "../../src/core/message/sentences/summary.ts";
 import { webhookBody } from "../../src/core/message/webhook/webhook-body.ts";
 import { followUpBody } from "../../src/core/message/webhook/webhook-follow-up.ts";
-import { type PresetName, presetNames } from "../../src/core/notification/presets/presets.ts";
+import { presetNames } from "../../src/core/notification/presets/presets.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
 import { appEvents } from "../../src/core/event-schema/event-types.ts";
 import { recipe } from "../samples/recipe.ts";
-
-/** Slack refuses a longer `text` in an edit. Users report that it refuses blocks of about 13,000 characters. */
-const slack = { text: 4_000, blocks: 12_000 };
-
-/** The receivers' limits in UTF-16 units, by the path of the field. An object counts as JSON, and "" is the whole body. */
-const receiverLimits: Record<PresetName, Record<string, number>> = {
-  slack,
-  "slack-api": slack,
-  "slack-one-message": slack,
-  // Teams takes 28 KB, and counts two bytes for each character.
-  teams: { "": 14_000 },
-  // Older databases of Mattermost take no more.
-  mattermost: { text: 4_000 },
-  "mattermost-one-message": { message: 4_000 },
-  discord: { content: 2_000 },
-  "discord-one-message": { content: 2_000 },
-  issue: { title: 255, body: 65_536 },
-  pagerduty: { dedup_key: 255, "payload.summary": 1_024, "": 512_000 },
-};
+import { lengthAt, receiverLimits } from "./receiver-limits.ts";
 
 /** A text that often has its full length, and often consists of what grows when it is escaped. */
 function text(max: number, units = ["a", "a-", "_", "&", "<@", "😀", "語", '"', "word "]) {
@@ -87,12 +69,6 @@ const messages = fc
       rollout: { ...rollout, failure, clusters, workloadUrl: url },
     };
   });
-
-function lengthAt(body: string, path: string): number {
-  const keys = path.split(".").filter(Boolean);
-  const value = keys.reduce<unknown>((it, key) => (it as Record<string, unknown>)[key], JSON.parse(body)) ?? "";
-  return (typeof value === "string" ? value : JSON.stringify(value)).length;
-}
 
 test.each(presetNames)("whatever the names, each request of %s fits its receiver", (preset) => {
   const config = makeWebhookConfig({ ...recipe(preset).webhook, mentions, mentionGroup: "9".repeat(20) }, "");
