@@ -3,6 +3,7 @@ import { recordedTimings } from "../../simulator/world/fleet-timings.ts";
 import { failsMs } from "../apps/on-call.ts";
 import { deploysMs } from "../stages/world.ts";
 import { payIsDeployed, release, startShop } from "./world.ts";
+import { serverAlert } from "./server-alert.ts";
 
 const advice = "Fleet does not try again by itself. Force Update or any commit does.";
 const cacheFails = expect.stringMatching(
@@ -17,7 +18,7 @@ test.each(["versionGone", "serverDown"] as const)(
     await it.merge("Cart", release("cart"), deploysMs);
     await it.merge("Pay again", release("pay", 3), deploysMs);
     await it.stage.restart(failsMs);
-    expect([it.chat(), it.openAlerts()]).toEqual([[cacheFails], ["/"]]);
+    expect([it.chat(), it.openAlerts()]).toEqual([[cacheFails], [serverAlert]]);
     const heldUp = expect.stringMatching(/^failure: Held up by cache, which Fleet cannot apply: /);
     expect(await it.toldTo(2)).toEqual(["⚠️ cart is held up in dev and prod by cache", heldUp]);
     expect(await it.toldTo(3)).toEqual(["⚠️ pay is held up in dev and prod by cache", heldUp]);
@@ -67,7 +68,7 @@ describe.each(["0.16", "0.17"] as const)("forced-sync on Fleet %s", (fleetVersio
     for (const act of [it.forceSync, () => it.stage.restart(0), it.forceSync]) {
       await Promise.resolve(act());
       await it.pass();
-      expect([await it.toldTo(1), it.openAlerts()]).toEqual([payIsDeployed, ["/"]]);
+      expect([await it.toldTo(1), it.openAlerts()]).toEqual([payIsDeployed, [serverAlert]]);
       expect(it.status().text()).toMatch(/^Blocked /);
     }
     expect([it.chat(), it.newPosts("/pagerduty").length]).toEqual([[cacheFails], 1]);

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { failsMs } from "../apps/on-call.ts";
 import { deploysMs } from "../stages/world.ts";
 import { payIsDeployed, release, removal, type Shop, startShop } from "./world.ts";
+import { serverAlert } from "./server-alert.ts";
 
 const payIsDown = "❌ pay 2 is no longer healthy in dev and prod";
 
@@ -50,7 +51,7 @@ test("while no Job can bring it back, it stays down", async () => {
   it.deleteBundle("pay");
   await it.pass();
   await it.merge("Cart", release("cart"), failsMs);
-  expect(it.openAlerts()).toEqual(["/", "/pay"]);
+  expect(it.openAlerts()).toEqual([serverAlert, "/pay"]);
   expect((await it.toldTo(1))[1]).toMatch(/^failure: /);
 });
 
@@ -119,5 +120,5 @@ test("a forced sync whose Job fails again does not end the alert for a deleted B
   await it.pass(failsMs);
   it.forceSync();
   await it.pass(failsMs);
-  expect(it.openAlerts()).toEqual(["/", "/cart"]);
+  expect(it.openAlerts()).toEqual([serverAlert, "/cart"]);
 });

@@ -4,6 +4,7 @@ import { bundles } from "../bundles/estate.ts";
 import { jobErrors, ofDownload } from "../samples/job-errors.ts";
 import { deploysMs } from "../stages/world.ts";
 import { release, startShop } from "./world.ts";
+import { serverAlert } from "./server-alert.ts";
 
 const manyFiles = Object.fromEntries(Array.from({ length: 30 }, (_, index) => [`apps/cache/${index}.yaml`, "a: 1\n"]));
 const chartYaml = { "apps/cache/chart/Chart.yaml": "dependencies: [{ name: keystore, version: 4.2.0 }]\n" };
@@ -45,7 +46,7 @@ test.each<Case>([
   await using it = await mergeDuring(jobErrors[error], change);
   const chat = it.chat().join();
   expect(await it.toldTo(2)).toEqual([expect.stringMatching(/^⚠️ .* held up/), expect.stringMatching(/^failure: Held up/)]);
-  expect(it.openAlerts()).toEqual(["/"]);
+  expect(it.openAlerts()).toEqual([serverAlert]);
   expect(chat + it.comment(2)).not.toContain("@");
   for (const text of [chat, it.comment(2), it.status().text()]) expect(text).toContain("Force Update");
 });

@@ -38,9 +38,7 @@ test("a lone word silences nothing on a production cluster, but a sibling's dev 
   expect(await it.crash("workbench/editor harbour", "pipes/importer harbour", "envs/dev/wiki harbour")).toEqual([
     "trigger data-integration-pipes-importer",
     "trigger gitops-dev-workbench-editor",
-    down("editor", "in prod"),
-    down("importer", "in prod"),
-    down("wiki", "in dev"),
+    "❌ importer 1.1 in prod, editor 1.1 in prod and wiki 1.1 in dev are no longer healthy",
   ]);
   expect(series(it)).toEqual(["editor prod true", "importer prod true", "wiki dev false"]);
   expect(statusRows(it, "importer")).toEqual(["dev | deployed", "prod | down"]);

@@ -23,7 +23,7 @@ export interface AppNews {
   readonly alertKey: string;
   /** Equal for the messages that one request may carry (core/delivery/sending/joining.ts). Absent if the message goes alone. */
   readonly cause?: string | undefined;
-  /** The host that Fleet's Job could not use, if no change is to blame for that. Untrusted. */
+  /** The host that Fleet's Job could not use, if no change is to blame for that; "" if the error names none. Untrusted. */
   readonly server?: string | undefined;
   /** The message's apps. The list is never empty. Only the first app has its labels. */
   readonly listed: readonly AppIdentity[];

@@ -82,7 +82,9 @@ export function isOnlyInLog(message: string): boolean {
   return message === "Unknown error";
 }
 
-/** The host of the first address in the error, if the Job has failed only for what a server answered; otherwise undefined. */
+const hostOfAddress = /(?::\/\/(?:[^\s/@]{1,200}@)?|\bgit@)([-\w.]{0,252}\w)/;
+
+/** The host that the Job could not use; "" if the error has no address. undefined if the Job has failed for something else. */
 export function serverIn(message: string): string | undefined {
-  return mayPass(message) ? /(?::\/\/(?:[^\s/@]{1,200}@)?|\bgit@)([-\w.]{0,252}\w)/.exec(message)?.[1]?.toLowerCase() : undefined;
+  return mayPass(message) ? (hostOfAddress.exec(message)?.[1]?.toLowerCase() ?? "") : undefined;
 }

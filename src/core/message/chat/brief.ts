@@ -75,7 +75,7 @@ function commitAfter(message: Message, { apps }: AppsInStage): string {
 
 /** The names of the message's apps if the headline cannot name them all; else empty. */
 function namesOf({ appNews, apps, joined }: Message): readonly string[] {
-  if (joined !== undefined && (apps?.more !== undefined || joined.isOutage || appNews?.server !== undefined))
+  if (joined !== undefined && (apps?.more !== undefined || joined.isOutage || appNews?.server))
     return joined.apps.map(({ name, on }) => appText({ name, stage: on && enumerated(placeNames(on)) }));
   if (appNews === undefined || apps?.more === undefined || appNews.count === 1) return [];
   return appNews.listed.map((it) => it.name);

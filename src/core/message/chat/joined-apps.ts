@@ -11,7 +11,7 @@ type PlacedApp = NamedApp & { readonly on: NamedPlaces };
 
 /** Names each app of the messages once, with all its places. `named` is for a first line, and `count` may exceed `all`. */
 export function joinedApps(parts: readonly Message[]): { named: NamedApps; all: readonly NamedApp[]; count: number } {
-  const [{ commit, apps }] = parts as [Message];
+  const [{ commit }] = parts as [Message];
   const placed = [...Map.groupBy(parts.flatMap(placedAppsIn), (it) => it.name).values()].map(joinedApp);
   // Places are said once only if they are true of each app, also of those that the line only counts.
   const on = new Set(placed.map((it) => placeNames(it.on).join())).size === 1 ? placed[0]?.on : undefined;
@@ -19,7 +19,7 @@ export function joinedApps(parts: readonly Message[]): { named: NamedApps; all: 
   const count = parts.reduce((sum, { appNews }) => sum + (appNews ? appNews.count - appNews.listed.length : 0), all.length);
   const listed = all.slice(0, limits.namesInDescriptionMax);
   return {
-    named: { commit, listed, more: count - listed.length || undefined, on: on ?? inStages([]), counts: apps?.counts },
+    named: { commit, listed, more: count - listed.length || undefined, on: on ?? inStages([]) },
     all,
     count,
   };

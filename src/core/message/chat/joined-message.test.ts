@@ -64,3 +64,13 @@ test("a summary lists the apps that it has only counted, and fits a page", () =>
   expect(summaryOf(["art", "law", "music", "sport"])).toMatch(/^fleet-default: .* · art, law, music, sport$/);
   expect(summaryOf(Array.from({ length: 500 }, (_, index) => `${index}`.padEnd(80, "x"))).length).toBeLessThan(900);
 });
+
+test("the error of an app with a GitRepo for each cluster names each cluster that shows it", () => {
+  const failedOn = (cluster: string): Message => {
+    const message = deployed("cart", inStage("prod", cluster));
+    const failure = { kind: "cluster", message: "", clusters: [{ cluster, bundle: "cart", message: "quota exceeded" }] } as const;
+    const clusters = { ...message.rollout.clusters, total: 1, failed: 1, failedNames: [cluster] };
+    return { ...message, event: "AppFailed", rollout: { ...message.rollout, phase: "failed", failure, clusters } };
+  };
+  expect(textOf(...["c1", "c2", "c3"].map(failedOn))).toBe("❌ cart 1 failed in prod · quota exceeded (on c1, c2, c3)");
+});

@@ -47,6 +47,7 @@ export function joinedMessage(parts: readonly Message[]): Message {
     ...first,
     id: `msg_${hash("sha256", parts.map((it) => it.id).join(), "base64url").slice(0, 27)}`,
     apps: named,
+    rollout: withAllFailedClusters(first, parts),
     appNews,
     joined,
     pullRequests: distinct(
@@ -55,6 +56,30 @@ export function joinedMessage(parts: readonly Message[]): Message {
     ),
     pushers: [...new Set(parts.flatMap((it) => it.pushers ?? []))],
     ...(parts.some((it) => it.endsFailure) && { endsFailure: true }),
+  };
+}
+
+/** The error is the first app's. With a GitRepo for each cluster, other parts have the further clusters that show it. */
+function withAllFailedClusters(first: Message, parts: readonly Message[]): Message["rollout"] {
+  const { rollout, appNews } = first;
+  if (rollout.failure?.kind !== "cluster") return rollout;
+  const alike = parts.filter(
+    (it) => it.appNews?.listed[0]?.name === appNews?.listed[0]?.name && errorFormOf(it) === errorFormOf(first),
+  );
+  const all = distinct(
+    alike.map((it) => it.rollout),
+    (it) => it.clusters.failedNames.join(),
+  );
+  const sum = (name: "failed" | "total") => all.reduce((count, it) => count + it.clusters[name], 0);
+  return {
+    ...rollout,
+    failure: { ...rollout.failure, clusters: [rollout, ...all].flatMap((it) => it.failure?.clusters ?? []) },
+    clusters: {
+      ...rollout.clusters,
+      failed: sum("failed"),
+      total: sum("total"),
+      failedNames: all.flatMap((it) => it.clusters.failedNames),
+    },
   };
 }
 

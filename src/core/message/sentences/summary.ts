@@ -40,7 +40,7 @@ const joinedNamesMax = 8;
 
 /** ` · cart, mail, pay, shop` after a line that only counts some of its apps. Only the pager's preset shows such a summary. */
 function joinedNames({ joined, appNews, apps }: Message): string {
-  if (joined === undefined || (apps?.more === undefined && appNews?.server === undefined)) return "";
+  if (joined === undefined || (apps?.more === undefined && !appNews?.server)) return "";
   const names = joined.apps.map((it) => it.name);
   return ` · ${listNames(names, appNews?.count ?? 0, joinedNamesMax)}`;
 }

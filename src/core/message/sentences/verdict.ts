@@ -185,7 +185,7 @@ export function statementOf(message: Message, said: AppVerdict & AppsInStage): s
 /** `prod1: 6 apps are no longer healthy in prod`, or `charts.example.com blocks 8 GitRepos`; undefined if the apps come first. */
 function statementOfCause({ joined, appNews, rollout, stages = [] }: Message, { kind }: AppVerdict): string | undefined {
   if (joined === undefined || appNews === undefined) return undefined;
-  if (appNews.server !== undefined) return `${shortText(appNews.server)} blocks ${joined.gitRepoCount} GitRepos`;
+  if (appNews.server) return `${shortText(appNews.server)} blocks ${joined.gitRepoCount} GitRepos`;
   if (!joined.isOutage) return undefined;
   const clusters = listNames(rollout.clusters.failedNames, rollout.clusters.failed);
   const names = [...new Set(appNews.listedStages?.flat() ?? stages.flatMap((it) => it.name || []))];

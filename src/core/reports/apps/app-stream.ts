@@ -41,5 +41,7 @@ function mayJoinOtherStages(appRecords: AppRecords, changes: readonly AppChange[
   const stream = appRecords.appStreams.find((it) => it.identity.subject === appPrefix + after.identity.bundle);
   const own = new Set(changes.map((it) => recordKeyOf(it.after)));
   const others = (stream === undefined ? [] : unsettledIn(appRecords, stream)).filter((it) => !own.has(recordKeyOf(it)));
+  // An alert that other apps share is about one cause, and must not hide another.
+  if (stream?.sharedAlert !== undefined && others.some((it) => it.failure?.cause !== after.failure?.cause)) return false;
   return others.every(({ failure }) => event === "AppFailed" && (failure === undefined || failure.harm === after.failure?.harm));
 }

@@ -61,15 +61,16 @@ function waitOf({ rule, own }: AppRecords, { message, batch: { changes }, pass }
   const { gitRepo, createdMs } = message;
   const cause = sharedCauseOf(first, rule, gitRepo);
   const commit = deployedCommitOf(first);
-  const arrivedMs = Math.min(message.rollout.startedMs, first.entries.at(-1)?.state.ms ?? Infinity);
+  const sinceMs = own?.outlook?.prospects[prospectKey(cause, first)]?.sinceMs ?? createdMs;
+  const arrivedMs = Math.min(sinceMs, message.rollout.startedMs, first.entries.at(-1)?.state.ms ?? Infinity);
   return {
     cause,
     commit,
-    sinceMs: own?.outlook?.prospects[prospectKey(cause, first)]?.sinceMs ?? createdMs,
+    sinceMs,
     branch: own?.outlook?.branch ?? "",
     gitRepoUid: gitRepo.uid,
     bundles: changes.map((it) => it.after.identity.bundle),
-    isFreed: commit !== undefined && createdMs - Math.min(arrivedMs, own?.journal.openSinceMs ?? Infinity) > heldUpMs,
+    isFreed: commit !== undefined && createdMs - arrivedMs > heldUpMs,
     ...reachOf(first, pass),
   };
 }
@@ -93,11 +94,12 @@ function commitsBefore(
   { commit, cameWith }: { commit: string; cameWith: string },
   { journal, ledger }: StreamState,
 ): readonly string[] {
-  const before = (all: readonly { readonly commit: string }[], end: string) => {
-    const commits = all.map((it) => it.commit);
-    return commits.slice(0, Math.max(0, commits.indexOf(end)));
-  };
-  return [...new Set(["", ...before(journal.turns, cameWith), ...before(ledger.entries, commit)])].filter((it) => it !== commit);
+  const [turns, landings] = [journal.turns.map((it) => it.commit), ledger.entries.map((it) => it.commit)];
+  const before = (all: readonly string[], end: string) => all.slice(0, Math.max(0, all.indexOf(end)));
+  // `cameWith` may be a later commit, if Fleet went on before it showed what this one does.
+  const later = new Set(landings.includes(commit) ? landings.slice(landings.indexOf(commit)) : [commit]);
+  const earlier = ["", ...before(turns, turns.includes(commit) ? commit : cameWith), ...before(landings, commit)];
+  return [...new Set(earlier)].filter((it) => !later.has(it));
 }
 
 /** A cache, because each of hundreds of GitRepos asks about a landing that has touched them all. */
