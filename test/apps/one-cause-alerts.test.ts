@@ -119,3 +119,13 @@ test("an end that replaces its trigger ends the alert that the others have opene
   await it.pass();
   expect(it.calls()).toEqual(["ended cart mail pay"]);
 });
+
+test.each(divisions)("with %s, a shared alert of dev does not swallow a member's later outage in prod", async (division) => {
+  await using it = await startFiveApps(division);
+  for (const app of four) it.setHealthy(app, "c1", false);
+  await it.pass();
+  it.takeDown(["pay"]);
+  await it.pass();
+  expect(it.calls()).toEqual([open, "open pay"]);
+  expect(await callsAfterRecoveryOf(it, "pay")).toEqual([open, "ended pay"]);
+});
