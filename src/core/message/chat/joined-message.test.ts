@@ -26,7 +26,7 @@ function deployed(name: string, on: NamedPlaces, version = "1"): Message {
     branch: "",
     revision: "",
   };
-  const key = { commit, generation: 1, forceSyncGeneration: 0 };
+  const key = { gitRepoUid: name, commit, generation: 1, forceSyncGeneration: 0 };
   return {
     ...composeNews({ event: "AppDeployed", target: "", gitRepo, key, startedMs: 0, failure: "" }, 0),
     apps: { commit, listed: [{ name, bundle: name, version }], on },
