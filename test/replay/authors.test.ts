@@ -51,8 +51,7 @@ test("pin: a pin that ends a failure is a rollback, and an app that returns cite
   const { texts } = await heardIn("pin");
   expect(texts("slack").slice(3)).toMatchInlineSnapshot(`
     [
-      "↩️ cart was rolled back in prod to 57dd1eb; the failure is over · Cart 1.1.0",
-      "↩️ wiki 1.1.0 → 1.0.0 was rolled back in prod to 57dd1eb · Wiki 1.1.0",
+      "↩️ cart and wiki 1.1.0 → 1.0.0 were rolled back in prod to 57dd1eb; the failure is over · Cart 1.1.0 · Wiki 1.1.0",
       "✅ cart 1.0.0 → 1.1.0 is deployed to prod · Cart: one replica",
       "✅ wiki 1.0.0 → 1.1.0 is deployed to prod · Wiki 1.1.0",
     ]

@@ -26,7 +26,7 @@ const notification = (name: string, spec: object) => ({
 export async function heardIn(
   name: string,
   workloads?: Replay["workloads"],
-  { hasTargets = true, edit = (it: Recording) => it } = {},
+  { hasTargets = true, edit = (it: Recording) => it, specOf = recipeSpec } = {},
 ) {
   const [recording, commits] = [
     edit(await readRecording(fileOf(`${name}.jsonl.gz`))),
@@ -36,9 +36,7 @@ export async function heardIn(
   const notifications = [
     parse(await readFile(fileOf("notification-recommended.yaml"), "utf8")) as unknown,
     ...(hasTargets ? [notification("deployments", { targets })] : []),
-    ...["slack", "pagerduty"].map((it) =>
-      notification(it, { ...recipeSpec(it), ...(hasTargets && { targetsFrom: "deployments" }) }),
-    ),
+    ...["slack", "pagerduty"].map((it) => notification(it, { ...specOf(it), ...(hasTargets && { targetsFrom: "deployments" }) })),
   ];
   const requests: ReplayedRequest[] = [];
   await replayRecording({ recording, commits, notifications, workloads, gitHubConfirms: true }, (it) => requests.push(it));
@@ -62,7 +60,7 @@ export async function heardIn(
     const number = (id === "comments" ? request : posted[Number(id) - 1]!.request).url.split("/").at(-2);
     return { second, where: `${body.includes("\n### ") ? "comment" : "mention"} #${number}`, text: plainText(body) };
   });
-  return { all, texts: (where: string) => all.filter((it) => it.where === where).map((it) => it.text) };
+  return { requests, all, texts: (where: string) => all.filter((it) => it.where === where).map((it) => it.text) };
 }
 
 /** What a reader sees of a comment without unfolding anything, in one line. */

@@ -17,7 +17,10 @@ test("chart: the server of cache's chart is down, so cache fails and holds two c
     "✅ pay 1.0.0 → 1.1.0 is deployed to prod",
   ]);
   expect(texts("slack")[2]).toMatch(/error code: 503\. Fleet does not try again by itself\. Force Update or any commit does\.$/);
-  expect(texts("pagerduty")).toEqual(["trigger fleet/fleet-default/chart//", "resolve fleet/fleet-default/chart//"]);
+  expect(texts("pagerduty")).toEqual([
+    "trigger fleet/fleet-default/chart//+1798782319",
+    "resolve fleet/fleet-default/chart//+1798782319",
+  ]);
   expect(headlines(texts("comment #2"))).toEqual(["⚠️ pay is held up in prod by cache", "✅ pay 1.1.0 is deployed to prod"]);
   expect(headlines(texts("comment #3"))).toEqual(["⚠️ cart is held up in prod by cache", "✅ cart 1.2.0 is deployed to prod"]);
   expect(all.filter((it) => it.where.startsWith("mention"))).toEqual([]);
