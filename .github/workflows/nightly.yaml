@@ -50,7 +50,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [alerts, apps, bundles, mishaps, promotions]
+        kind: [alerts, apps, bundles, mishaps, promotions, siblings]
     steps:
       - uses: actions/checkout@v5
         with:

@@ -23,17 +23,20 @@ interface Pager {
 }
 
 const nameOf = ({ gitRepo, stage }: Share) => `${gitRepo}/${stage}`;
-const shareOf = ({ key }: Alert) => key.split("/").slice(2, 4).join("/");
-const isOfJob = ({ key }: Alert) => key.endsWith("/");
+const stageOf = ({ key }: Alert) => key.split("/")[3]!;
+/** When the alert last named the app of that share; undefined if it never did. */
+const namedMs = (alert: Alert, { app, gitRepo, stage }: TrueHealth) =>
+  stageOf(alert) === stage ? alert.gitRepos.get(gitRepo)?.get(app) : undefined;
+export const isOfJob = ({ key }: Alert) => /\/(?:\+\d+)?$/.test(key);
 const isOfEdit = ({ summary }: Alert) =>
   /differs in|was changed outside git/.test(summary) && !summary.includes("no longer healthy");
 
 export function judgePager(healths: readonly TrueHealth[], { alerts, pagesForEdits, blocked = [] }: Pager): string[] {
   const ofApps = alerts.filter((it) => !isOfJob(it));
-  const lastOf = ({ app, ...share }: TrueHealth) =>
+  const lastOf = (health: TrueHealth) =>
     ofApps
-      .filter((it) => shareOf(it) === nameOf(share) && it.apps.has(app))
-      .toSorted((one, other) => one.apps.get(app)! - other.apps.get(app)!)
+      .filter((it) => namedMs(it, health) !== undefined)
+      .toSorted((one, other) => namedMs(one, health)! - namedMs(other, health)!)
       .at(-1);
   const due = healths.filter((it) => it.harm === "down" || (it.harm === "edited" && pagesForEdits));
   const missing = due.flatMap((health) => {
@@ -44,13 +47,24 @@ export function judgePager(healths: readonly TrueHealth[], { alerts, pagesForEdi
   });
   // The alert of an edit stays open beside that of the outage which followed it.
   const isNeeded = (alert: Alert) =>
-    due.some((it) => lastOf(it) === alert || (isOfEdit(alert) && nameOf(it) === shareOf(alert) && alert.apps.has(it.app)));
-  const ofJobs = alerts.flatMap((it) => (it.isOpen && isOfJob(it) ? shareOf(it) : []));
+    due.some((it) => lastOf(it) === alert || (isOfEdit(alert) && namedMs(alert, it) !== undefined));
+  const ofJobs = withJobAlert(alerts, blocked).map(nameOf);
   return [
     ...missing,
     ...ofApps.filter((it) => it.isOpen && !isNeeded(it)).map((it) => `an alert is left open: ${it.key}`),
     ...differences("the Job's alert", { found: ofJobs, due: blocked.map(nameOf) }),
   ];
+}
+
+/** The shares in the open alerts of Jobs. Each Job that a trigger only counts stands for one of `blocked` that none has named. */
+export function withJobAlert(alerts: readonly Alert[], blocked: readonly Share[]): readonly Share[] {
+  const open = alerts.filter((it) => it.isOpen && isOfJob(it));
+  return [...Map.groupBy(open, stageOf)].flatMap(([stage, own]) => {
+    const named = own.flatMap((it) => [...it.gitRepos.keys()]);
+    const counted = own.flatMap((it) => [...it.unnamedJobs.values()]).reduce((sum, it) => sum + it, 0);
+    const others = blocked.filter((it) => it.stage === stage && !named.includes(it.gitRepo));
+    return [...named.map((gitRepo) => ({ gitRepo, stage })), ...others.slice(0, counted)];
+  });
 }
 
 /** `series` are as "prod pay down". */

@@ -15,6 +15,10 @@ export interface Alert {
   readonly openedMs: number;
   /** The apps that its triggers have named, each with the time of the last. */
   readonly apps: Map<string, number>;
+  /** The same for each GitRepo. The key of a shared alert names only one of them. */
+  readonly gitRepos: Map<string, Map<string, number>>;
+  /** A failed Job has no bundle, so a joined trigger names only its source. By source: how many more had the same app. */
+  readonly unnamedJobs: Map<string, number>;
   isOpen: boolean;
 }
 
@@ -139,17 +143,43 @@ export async function startOnCall(
   };
 }
 
-interface Page {
+export interface Page {
   readonly event_action: string;
   readonly dedup_key: string;
-  readonly payload: { readonly summary: string; readonly custom_details: { readonly apps: readonly { name: string }[] } };
+  readonly payload: {
+    readonly summary: string;
+    readonly source: string;
+    readonly custom_details: { readonly apps: readonly { name: string; bundle: string }[] };
+  };
+}
+
+/** The apps of a trigger, each with its GitRepo; none for a resolve. */
+export function pagedApps({ event_action: action, payload }: Page) {
+  return (action === "trigger" ? payload.custom_details.apps : []).map(({ name, bundle }) => ({
+    name,
+    gitRepo: bundle.split("-apps-")[0] || payload.source.split("/").at(-1)!,
+  }));
 }
 
 function page(alerts: Alert[], body: Post["body"], now: number): void {
   const { event_action: action, dedup_key: key, payload } = body as unknown as Page;
   if (action === "trigger" && !alerts.some((it) => it.key === key && it.isOpen))
-    alerts.push({ key, summary: payload.summary, openedMs: now, apps: new Map(), isOpen: true });
+    alerts.push({
+      key,
+      summary: payload.summary,
+      openedMs: now,
+      apps: new Map(),
+      gitRepos: new Map(),
+      unnamedJobs: new Map(),
+      isOpen: true,
+    });
   const open = alerts.find((it) => it.key === key && it.isOpen);
-  if (action === "trigger") for (const { name } of payload.custom_details.apps) open?.apps.set(name, now);
+  const named = pagedApps(body as unknown as Page);
+  for (const { name, gitRepo } of named) {
+    const more = named.filter((it) => it.name === name && it.gitRepo === gitRepo).length - 1;
+    if (more > 0) open?.unnamedJobs.set(gitRepo, more);
+    open?.apps.set(name, now);
+    open?.gitRepos.set(gitRepo, new Map(open.gitRepos.get(gitRepo)).set(name, now));
+  }
   if (action === "resolve" && open !== undefined) open.isOpen = false;
 }

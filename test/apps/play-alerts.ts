@@ -3,7 +3,7 @@ import { bundles } from "../bundles/estate.ts";
 import { drawFleet, estateOf, fleetText, type Playing } from "../random-stories/fleet.ts";
 import { beginFault, pausesMs, restMs, withOutages } from "./faults.ts";
 import { judgeGauge, judgePager, type TrueHealth } from "./judge-alerts.ts";
-import { apps, copiedPager, type OnCall, startOnCall, withTypo } from "./on-call.ts";
+import { apps, copiedPager, type OnCall, type Page, pagedApps, startOnCall, withTypo } from "./on-call.ts";
 
 const names = ["cart", "mail", "pay", "radio", "wiki"];
 
@@ -58,11 +58,14 @@ function troubleOf(it: OnCall, app: string, clusters: readonly string[]) {
 
 /** An outage of more than twice the clusters that its last page counted has not been told. */
 function judgeSize(it: OnCall, { app, gitRepo, stage }: TrueHealth, down: number): string[] {
-  const pages = it.posts.flatMap(({ path, body }) => (path === "/pagerduty" ? JSON.stringify(body) : []));
-  const last = pages.findLast(
-    (text) =>
-      text.includes(`/${gitRepo}/${stage}/`) && text.includes(`"name":"${app}"`) && /"trigger".*(?:clusters|\(on )/.test(text),
-  );
+  const last = it.posts
+    .flatMap(({ path, body }) => (path === "/pagerduty" ? (body as unknown as Page) : []))
+    .filter(
+      (page) =>
+        page.dedup_key.includes(`/${stage}/`) && pagedApps(page).some((one) => one.name === app && one.gitRepo === gitRepo),
+    )
+    .map((page) => JSON.stringify(page))
+    .findLast((text) => /clusters|\(on /.test(text));
   const counted = clustersCountedIn(last ?? "");
   return down > 2 * counted ? [`its growth is unheard: ${app} in ${stage} is down on ${down}, and ${counted} were told`] : [];
 }

@@ -2,6 +2,7 @@ import { Dice } from "../../simulator/simulation/dice.ts";
 import { statesOf } from "../../simulator/world/comment-table.ts";
 import { recordedTimings } from "../../simulator/world/fleet-timings.ts";
 import { pausesMs, restMs, withOutages } from "../apps/faults.ts";
+import { isOfJob, withJobAlert } from "../apps/judge-alerts.ts";
 import type { Part } from "../bundles/estate.ts";
 import { drawFleet, type DrawnFleet, estateOf, fleetText, type Playing } from "../random-stories/fleet.ts";
 import { judgeMishaps, type Told, type Truth } from "./judge-mishaps.ts";
@@ -95,15 +96,15 @@ function truthOf({ apps, clusters }: Part, plot: Plot, { live, before, ever }: T
   };
 }
 
-async function toldOf({ gitRepo, context }: Part, it: Shop): Promise<Omit<Told, "chat">> {
+async function toldOf({ gitRepo, context }: Part, it: Shop, hasJobAlert: boolean): Promise<Omit<Told, "chat">> {
   const changes = it.merges.map(async ({ number, sha }) => {
     const [comment, status] = [it.comment(number), (await it.host.statuses(sha)).get(context)];
     return { comment, row: statesOf(comment, gitRepo).join(), status: status ? `${status.state}: ${status.description}` : "" };
   });
-  const keys = it.alerts.flatMap(({ key, isOpen }) => (isOpen && key.startsWith(`${context}/`) ? key : []));
+  const paged = it.alerts.flatMap((one) => (one.isOpen && !isOfJob(one) ? [...(one.gitRepos.get(gitRepo)?.keys() ?? [])] : []));
   const last = it.posts.findLast(({ path, body }) => path === "/log" && String(body["stream"]).includes(`/${gitRepo}:`));
   return {
-    openAlerts: keys.map((key) => key.replace(`${context}/`, "").replace(`${gitRepo}-apps-`, "")),
+    openAlerts: [...(hasJobAlert ? ["/"] : []), ...paged.map((app) => `/${app}`)],
     changes: await Promise.all(changes),
     lastEvent: String(last?.body["type"]),
     statusText: it.sweptStatus(gitRepo).text(),
@@ -112,9 +113,12 @@ async function toldOf({ gitRepo, context }: Part, it: Shop): Promise<Omit<Told, 
 
 async function judge(it: Shop, plot: Plot, tags: Tags): Promise<readonly string[]> {
   const chat = it.newPosts("/slack").map((post) => JSON.stringify(post));
-  const ofParts = it
-    .partsOf(["cache", ...names])
-    .map(async (part) => judgeMishaps(truthOf(part, plot, tags), { ...(await toldOf(part, it)), chat }));
+  const parts = it.partsOf(["cache", ...names]).map((part) => ({ ...part, stage: "", truth: truthOf(part, plot, tags) }));
+  const blocked = parts.filter(({ truth }) => truth.isBlocked && truth.hasClusters);
+  const alerted = new Set(withJobAlert(it.alerts, blocked).map(({ gitRepo }) => gitRepo));
+  const ofParts = parts.map(async (part) =>
+    judgeMishaps(part.truth, { ...(await toldOf(part, it, alerted.has(part.gitRepo))), chat }),
+  );
   return [...new Set((await Promise.all(ofParts)).flat())];
 }
 

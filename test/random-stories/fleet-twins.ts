@@ -39,7 +39,7 @@ function surplus(claims: readonly string[], others: readonly string[]): readonly
   return others.reduce((left, it) => (left.includes(it) ? left.toSpliced(left.indexOf(it), 1) : left), claims);
 }
 
-/** Each GitRepo has its own messages, so it does not count how often somebody is blamed. */
+/** A GitRepo that is late has its own message, so it does not count how often somebody is blamed. */
 export function* blameIn({ number, comments, statuses, chat }: Said): Iterable<string> {
   if (verdictOf(comments).startsWith("❌")) yield "is blamed in its comment";
   if (comments.includes(`@author${number} `)) yield "is blamed with a mention in a comment";
@@ -63,7 +63,9 @@ function* placesIn({ number, comments, statuses, chat, places }: Said, stages: D
 /** Reads "deployed to dev and prod (c2, c5)" and "cart in dev is deployed". A stage's name alone claims all of its clusters. */
 function clustersClaimedIn(text: string, stages: DrawnFleet["stages"]): readonly string[] {
   const [places = ""] = /^[^·;]* deployed[^·;]*/.exec(text) ?? [];
-  return [...places.matchAll(/(\w+)(?: \((c\d[^)]*)\))?/g)].flatMap(
+  const claimed = [...places.matchAll(/(\w+)(?: \((c\d[^)]*)\))?/g)].flatMap(
     ([, name, some]) => some?.split(", ") ?? Object.keys(stages).filter((it) => it === name || stages[it] === name),
   );
+  // "web (2.1 in prod) is deployed to dev and prod" claims prod once.
+  return [...new Set(claimed)];
 }

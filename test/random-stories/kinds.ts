@@ -1,5 +1,6 @@
 import { playAlerts } from "../apps/play-alerts.ts";
 import { playApps } from "../apps/play-apps.ts";
+import { playSiblings } from "../apps/play-siblings.ts";
 import { playBundles } from "../bundles/play-bundles.ts";
 import { playMishaps } from "../mishaps/play-mishaps.ts";
 import { playPromotions } from "../stages/play-promotions.ts";
@@ -38,6 +39,7 @@ export const kinds = {
   bundles: playBundles,
   mishaps: playMishaps,
   promotions: playPromotionsAndTwin,
+  siblings: playSiblings,
 } satisfies Record<string, (seed: number) => Promise<Judged>>;
 
 export type Kind = keyof typeof kinds;

@@ -81,7 +81,8 @@ class Plot {
     const failing = names.filter((name) =>
       Object.entries(this.#versions.get(name)!).some(([stage, version]) => stage.startsWith("prod") && version.endsWith("l")),
     );
-    const paged = names.filter((name) => this.#it.openAlerts().some((key) => key.includes(name) && !key.includes(neighbourName)));
+    const open = this.#it.alerts.flatMap((it) => (it.isOpen ? [...it.gitRepos] : []));
+    const paged = names.filter((name) => open.some(([gitRepo, named]) => gitRepo !== neighbourName && named.has(name)));
     if (paged.join() !== failing.join())
       this.findings.push(`after #${number}, production fails for [${failing.join()}], but [${paged.join()}] page`);
   }

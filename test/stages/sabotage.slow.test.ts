@@ -29,9 +29,9 @@ test.each([
 
 test.each([
   [
-    "the GitRepo of one cluster claims its whole stage, and mentions an author for its failures",
+    "the GitRepos of single clusters claim a further one, and mention an author for their failures",
     { division: "a GitRepo for each cluster" },
-    [altering(/prod \(c\d\)/g, "prod"), altering(/❌(?=.*house-c\d)/s, "❌ <@U1>")],
+    [altering(/deployed to /g, "deployed to prod (c5), "), altering(/❌(?=.*house-c\d)/s, "❌ <@U1>")],
   ],
   [
     "a neighbour's pull requests are taken for the repository's own",
