@@ -12,25 +12,28 @@ export function areTogether(one: Pick<Prospect, "sinceMs">, other: Pick<Prospect
 
 /** The other apps that have the same news in prospect. An app comes once for each of its stages. */
 export function* expectedSiblings(state: DeliveryState, wait: SiblingWait): Generator<{ app: string; isLikely: boolean }> {
-  for (const { outlook, gitRepoUid } of reporting(state, siblingNames.expecting(wait.cause)))
+  for (const stream of state.siblings.of(siblingNames.expecting(wait.cause))) {
+    if (!isReporting(stream)) continue;
+    const { outlook, gitRepoUid } = stream;
     for (const it of Object.values(outlook?.prospects ?? {})) {
       const isOwn = gitRepoUid === wait.gitRepoUid && wait.bundles.includes(it.bundle);
       if (it.cause === wait.cause && !isOwn && areTogether(it, wait))
         yield { app: `${gitRepoUid} ${it.bundle}`, isLikely: it.isLikely };
     }
+  }
 }
 
 /** True if another GitRepo reads what the change has touched, and has not got the change yet. */
 export function hasSiblingBehind(state: DeliveryState, { branch, earlierCommits, folders, gitRepoUid }: SiblingWait): boolean {
   const isBehind = (it: StreamState) =>
-    it.gitRepoUid !== gitRepoUid && (folders === "all" || readsAny(it.outlook?.paths, folders));
-  if (folders === "all" && reporting(state, siblingNames.applying(branch)).some(isBehind)) return true;
-  return earlierCommits.some((commit) => reporting(state, siblingNames.standingAt(branch, commit)).some(isBehind));
+    isReporting(it) && it.gitRepoUid !== gitRepoUid && (folders === "all" || readsAny(it.outlook?.paths, folders));
+  if (folders === "all" && state.siblings.has(siblingNames.applying(branch), isBehind)) return true;
+  return earlierCommits.some((commit) => state.siblings.has(siblingNames.standingAt(branch, commit), isBehind));
 }
 
 function readsAny(paths: readonly string[] | undefined, folders: ReadonlySet<string>): boolean {
   if (paths === undefined) return folders.size > 0;
-  return paths.some((it) => (it.includes("*") ? folders.values().some(matcherOf([it])) : folders.has(it)));
+  return paths.some((it) => (it.includes("*") ? [...folders].some(matcherOf([it])) : folders.has(it)));
 }
 
 /** True if the stream's first message should wait. `isOnItsWay` says whether a sibling's message can soon be sent, but not yet. */
@@ -43,14 +46,14 @@ export function awaitsSiblings(
   const cause = queue[0]?.appNews?.cause;
   // The app's further news waits behind this message.
   if (wait === undefined || cause === undefined || now >= wait.untilMs || queue.length > 1) return false;
-  const isSucceeding = (commit: string) => reporting(state, siblingNames.succeeding(wait.branch, commit)).next().done !== true;
+  const isSucceeding = (commit: string) => state.siblings.has(siblingNames.succeeding(wait.branch, commit), isReporting);
   if (wait.isFreed && wait.earlierCommits.some(isSucceeding)) return true;
   if (stream.front.leftMs > 0) return false;
   if (expectedSiblings(state, wait).next().done !== true || hasSiblingBehind(state, wait)) return true;
-  return state.siblings.of(siblingNames.holding(cause)).some(isOnItsWay);
+  return state.siblings.has(siblingNames.holding(cause), isOnItsWay);
 }
 
 /** An orphan is no longer judged, so its outlook is out of date. */
-function reporting({ siblings }: DeliveryState, name: string): IteratorObject<StreamState> {
-  return siblings.of(name).filter((it) => it.orphanedFor === "");
+function isReporting(stream: StreamState): boolean {
+  return stream.orphanedFor === "";
 }

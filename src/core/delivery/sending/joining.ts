@@ -99,11 +99,12 @@ export function alertToShare(state: DeliveryState, part: Part, wait: SiblingWait
   const { appNews, createdMs, gitRepo } = part.message;
   if (appNews === undefined || appNews.harm === "edited") return undefined;
   const origin = digest([wait.cause, routeOf(part), part.rule.installation]);
-  const open = state.siblings
-    .of(siblingNames.alerting(origin))
-    .find((it) => it.sharedAlert !== undefined && covers(it.sharedAlert, wait, appNews));
+  const open = state.siblings.find(
+    siblingNames.alerting(origin),
+    (it) => it.sharedAlert !== undefined && covers(it.sharedAlert, wait, appNews),
+  );
   if (open !== undefined) return open.sharedAlert;
-  const likely = new Set(expectedSiblings(state, wait).flatMap((it) => (it.isLikely ? [it.app] : []))).size;
+  const likely = new Set([...expectedSiblings(state, wait)].flatMap((it) => (it.isLikely ? [it.app] : []))).size;
   // A Job fails without an earlier sign, so nothing tells how many will follow.
   const isShared =
     appNews.harm === "blocked"
@@ -133,7 +134,8 @@ export function endOfAlert(state: DeliveryState, { stream, rule, message }: Part
   const isEnd = cause !== undefined && message.rollout.failure === null && joinsOf(rule.config) === "alert";
   if (!isEnd || !isAppStream(stream.identity)) return "send";
   if (stream.sharedAlert?.id === cause) return stream.stored.sequence >= stream.sequence ? "leave" : "wait";
-  const others = () => state.siblings.of(siblingNames.holding(cause)).filter((it) => it !== stream && isAppStream(it.identity));
-  if (others().some((it) => it.stored.sequence >= it.sequence)) return "leave";
-  return others().next().done === true ? "send" : "wait";
+  const holders = siblingNames.holding(cause);
+  const isOther = (it: StreamState) => it !== stream && isAppStream(it.identity);
+  if (state.siblings.has(holders, (it) => isOther(it) && it.stored.sequence >= it.sequence)) return "leave";
+  return state.siblings.has(holders, isOther) ? "wait" : "send";
 }

@@ -18,9 +18,18 @@ export class SiblingIndex {
   }
 
   /** A stream that has moved to another shard is nobody's sibling. */
-  of(name: string): IteratorObject<StreamState> {
+  of(name: string): Iterable<StreamState> {
     for (const stream of this.#changed) this.#rename(stream, stream.orphanedFor === "moved" ? [] : siblingNamesOf(stream));
     return this.#index.each(name);
+  }
+
+  find(name: string, matches: (stream: StreamState) => boolean): StreamState | undefined {
+    for (const stream of this.of(name)) if (matches(stream)) return stream;
+    return undefined;
+  }
+
+  has(name: string, matches: (stream: StreamState) => boolean): boolean {
+    return this.find(name, matches) !== undefined;
   }
 
   #rename(stream: StreamState, names: readonly string[]): void {

@@ -9,8 +9,8 @@ export class StreamIndex {
   }
 
   /** Makes no copy, so a search costs only as much as it reads. */
-  each(name: string): IteratorObject<StreamState> {
-    return (this.#streams.get(name) ?? []).values();
+  each(name: string): Iterable<StreamState> {
+    return this.#streams.get(name) ?? [];
   }
 
   add(name: string, stream: StreamState): void {
