@@ -129,3 +129,15 @@ test.each(divisions)("with %s, a shared alert of dev does not swallow a member's
   expect(it.calls()).toEqual([open, "open pay"]);
   expect(await callsAfterRecoveryOf(it, "pay")).toEqual([open, "ended pay"]);
 });
+
+test.each([
+  [30, ["open cart mail pay"]],
+  [70, ["open cart mail", "open pay"]],
+])("a server that blocks a further GitRepo after %i minutes gives the calls %j", async (minutes, calls) => {
+  await using it = await startFiveApps();
+  for (const app of ["cart", "mail"]) it.fleet.mishaps.setChartFault(`apps/${app}`, "serverDown");
+  await it.merge("Notes", { "README.md": "1\n" }, minutes * 60_000);
+  it.fleet.mishaps.setChartFault("apps/pay", "serverDown");
+  await it.merge("More notes", { "README.md": "2\n" }, failsMs);
+  expect(it.calls()).toEqual(calls);
+});

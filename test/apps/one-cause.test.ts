@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { shardLabel } from "../../simulator/world/shard-label.ts";
 import { jobErrors } from "../samples/job-errors.ts";
 import { deploysMs } from "../stages/world.ts";
 import { failsMs, plain, shipped } from "./on-call.ts";
@@ -148,6 +149,15 @@ test.each([
   const teams = it.attemptsAt("/routed").map((request) => /front|back/.exec(JSON.stringify(request))?.[0]);
   const told = it.told("/routed").map((line, index) => `${teams[index]} ${line}`);
   expect(told.sort()).toEqual(["back ✅ pay shop", "front ✅ cart mail"]);
+});
+
+test("an app of another shard is not named, and does not count towards a shared alert", async () => {
+  const gitRepoOf = (name: string) => ({ name, paths: [`apps/${name}`] });
+  await using it = await startFiveApps("a GitRepo for each app", { gitRepos: ["cart", "mail", "pay"].map(gitRepoOf) });
+  it.fleet.addGitRepo({ ...gitRepoOf("shop"), repo: it.host.url, branch: "main", labels: { [shardLabel]: "b" } });
+  await it.pass(deploysMs);
+  await it.merge("Break", raised(four, "2.l"), failsMs);
+  expect([it.told(), it.calls().sort()]).toEqual([["❌ cart mail pay"], ["open cart", "open mail", "open pay"]]);
 });
 
 test("a ClusterNotification joins nothing across namespaces", async () => {
