@@ -42,6 +42,11 @@ export function stopAwaitingDetails(stream: Obstacles): void {
   change(stream, { awaitsDetailsSinceMs: Infinity });
 }
 
+/** True while the stream waits for any answer of the git host. */
+export function awaitsHost({ awaitsGitSinceMs, awaitsDetailsSinceMs }: Obstacles): boolean {
+  return awaitsGitSinceMs !== Infinity || awaitsDetailsSinceMs !== Infinity;
+}
+
 export function noteConditionError(stream: Obstacles, conditionError: string): void {
   change(stream, { conditionError });
 }

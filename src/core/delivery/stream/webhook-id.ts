@@ -1,4 +1,4 @@
-import { hash } from "node:crypto";
+import { messageIdOf } from "../../message/message-id.ts";
 import type { Message } from "../../message/message.ts";
 import { streamName } from "../../message/stream-name.ts";
 import type { Rule } from "../../notification/rule.ts";
@@ -13,7 +13,7 @@ import { isWebhook } from "../../destination/kinds.ts";
 export function withWebhookId(message: Message, stream: string, rule: Rule | null): Message {
   const name = streamName(message, stream);
   const place = [name, message.epoch, message.commit, message.event, message.sequence, message.createdMs, bodyKey(rule)];
-  return { ...message, id: `msg_${hash("sha256", place.join("\n"), "base64url").slice(0, 27)}` };
+  return { ...message, id: messageIdOf(place.join("\n")) };
 }
 
 function bodyKey(rule: Rule | null): string {

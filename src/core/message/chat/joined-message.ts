@@ -1,10 +1,10 @@
-import { hash } from "node:crypto";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";
 import { type AppNews, listedAppsMax } from "../app-news.ts";
 import { errorForm } from "../errors/error-form.ts";
 import { errorLine } from "../errors/error-text.ts";
+import { messageIdOf } from "../message-id.ts";
 import type { Message } from "../message.ts";
 import { failureCause } from "../sentences/failure-sentence.ts";
 import { joinedApps, stagesOfListed } from "./joined-apps.ts";
@@ -45,7 +45,7 @@ export function joinedMessage(parts: readonly Message[]): Message {
   };
   return {
     ...first,
-    id: `msg_${hash("sha256", parts.map((it) => it.id).join(), "base64url").slice(0, 27)}`,
+    id: messageIdOf(parts.map((it) => it.id).join()),
     apps: named,
     rollout: withAllFailedClusters(first, parts),
     appNews,

@@ -17,6 +17,7 @@ import { stagesOfRecord } from "../../delivery/stream/told-apps.ts";
 import { namedPlaces } from "../../app/placed-apps.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { unnamedStage } from "../../verdict/blanks.ts";
+import { awaitsHost } from "../../delivery/stream/obstacles.ts";
 
 /** Where the messages of a batch get their content. */
 export interface Sources {
@@ -99,9 +100,8 @@ function caveatOf(changes: readonly AppChange[]): Pick<AppNews, "remark"> {
 
 /** True if the git host has not yet said which landings changed these apps, or what they are called. */
 export function lacksLandings(changes: readonly AppChange[], { stream, knowledge }: AppPass): boolean {
-  const isBehind = stream.awaitsDetailsSinceMs !== Infinity || stream.awaitsGitSinceMs !== Infinity;
   const isOfCommit = changes.some((it) => it.changedBy !== "" || it.event === "AppRemoved" || it.event === "AppRolledBack");
-  return (isBehind && isOfCommit) || namedPullRequests(entriesIn(changes), knowledge) === null;
+  return (awaitsHost(stream) && isOfCommit) || namedPullRequests(entriesIn(changes), knowledge) === null;
 }
 
 function entriesIn(changes: readonly AppChange[]): readonly Entry[] {

@@ -14,6 +14,7 @@ import { deployedEvent } from "./app-change.ts";
 import type { AppChange, AppPass, Unit } from "./app-pass.ts";
 import { changeTo, subjectOf } from "./subject.ts";
 import { mayWarn } from "./warning-change.ts";
+import { awaitsHost } from "../../delivery/stream/obstacles.ts";
 
 // Shows a GitRepo's siblings which news it expects, so that their messages wait only if that can save a message.
 
@@ -76,7 +77,7 @@ function placeOnBranch({ stream, rollout, targetBundles, appRecords }: AppPass):
   const { gitRepo, key } = rollout;
   const { isWritten, isComplete, isSettled } = targetBundles;
   const isApplied = isSettled || (isWritten && isComplete) || blockingFailure(rollout) !== null;
-  const isShown = isApplied && stream.awaitsDetailsSinceMs === Infinity && stream.awaitsGitSinceMs === Infinity;
+  const isShown = isApplied && !awaitsHost(stream);
   const polls = !gitRepo.pollingDisabled && gitRepo.revision === "" && gitRepo.pollingIntervalMs <= pollingMaxMs;
   return {
     branch: keyAt(appRecords.rule, gitRepo.namespace, [repositoryKeyOf(gitRepo.repo), followedBranch(gitRepo)]),
