@@ -113,10 +113,11 @@ class Moving {
     for (const it of carried) this.arrive(it, name);
     const parts = carried.flatMap((it) => wholeDiff(it) ?? []);
     const rest = diff && diffWithout(diff, parts);
-    const restored = this.#apply(landing, { diff: rest, direction: 1, name, isNext: carrier === undefined });
+    const near = withNearFiles(landing, this.#context.place);
+    const restored = this.#apply(near, { diff: rest, direction: 1, name, isNext: carrier === undefined });
     if (diff !== null && rest !== null) for (const it of withCarried(carried)) this.#checkCarried(it, { diff, rest, before });
     if (!isOfCarrier)
-      this.#enter(landing, {
+      this.#enter(near, {
         carrier,
         restoresFailure: restored.some(({ state }) => state.hasFailed === true && state.word !== "rolledBack"),
       });
@@ -249,6 +250,15 @@ export function placedTraceOf(landing: Landing, placeOf: Placing, origin = { isC
   const place = nearest(landing.files?.map(placeOf) ?? []);
   const files = landing.files?.filter((it) => place !== "inside" || placeOf(it) === "inside");
   return { ...traceOf(files === undefined ? null : diffOf(files), origin), place };
+}
+
+/**
+ * Leaves out the files of other apps, if the landing has files in the GitRepo's folders. They decide nothing then, and one push
+ * can have a file for each of hundreds of GitRepos.
+ */
+function withNearFiles(landing: Landing, placeOf: Placing): Landing {
+  const files = landing.files?.filter((it) => mayConcern(placeOf(it))) ?? [];
+  return files.some((it) => placeOf(it) === "inside") ? { ...landing, files } : landing;
 }
 
 function identityOf({ pullRequest, commit }: Landing): Pick<Entry, "number" | "commit"> {

@@ -83,6 +83,7 @@ function movesLines({ lines, blocks = [] }: ChangedFile): boolean {
 
 /** `diff` minus the diffs in `parts`. */
 export function diffWithout(diff: Diff, parts: readonly Diff[]): Diff {
+  if (parts.length === 0) return diff;
   const lines = new Map(diff.lines);
   for (const part of parts) for (const [key, count] of part.lines) addCount(lines, key, -count);
   const isOwn = (file: string) => parts.every((it) => !it.files.has(file));
