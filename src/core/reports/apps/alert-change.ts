@@ -55,7 +55,8 @@ export function changeOfAlert(subject: Subject, { step, due }: AlertStep, pass: 
   // An alert stays open while Fleet does not show its failure, as during the rollout of a fix. No message is due then.
   if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
   const isRepeated = hasFailedAgain(subject, health) && changesBesideFailure(subject, pass).length === 0;
-  if (step === "keep" && !isRepeated && !hasSpread(subject, due) && !hasNewOutage(subject, pass)) return undefined;
+  const isSpread = hasSpread(subject, failedClusters(subject.bundle.clusters(), due));
+  if (step === "keep" && !isRepeated && !isSpread && !hasNewOutage(subject, pass)) return undefined;
   const change = failureOf(subject, { health, due }, pass);
   if (step !== "keep" || isRepeated) return change;
   // When a further cluster breaks, the apps of a shared alert reach their deadlines one after the other.
@@ -83,6 +84,12 @@ function hasOtherContent({ bundle, told }: Subject): boolean {
   return differenceSince(told?.failure?.stamp ?? "", bundle) !== "none";
 }
 
+/** True while a failed app is in the grace period of a further change, which has not ended its trouble so far. */
+export function mayFailAgain(subject: Subject): boolean {
+  const { bundle, health } = subject;
+  return health.kind === "deploying" && bundle.trouble !== undefined && hasOtherContent(subject);
+}
+
 function hasFailedAgain(subject: Subject, { verdict }: Failed): boolean {
   const { standingSinceMs, hasOpenChange } = verdict.failure ?? {};
   // The verdict knows only the change of Fleet's commit. The app's own change may have come with an earlier one.
@@ -97,11 +104,11 @@ function changesBesideFailure({ bundle }: Subject, { entriesOf, rollout }: AppPa
 }
 
 /**
- * True if the failure has spread to all clusters, or to twice as many and at least two more. So a failure that spreads over 1,000
- * clusters costs about ten messages.
+ * True if the clusters that fail `now` are all, or twice as many as were told and at least two more. So a failure that spreads over
+ * 1,000 clusters costs about ten messages.
  */
-function hasSpread({ bundle, told }: Subject, due: Alert): boolean {
-  const [before, now] = [told?.failure?.clusterCount ?? Infinity, failedClusters(bundle.clusters(), due)];
+export function hasSpread({ bundle, told }: Subject, now: number): boolean {
+  const before = told?.failure?.clusterCount ?? Infinity;
   return now > before && (now === bundle.clusterCount || now >= Math.max(2 * before, before + 2));
 }
 

@@ -8,7 +8,7 @@ import { changedWith, onlyFollowsChildren } from "../../verdict/bundles/parent-b
 import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { readStamp } from "../../verdict/bundles/stamp.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
-import { alertStepOf, changeOfAlert, refreshedFailure } from "./alert-change.ts";
+import { alertStepOf, changeOfAlert, mayFailAgain, refreshedFailure } from "./alert-change.ts";
 import { type AppChange, type AppPass, placeOf, recordOf } from "./app-pass.ts";
 import { type Subject, changeTo, differenceSince, hasNewContent, isOnlyForced, stampOf, subjectOf } from "./subject.ts";
 import { endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
@@ -54,7 +54,7 @@ export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly App
   const likely: readonly (readonly [AppEvent, boolean])[] = [
     [deployedEvent(pass), isNew && !isTroubled],
     ["AppRecovered", told?.failure !== undefined],
-    ["AppFailed", told?.failure === undefined && isTroubled],
+    ["AppFailed", told?.failure === undefined ? isTroubled : mayFailAgain(subject)],
     ["AppWarning", hasSymptom && mayWarn(subject, pass)],
   ];
   return likely.flatMap(([event, isLikely]) => (isLikely ? { ...changeTo(event, subject, pass), timing: "expected" } : []));

@@ -2,7 +2,7 @@ import { isOnlyEdited } from "../../app/health.ts";
 import { isUnsettled, recordKeyOf } from "../../delivery/stream/told-apps.ts";
 import { shortHash } from "../../fleet/short-hash.ts";
 import { limits } from "../../limits.ts";
-import { failureOf } from "./alert-change.ts";
+import { failureOf, mayFailAgain } from "./alert-change.ts";
 import type { AppChange, AppPass, Unit } from "./app-pass.ts";
 import { subjectOf } from "./subject.ts";
 
@@ -52,7 +52,8 @@ function failureAhead({ bundle, pass }: Unit, { leader, whole }: { leader: AppCh
   const subject = subjectOf(bundle, pass);
   const all = whole.targetBundles.byName.get(bundle.facts.name)?.failed;
   const hasAlert = subject.told?.failure !== undefined && isUnsettled(subject.told);
-  if (!all?.failure || leader.verdict === undefined || hasAlert) return undefined;
+  const failsAgainWithLeader = subject.before?.stream === leader.before?.stream && mayFailAgain(subject);
+  if (!all?.failure || leader.verdict === undefined || (hasAlert && !failsAgainWithLeader)) return undefined;
   const { failed, failedNames } = all.clusters;
   const failing = bundle
     .clusters()

@@ -10,6 +10,7 @@ import { joinsOf } from "../../notification/presets/joins.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { idOf } from "../../pull-requests/ledger.ts";
 import { wholeGitRepo } from "../../verdict/blanks.ts";
+import { hasSpread } from "./alert-change.ts";
 import { deployedEvent } from "./app-change.ts";
 import type { AppChange, AppPass, Unit } from "./app-pass.ts";
 import { changeTo, subjectOf } from "./subject.ts";
@@ -98,13 +99,14 @@ function possibleNewsOf({ bundle, pass }: Unit): readonly Possible[] {
   const subject = subjectOf(bundle, pass);
   const { told, isNew, health } = subject;
   const clusters = bundle.clusters();
-  const hasSymptom = clusters.some((it) => it.symptom !== undefined);
+  const troubledCount = clusters.filter((it) => it.symptom !== undefined).length;
+  const hasSymptom = troubledCount > 0;
   const isHeld = clusters.some((it) => it.status === "paused" || it.status === "offline");
   const isUnderWay = isNew && health.kind === "deploying" && !isHeld;
   const mayFail = hasSymptom || (isUnderWay && clusters.some((it) => it.okMs === Infinity));
   const table: readonly (readonly [AppEvent, boolean])[] = [
     [deployedEvent(pass), isUnderWay && bundle.trouble?.isStanding !== false],
-    ["AppFailed", mayFail && (told?.failure === undefined || isUnderWay)],
+    ["AppFailed", mayFail && (told?.failure === undefined || isUnderWay || hasSpread(subject, troubledCount))],
     ["AppWarning", mayFail && mayWarn(subject, pass)],
     ["AppRecovered", told?.failure !== undefined && isUnsettled(told)],
   ];

@@ -1,0 +1,44 @@
+import { describe, expect, test } from "vitest";
+import { failsMs } from "./on-call.ts";
+import { divisions, four, raised, startFiveApps } from "./one-cause-world.ts";
+
+// A failure whose alert is open can be news again. That news has one cause too.
+
+describe.each([...divisions, "a GitRepo for each cluster"] as const)("with %s", (division) => {
+  async function startBroken() {
+    const it = await startFiveApps(division);
+    await it.merge("Break", raised(four, "2.l"), failsMs);
+    expect([it.told(), it.calls()]).toEqual([["❌ cart mail pay shop"], ["open cart mail pay shop"]]);
+    return it;
+  }
+
+  test("each fix of four apps that fails too is one message, and calls nobody again", async () => {
+    await using it = await startBroken();
+    for (const tag of ["3.l", "4.l", "5.l"]) {
+      await it.merge("Still broken", raised(four, tag), failsMs);
+      expect([it.headlines(), it.calls()]).toEqual([
+        [`❌ cart 1 → ${tag}, mail 1 → ${tag}, pay 1 → ${tag} and 1 more failed in dev and prod`],
+        ["open cart mail pay shop"],
+      ]);
+    }
+  });
+
+  test("a fix that has not reached prod is not said to fail there", async () => {
+    await using it = await startBroken();
+    it.fleet.setClusterOnline("c2", false);
+    await it.merge("Still broken", raised(["pay"], "3.l"), failsMs);
+    expect(it.headlines()).toEqual(["❌ pay 1 → 3.l failed in dev"]);
+  });
+});
+
+test.each(divisions)("with %s, an outage that reaches a further cluster is one more message, and no call", async (division) => {
+  await using it = await startFiveApps(division, { stages: { c1: "prod", c2: "prod" } });
+  it.takeDown(four);
+  await it.pass();
+  for (const [index, app] of four.entries()) it.stage.after(index * 5_000, () => it.setHealthy(app, "c1", false));
+  await it.pass();
+  expect([it.headlines(), it.calls()]).toEqual([
+    ["❌ c2: 4 apps are no longer healthy in prod", "❌ c1, c2: 4 apps are no longer healthy in prod"],
+    ["open cart mail pay shop"],
+  ]);
+});
