@@ -66,6 +66,20 @@ test.each(divisions)(
   },
 );
 
+test.each(divisions)("with %s, apps that go down in two stages are one cause, whichever stage comes first", async (division) => {
+  await using it = await startFiveApps(division);
+  for (const [index, app] of four.entries()) {
+    const clusters = index % 2 === 0 ? ["c1", "c2"] : ["c2", "c1"];
+    for (const [place, cluster] of clusters.entries())
+      it.stage.after(index * 2_000 + place * 10_000, () => it.setHealthy(app, cluster, false));
+  }
+  await it.pass();
+  expect([it.headlines(), it.calls()]).toEqual([
+    ["❌ c1, c2: 4 apps are no longer healthy in dev and prod"],
+    ["open cart mail pay shop"],
+  ]);
+});
+
 test("with a GitRepo for each cluster, a change is one message that names the app once", async () => {
   await using it = await startFiveApps("a GitRepo for each cluster");
   await it.merge("Raise", raised(["pay"]), deploysMs);

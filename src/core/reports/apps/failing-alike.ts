@@ -1,6 +1,7 @@
 import { isOnlyEdited } from "../../app/health.ts";
 import { isUnsettled, recordKeyOf } from "../../delivery/stream/told-apps.ts";
 import { shortHash } from "../../fleet/short-hash.ts";
+import { byStageOrder } from "../../fleet/stage-words.ts";
 import { limits } from "../../limits.ts";
 import { failureOf, mayFailAgain } from "./alert-change.ts";
 import type { AppChange, AppPass, Unit } from "./app-pass.ts";
@@ -22,12 +23,16 @@ export function withAlikeFailures(news: readonly AppChange[], { units, whole, is
   if (opening.length === 0) return news;
   const leaders = new Map(opening.toReversed().map((it) => [it.after.identity.bundle, it]));
   const byKey = new Map(news.map((it) => [recordKeyOf(it.after), it]));
-  for (const [key, unit] of units) {
+  const alike = [...units].flatMap(([key, unit]) => {
     const [leader, own] = [leaders.get(unit.bundle.facts.name), byKey.get(key)];
-    if (leader === undefined || own === leader) continue;
+    if (leader === undefined) return [];
     const change = own?.event === "AppFailed" ? own : failureAhead(unit, { leader, whole });
-    if (change !== undefined && isAlike(change, leader) && isNews(change)) byKey.set(key, withCauseOf(leader, change));
-  }
+    return change !== undefined && isAlike(change, leader) && isNews(change) ? [change] : [];
+  });
+  // Which stage's deadline comes first is chance. So the earliest stage gives the cause, and apps that fail alike get the same.
+  alike.sort((one, other) => byStageOrder(one.after.clusterStage ?? "", other.after.clusterStage ?? ""));
+  for (const ofApp of Map.groupBy(alike, (it) => it.after.identity.bundle).values())
+    for (const change of ofApp) byKey.set(recordKeyOf(change.after), withCauseOf(ofApp[0] ?? change, change));
   return [...byKey.values()];
 }
 
