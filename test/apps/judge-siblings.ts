@@ -8,14 +8,15 @@ export type Trouble = `${string} is ${"down" | "blocked"}`;
 /** What happened, in its order. A request that was repeated is there each time. */
 export type Happening =
   | ({ readonly kind: "request" } & Post)
-  | { readonly kind: "merge"; readonly number: number; readonly apps: readonly string[] }
+  | { readonly kind: "merge"; readonly number: number; readonly apps: readonly string[]; readonly down: readonly string[] }
   | { readonly kind: "repair"; readonly troubles: readonly Trouble[] }
   | { readonly kind: "rest"; readonly troubles: readonly Trouble[] };
 
 export function judgeSiblings(apps: readonly string[], happenings: readonly Happening[]): readonly string[] {
   const pager = new Pager();
   return [
-    ...apps.flatMap((app) => [...judgeChanges(app, happenings), ...judgeTroubles(app, happenings)]),
+    ...judgeChanges(apps, happenings),
+    ...apps.flatMap((app) => [...judgeTroubles(app, happenings)]),
     ...happenings.flatMap((it) => pager.judge(it)),
   ];
 }
@@ -26,23 +27,58 @@ function textAbout(app: string, it: Happening): string {
   return new RegExp(` ${app}(?:[ ,;]|$)`).test(text) ? text : "";
 }
 
-/** The change #3 has the title "Change 3". A message about several changes counts as one about the newest. */
-function* judgeChanges(app: string, happenings: readonly Happening[]): Iterable<string> {
-  const own = [0];
-  let told = 0;
-  for (const it of happenings) {
-    if (it.kind === "merge" && it.apps.includes(app)) own.push(it.number);
-    if (it.kind === "rest" && told !== own.at(-1)) yield `a change is unheard: #${own.at(-1)} of ${app}`;
-    const text = textAbout(app, it);
-    const cited = own.findLast((number) => text.includes(`Change ${number} by`));
-    if (cited === undefined) {
-      if (text.includes(" deployed ")) yield `${app} is told with none of its changes: ${text}`;
-      continue;
-    }
+/** What the chat has said of one app's changes. The change #3 has the title "Change 3". */
+class Changes {
+  /** The newest change that a message has cited. */
+  told = 0;
+  readonly #own = [0];
+  /** The newest change that came while the app was down, and the newest of those that a failure has followed. */
+  #cameWhileDown = 0;
+  #failedWith = 0;
+
+  noteMerge(number: number, isDown: boolean): void {
+    this.#own.push(number);
+    if (isDown) this.#cameWhileDown = number;
+  }
+
+  /** A failure that began before a change does not cite that change. */
+  get unheard(): number | undefined {
+    const last = this.#own.at(-1)!;
+    return last === this.told || last === this.#failedWith ? undefined : last;
+  }
+
+  /** Returns the fault of a message. One about several changes counts as one about the newest. `ofOthers` do not count. */
+  hear(app: string, text: string, ofOthers: readonly number[]): string | undefined {
+    if (text.startsWith("❌") && !text.includes("charts.example.com")) this.#failedWith = this.#cameWhileDown;
+    const cited = this.#own.findLast((number) => text.includes(`Change ${number} by`) && !ofOthers.includes(number));
+    if (cited === undefined) return text.includes(" deployed ") ? `${app} is told with none of its changes: ${text}` : undefined;
     // A message lists only its first three changes.
-    const newest = / · and \d+ more$/.test(text) ? own.at(-1)! : cited;
-    if (newest < told) yield `out of order: ${app} is told of #${newest} after #${told}`;
-    told = Math.max(told, newest);
+    const newest = / · and \d+ more$/.test(text) ? this.#own.at(-1)! : cited;
+    if (newest < this.told) return `out of order: ${app} is told of #${newest} after #${this.told}`;
+    this.told = newest;
+    return undefined;
+  }
+}
+
+function* judgeChanges(apps: readonly string[], happenings: readonly Happening[]): Iterable<string> {
+  const all = apps.map((app) => ({ app, changes: new Changes() }));
+  for (const it of happenings) {
+    const named = all.filter(({ app }) => textAbout(app, it) !== "");
+    for (const { app, changes } of all) {
+      if (it.kind === "merge" && it.apps.includes(app)) changes.noteMerge(it.number, it.down.includes(app));
+      if (it.kind === "rest" && changes.unheard !== undefined) yield `a change is unheard: #${changes.unheard} of ${app}`;
+    }
+    for (const { app, changes } of named) {
+      const text = textAbout(app, it);
+      // An outage cites the last change of each app that it may have caused, although other apps have gone past that change.
+      const others = text.includes(" no longer healthy ") ? named.filter((other) => other.app !== app) : [];
+      const fault = changes.hear(
+        app,
+        text,
+        others.map((other) => other.changes.told),
+      );
+      if (fault !== undefined) yield fault;
+    }
   }
 }
 

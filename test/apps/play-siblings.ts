@@ -64,7 +64,7 @@ class Plot {
     const number = this.#it.merges.length + 1;
     const images = chosen.map((app) => [`apps/${app}`, `${act === "raises" ? "acme" : "nowhere"}/${app}:1.${number}`] as const);
     await this.#it.merge(`Change ${number}`, bundles(Object.fromEntries(images)), 0);
-    this.happenings.push({ kind: "merge", number, apps: chosen });
+    this.happenings.push({ kind: "merge", number, apps: chosen, down: this.#down });
     if (act === "raises") this.happenings.push({ kind: "repair", troubles: troubles(chosen, "down") });
     return `#${number} ${act} ${chosen.join(", ")}`;
   }

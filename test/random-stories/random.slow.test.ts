@@ -12,7 +12,7 @@ const seeds: Readonly<Record<Kind, readonly number[]>> = {
   bundles: [1, 2, 3, 10, 27, 36, 7_100_249, ...(isNight ? [103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
   mishaps: upTo(isNight ? 8 : 3),
   promotions: upTo(isNight ? 6 : 1),
-  siblings: isNight ? upTo(12) : [1, 6],
+  siblings: isNight ? [...upTo(12), 112_005, 112_029] : [1, 6],
 };
 
 test.each(Object.entries(seeds).flatMap(([kind, all]) => all.map((seed) => [kind as Kind, seed] as const)))(
