@@ -65,7 +65,7 @@ function judgeSize(it: OnCall, { app, gitRepo, stage }: TrueHealth, down: number
         page.dedup_key.includes(`/${stage}/`) && pagedApps(page).some((one) => one.name === app && one.gitRepo === gitRepo),
     )
     .map((page) => JSON.stringify(page))
-    .findLast((text) => /clusters|\(on /.test(text));
+    .findLast((text) => /clusters|\(on /.test(text) || ofOutage.test(text));
   const counted = clustersCountedIn(last ?? "");
   return down > 2 * counted ? [`its growth is unheard: ${app} in ${stage} is down on ${down}, and ${counted} were told`] : [];
 }
@@ -105,9 +105,12 @@ export async function playAlerts(seed: number, playing: Playing<OnCall> = {}) {
   return { story, findings: [], posts: it.posts };
 }
 
+/** The page of an outage begins with its clusters: "c2, c4: 5 apps are no longer healthy". */
+const ofOutage = /: (c\d(?:, c\d)*)(?: and (\d+) more)?: \d+ apps /;
+
 /** How many clusters a page says fail: by its count, or else by its names. Infinity if it has neither. */
 function clustersCountedIn(page: string): number {
   const counted = /(\d+) of \d+ clusters/.exec(page)?.[1];
-  const [, names, more = 0] = /\(on ([^()]*?)(?: and (\d+) more)?\)"/.exec(page) ?? [];
+  const [, names, more = 0] = /\(on ([^()]*?)(?: and (\d+) more)?\)"/.exec(page) ?? ofOutage.exec(page) ?? [];
   return Number(counted ?? (names === undefined ? Infinity : names.split(", ").length + Number(more)));
 }

@@ -7,7 +7,7 @@ import { type Kind, kinds } from "./kinds.ts";
 const upTo = (last: number) => Array.from({ length: last }, (_, index) => index + 1);
 
 const seeds: Readonly<Record<Kind, readonly number[]>> = {
-  alerts: upTo(isNight ? 12 : 2),
+  alerts: isNight ? [...upTo(12), 112_107] : upTo(2),
   apps: upTo(isNight ? 12 : 3),
   bundles: [1, 2, 3, 10, 27, 36, 7_100_249, ...(isNight ? [103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
   mishaps: upTo(isNight ? 8 : 3),
