@@ -173,8 +173,8 @@ function monitored(deployment: BundleDeploymentState, nowMs: number, live: LiveC
   const isWhole = live?.isWhole === true && live.manifest === spec.content.manifest;
   const isReady = live?.isHealthy === true && live.hasSuspendedJob !== true;
   const outcome = spec.content.outcome;
-  const problem = "message" in outcome ? outcome.message : "Available: 0/1";
-  const summary = { message: [problem], state: "in-progress", transitioning: true };
+  const problem = "message" in outcome ? outcome.message : podCountOf(live);
+  const summary = summaryOf(problem, live);
   const patch = JSON.stringify({ data: { value: spec.content.manifest.slice(0, 40) } });
   const [unready = { apiVersion: "apps/v1", kind: "Deployment", name: "web", namespace }] = workloadsOf(deployment);
   const workload = `${unready.kind.toLowerCase()}.apps ${namespace}/${unready.name}`;
@@ -200,6 +200,17 @@ function monitored(deployment: BundleDeploymentState, nowMs: number, live: LiveC
     ready: isReady ? true : undefined,
     resourceCounts: { desiredReady: 1, ...(isReady ? { ready: 1 } : { notReady: 1 }) },
   };
+}
+
+function podCountOf(live: LiveContent | undefined): string {
+  return `Available: ${live?.pods?.available ?? "0/1"}`;
+}
+
+/** The form of the error is that of the recordings in beside-gitea. */
+function summaryOf(problem: string, live: LiveContent | undefined): object {
+  const summary = { message: [problem], state: "in-progress", transitioning: true };
+  const belowMinimum = { error: true, message: ["Deployment does not have minimum availability.", problem] };
+  return live?.pods?.isError === true ? { ...summary, ...belowMinimum } : summary;
 }
 
 function unreadyEntries<Entry extends { namespace: string; summary: object }>(ofWorkload: Entry, live: LiveContent | undefined) {

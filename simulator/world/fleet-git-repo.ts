@@ -110,6 +110,7 @@ function* polls(context: FleetContext, gitRepo: GitRepoState): Process {
 function poll(context: FleetContext, gitRepo: GitRepoState): void {
   const lastPollingTriggered = timestamp(context.agenda.nowMs);
   try {
+    if (context.hasTokenExpired === true) throw new Error("authentication required: Failed to authenticate user");
     const head = headOf(context, gitRepo);
     if (head === null) throw new Error(`couldn't find remote ref "refs/heads/${gitRepo.spec.branch}"`);
     const isNew = head !== gitRepo.head;

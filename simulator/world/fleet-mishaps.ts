@@ -45,6 +45,16 @@ export class Mishaps {
     this.#context.wake.gitRepo(gitRepo);
   }
 
+  /** Stops or starts the Pod `fleet-controller`. When it starts, it reconciles every Bundle. */
+  setControllerDown(isDown: boolean): void {
+    this.#context.isControllerDown = isDown;
+    for (const bundle of this.#context.bundles.values()) this.#context.wake.bundle(bundle);
+  }
+
+  setTokenExpired(hasExpired: boolean): void {
+    this.#context.hasTokenExpired = hasExpired;
+  }
+
   /** A busy agent applies nothing, although its cluster is online. It catches up when it is free again. */
   setAgentBusy(name: string, isBusy: boolean): void {
     const cluster = clusterNamed(this.#context, name);

@@ -184,6 +184,10 @@ export interface FleetContext {
   readonly version: FleetVersion;
   /** The regular expression that a GitRepoRestriction requires `spec.repo` to match; null if there is no restriction. */
   allowedRepo: string | null;
+  /** While this is set, Jobs still write Bundles, but nothing passes them on to the clusters. */
+  isControllerDown?: boolean;
+  /** While this is set, every poll fails. */
+  hasTokenExpired?: boolean;
   readonly gitRepos: Map<string, GitRepoState>;
   readonly bundles: Map<string, BundleState>;
   readonly clusters: Map<string, ClusterState>;

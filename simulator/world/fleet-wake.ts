@@ -24,7 +24,9 @@ export function makeWake(context: () => FleetContext): Wake {
         writeAggregates(context(), gitRepo);
       });
     },
-    bundle: (bundle) => bundles.request(bundle, () => reconcileBundle(context(), bundle)),
+    bundle: (bundle) => {
+      if (context().isControllerDown !== true) bundles.request(bundle, () => reconcileBundle(context(), bundle));
+    },
     agent: (deployment: BundleDeploymentState) => agents.request(deployment, () => agentPass(context(), deployment)),
     cluster: (cluster) => {
       const { agenda, timings } = context();

@@ -225,6 +225,12 @@ export class Fleet {
     return new Map(live.map(([key, content]) => [key.slice(prefix.length), content]));
   }
 
+  /** True if the cluster's agent has reported all its bundles as applied and ready. */
+  isReadyOn(cluster: string): boolean {
+    const own = [...this.#context.bundles.values()].flatMap((it) => it.deployments.get(cluster) ?? []);
+    return own.every(({ spec, status }) => status.ready === true && status.appliedDeploymentID === spec.deploymentID);
+  }
+
   /** True if the cluster runs exactly this tree of the GitRepo, unmodified and healthy. */
   holds(cluster: string, gitRepo: string, tree: FleetTree): boolean {
     return isLive(this.#cluster(cluster), this.#gitRepo(gitRepo), tree);

@@ -6,6 +6,8 @@ export interface LiveContent {
   readonly sha: string;
   /** False while any of its resources is unhealthy. */
   readonly isHealthy: boolean;
+  /** How many Pods are available while it is unhealthy, as "1/2". `isError`: Kubernetes says that they are below the minimum. */
+  readonly pods?: { readonly available: string; readonly isError?: boolean } | undefined;
   /** False if a resource differs from the manifest, after a partial apply or a manual edit. */
   readonly isWhole: boolean;
   /** True if somebody has deleted its workload. It is then not whole. */
