@@ -163,7 +163,8 @@ alerts:
   labels:
     release: kube-prometheus-stack
 appAlerts:
-  # An alert for each app that fails. It turns on the two above, with their labels. All who can read the metrics see the apps' names.
+  # An alert for each app that fails, and each silent cluster. It turns on the two above, with their labels.
+  # All who can read the metrics see the names of the apps and clusters.
   enabled: false
   trial:
     # true: FleetAppFailing fires for a made-up app in production, until you set this to false again.

@@ -11,6 +11,7 @@ import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { ApiClient } from "../../test/contract/api-client.ts";
 import { runCommand } from "../../test/docs/run-command.ts";
 import { explain } from "./explain.ts";
+import { writeCheckins } from "../../test/samples/board.ts";
 
 let folder: string;
 let objects: KubernetesObjects;
@@ -222,4 +223,16 @@ test.each([
   await client.close();
   add("notification", "n", `{ modified: ${modified}, destinations: [{ name: status, github: { commitStatus: {} } }] }`);
   expect(await explained("fleet-default/shop")).toMatchObject({ exitCode, stdout: expect.stringContaining(words) as unknown });
+});
+
+test("explain says which clusters are silent, and since when", async () => {
+  const client = new ApiClient({ url: kubernetes.url, token: kubernetes.token, certificateAuthority: "" });
+  const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://github.com/acme/shop.git", clusters: ["c0", "c1"] };
+  await createRollouts(client, [rollout], "modified");
+  await client.close();
+  writeCheckins(objects, { c1: Date.UTC(2020, 0, 2, 8, 37) });
+  expect((await explained("fleet-default/shop")).stdout).toContain("  silent since 08:37 UTC on 02 Jan: c1. ");
+  expect(JSON.parse((await explained("fleet-default/shop", "--output=json")).stdout)).toMatchObject({
+    silentClusters: [{ name: "c1", lastSeenTime: "2020-01-02T08:37:00.000Z" }],
+  });
 });

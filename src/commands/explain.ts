@@ -16,6 +16,8 @@ import type { Invocation } from "./invocation.ts";
 import { LiveCluster } from "./live-cluster.ts";
 import { type Call, command } from "./command.ts";
 import type { GitRepoName } from "./missing-git-repo-error.ts";
+import { isoTime } from "../core/message/event-document.ts";
+import { checkinIntervalIn, silenceLine, silentClustersIn } from "./explain/silent-clusters.ts";
 
 /**
  * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed, in each target. If not, shows which part of the rule
@@ -74,7 +76,11 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
   const { namespace, name } = asked;
   const { settings, connections, signal } = call;
   const client = await connections.kubernetes();
-  const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
+  const interval = { namespace, given: settings.agentCheckinIntervalMs, now: systemClock.now() };
+  const cluster = await LiveCluster.look(client, {
+    checkinIntervalMs: await checkinIntervalIn(client, interval, signal),
+    signal,
+  });
   const now = systemClock.now();
   const live = cluster.gitRepo({ namespace, name }, now);
   const { rules, remarks: ofRules } = await rulesInForce(client, { namespace, name, grants: settings.repositoryPolicy }, signal);
@@ -84,6 +90,7 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
   const whole = overall(verdicts, snapshot);
   const stuck = stuckReports(cluster.streams, live.view.gitRepo.uid);
   const unseen = asked.mayAskHost ? await unseenHead(live, rules, call) : null;
+  const silent = silentClustersIn(live.view, now);
   const isOk = whole.phase === "ready";
   if (settings.explainOutput === "json") {
     const targets = verdicts.map(({ rollout, notifications }) => ({
@@ -95,6 +102,7 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
       gitRepo: { namespace, name },
       ...rolloutJson(whole),
       ...unseenHeadJson(unseen),
+      ...(silent.length > 0 && { silentClusters: silent.map((it) => ({ name: it.name, lastSeenTime: isoTime(it.lastSeenMs) })) }),
       targets,
       heldBack: stuck,
       remarks,
@@ -103,7 +111,16 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
   }
   const text = explanations(verdicts, { now, isRemembered: live.isRemembered });
   const behind = unseenHeadText(unseen, live.view.gitRepo, now);
-  return { text: [text, behind, stuckText(stuck), ...remarks.map((it) => `${it}\n`)].join(""), isOk };
+  return {
+    text: [
+      text,
+      silent.length === 0 ? "" : `  ${silenceLine(silent)}\n`,
+      behind,
+      stuckText(stuck),
+      ...remarks.map((it) => `${it}\n`),
+    ].join(""),
+    isOk,
+  };
 }
 
 /** Explains which messages are sent for the GitRepo. */

@@ -39,7 +39,7 @@ describe("the table of apps and stages", () => {
       shop  staging  224f844  89 min ago  deployed        31 min left  Add wish lists
       shop  prod     6ee34ae  3 h ago     deployed        -            Revert "Cache prices""
     `);
-    const lists = ["gitrepos", "helmops", "rollouthistories"].map((it) => `fleet-default/${it}`);
+    const lists = ["clusters", "gitrepos", "helmops", "rollouthistories"].map((it) => `fleet-default/${it}`);
     expect(api.requests.map((it) => /namespaces\/([^?]*)/.exec(it.path)?.[1] ?? "").sort()).toEqual(lists);
   });
 

@@ -2,7 +2,9 @@ import { afterSend } from "./reports/after-send.ts";
 import { judgeWithMore, takeDueWakes } from "./reconcile/await-more.ts";
 import { type DeliveryInput, dueMs as deliveryDueMs, dueEffects, take as takeDelivery } from "./delivery/step.ts";
 import { takeWorkloadAnswer } from "./reconcile/explain-judgements.ts";
-import { isOfCluster, reportClusters, touchClusters } from "./reports/events/cluster-news.ts";
+import { isOfCluster } from "./reports/events/cluster-news.ts";
+import { checkClusters, noteClusterChange } from "./reconcile/check-clusters.ts";
+import { touchClusters } from "./state/cluster-watch.ts";
 import type { Note } from "./delivery/stream/effect.ts";
 import { isRefused } from "./delivery/storage/reported-failure.ts";
 import { commentRows } from "./reports/comments/comment-rows.ts";
@@ -83,7 +85,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   if (state.toJudge.size > 0) state.isReportDue = true;
   effects.push(...decideTouched(state, now));
   orphanStreams(state, now);
-  effects.push(...reportClusters(state, now));
+  effects.push(...checkClusters(state, now));
   effects.push(...sweepOrphans(state.delivery, (it) => isInAnotherShard(state.handover, it), now));
   effects.push(...dueEffects(state.delivery, now));
   endFormerAlerts(state, effects, now);
@@ -216,6 +218,7 @@ function takeRecordChange(state: CoreState, change: RecordChange, now: number): 
   const kind = change.kind === "put" ? change.record.kind : change.recordKind;
   const checkedIn = routineCheckinOf(change, state.inventory);
   const before = state.inventory.recordOf(change);
+  if (kind === "Cluster") noteClusterChange(state, { before, change, isRoutine: checkedIn !== null }, now);
   state.losses.note(change, now);
   for (const uid of state.inventory.apply(change)) {
     state.stagings.follow(uid, { before, change });
@@ -223,7 +226,7 @@ function takeRecordChange(state: CoreState, change: RecordChange, now: number): 
     else if (kind === "Bundle" || kind === "BundleDeployment") judgeWithMore(state, { uid, before, change }, now);
     else if (checkedIn === null || awaitsCheckin(state.memories.get(uid), checkedIn)) state.toJudge.add(uid);
   }
-  if (kind === "Cluster" || kind === "ClusterGroup") touchClusters(state);
+  if (kind === "ClusterGroup") touchClusters(state);
   // The inventory knows no GitRepo of a cluster that has lost all its bundles.
   if (kind === "Cluster" && change.kind === "remove")
     for (const [uid, { absences }] of state.memories) if (absences.untargeted.length > 0) state.toJudge.add(uid);
@@ -278,7 +281,8 @@ function isReported(note: Note): boolean {
 /** Schedules a new verdict on the subject of a failed message, because the message may no longer be true at its retry. */
 function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInput, { kind: "sent" }>): void {
   const stream = state.delivery.streams.get(key);
-  if (stream === undefined || outcome.kind === "delivered") return;
+  if (stream === undefined) return;
+  // Only a check of the clusters closes the stream of one that is back.
   if (isOfCluster(stream.identity)) touchClusters(state);
-  else state.toJudge.add(stream.gitRepoUid);
+  else if (outcome.kind !== "delivered") state.toJudge.add(stream.gitRepoUid);
 }

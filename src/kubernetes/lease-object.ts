@@ -5,6 +5,9 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
  */
 const leaseUnwatchedMs = 10_000;
 
+/** The holder's `--agent-checkin-interval`, so that `status` and `explain` call the same clusters silent as its messages do. */
+export const checkinAnnotation = "signalman.dev/agent-checkin-interval-ms";
+
 /** coordination.k8s.io/v1 Lease, as far as the election reads it. */
 export interface LeaseObject extends KubernetesObject {
   readonly apiVersion?: "coordination.k8s.io/v1";
@@ -68,10 +71,12 @@ interface Holding {
   readonly identity: string;
   readonly durationMs: number;
   readonly nowMs: number;
+  readonly annotations?: Readonly<Record<string, string>> | undefined;
 }
 
 /** The lease as we want it: taken or renewed by us. Replaces exactly what was read. */
-export function leaseObject(stored: LeaseObject | null, { namespace, name, identity, durationMs, nowMs }: Holding): unknown {
+export function leaseObject(stored: LeaseObject | null, holding: Holding): unknown {
+  const { namespace, name, identity, durationMs, nowMs, annotations } = holding;
   // MicroTime: six digits.
   const renewTime = new Date(nowMs).toISOString().replace("Z", "000Z");
   const before = stored?.spec ?? {};
@@ -84,6 +89,9 @@ export function leaseObject(stored: LeaseObject | null, { namespace, name, ident
     renewTime,
     leaseTransitions: (before.leaseTransitions ?? 0) + (isRenewal || stored === null ? 0 : 1),
   };
-  const metadata = stored?.metadata ?? { namespace, name };
+  const metadata = {
+    ...(stored?.metadata ?? { namespace, name }),
+    ...(annotations && { annotations: { ...stored?.metadata.annotations, ...annotations } }),
+  };
   return { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata, spec };
 }

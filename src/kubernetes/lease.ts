@@ -33,6 +33,8 @@ export interface LeaseOptions {
   readonly name: string;
   /** Unique to this process: the host name and a random part. */
   readonly identity: string;
+  /** What the holder tells the Lease's readers. */
+  readonly annotations?: Readonly<Record<string, string>>;
   /** Called when we acquire the Lease. We may write and send only until it is lost, which aborts `held`. */
   readonly onAcquired: (held: AbortSignal) => void;
   /** Called when a problem keeps us out of the election. Not repeated for the same problem until a round succeeds. */
@@ -178,11 +180,11 @@ export class Lease {
 
   /** Returns false on a conflict: another replica was faster, or the Lease was edited. */
   async #take(signal: AbortSignal): Promise<boolean> {
-    const { client, clock, namespace, name, identity } = this.#options;
+    const { client, clock, namespace, name, identity, annotations } = this.#options;
     const stored = this.#stored;
     const sentMs = clock.now();
     const nowMs = this.#dateMs();
-    const wanted = leaseObject(stored, { namespace, name, identity, durationMs: this.#durations.durationMs, nowMs });
+    const wanted = leaseObject(stored, { namespace, name, identity, annotations, durationMs: this.#durations.durationMs, nowMs });
     try {
       const written =
         stored === null

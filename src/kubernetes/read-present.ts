@@ -11,6 +11,8 @@ import { nullIfNotFound } from "./kubernetes-error.ts";
 import { listEach } from "./list-each.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
+import { projectCluster } from "../core/fleet/project-cluster.ts";
+import { checkinAnnotation } from "./lease-object.ts";
 
 /** An answer from the history does not wait longer for what only adds to it. */
 const patienceMs = 3_000;
@@ -66,11 +68,38 @@ function countsOf(status: unknown): FleetCounts {
   return { ready: numberOf(readyClusters), total: numberOf(desiredReadyClusters), isReadyOn: new Map(clusters) };
 }
 
-/** When the Lease NAMESPACE/NAME was last renewed; null if there is none. Throws KubernetesError if it cannot be read. */
-export async function leaseRenewedMs(client: KubernetesClient, lease: string, signal: AbortSignal): Promise<number | null> {
+/** The last check-in of each Cluster of a namespace ("" for all), by NAMESPACE/NAME. Never rejects, like `listFleetCounts`. */
+export async function listCheckins(
+  client: KubernetesClient,
+  namespace: string,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, number>> {
+  const checkins = new Map<string, number>();
+  const onItem = (object: unknown) => {
+    const cluster = projectCluster(objectOf(object));
+    if (cluster !== null) checkins.set(`${cluster.namespace}/${cluster.name}`, cluster.lastSeenMs);
+  };
+  const patient = AbortSignal.any([signal, AbortSignal.timeout(patienceMs)]);
+  await Promise.allSettled([listEach(client, { resource: resources.clusters, namespace, onItem }, patient)]);
+  return checkins;
+}
+
+/** What a Lease says of the process that holds it. */
+export interface LeaseFacts {
+  /** null if there is no Lease. */
+  readonly renewedMs: number | null;
+  /** Absent if an earlier version holds it. */
+  readonly checkinIntervalMs?: number | undefined;
+}
+
+/** Reads the Lease NAMESPACE/NAME. Throws KubernetesError if it cannot be read. */
+export async function readLease(client: KubernetesClient, lease: string, signal: AbortSignal): Promise<LeaseFacts> {
   const [, namespace, name] = /^([a-z0-9-]+)\/(signalman[\w.-]*)$/.exec(lease) ?? [];
-  if (namespace === undefined || name === undefined) return null;
+  if (namespace === undefined || name === undefined) return { renewedMs: null };
   const path = resourcePath(resources.leases, { namespace, name });
   const stored = await client.get(path, { signal, timeoutMs: patienceMs }).catch(nullIfNotFound);
-  return timeMsOf(objectOf(stored?.spec)["renewTime"]) || null;
+  return {
+    renewedMs: timeMsOf(objectOf(stored?.spec)["renewTime"]) || null,
+    checkinIntervalMs: Number(objectOf(stored?.metadata.annotations)[checkinAnnotation]) || undefined,
+  };
 }

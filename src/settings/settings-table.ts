@@ -159,9 +159,9 @@ export const settingsTable = {
     placeholder: "DURATION",
     parse: parseDurationWithin({ minMs: 1_000, maxMs: checkinIntervalMaxMs }),
     fallback: limits.checkinIntervalDefaultMs,
-    usedBy: ["run", "render", "send", "explain", "board"],
+    usedBy: ["run", "render", "send", "explain", "board", "replay"],
     description:
-      "Fleet's agentCheckinInterval, if it is not 15m. A cluster is offline after three intervals without a check-in, but at least 45 min.",
+      "Fleet's agentCheckinInterval, if it is not 15m. A cluster is silent after three intervals without a check-in, but at least 5 min.",
   },
   requireSecretLabel: {
     flag: "require-secret-label",

@@ -7,9 +7,21 @@ export interface MetricDefinition {
   readonly buckets?: readonly number[];
 }
 
+const ofApp = [
+  "app",
+  "stage",
+  "production",
+  "app_namespace",
+  "harm",
+  "gitrepo_namespace",
+  "gitrepo",
+  "target",
+  "bundle",
+] as const;
+
 /**
  * Every metric of the program: the only place where one is named. Labels have few values (kinds, destinations' types, hosts that
- * the configuration names): never a commit or a cluster, and a GitRepo or an app only with `--app-metrics`.
+ * the configuration names): never a commit, and a cluster, a GitRepo or an app only with `--app-metrics`.
  */
 export const metricDefinitions = {
   signalman_build_info: { type: "gauge", help: "Always 1. Its label has the program's version.", labels: ["version"] },
@@ -83,12 +95,27 @@ export const metricDefinitions = {
   signalman_app_failing: {
     type: "gauge",
     help: "1 while an app fails in a stage, by harm: edited, down or blocked. Only with --app-metrics.",
-    labels: ["app", "stage", "production", "app_namespace", "harm", "gitrepo_namespace", "gitrepo", "target", "bundle", "shard"],
+    labels: [...ofApp, "shard", "blocked_by"],
+  },
+  signalman_app_worse: {
+    type: "gauge",
+    help: "1 for each time that the outage of a failing app has grown, up to three. Only with --app-metrics.",
+    labels: [...ofApp, "shard", "step"],
   },
   signalman_apps_known: {
     type: "gauge",
     help: "1 while signalman_app_failing is complete for the shard. Only with --app-metrics.",
     labels: ["shard"],
+  },
+  signalman_cluster_silent: {
+    type: "gauge",
+    help: "1 while a cluster is silent beyond maxOffline, else 0. Clusters that went silent together have one outage. Only with --app-metrics.",
+    labels: ["workspace", "fleet_cluster", "display_name", "stage", "production", "outage"],
+  },
+  signalman_clusters_known: {
+    type: "gauge",
+    help: "1 while signalman_cluster_silent has every cluster. Only with --app-metrics.",
+    labels: [],
   },
   // -- the world outside
   signalman_github_requests_total: { type: "counter", help: "Requests to GitHub, by status class.", labels: ["status"] },

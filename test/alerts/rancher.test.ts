@@ -10,12 +10,12 @@ const [install = [], trial = [], trialEnd = []] = guideCommands;
 const namesOf = (groups: readonly { name: string }[]) => groups.map((it) => it.name).sort();
 
 test.each(Object.entries(ruleSelectors))("the Prometheus of %s loads the rules of the guide's command", (_, selector) => {
-  expect(namesOf(loadedGroups(install, selector))).toEqual(["signalman", "signalman-apps"]);
+  expect(namesOf(loadedGroups(install, selector))).toEqual(["signalman", "signalman-apps", "signalman-clusters"]);
 });
 
 test("a Prometheus with another release's name loads them once that name is set, as Rancher's form does", () => {
   expect(loadedGroups(install, { release: "watch" })).toEqual([]);
-  expect(loadedGroups([...install, "alerts.labels.release=watch"], { release: "watch" })).toHaveLength(2);
+  expect(loadedGroups([...install, "alerts.labels.release=watch"], { release: "watch" })).toHaveLength(3);
 });
 
 test("the guide's AlertmanagerConfig is in the namespace of the rules", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { bundles, startEstate } from "../bundles/estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
-import { apps, failsMs } from "./on-call.ts";
+import { apps, failsMs, plain, shipped } from "./on-call.ts";
 
 const files = apps("cart", "pay", "wiki");
 const release = (app: string, image = `acme/${app}:2`) => bundles({ [`apps/${app}`]: image });
@@ -60,6 +60,8 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     await using it = await startStory({ files });
     await it.merge("Tidy", unreadable("cart"));
     const costs: number[] = [];
+    // By default the chat also asks for the branch's head every five minutes, whatever is merged.
+    await it.stage.notify("slack", plain(shipped("slack", { events: ["AppDeployed", "AppFailed"] })));
     for (let count = 1; count <= 10; count += 1) {
       const before = it.stage.requests;
       await it.merge("Pay", { [`apps/pay/${count}.yaml`]: "a: 1\n" }, deploysMs);
@@ -84,7 +86,7 @@ describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
       await it.merge("Coupons", { ...apps("coupons"), ...unreadable("coupons") }, 0);
       await it.merge("Cart", release("cart"), deploysMs);
       expect(it.chat().filter((text) => /❌|Coupons/.test(text))).toEqual([
-        expect.stringMatching(/^❌ coupons failed · [^·]* · Coupons by author1 <@U1>$/),
+        expect.stringMatching(/^❌ Deployments of coupons are blocked · [^·]* · Coupons by author1 <@U1>$/),
       ]);
       expect(await it.toldTo(1)).toEqual([
         "❌ coupons failed",
@@ -138,8 +140,8 @@ describe("Fleet 0.17 writes the readable Bundles before its Job fails", () => {
     expect(it.chat()).toMatchInlineSnapshot(`
       [
         "✅ cart 1 → 2 is deployed to c1 and c2 · Cart by author2",
+        "❌ Deployments of wiki are blocked · Fleet could not apply this commit: apps/wiki: invalid fleet.yaml: line 1: did not find expected ',' or ']' · Tidy by author1 <@U1>",
         "❌ pay 2 failed on c1 and c2 · Pay by author3 <@U3>",
-        "❌ wiki failed · Fleet could not apply this commit: apps/wiki: invalid fleet.yaml: line 1: did not find expected ',' or ']' · Tidy by author1 <@U1>",
       ]
     `);
     expect(it.openAlerts()).toEqual(["/", "/pay"]);

@@ -86,7 +86,10 @@ test("an alert stays open while its cluster is offline", async () => {
   await using it = await besideSickWiki();
   it.stage.fleet.setClusterOnline("c2", false);
   await it.pass(4 * failsMs);
-  expect([it.chat(), it.openAlerts()]).toEqual([[], ["prod/wiki"]]);
+  expect([it.chat(), it.openAlerts()]).toEqual([
+    ["❌ Cluster c2 (prod) has stopped checking in · cart, pay, wiki"],
+    [expect.stringContaining("/cluster/c2+"), "prod/wiki"],
+  ]);
 });
 
 test("an app that is uninstalled says so, pages nobody, and ends its own alert", async () => {
@@ -107,7 +110,8 @@ test.each([false, true])("a deleted GitRepo ends its alerts; after a restart: %s
   expect(it.chat().filter((text) => / prod/.test(text))).toEqual([
     "🗑️ cart, pay and wiki are uninstalled from prod; the failure is over · The GitRepo was deleted",
   ]);
-  expect([it.openAlerts(), (await it.stage.stored()).filter(({ spec }) => spec.destination === "pagerduty")]).toEqual([[], []]);
+  const streams = (await it.stage.stored()).flatMap(({ spec }) => (spec.destination === "pagerduty" ? spec.streams : []));
+  expect([it.openAlerts(), JSON.stringify(streams)]).toEqual([[], expect.not.stringContaining("house")]);
 });
 
 test("a stage that loses its last cluster, or is taken out, ends its alerts and says nothing of its healthy apps", async () => {
@@ -146,7 +150,9 @@ test("a pin to an older commit is a rollback of the apps that it takes back", as
 test("a failed Job is one alert for each stage, and an app that crashes meanwhile is heard", async () => {
   await using it = await startOnCall({ files });
   await it.merge("Tidy", { "apps/cart/fleet.yaml": "labels2: [\n" }, failsMs);
-  expect(it.chat()[0]).toMatch(/^❌ cart failed in prod · Fleet could not apply this commit: .* · Tidy by author1 <@U1>$/);
+  expect(it.chat()[0]).toMatch(
+    /^❌ Deployments of cart are blocked in prod · Fleet could not apply this commit: .* · Tidy by author1 <@U1>$/,
+  );
   await it.merge("Wiki", image("wiki", "acme/wiki:2"), failsMs);
   it.setHealthy("pay", "c2", false);
   await it.pass();

@@ -28,6 +28,7 @@ const stageOf = ({ key }: Alert) => key.split("/")[3]!;
 const namedMs = (alert: Alert, { app, gitRepo, stage }: TrueHealth) =>
   stageOf(alert) === stage ? alert.gitRepos.get(gitRepo)?.get(app) : undefined;
 export const isOfJob = ({ key }: Alert) => /\/(?:\+\d+)?$/.test(key);
+const firstKeyOf = (alert: Alert | undefined) => alert?.key.replace(/\+worse\d$/, "");
 const isOfEdit = ({ summary }: Alert) =>
   /differs in|was changed outside git/.test(summary) && !summary.includes("no longer healthy");
 
@@ -45,9 +46,9 @@ export function judgePager(healths: readonly TrueHealth[], { alerts, pagesForEdi
     const hasCalled = health.harm !== "down" || (alert.openedMs >= health.ranMs && !isOfEdit(alert));
     return hasCalled ? [] : `nobody was called: ${name} is down, under ${alert.key}`;
   });
-  // The alert of an edit stays open beside that of the outage which followed it.
+  // The alert of an edit stays open beside that of the outage which followed it, and so does an alert beside its further keys.
   const isNeeded = (alert: Alert) =>
-    due.some((it) => lastOf(it) === alert || (isOfEdit(alert) && namedMs(alert, it) !== undefined));
+    due.some((it) => firstKeyOf(lastOf(it)) === firstKeyOf(alert) || (isOfEdit(alert) && namedMs(alert, it) !== undefined));
   const ofJobs = withJobAlert(alerts, blocked).map(nameOf);
   return [
     ...missing,

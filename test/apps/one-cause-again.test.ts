@@ -31,7 +31,7 @@ describe.each([...divisions, "a GitRepo for each cluster"] as const)("with %s", 
   });
 });
 
-test.each(divisions)("with %s, an outage that reaches a further cluster is one more message, and no call", async (division) => {
+test.each(divisions)("with %s, an outage that reaches a further cluster is one more message and call", async (division) => {
   await using it = await startFiveApps(division, { stages: { c1: "prod", c2: "prod" } });
   it.takeDown(four);
   await it.pass();
@@ -39,6 +39,12 @@ test.each(divisions)("with %s, an outage that reaches a further cluster is one m
   await it.pass();
   expect([it.headlines(), it.calls()]).toEqual([
     ["❌ c2: 4 apps are no longer healthy in prod", "❌ c1, c2: 4 apps are no longer healthy in prod"],
-    ["open cart mail pay shop"],
+    ["open cart mail pay shop", "open cart mail pay shop"],
   ]);
+  for (const app of four) {
+    expect(it.openAlerts()).toHaveLength(2);
+    for (const cluster of it.clusters) it.setHealthy(app, cluster, true);
+    await it.stage.restart(180_000);
+  }
+  expect(it.openAlerts()).toEqual([]);
 });

@@ -91,7 +91,7 @@ test.each([2, 4])("a server that blocks %i GitRepos is one message and one alert
   const blocked = four.slice(0, count);
   for (const app of blocked) it.fleet.mishaps.setChartFault(`apps/${app}`, "serverDown");
   await it.merge("Notes", { "README.md": "1\n" }, deploysMs);
-  expect(it.headlines()).toEqual([`❌ charts.example.com blocks ${count} GitRepos`]);
+  expect(it.headlines()).toEqual([`❌ charts.example.com blocks the deployments of ${count} GitRepos`]);
   it.takeDown(["wiki"]);
   await it.pass();
   expect([it.told(), it.calls()]).toEqual([["❌ wiki"], [`open ${blocked.join(" ")}`, "open wiki"]]);

@@ -58,20 +58,22 @@ test("a failure that gets worse is posted and paged [gets-worse]", async () => {
       .newPosts("/slack")
       .map((body) => String(body["text"]).replace(/ · .* \(/, " ("))
       .sort(),
-  ).toEqual(["❌ pay 1 is no longer healthy in prod (on c2, c3, c4)", "❌ wiki 1 is no longer healthy in prod (on c2, c3, c4)"]);
-  expect([pages(it).sort(), it.alerts.length]).toEqual([["trigger prod/pay", "trigger prod/wiki"], 2]);
+  ).toEqual(["❌ pay 1 and wiki 1 are no longer healthy in prod (on c2, c3, c4)"]);
+  expect([pages(it).sort(), it.alerts.length]).toEqual([["trigger prod/pay", "trigger prod/wiki+worse1"], 3]);
 });
 
-test("one cluster more is no news, and a failure that has shrunk can grow again", async () => {
+test("beyond four, one cluster more is no news, and a failure that has shrunk can grow again", async () => {
   await using it = await withProdOf(8);
   const set = async (from: number, to: number, isHealthy: boolean) => {
     for (let index = from; index <= to; index += 1) it.setHealthy("pay", `c${index}`, isHealthy);
     await it.pass();
     return it.newPosts("/slack").map((body) => /\d of 8/.exec(String(body["text"]))?.[0]);
   };
-  expect([await set(2, 2, false), await set(3, 3, false), await set(4, 5, false)]).toEqual([["1 of 8"], [], ["4 of 8"]]);
-  expect([await set(3, 5, true), await set(3, 5, false)]).toEqual([[], ["4 of 8"]]);
-  expect(it.alerts).toHaveLength(1);
+  expect([await set(2, 2, false), await set(3, 3, false), await set(4, 5, false)]).toEqual([["1 of 8"], ["2 of 8"], ["4 of 8"]]);
+  expect([await set(6, 6, false), await set(3, 6, true), await set(3, 5, false)]).toEqual([[], [], ["4 of 8"]]);
+  expect([await set(3, 5, true), await set(3, 5, false), it.alerts.length]).toEqual([[], ["4 of 8"], 4]);
+  await set(2, 5, true);
+  expect(it.openAlerts()).toEqual([]);
 });
 
 test("a recipe that was copied from 0.2.0 still pages for an edit, and that alert does not hide an outage", async () => {
@@ -137,13 +139,13 @@ test("a member of a shared alert that recovers, and fails later, has an alert of
   expect([it.alerts.length, it.openAlerts()]).toEqual([2, expect.arrayContaining(["prod/pay"])]);
 });
 
-test("a further cluster that breaks updates the shared alert, and opens no other", async () => {
+test("a further cluster that breaks calls once more for all apps of the shared alert", async () => {
   await using it = await withProdOf(2);
   for (const cluster of ["c2", "c3"]) {
     for (const app of ["cart", "mail", "pay", "wiki"]) it.setHealthy(app, cluster, false);
     await it.pass();
   }
-  expect([it.alerts.length, pages(it).length, it.chat().length]).toEqual([1, 2, 2]);
+  expect([it.alerts.length, pages(it).length, it.chat().length]).toEqual([2, 2, 2]);
 });
 
 test.each([false, true])("an invalid Notification has not lost its stages; restart: %s [typo-stops-paging]", async (restarts) => {

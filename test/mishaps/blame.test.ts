@@ -7,7 +7,7 @@ import { serverAlert } from "./server-alert.ts";
 
 const advice = "Fleet does not try again by itself. Force Update or any commit does.";
 const cacheFails = expect.stringMatching(
-  new RegExp(`^❌ cache failed in dev and prod · Fleet could not apply [^·]*\\. ${advice}$`),
+  new RegExp(`^❌ Deployments of cache are blocked in dev and prod · Fleet could not apply [^·]*\\. ${advice}$`),
 );
 
 test.each(["versionGone", "serverDown"] as const)(
@@ -39,7 +39,7 @@ test("a change of cache itself is blamed for a version that is gone, but not for
     await it.merge("Cache", { "apps/cache/fleet.yaml": "defaultNamespace: cache\n" }, deploysMs);
     return [(await it.toldTo(2))[0], it.chat().join().includes("<@U2>")];
   };
-  expect(await told("versionGone")).toEqual(["❌ cache failed in dev and prod", true]);
+  expect(await told("versionGone")).toEqual(["❌ Deployments of cache are blocked in dev and prod", true]);
   expect(await told("serverDown")).toEqual(["⚠️ cache is held up in dev and prod", false]);
 });
 

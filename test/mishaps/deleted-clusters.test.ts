@@ -6,19 +6,24 @@ import { release } from "./world.ts";
 
 const gitRepos = ["cart", "pay"].map((name) => ({ name, paths: [`apps/${name}`] }));
 
-test("cluster-retired: the changes that waited for a deleted cluster are deployed, and nobody is called", async () => {
+test("cluster-retired: the changes that waited for a deleted cluster are deployed, and nobody is called for that", async () => {
   await using it = await startWorld({ files: apps("cart", "pay"), gitRepos, stages: { c1: "dev", c2: "prod", c3: "prod" } });
   await it.pass(deploysMs);
   it.stage.fleet.setClusterAway("c3", 2 * failsMs);
   for (const app of ["cart", "pay"]) await it.merge(app, release(app), failsMs);
   expect((await it.toldTo(1))[1]).toMatch(/^pending: .*offline: c3/);
+  expect(it.openAlerts()).toHaveLength(1);
   it.chat();
   it.stage.fleet.removeCluster("c3");
   await it.pass(deploysMs);
-  expect(it.headlines().toSorted()).toEqual(["✅ cart 1 → 2 is deployed to prod", "✅ pay 1 → 2 is deployed to prod"]);
+  expect(it.headlines().toSorted()).toEqual([
+    "✅ cart 1 → 2 is deployed to prod",
+    "✅ pay 1 → 2 is deployed to prod",
+    "🗑️ Cluster c3 (prod) has left fleet-default",
+  ]);
   expect(await it.toldTo(1)).toEqual(["✅ cart 2 is deployed to dev and prod", "success: cart 2 is deployed to dev and prod"]);
   expect(it.comment(1) + it.comment(2)).not.toContain("@");
-  expect(it.alerts).toEqual([]);
+  expect(it.alerts).toMatchObject([{ isOpen: false }]);
 });
 
 /** #1 sets these tags of cart, and waits for c2, the only cluster of prod. From then on Fleet takes `stepMs` for each step. */
@@ -41,7 +46,11 @@ test.each([
   await using it = await waitForOnlyCluster(byStage, stepMs);
   it.stage.fleet.removeCluster("c2");
   await it.pass();
-  expect([(await it.toldTo(1))[1], it.chat(), it.alerts]).toEqual([expect.stringMatching(status), [], []]);
+  expect([(await it.toldTo(1))[1], it.headlines(), it.alerts]).toEqual([
+    expect.stringMatching(status),
+    ["🗑️ Cluster c2 (prod) has left fleet-default"],
+    [],
+  ]);
 });
 
 test("a change for only a deleted cluster is not green if Signalman stops before its outcome", async () => {

@@ -30,7 +30,7 @@ test.each(["Force Update", "a commit"])("other-gitrepo: cart hears nothing of pa
   expect([it.comment(2), it.openAlerts()]).toEqual(["", []]);
   expect(it.chat().filter((text) => text.includes("pay"))).toEqual([
     expect.stringMatching(/^▶️ Fleet applies commits for pay again in dev and prod · [^·<]*$/),
-    expect.stringMatching(/^❌ pay failed in dev and prod · [^·<]*$/),
+    expect.stringMatching(/^❌ Deployments of pay are blocked in dev and prod · [^·<]*$/),
   ]);
 });
 

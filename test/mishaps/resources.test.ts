@@ -46,7 +46,7 @@ test.each([
   expect(it.newPosts("/pagerduty")).toMatchObject([
     { event_action: "trigger", payload: { summary: expect.stringMatching(cause) } },
   ]);
-  expect([it.alerts.length, it.status({ name: "pay" }).text()]).toEqual([1, expect.stringMatching(cause)]);
+  expect([it.alerts.length, it.status({ name: "pay" }).text()]).toEqual([2, expect.stringMatching(cause)]);
 });
 
 test("a Pod that restarts beside a suspended Job is no news", async () => {

@@ -157,7 +157,7 @@ describe("a template", () => {
   test.each([
     ["webhook.url", { webhook: { url: `${url}?on=${field}` } }],
     ["webhook.headers.place", { webhook: { url, headers: { place: field } } }],
-    ["webhook.channel", { webhook: { url, preset: "slack-api", channel: field } }],
+    ["webhook.channel", { webhook: { url, preset: "slack-api", channel: field }, events: ["AppFailed"] }],
     ["requests[0].path", { webhook: followUp({ path: field }) }],
     ["requests[0].body", { webhook: followUp({ body: `"${field}"` }) }],
     ["commitStatus.description", { github: { commitStatus: { description: field } } }],

@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording, type Replay } from "../../src/commands/replay/replay-recording.ts";
 import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
-import { recordingsFolder } from "./replayed.ts";
+import { recordingsFolder, runOnMs } from "./replayed.ts";
 import { withFiles } from "./with-files.ts";
 
 export interface BesideGitea {
@@ -49,7 +49,9 @@ export async function besideGitea(
   const texts = await Promise.all(["deployments", ...also].map((it) => readFile(notificationFile(it), "utf8")));
   const notifications = texts.map((it): unknown => parse(it));
   const requests: ReplayedRequest[] = [];
-  await replayRecording({ recording, commits, notifications, workloads, gitHubConfirms: true }, (it) => requests.push(it));
+  await replayRecording({ recording, commits, notifications, workloads, runOnMs, gitHubConfirms: true }, (it) =>
+    requests.push(it),
+  );
   const versions = commentVersions(requests);
   const heads = commits.flatMap(({ parents, pullRequest = [] }) =>
     pullRequest.map(({ number, headSha }) => [number, lastStatuses(requests, headSha || (parents[1] ?? ""))] as const),

@@ -30,6 +30,7 @@ test.each([
     "comment #4: ✅ pay 1.2.0 is deployed to production",
     "head #4 (): success: pay 1.2.0 is deployed to production",
     "slack: ✅ pay 1.1.0 → 1.2.0 is deployed to production",
+    expect.stringMatching(/^slack: 🗑️ Cluster west/),
     "status #4 (): success: pay 1.2.0 is deployed to production",
   ]);
 });

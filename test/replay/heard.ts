@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { type Recording, readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type Replay, type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { recipeSpec } from "../samples/recipe.ts";
-import { recordingsFolder } from "./replayed.ts";
+import { recordingsFolder, runOnMs } from "./replayed.ts";
 
 export interface Heard {
   readonly second: number;
@@ -26,7 +26,7 @@ const notification = (name: string, spec: object) => ({
 export async function heardIn(
   name: string,
   workloads?: Replay["workloads"],
-  { hasTargets = true, edit = (it: Recording) => it, specOf = recipeSpec } = {},
+  { hasTargets = true, edit = (it: Recording) => it, specOf = recipeSpec, agentCheckinIntervalMs = 900_000 } = {},
 ) {
   const [recording, commits] = [
     edit(await readRecording(fileOf(`${name}.jsonl.gz`))),
@@ -39,7 +39,10 @@ export async function heardIn(
     ...["slack", "pagerduty"].map((it) => notification(it, { ...specOf(it), ...(hasTargets && { targetsFrom: "deployments" }) })),
   ];
   const requests: ReplayedRequest[] = [];
-  await replayRecording({ recording, commits, notifications, workloads, gitHubConfirms: true }, (it) => requests.push(it));
+  const settings = { gheHost: "", gitHubApiUrl: "", agentCheckinIntervalMs };
+  await replayRecording({ recording, commits, notifications, workloads, settings, runOnMs, gitHubConfirms: true }, (it) =>
+    requests.push(it),
+  );
   const marked = new Map(
     commits.flatMap(({ sha, parents, pullRequest = [] }) =>
       pullRequest.flatMap((it) => [

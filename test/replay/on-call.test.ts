@@ -4,7 +4,7 @@ import { type Recording, readCommits, readRecording } from "../../src/commands/r
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { objectOf } from "../../src/core/fleet/raw-value.ts";
 import { recipeSpec } from "../samples/recipe.ts";
-import { recordingsFolder } from "./replayed.ts";
+import { recordingsFolder, runOnMs } from "./replayed.ts";
 
 const notification = (name: string, spec: object) => ({
   apiVersion: "signalman.dev/v1alpha1",
@@ -24,7 +24,7 @@ async function toldOf(name: string, target: string, as = (it: Recording) => it) 
   ];
   const [recording, commits] = [as(await readRecording(`${file}.jsonl.gz`)), await readCommits(`${file}.commits.jsonl`)];
   const requests: ReplayedRequest[] = [];
-  await replayRecording({ recording, commits, notifications, gitHubConfirms: true }, (it) => requests.push(it));
+  await replayRecording({ recording, commits, notifications, runOnMs, gitHubConfirms: true }, (it) => requests.push(it));
   const bodies = (destination: string) =>
     requests
       .filter((it) => it.destination === destination && it.target === target)

@@ -7,7 +7,7 @@ import type { WorkloadRead } from "../../src/core/workloads/workload-reads.ts";
 import { recipeSpec } from "../samples/recipe.ts";
 import { everyCluster } from "../workloads/downstream.ts";
 import { podWith } from "../workloads/pods.ts";
-import { recordingsFolder } from "./replayed.ts";
+import { recordingsFolder, runOnMs } from "./replayed.ts";
 
 const gitea = { apiUrl: "https://gitea.example.com/api/v1", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
 const deployments = {
@@ -28,7 +28,7 @@ async function toldIn(name: string, fromSecond: number, workloads?: Replay["work
   }));
   const told: string[] = [];
   await replayRecording(
-    { recording, commits, notifications, workloads, gitHubConfirms: true },
+    { recording, commits, notifications, workloads, runOnMs, gitHubConfirms: true },
     ({ ms, destination, request }) => {
       const { text, event_action: action, body = "" } = request.body as Record<string, string | undefined>;
       const line = text?.split(" · ")[0] ?? action ?? /^### (.*)/m.exec(body)?.[1]?.replaceAll(/[\\\u200b\u2060]/g, "");

@@ -5,7 +5,7 @@ import { type Recording, readCommits, readRecording } from "../../src/commands/r
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { readmeInstall } from "../samples/readme-install.ts";
 import { recipeSpec } from "../samples/recipe.ts";
-import { recordingsFolder } from "./replayed.ts";
+import { recordingsFolder, runOnMs } from "./replayed.ts";
 import { StatusTables } from "./status-tables.ts";
 import { RecordedTruth } from "./recorded-truth.ts";
 import { howToAccept } from "../wording/accept.ts";
@@ -63,7 +63,7 @@ async function replay(file: string, { as = (it: Recording) => it, isByApp = true
   }));
   const commits = existsSync(commitsPath) ? await readCommits(commitsPath) : recording.meta.git;
   const [requests, tables] = [[] as ReplayedRequest[], new StatusTables()];
-  await replayRecording({ recording, commits, notifications, gitHubConfirms: true, histories: tables.store }, (it) =>
+  await replayRecording({ recording, commits, notifications, runOnMs, gitHubConfirms: true, histories: tables.store }, (it) =>
     requests.push(it),
   );
   const lines = new Set(requests.map(lineOf));

@@ -5,6 +5,9 @@ import { RecordedTruth } from "./recorded-truth.ts";
 
 export const recordingsFolder = resolve(import.meta.dirname, "../recordings");
 
+/** No deadline of the presets is this long. */
+export const runOnMs = 7_200_000;
+
 export interface ReplayedStatus {
   readonly ms: number;
   readonly event: string;

@@ -57,3 +57,14 @@ export async function startSampleBoard(
     await rm(folder, { recursive: true });
   }
 }
+
+/** Stores Clusters of fleet-default with their last check-ins. */
+export function writeCheckins(objects: KubernetesObjects, lastSeenMs: Readonly<Record<string, number>>): void {
+  const options = { nowMs: 0, namespace: "fleet-default" };
+  for (const [name, ms] of Object.entries(lastSeenMs)) {
+    const status = ms === 0 ? {} : { agent: { lastSeen: new Date(ms).toISOString() } };
+    const stored = objects.find(kinds.cluster, { namespace: options.namespace, name });
+    const cluster = stored ?? objects.create(kinds.cluster, { metadata: { name } }, options);
+    objects.replace(kinds.cluster, { ...cluster, status }, { ...options, subresource: "status" });
+  }
+}

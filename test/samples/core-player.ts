@@ -8,6 +8,8 @@ import { type CoreInput, dueMs, step } from "../../src/core/step.ts";
 import { noOthers } from "./rollout-inputs.ts";
 
 /** Drives the core. Saves succeed by default, and history queries get no answer, except those for `head`. */
+const watching: CoreInput = { kind: "watched", span: { fromMs: 0, untilMs: Infinity } };
+
 export class CorePlayer {
   /** It counts from the next `restart`. */
   policy = anyRepository;
@@ -36,7 +38,7 @@ export class CorePlayer {
   /** Starts a new process from the stored state. */
   restart(...inputs: readonly CoreInput[]): void {
     this.state = newState(this.policy);
-    this.rest({ kind: "loaded", documents: [...this.documents.values()] }, ...inputs, { kind: "synced" });
+    this.rest({ kind: "loaded", documents: [...this.documents.values()] }, ...inputs, { kind: "synced" }, watching);
   }
 
   /** Runs one step. The results of its effects are inputs of the next step. */

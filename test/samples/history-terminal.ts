@@ -22,7 +22,7 @@ const kind = kinds.rolloutHistory;
 export async function historyTerminal(histories: readonly RolloutHistory[] | null) {
   const objects = new KubernetesObjects({
     nowMs: 0,
-    kinds: histories === null ? [kinds.namespace] : [kinds.namespace, kind, kinds.lease, kinds.gitRepo],
+    kinds: histories === null ? [kinds.namespace] : [kinds.namespace, kind, kinds.lease, kinds.gitRepo, kinds.cluster],
   });
   for (const name of new Set(histories?.map((it) => it.namespace)))
     objects.create(kinds.namespace, { metadata: { name } }, { nowMs: 0 });

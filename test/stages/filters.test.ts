@@ -72,7 +72,7 @@ describe.each(["production", 'stage == "prod"'])("when: %s", (when) => {
     await it.stage.notify("slack", plain(shipped("slack", { when })));
     it.headlines();
     await it.merge("Typo", { "envs/dev/cart/fleet.yaml": "a: [\n" }, failsMs);
-    expect([pages(it), it.headlines()]).toEqual([["trigger "], ["❌ cart failed in dev, which blocks prod"]]);
+    expect([pages(it), it.headlines()]).toEqual([["trigger "], ["❌ Deployments of cart are blocked in dev, and also in prod"]]);
     expect(it.series()).toEqual(["house dev false blocked", "house prod true blocked"]);
     await it.merge("Mend", { "envs/dev/cart/fleet.yaml": "{}\n" }, failsMs);
     expect([pages(it), it.series()]).toEqual([["resolve "], []]);

@@ -118,7 +118,7 @@ test("the status of a change that fails in prod lists no cluster of a dev that w
 test("a failed Job blocks every stage", async () => {
   await using it = await startWorld({ files });
   await it.merge("Typo", { "apps/web/fleet.yaml": "a: [\n" }, failsMs);
-  expect(it.headlines()).toEqual(["❌ web failed in dev, test and prod"]);
+  expect(it.headlines()).toEqual(["❌ Deployments of web are blocked in dev, test and prod"]);
   expect(it.series()).toEqual(["house dev false blocked", "house prod true blocked", "house test false blocked"]);
 });
 

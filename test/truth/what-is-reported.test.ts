@@ -126,13 +126,15 @@ test("a crash loop is reported once as failed, and as deployed when it ends", ()
     "up for 20 s": told({ ...loop, events: ofGitRepo }),
     "up for 20 s, by bundle": told({ ...loop, events: ofBundle }),
     "and a restart": told({ ...loop, events: ofGitRepo, restartsIn: 5 }),
-    "well for longer than ill": told({ ...loop, wellMs: 6 * minuteMs, events: ofGitRepo }),
+    "well a little longer than ill": told({ ...loop, wellMs: 6 * minuteMs, events: ofGitRepo }),
+    "well for over twice as long": told({ ...loop, wellMs: 11 * minuteMs, events: ofGitRepo }),
     "ill for 8 min in all": told({ times: 2, illMs: 4 * minuteMs, wellMs: 3 * minuteMs, events: ofGitRepo }),
   }).toEqual({
     "up for 20 s": ["GitRepoDegraded second", "GitRepoReady second"],
     "up for 20 s, by bundle": ["BundleFailed second c0", "BundleDeployed second c0"],
     "and a restart": ["GitRepoDegraded second", "GitRepoReady second"],
-    "well for longer than ill": [],
+    "well a little longer than ill": ["GitRepoDegraded second", "GitRepoReady second"],
+    "well for over twice as long": [],
     "ill for 8 min in all": [],
   });
 });

@@ -10,15 +10,15 @@ import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { type PresetName, presetNames, presets } from "../../src/core/notification/presets/presets.ts";
 import { resolveRules } from "../../src/core/notification/resolving/resolve.ts";
 import type { Rule, WebhookConfig } from "../../src/core/notification/rule.ts";
-import { eventTypes } from "../../src/core/event-schema/event-types.ts";
+import { appEvents } from "../../src/core/event-schema/event-types.ts";
 import { version } from "../../src/telemetry/version.ts";
 import { root } from "../docs/markdown.ts";
 import { runCommand } from "../docs/run-command.ts";
 import { gitRepo, notification } from "../notifications/make-notification.ts";
 import { copiedSpec, type RecipeSpec, recipeSpec } from "../samples/recipe.ts";
 
-/** Each event, in the forms that take a template's other branches. */
-const messages = eventTypes.flatMap((event): Message[] => {
+/** Each app event, in the forms that take a template's other branches. */
+const messages = appEvents.flatMap((event): Message[] => {
   const sample = sampleMessage(event, { target: "prod" });
   const { appNews, apps } = sample;
   if (appNews === undefined || apps === undefined) return [sample];
@@ -64,7 +64,7 @@ const copiedNames = readdirSync(join(root, "test/upgrade/recipes")).map((it) => 
 const metadataIn = (folder: string, name: string) =>
   (parse(readFileSync(join(root, folder, `${name}.yaml`), "utf8")) as { metadata: object }).metadata;
 
-test.each(copiedNames)("the preset %s gives the same requests as the recipe with its own template", async (name) => {
+test.each(copiedNames)("the preset %s gives the same requests for apps as the recipe with its own template", async (name) => {
   const copy = copiedSpec(name);
   // A copy's user had to add `wait=true` to the URL, and to put an address into the header.
   const { query, headers } = presets[name as PresetName].webhook;

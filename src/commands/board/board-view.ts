@@ -13,6 +13,8 @@ import { appAddressOf, leftOutOf, stageNow, stagesNow } from "./stages-now.ts";
 import type { BoardView, StageNow } from "./views.ts";
 import { blocksAmong, troubleBesideBlock } from "../../core/history/questions/blocks.ts";
 import { fewClustersOf } from "../../core/history/questions/stage-names.ts";
+import { silentText } from "../../core/history/questions/silent-clusters.ts";
+import { capitalised } from "../../core/text/letter-case.ts";
 
 /** What a stage lacks may be read from its rollouts, which take about 10 ms for each app to unpack. */
 const appsOnPage = 150;
@@ -111,6 +113,7 @@ function mayFold({ state, stages }: App): boolean {
 
 function caveatsOf(stage: Stage): readonly string[] {
   if (stage.state !== "deployed") return [];
+  const silent = capitalised(silentText(stage.silent));
   const names = leftOutOf(stage);
   const leftOut = names.length === 0 ? "" : `Left out, and may run an older commit: ${listNames(names, names.length)}`;
   const { whole } = stage.history;
@@ -118,7 +121,7 @@ function caveatsOf(stage: Stage): readonly string[] {
   const isUnexplained = whole !== undefined && whole.blocked === undefined && !hasUnhealthyBundle(whole);
   const isStuck = isUnexplained && ["waiting", "degraded"].includes(whole.current.state);
   const stuck = isStuck ? `${whole.gitRepo} is ${whole.current.state}: ${whole.current.cause}` : "";
-  return [troubleBesideBlock(stage) ?? "", leftOut, stuck].filter((it) => it !== "");
+  return [troubleBesideBlock(stage) ?? "", silent, leftOut, stuck].filter((it) => it !== "");
 }
 
 /** Each is said once, because an expired token or an offline cluster concerns a hundred apps alike. */

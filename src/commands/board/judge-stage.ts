@@ -12,6 +12,8 @@ import { knownPolicy } from "../../core/notification/resolving/repository-policy
 import type { Rule } from "../../core/notification/rule.ts";
 import { type Snapshot, liveStaging } from "../live-rollout.ts";
 import { withStageTargets } from "../../core/state/staging.ts";
+import { capitalised } from "../../core/text/letter-case.ts";
+import { silenceLine, silentClustersIn } from "../explain/silent-clusters.ts";
 
 export interface JudgeOptions {
   readonly client: KubernetesClient;
@@ -47,7 +49,11 @@ export async function judgeStage(
   const bundles = [history.bundle, ...(history.bundles ?? []).map((it) => it.bundle)];
   const appNames = new Map(bundles.map((it) => [it?.name, it?.app?.name ?? it?.shortName]));
   const explained = explanationByCluster(verdict, { now, isRemembered: live.isRemembered }, (it) => appNames.get(it));
-  return { ...explained, notes: [...explained.notes, ...remarks] };
+  const silent = silentClustersIn(live.view, now).filter(({ name: own }) => explained.clusters.some((it) => it.name === own));
+  return {
+    ...explained,
+    notes: [...explained.notes, ...(silent.length > 0 ? [capitalised(silenceLine(silent))] : []), ...remarks],
+  };
 }
 
 /** A history of the unnamed target is kept for each stage that its clusters give. */

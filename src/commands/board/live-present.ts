@@ -2,7 +2,7 @@ import { pause } from "../../clock/pause.ts";
 import type { Present } from "../../core/history/questions/present.ts";
 import { type Lags, withSettling } from "../../core/history/questions/settling.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
-import { listFleetCounts } from "../../kubernetes/read-present.ts";
+import { listCheckins, listFleetCounts } from "../../kubernetes/read-present.ts";
 import { type Writers, writersOf } from "../history-writers.ts";
 import type { Reader } from "./followed-histories.ts";
 
@@ -12,10 +12,15 @@ const keptMs = { min: 3_000, max: 30_000 };
 const patienceMs = 500;
 const ageMaxMs = 40_000;
 
-/** Fleet's counts and the Leases of `run`. They are read only while a page asks, and shared by all pages. */
+interface InFleet extends Pick<Present, "counts"> {
+  /** See `listCheckins`. */
+  readonly checkins: ReadonlyMap<string, number>;
+}
+
+/** Fleet's counts, its check-ins and the Leases of `run`. They are read only while a page asks, and shared by all pages. */
 export class LivePresent {
   readonly #options: Reader;
-  #counts: { readonly value: Present["counts"]; readonly readMs: number } | null = null;
+  #read: (InFleet & { readonly readMs: number }) | null = null;
   #counting = { done: Promise.resolve(), untilMs: 0 };
   #writers: { readonly answer: Promise<Writers>; readonly untilMs: number } | null = null;
   #lags: Lags = new Map();
@@ -25,12 +30,13 @@ export class LivePresent {
   }
 
   /** Never rejects. */
-  async counts(): Promise<Present["counts"]> {
+  async inFleet(): Promise<InFleet> {
     const { clock } = this.#options;
     if (this.#counting.untilMs <= clock.now()) this.#counting = { done: this.#count(), untilMs: Infinity };
     const over = new AbortController();
     await Promise.race([this.#counting.done, pause({ clock, ms: patienceMs, signal: over.signal })]).finally(() => over.abort());
-    return this.#counts !== null && clock.now() - this.#counts.readMs < ageMaxMs ? this.#counts.value : new Map();
+    const isPresent = this.#read !== null && clock.now() - this.#read.readMs < ageMaxMs;
+    return (isPresent && this.#read) || { counts: new Map(), checkins: new Map() };
   }
 
   /** Never rejects. */
@@ -52,10 +58,13 @@ export class LivePresent {
   async #count(): Promise<void> {
     const { client, clock, namespace, signal } = this.#options;
     const readMs = clock.now();
-    const value = await listFleetCounts(client, namespace, signal);
+    const [counts, checkins] = await Promise.all([
+      listFleetCounts(client, namespace, signal),
+      listCheckins(client, namespace, signal),
+    ]);
     // A reader without the right would otherwise fill the audit log with refusals.
-    const wantedMs = value.size === 0 ? keptMs.max : 10 * (clock.now() - readMs);
+    const wantedMs = counts.size === 0 ? keptMs.max : 10 * (clock.now() - readMs);
     this.#counting.untilMs = clock.now() + Math.min(keptMs.max, Math.max(keptMs.min, wantedMs));
-    this.#counts = { value, readMs };
+    this.#read = { counts, checkins, readMs };
   }
 }

@@ -54,6 +54,7 @@ export function stageNow(stage: Stage): StageNow {
         : undefined,
     gate,
     remark: remarkOn(stage) || undefined,
+    silentCount: stage.silent?.length,
     leftOutCount: leftOutOf(stage).length || undefined,
   };
 }

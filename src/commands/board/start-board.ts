@@ -12,6 +12,7 @@ import { loadPageFiles } from "./page-files.ts";
 import { viewAt } from "./view-at.ts";
 import type { Answer, ClustersAnswer, View } from "./views.ts";
 import { capitalised } from "../../core/text/letter-case.ts";
+import { silentAmong } from "../history-writers.ts";
 
 export interface Board extends BoardServer {
   /** What it reads, in words. */
@@ -37,9 +38,14 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
   const empty: View = { kind: "nothing", title: "No rollouts yet", text: capitalised(noHistory(namespace)) };
   const questions = {
     "view.json": async (query: URLSearchParams): Promise<Answer> => {
-      const [{ histories: all, problem, lastHeardMs }, counts] = await Promise.all([histories.read(), live.counts()]);
+      const [{ histories: all, problem, lastHeardMs }, { counts, checkins }] = await Promise.all([
+        histories.read(),
+        live.inFleet(),
+      ]);
       const writers = all === null || problem !== "" ? undefined : await live.writers(all);
-      const present = live.withSettling({ counts, silent: writers?.silent ?? [] }, all ?? []);
+      const { checkinIntervalMs = settings.agentCheckinIntervalMs, silent = [] } = writers ?? {};
+      const silentClusters = silentAmong(checkins, { checkinIntervalMs }, systemClock.now());
+      const present = live.withSettling({ counts, silent, silentClusters }, all ?? []);
       const known = { apps: presentAppsOf(all ?? [], present), former: formerAmong(all ?? []), present, now: systemClock.now() };
       const view = all && (all.length === 0 ? empty : viewAt(readAddress(query), known));
       return { scope, view, problem: capitalised(problem), ...(writers && { writers }), ...(problem !== "" && { lastHeardMs }) };

@@ -87,6 +87,8 @@ export interface StageNow
   readonly remark?: string | undefined;
   /** The clusters that a success did not wait for. Absent if there are none. */
   readonly leftOutCount?: number | undefined;
+  /** Absent if no cluster is known to be silent. */
+  readonly silentCount?: number | undefined;
   /** NAMESPACE/GITREPO. */
   readonly app: string;
   /** See `Address.bundle`. */

@@ -4,6 +4,7 @@ import { repositoryKey, repositoryKeyOf } from "../../core/git/parse-repository.
 import type { Repository } from "../../core/git/relation.ts";
 import type { RecordedCommits } from "./recorded-commits.ts";
 import type { Recording } from "./recording.ts";
+import type { GitRepoRecord } from "../../core/fleet/record.ts";
 
 export interface Branch {
   readonly repository: Repository;
@@ -29,9 +30,7 @@ export function polledHead(
     sinceLastPoll.size === 0
       ? head
       : [...sinceLastPoll].reduce((newest, sha) => (commits.reachedFrom(newest).shas.has(sha) ? newest : sha));
-  for (const { ms, object } of recording.changes) {
-    const gitRepo = project(object);
-    if (gitRepo?.kind !== "GitRepo" || repositoryKeyOf(gitRepo.repo) !== repositoryKey(repository)) continue;
+  for (const { ms, gitRepo } of gitReposIn(recording).get(repositoryKey(repository)) ?? []) {
     if (followedBranch(gitRepo) !== followedBranch({ branch, revision: "" })) continue;
     const { uid, commit, pollingCommit, webhookCommit, lastPollingMs } = gitRepo;
     const isPast = recording.startedMs + ms <= now;
@@ -45,4 +44,20 @@ export function polledHead(
     else if (commit !== "" && isPast) sinceLastPoll.add(commit);
   }
   return polledMs > 0 ? head : newestHeardOf();
+}
+
+type Seen = ReadonlyMap<string, readonly { readonly ms: number; readonly gitRepo: GitRepoRecord }[]>;
+
+/** A cache, because a chat asks for each head every five minutes. */
+const known = new WeakMap<Recording, Seen>();
+
+/** The recorded states of all GitRepos, by repository. */
+function gitReposIn(recording: Recording): Seen {
+  const read = () =>
+    recording.changes.flatMap(({ ms, object }) =>
+      [project(object)].flatMap((it) => (it?.kind === "GitRepo" ? { ms, gitRepo: it } : [])),
+    );
+  const seen = known.get(recording) ?? Map.groupBy(read(), (it) => repositoryKeyOf(it.gitRepo.repo));
+  known.set(recording, seen);
+  return seen;
 }

@@ -40,7 +40,7 @@ export interface ReplayedRequest {
 /** The initial objects of a recording arrive within this time, over several watches. Until then the state is incomplete. */
 const initialMs = 100;
 /** The clock runs on after the last line until nothing is left to do, but not longer than this. */
-const runOnMs = 86_400_000;
+const longestRunOnMs = 86_400_000;
 
 export interface Replay {
   readonly recording: Recording;
@@ -49,13 +49,15 @@ export interface Replay {
   readonly notifications: readonly unknown[];
   /** GitHub can be asked where a branch's head is. */
   readonly gitHubConfirms?: boolean;
-  readonly settings?: SiteSettings;
+  readonly settings?: SiteSettings & { readonly agentCheckinIntervalMs?: number };
   /** `SIGNALMAN_NAME`. */
   readonly name?: string;
   /** A recording has no workloads. A caller that knows them can answer for its clusters. */
   readonly workloads?: Omit<Workloads, "close"> | undefined;
   /** A caller that reads the histories can keep them itself. Their writes are then not among the requests. */
   readonly histories?: HistoryStore | undefined;
+  /** A chat asks for each head every five minutes, also after the last line. A caller with short deadlines can end sooner. */
+  readonly runOnMs?: number;
 }
 
 /**
@@ -70,6 +72,7 @@ export async function replayRecording(
     workloads,
     histories,
     name = "",
+    runOnMs = longestRunOnMs,
     gitHubConfirms = false,
     settings = { gheHost: "", gitHubApiUrl: "" },
   }: Replay,
@@ -88,7 +91,8 @@ export async function replayRecording(
     store: new MemoryDeliveryStore(),
     host: recordedReader({ commits: recorded.commits, settings, clock, headOf }),
     io: (send) => {
-      const show = (request: ShownRequest) => onRequest(replayed(send, request, clock.now() - recording.startedMs));
+      const show = (request: ShownRequest) =>
+        isOfItsEnd(send, recording) || onRequest(replayed(send, request, clock.now() - recording.startedMs));
       return {
         ...assumedIo({ settings, account: send.rule.account, slots, hosts, onRequest: show }),
         ...(histories && { histories }),
@@ -115,15 +119,29 @@ export async function replayRecording(
   const engine = new Engine({ state, clock, actor });
   engine.feed({ kind: "loaded", documents: [] });
   for (const object of notifications) engine.feed({ kind: "notification", change: { kind: "put", object } });
-  await play({ engine, clock, recording });
+  await play({ engine, clock, recording, runOnMs, checkinIntervalMs: settings.agentCheckinIntervalMs });
   engine.stop();
   abort.abort();
   if (defects.length > 0) throw new Error(`This is a bug in Signalman, please report it: ${defects[0]}`);
 }
 
-async function play({ engine, clock, recording }: { engine: Engine; clock: VirtualClock; recording: Recording }): Promise<void> {
+/** All clusters stop checking in when a recording ends. Only a destination that lists the event is shown that. */
+function isOfItsEnd({ rule, message }: Send, { startedMs, changes }: Recording): boolean {
+  const isAfterEnd = message.createdMs > startedMs + (changes.at(-1)?.ms ?? 0);
+  return isAfterEnd && message.event === "ClusterOffline" && rule.hasPresetEvents === true;
+}
+
+interface Playing {
+  readonly engine: Engine;
+  readonly clock: VirtualClock;
+  readonly recording: Recording;
+  readonly runOnMs: number;
+  readonly checkinIntervalMs: number | undefined;
+}
+
+async function play({ engine, clock, recording, runOnMs, checkinIntervalMs }: Playing): Promise<void> {
   const firstMs = recording.changes[0]?.ms ?? 0;
-  const secretValueUsers = new SecretValueUsers();
+  const reading = { secretValueUsers: new SecretValueUsers(), checkinIntervalMs };
   let isSynced = false;
   const moveTo = async (ms: number) => {
     while (clock.nextMs() < ms) {
@@ -142,7 +160,7 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
   for (const change of recording.changes) {
     if (!isSynced && change.ms > firstMs + initialMs) await sync(firstMs + initialMs);
     await moveTo(recording.startedMs + change.ms);
-    for (const fleetChange of fleetChanges(change, secretValueUsers)) engine.feed({ kind: "fleet", change: fleetChange });
+    for (const fleetChange of fleetChanges(change, reading)) engine.feed({ kind: "fleet", change: fleetChange });
     await engine.idle();
   }
   if (!isSynced) await sync(firstMs + initialMs);
@@ -154,8 +172,8 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
 }
 
 /** Skips objects that do not belong to Fleet. Of a DELETED object, only the kind and uid matter. */
-function fleetChanges(change: RecordedChange, secretValueUsers: SecretValueUsers): FleetChange[] {
-  const record = project(change.object, { secretValueUsers, contentOf });
+function fleetChanges(change: RecordedChange, reading: Parameters<typeof project>[1]): FleetChange[] {
+  const record = project(change.object, { ...reading, contentOf });
   if (change.type !== "DELETED") return record === null ? [] : [{ kind: "put", record }];
   const { kind, metadata } = (change.object ?? {}) as { kind?: FleetObjectKind; metadata?: { uid?: string } };
   return kind === undefined || metadata?.uid === undefined

@@ -15,6 +15,7 @@ import { createMetrics } from "../../telemetry/metrics.ts";
 import { startHttpClient } from "../start-http-client.ts";
 import { awaitCluster } from "./await-cluster.ts";
 import { Term, type TermOptions } from "./term.ts";
+import { checkinAnnotation } from "../../kubernetes/lease-object.ts";
 
 export interface Signalman {
   /** "http://127.0.0.1:9090": /metrics, /healthz, /readyz. */
@@ -71,6 +72,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
       random: Math.random,
       ...place,
       identity,
+      annotations: { [checkinAnnotation]: String(settings.agentCheckinIntervalMs) },
       onAcquired(held) {
         metrics.count("signalman_lease_transitions_total", {});
         term = new Term({ ...options, lease: `${place.namespace}/${place.name}` }, held);

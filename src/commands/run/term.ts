@@ -39,7 +39,7 @@ import type { Metrics } from "../../telemetry/metrics.ts";
 import { watchMetrics } from "../../kubernetes/watch-metrics.ts";
 import { destinationIo } from "../destination-io.ts";
 import { failingAppsIn } from "../../core/reconcile/failing-apps.ts";
-import { setAppMetrics } from "./app-metrics.ts";
+import { setAppMetrics, setClusterMetrics } from "./app-metrics.ts";
 import { countedHistories } from "./counted-histories.ts";
 import { Reporter } from "./reporter.ts";
 import { sweepHistories } from "./sweep-histories.ts";
@@ -174,6 +174,7 @@ export class Term {
       for (const [state, count] of Object.entries(this.engine.streams())) set("signalman_streams", { state }, count);
       for (const [cause, count] of this.engine.stuck()) set("signalman_streams_held_back", { cause }, count);
       setAppMetrics(set, failingAppsIn(this.#state), instance.shard);
+      setClusterMetrics(set, this.#state.clusterWatch.gauge);
     }, this.#held);
     if (!(await this.#watch.synced)) return;
     health.done("caches");

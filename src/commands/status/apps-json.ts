@@ -40,7 +40,7 @@ export function appsJson({ shown, wholes }: Apps, { showsLacking }: { readonly s
     ...(blocked.length > 0 && { blocked }),
     apps: wholes.map((app) => ({
       name: app.name,
-      state: worstOf(app.stages.map((it) => (it.state === "unready" || it.state === "behind" ? "deployed" : it.state))),
+      state: worstOf(app.stages.map((it) => (["unready", "behind", "silent"].includes(it.state) ? "deployed" : it.state))),
       stages: app.stages.map(withBundles),
       ...(showsLacking && { lacking: lackingIn(app).map(lackingJson) }),
     })),
@@ -57,8 +57,9 @@ function lackingJson({ from, to, changes, versions, isComplete }: Lacking): obje
 }
 
 /** What Fleet shows now, beside the history. */
-export function presentJson({ present, trouble }: Stage): object {
-  return { present: present ?? null, ...(trouble && { trouble }) };
+export function presentJson({ present, trouble, silent }: Stage): object {
+  const silentClusters = silent?.map(({ name, lastSeenMs }) => ({ name, lastSeenTime: timeJson(lastSeenMs) }));
+  return { present: present ?? null, ...(trouble && { trouble }), ...(silentClusters && { silentClusters }) };
 }
 
 function stageJson(stage: Stage): object {

@@ -11,6 +11,7 @@ import { line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
 import { changeName, stageCellsAmong } from "./apps-answer.ts";
 import { type Apps, changeJson, presentJson } from "./apps-json.ts";
+import { silentText } from "../../core/history/questions/silent-clusters.ts";
 
 type Place = Whereabouts & { readonly app: App };
 
@@ -99,8 +100,9 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
   return `${heading}${table(rows, view.width)}${otherApps === 0 ? "" : line(others, view.width)}`;
 }
 
-function unreadyText({ state, present }: Stage): string {
-  return state === "unready" && present !== undefined ? `not ready now: ${present.ready}/${present.total} clusters` : "";
+function unreadyText({ state, present, silent }: Stage): string {
+  const isUnready = state === "unready" && present !== undefined;
+  return isUnready ? `not ready now: ${present.ready}/${present.total} clusters` : silentText(silent);
 }
 
 /** The other states are shown by their names. */

@@ -9,11 +9,11 @@ import { type Present, nothingPresent } from "../../core/history/questions/prese
 import { withSettling } from "../../core/history/questions/settling.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { nearest } from "../../core/text/suggest.ts";
-import { listFleetCounts } from "../../kubernetes/read-present.ts";
+import { listCheckins, listFleetCounts } from "../../kubernetes/read-present.ts";
 import type { SettingProblem } from "../../settings/setting-problem.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { historyProblem, noHistory, shownNamespace } from "../history-scope.ts";
-import { type SilentWriter, writersOf } from "../history-writers.ts";
+import { type SilentWriter, silentAmong, writersOf } from "../history-writers.ts";
 import { type Call, command } from "../command.ts";
 import type { Command } from "../invocation.ts";
 import { silenceText } from "../silence-text.ts";
@@ -59,13 +59,20 @@ async function ask(subcommand: "status" | "history", call: Call, question: Quest
     namespace ||= shownNamespace(settings, client);
     const mayBeCluster = subcommand === "status" && settings.askedPullRequest === null && settings.askedCommit === null;
     const counting = subcommand === "status" ? listFleetCounts(client, namespace, signal) : nothingPresent.counts;
+    const checking = subcommand === "status" ? listCheckins(client, namespace, signal) : new Map<string, number>();
     const all = await listRolloutHistories(client, { namespace }, signal);
-    const [counts, { silent, doubt }] = await Promise.all([counting, writersOf(all, { client, now: view.now, signal })]);
+    const [counts, checkins, writers] = await Promise.all([
+      counting,
+      checking,
+      writersOf(all, { client, now: view.now, signal }),
+    ]);
+    const { silent, doubt } = writers;
+    const read = { counts, silent, silentClusters: silentAmong(checkins, writers, view.now) };
     const found = foundOf(all, { ...asked, cluster: settings.askedCluster, mayBeCluster });
     if (all.length === 0) say(noHistory(namespace));
     else if (found.named?.length === 0) say(noSuchHistory({ namespace, name: asked.name }, all));
     if (found.named?.length === 0) return 1;
-    const answer = answerOf({ ...found, present: withSettling({ counts, silent }, { histories: all, now: view.now }).present });
+    const answer = answerOf({ ...found, present: withSettling(read, { histories: all, now: view.now }).present });
     if (typeof answer === "string") say(answer);
     else if (settings.historyOutput === "json") stdout.write(printableJson({ ...silentJson(silent), ...answer.json() }));
     else if (all.length > 0) stdout.write(silent.map((it) => silentLine(it, view)).join("") + answer.text());

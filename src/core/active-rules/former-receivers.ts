@@ -16,6 +16,7 @@ import type { CoreEffect } from "../state/core-effect.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { keyOf } from "../state/notification-set.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
+import { escalationsMax } from "../app/extent.ts";
 
 // An override can give a stream another receiver while an alert is open. The former receiver would then wait for ever. So a stream
 // remembers who got its failure, and each former receiver gets a copy of the end. The copy has a cleanup stream of its own, so that
@@ -72,8 +73,8 @@ function remember(delivery: DeliveryState, { stream, rule }: Sending, now: numbe
 }
 
 function copyEnds(state: CoreState, { stream, rule }: Sending, now: number): void {
-  // An alert with two keys has two ends in a row.
-  const ends = stream.queue.slice(0, 2).filter(isEnd);
+  // An alert with several keys has as many ends in a row.
+  const ends = stream.queue.slice(0, 1 + escalationsMax).filter(isEnd);
   const served = new Set([addressOf(rule)]);
   for (const receiver of stream.alerted ?? []) {
     const former = receiverKey(receiver) === receiverKey(receiverOf(rule)) ? undefined : formerRule(state, stream, receiver);

@@ -1,4 +1,4 @@
-import { touchClusters } from "../reports/events/cluster-news.ts";
+import { touchClusters } from "../state/cluster-watch.ts";
 import type { CoreEffect, NotificationReport } from "../state/core-effect.ts";
 import { hasEffect, withoutLostContexts } from "./context-owners.ts";
 import type { CoreState } from "../state/core-state.ts";

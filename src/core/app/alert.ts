@@ -49,13 +49,14 @@ function isSeenRunning(open: Alert, { bundle, settleMs, alarm }: Present): boole
   return bundle.clusters().every((it) => !hasFailedOn(it, open) || alarm.passed(it.runsMs + settleMs));
 }
 
-function hasFailedOn({ key }: BundleOnCluster, { clusters }: Alert): boolean {
+export function hasFailedOn({ key }: BundleOnCluster, { clusters }: Alert): boolean {
   return clusters?.includes(shortHash(key)) !== false;
 }
 
-/** True if the alert of the whole GitRepo should be open. It ends once Fleet has written the Bundles of a commit. */
+/** True if the alert of the whole GitRepo should be open. It ends once Fleet has written a commit and passed it on. */
 export function isBlocked(rollout: Rollout, wasBlocked: boolean): boolean {
-  return blockingFailure(rollout) !== null || (wasBlocked && rollout.targetBundles?.isWritten !== true);
+  const { isWritten = false, awaitsController = false } = rollout.targetBundles ?? {};
+  return blockingFailure(rollout) !== null || (wasBlocked && (!isWritten || awaitsController));
 }
 
 /** True if the bundle is no longer on the target, and Fleet has finished taking it away. */

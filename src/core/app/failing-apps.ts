@@ -4,27 +4,33 @@ import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.
 import type { Stage } from "../verdict/stage.ts";
 import { type Alert, dueAlert, hasLeftTarget, isBlocked } from "./alert.ts";
 import type { AppIdentity, AppsOn } from "./apps-on.ts";
-import { healthOf } from "./health.ts";
+import { blockerOf, healthOf } from "./health.ts";
 import { stageOf } from "./stage.ts";
 import { unnamedStage, wholeGitRepo } from "../verdict/blanks.ts";
+import type { JudgeTiming } from "../verdict/scope.ts";
+import { type Extent, escalated, extentOf, isWorse, shrunkExtent } from "./extent.ts";
 
 /**
  * An alert of one app in one stage, as the gauge shows it. Its names stay as they were when it opened: to Prometheus, a series with
  * another label would be another alert. If its target or stage is called otherwise meanwhile, it follows its clusters. But if
  * those have become production, a new series replaces it, because no route for production has seen it.
  */
-export interface FailingApp extends Alert, Pick<AppIdentity, "bundle" | "name" | "namespace"> {
+export interface FailingApp extends Alert, Extent, Pick<AppIdentity, "bundle" | "name" | "namespace"> {
   readonly target: string;
   readonly stage: string;
   /** Absent in a series that an earlier version opened, which must not gain a label. */
   readonly isProduction?: boolean | undefined;
+  /** See `blockerOf`. */
+  readonly blockedBy?: string | undefined;
+  /** How often the outage has become worse, by `escalated`. Absent if never. */
+  readonly escalations?: number | undefined;
 }
 
 /** The verdict on one target, or on one of the stages that its clusters give. */
 export interface Place {
   readonly target: string;
   readonly rollout: Rollout;
-  readonly settleMs: number;
+  readonly timing: JudgeTiming;
   /** True if a failure without clusters counts here. */
   readonly isOccupied: boolean;
 }
@@ -70,7 +76,14 @@ function blockedStages(open: readonly FailingApp[], { places, apps }: Present): 
     const found = rollout.stages?.all ?? [];
     const stages = found.length > 0 ? found : [stageOf({ target, named: apps.whole.stage })];
     const app = { name: apps.whole.name, bundle: wholeGitRepo, namespace: "", harm: "blocked" } as const;
-    return stages.map((it) => ({ ...app, target, stage: it.name, isProduction: it.isProduction }));
+    const blockedBy = rollout.failure === null ? undefined : blockerOf(rollout.failure);
+    return stages.map((it) => ({
+      ...app,
+      ...(blockedBy && { blockedBy }),
+      target,
+      stage: it.name,
+      isProduction: it.isProduction,
+    }));
   });
   return [...kept, ...opened];
 }
@@ -97,7 +110,7 @@ function ofBundle(name: string, open: readonly FailingApp[], { places, apps, ala
         kept.filter((it) => it.harm === due.harm),
       )
       ? []
-      : { ...labels, ...due };
+      : { ...labels, ...due, ...(unit.bundle.failed && extentOf({ ...unit, due, alarm }, unit.bundle.failed)) };
   });
   return [...kept, ...opened];
 }
@@ -119,8 +132,18 @@ function failsFor(unit: Unit, { clusters }: FailingApp, home = unit): boolean {
   return bundle.clusters().some((it) => it.status === "failed" && own.has(shortHash(it.key)));
 }
 
-function dueOn({ bundle, rollout, settleMs }: Unit, open: Alert | undefined, alarm: Alarm): Alert | undefined {
-  return dueAlert(open, { bundle, health: healthOf(bundle, rollout), settleMs, alarm });
+function dueOn({ bundle, rollout, timing }: Unit, open: Alert | undefined, alarm: Alarm): Alert | undefined {
+  return dueAlert(open, { bundle, health: healthOf(bundle, rollout), settleMs: timing.settleMs, alarm });
+}
+
+/** The series with the alert that is due on its own unit. */
+function keptAt(series: FailingApp, failing: Unit & { readonly due: Alert; readonly alarm: Alarm }): FailingApp {
+  const { bundle, due } = failing;
+  const known = { ...series, harm: due.harm, clusters: due.clusters, ...shrunkExtent(series, failing) };
+  const isOtherHarm = due.harm !== series.harm;
+  if (bundle.failed === undefined || !(isOtherHarm || isWorse(known, failing))) return known;
+  const escalations = isOtherHarm || due.harm !== "down" ? undefined : escalated(series.escalations);
+  return { ...known, ...extentOf(failing, bundle.failed), escalations };
 }
 
 interface Whereabouts {
@@ -133,11 +156,11 @@ interface Whereabouts {
 /** An open series as it should be now; undefined if it ends. It stays while it is due at home, or one of its clusters is ill. */
 function followed(series: FailingApp, { home, units, alarm }: Whereabouts): FailingApp | undefined {
   const due = home && dueOn(home, series, alarm);
-  if (due !== undefined) return { ...series, harm: due.harm, clusters: due.clusters };
+  if (home !== undefined && due !== undefined) return keptAt(series, { ...home, due, alarm });
   if (home !== undefined && series.clusters === undefined) return undefined;
   const own = series.clusters && new Set(series.clusters);
   const others = units.filter((it) => it !== home);
-  const ill = others.flatMap(({ bundle, settleMs }) => {
+  const ill = others.flatMap(({ bundle, timing: { settleMs } }) => {
     const isIll = (it: BundleOnCluster) => !alarm.passed((series.harm === "edited" ? it.okMs : it.runsMs) + settleMs);
     return bundle.clusters().flatMap((it) => (isIll(it) ? [shortHash(it.key)].filter((key) => own?.has(key) !== false) : []));
   });

@@ -3,6 +3,7 @@ import { isOfGitRepo } from "../verdict/bundles/bundle-failure.ts";
 import type { BundleOnCluster, Failure, Rollout, TargetBundle } from "../verdict/rollout.ts";
 import { isPartlyApplied } from "../verdict/bundles/target-bundles.ts";
 import type { harms } from "../event-schema/app-data.ts";
+import { serverIn } from "../fleet/errors/job-error.ts";
 
 /** The present health of an app on one target. */
 export type AppHealth = Unfailed | Failed;
@@ -59,12 +60,23 @@ export function isOnlyEdited({ symptom, runsMs }: BundleOnCluster): boolean {
   return symptom === "Modified" && runsMs !== Infinity;
 }
 
+/** True if the app lacks Pods on some cluster, while at least half still serve there. That is no failure. */
+export function isReduced(bundle: TargetBundle): boolean {
+  return bundle.clusters().some((it) => it.reduced !== undefined);
+}
+
 /** The failure of a commit that no bundle is known to be at fault for, such as that of Fleet's Job. */
 export function blockingFailure(rollout: Rollout): Failure | null {
   const { failure } = rollout;
   if (failure === null || isOfGitRepo(failure)) return failure;
   const isOfApp = failure.kind !== "deadline" || failedApps(rollout).some((it) => it.verdict.failure?.kind === "deadline");
   return isOfApp ? null : failure;
+}
+
+/** What blocks the GitRepos of any repository alike: Fleet's controller, or a server by its host. undefined for other failures. */
+export function blockerOf({ kind, message, isStall }: Failure): string | undefined {
+  if (isStall === true) return "fleet-controller";
+  return (kind === "job" && serverIn(message)) || undefined;
 }
 
 /** The app's present failure; undefined unless it fails. */

@@ -33,7 +33,7 @@ export const appDataSchema = z.strictObject({
   alertKey: z
     .string()
     .describe(
-      'The same in an AppFailed and in the message that ends it: `fleet-default/shop/prod/shop-cart`; "" for other events',
+      'The same in an AppFailed and in the message that ends it: `fleet-default/shop/prod/shop-cart`. Templates also have it for cluster events; "" for others',
     ),
 });
 

@@ -41,6 +41,7 @@ export const eventTypes = [
   "GitRepoBehind",
   "GitRepoCaughtUp",
   "BundleRemoved",
+  "ClusterRemoved",
   ...appEvents,
 ] as const;
 export type EventType = (typeof eventTypes)[number];

@@ -30,7 +30,8 @@ const listed = (...events: EventType[]) => ({ events, owners: events.join(", ") 
 export const partialFields: readonly PartialFields[] = [
   { names: ["cluster"], events: about("Bundle", "Cluster"), owners: "bundle and cluster events", isNull: true },
   { names: ["bundle"], events: about("Bundle"), owners: "bundle events", isNull: true },
-  { names: ["app", "apps", "appCount", "alertKey", "harm"], events: appEvents, owners: "app events" },
+  { names: ["app", "apps", "appCount", "harm"], events: appEvents, owners: "app events" },
+  { names: ["alertKey"], events: about("App", "Cluster"), owners: "app and cluster events" },
   { names: ["gitRepo"], events: ofGitRepos, owners: "GitRepo, bundle and app events" },
   {
     names: ["commit", "commitUrl"],

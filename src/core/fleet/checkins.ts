@@ -1,15 +1,38 @@
+import { limits } from "../limits.ts";
 import type { ClusterRecord } from "./record.ts";
+
+// A cluster whose agent has missed three check-ins is **silent**, and people are told so. It is **offline** once a success may
+// leave it out, which takes longer if check-ins are frequent. Before its first check-in, a new cluster is **joining**.
+
+type Interval = Pick<ClusterRecord, "checkinIntervalMs">;
 
 /** An agent that did not check in for this long is offline (fleet-facts §2.4). */
 export const offlineMinMs = 2_700_000;
+/** A node reboots within this time, and its agent with it. */
+const silentMinMs = 300_000;
 
-/** The time in ms without a check-in after which a cluster is offline. This is Fleet's own proposal (fleet-facts §2.4). */
-export function silenceMaxMs({ checkinIntervalMs }: ClusterRecord): number {
-  return Math.max(3 * checkinIntervalMs, offlineMinMs);
+/** The time without a check-in after which a cluster is silent. */
+export function silentAfterMs({ checkinIntervalMs }: Interval): number {
+  return Math.max(3 * checkinIntervalMs, silentMinMs);
+}
+
+/** The time without a check-in after which a cluster is offline. This is Fleet's own proposal (fleet-facts §2.4). */
+export function offlineAfterMs(cluster: Interval): number {
+  return Math.max(silentAfterMs(cluster), offlineMinMs);
+}
+
+/** The longest time between two check-ins of an agent that has been running. */
+export function punctualMs({ checkinIntervalMs }: Interval): number {
+  return checkinIntervalMs + limits.checkinLateMs;
+}
+
+/** True if the cluster has checked in once, and is silent by its last check-in. */
+export function isSilent(cluster: Interval & Pick<ClusterRecord, "lastSeenMs">, now: number): boolean {
+  return cluster.lastSeenMs !== 0 && now >= cluster.lastSeenMs + silentAfterMs(cluster);
 }
 
 /** The time at which a cluster last came back from being offline (`ClusterRecord.backMs`). `before` is its previous record. */
 export function backMsOf({ lastSeenMs }: ClusterRecord, before: ClusterRecord | undefined): number {
   if (before === undefined || before.lastSeenMs === 0) return 0;
-  return lastSeenMs - before.lastSeenMs >= silenceMaxMs(before) ? lastSeenMs : before.backMs;
+  return lastSeenMs - before.lastSeenMs >= offlineAfterMs(before) ? lastSeenMs : before.backMs;
 }

@@ -266,11 +266,16 @@ export class Inventory {
     if (scopes.size === 0) this.#scopesOnCluster.delete(key);
   }
 
-  #touchCluster(record: ClusterRecord, touched: Set<string>): void {
-    for (const key of this.#scopesOnCluster.get(keyOf(record.namespace, record.name))?.keys() ?? []) {
+  /** The uids of the GitRepos that have a BundleDeployment on the cluster. */
+  *gitReposOn({ namespace, name }: ClusterRecord): Generator<string> {
+    for (const key of this.#scopesOnCluster.get(keyOf(namespace, name))?.keys() ?? []) {
       const uid = this.#scopes.get(key)?.gitRepo?.uid;
-      if (uid !== undefined) touched.add(uid);
+      if (uid !== undefined) yield uid;
     }
+  }
+
+  #touchCluster(record: ClusterRecord, touched: Set<string>): void {
+    for (const uid of this.gitReposOn(record)) touched.add(uid);
   }
 
   /** A group that changed may select any cluster of its namespace. */

@@ -60,7 +60,7 @@ export function projectBundleDeployment(
       (newest, it) => Math.max(newest, timeMsOf(objectOf(it)["lastUpdateTime"])),
       0,
     ),
-    ...resourceProblems({ nonReady, differing }, source),
+    ...resourceProblems({ nonReady, differing, isIncomplete: flagOf(status["incompleteState"]) }, source),
     shard: metadata.shard,
     ...(hasSecretValues && { hasSecretValues }),
     ...(resourceCount > 0 && { resourceCount }),

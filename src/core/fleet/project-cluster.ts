@@ -30,6 +30,7 @@ export function projectCluster(
     displayName: nameOf(metadata.labels["management.cattle.io/cluster-display-name"]) || metadata.name,
     labels: textsOf(metadata.labels),
     paused: flagOf(objectOf(object["spec"])["paused"]),
+    creationMs: metadata.creationMs,
     ...(metadata.deleting && { deleting: true }),
     lastSeenMs: timeMsOf(agent["lastSeen"]),
     checkinIntervalMs,

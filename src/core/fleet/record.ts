@@ -228,6 +228,8 @@ export interface BundleDeploymentRecord {
   readonly lacksResource?: true;
   /** Set if a workload is missing, or has too few available Pods. A rollout whose old Pods still serve does not count. */
   readonly hasOutage?: true;
+  /** Set if nothing is wrong but that workloads lack Pods, and each still has at least half of them available. */
+  readonly servesHalf?: true;
   /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;
   /** The number of entries in `status.nonReadyStatus` other than the one in `resourceMessage`; absent if there are none. */
@@ -251,6 +253,7 @@ export interface ClusterRecord {
   readonly displayName: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly paused: boolean;
+  readonly creationMs: number;
   /** Set while Fleet unregisters the cluster. */
   readonly deleting?: true;
   /** `status.agent.lastSeen`; 0 if the agent never checked in. */

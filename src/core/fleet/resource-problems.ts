@@ -7,15 +7,17 @@ import type { BundleDeploymentRecord } from "./record.ts";
 interface Entries {
   readonly nonReady: readonly RawObject[];
   readonly differing: readonly RawObject[];
+  /** True if Fleet has left entries out, because there were too many. */
+  readonly isIncomplete: boolean;
 }
 
 type Problems = Pick<
   BundleDeploymentRecord,
-  "resourceMessage" | "resourceError" | "lacksResource" | "hasOutage" | "otherUnreadyCount"
+  "resourceMessage" | "resourceError" | "lacksResource" | "hasOutage" | "servesHalf" | "otherUnreadyCount"
 >;
 
 /** What the agent says is wrong with a release's resources. An outage is named first, so that nothing lesser hides it. */
-export function resourceProblems({ nonReady, differing }: Entries, source: ErrorSource): Problems {
+export function resourceProblems({ nonReady, differing, isIncomplete }: Entries, source: ErrorSource): Problems {
   const unavailable = likeliestOf(nonReady.filter(isUnavailable));
   const gone = differing.find((it) => isWorkload(it) && isMissingResource(it));
   const failed = nonReady.find(hasFailed);
@@ -24,11 +26,13 @@ export function resourceProblems({ nonReady, differing }: Entries, source: Error
   const other = outage === noError ? likeliestOf(nonReady) : failed;
   const unready = joinErrors(outage, other === unavailable ? noError : nonReadyMessage(other, source));
   const modified = differing.find(isMissingResource) ?? differing.find((it) => !isMissingJob(it)) ?? differing[0];
+  const lacksOnlyPods = nonReady.length > 0 && !isIncomplete && !differing.some(isMissingResource);
   return {
     resourceMessage: unready || modifiedMessage(modified, source),
     resourceError: failed !== undefined,
     ...(differing.some(isMissingResource) && { lacksResource: true }),
     ...(outage !== noError && { hasOutage: true }),
+    ...(lacksOnlyPods && nonReady.every(servesHalf) && { servesHalf: true }),
     ...(nonReady.length > 1 && { otherUnreadyCount: nonReady.length - 1 }),
   };
 }
@@ -53,6 +57,14 @@ const lacksPods = /does not have minimum availability|^(?:Available|Ready|Replic
 
 function isUnavailable(entry: RawObject): boolean {
   return isWorkload(entry) && detailsOf(entry).some((it) => lacksPods.test(it));
+}
+
+/** `Replicas: 1/2` does not match, because it counts the Pods that exist, and not those that serve. */
+const servingPods = /^(?:Available|Ready): (\d{1,9})\/(\d{1,9})$/;
+
+function servesHalf(entry: RawObject): boolean {
+  const [, serving, wanted] = detailsOf(entry).flatMap((it) => servingPods.exec(it) ?? []);
+  return isWorkload(entry) && Number(serving) > 0 && 2 * Number(serving) >= Number(wanted);
 }
 
 /** The number of messages that are read of an unready resource. It has one for each of its conditions. */

@@ -38,6 +38,8 @@ export interface AppNews {
   readonly harm?: Harm | undefined;
   /** Set with AppWarning, and with the AppRecovered that takes a warning back. */
   readonly podFault?: PodFault | undefined;
+  /** Set in place of `podFault` if the apps only lack some of their Pods. */
+  readonly isReduced?: true | undefined;
   /** Set with an AppRecovered whose apps are ready again, while their resources still differ from git. */
   readonly isStillEdited?: true | undefined;
   /** Set with AppRemoved. */

@@ -5,17 +5,26 @@ import { eventDocument } from "./event-document.ts";
 import type { Message } from "./message.ts";
 import { stageData, stagesIn } from "./stage-data.ts";
 import type { Stage } from "../verdict/stage.ts";
+import { isAppEvent } from "../event-schema/event-types.ts";
 
 /**
  * Whether the rule lets the message through. `events` and `when` are one filter: no caller can tell which of them said no. `when`
  * is asked once for each stage, and one yes is enough.
  */
-export function asksFor({ events, when, installation }: Rule, message: Message): Answer {
+export function asksFor({ events, when, installation, hasPresetEvents }: Rule, message: Message): Answer {
   if (!events.has(message.event)) return { kind: "no" };
   if (when === null) return { kind: "yes" };
   const document = eventDocument(message, installation);
-  const answers = stagesIn(message).map((it) => when.ask({ ...document, ...stageData([it]) }));
-  return answers.find((it) => it.kind === "yes") ?? answers.find((it) => it.kind === "error") ?? { kind: "no" };
+  // The filter of a preset is mostly written with apps in mind. A further event passes only if the filter needs no app to say so.
+  const isBesideApps = hasPresetEvents === true && !isAppEvent(message.event);
+  const known = isBesideApps ? withoutApps(document) : document;
+  const answers = stagesIn(message).map((it) => when.ask({ ...known, ...stageData([it]) }));
+  const error = isBesideApps ? undefined : answers.find((it) => it.kind === "error");
+  return answers.find((it) => it.kind === "yes") ?? error ?? { kind: "no" };
+}
+
+function withoutApps({ app: _app, apps: _apps, appCount: _appCount, ...rest }: SeenData): Partial<SeenData> {
+  return rest;
 }
 
 /** False if the rule refuses every event with these fields. In CEL, a missing field is an error only if the result needs it. */

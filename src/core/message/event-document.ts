@@ -3,7 +3,7 @@ import type { BundleChange, Changes } from "../verdict/bundles/bundle-changes.ts
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../event-schema/event-data.ts";
 import { renderField } from "../template/render-field.ts";
-import { appData } from "./app-news.ts";
+import { alertKeyOf, appData } from "./app-news.ts";
 import { briefOf } from "./chat/brief.ts";
 import type { Message, MessageGitRepo, MessageRollout } from "./message.ts";
 import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
@@ -24,12 +24,18 @@ export function eventDocument(message: Message, installation = message.installat
   return {
     ...sent,
     ...appData(message.appNews),
+    ...(message.event.startsWith("Cluster") && { alertKey: clusterAlertKey(message) }),
     harm: message.appNews?.harm ?? "",
     ...stageDataOf(message),
     installation,
     pullRequestsPending,
     gitRepo: { ...sent.gitRepo, project, annotations: openRecord(annotations) },
   };
+}
+
+function clusterAlertKey({ sharedNews, cluster }: Message): string {
+  const place = { gitRepoNamespace: cluster?.namespace ?? "", gitRepoName: "", target: "" };
+  return sharedNews?.alertKey ?? alertKeyOf(place, `cluster/${cluster?.name}`);
 }
 
 /**

@@ -5,6 +5,7 @@ import { listNames } from "./sentences/names.ts";
 import { type Sentence, causeIn } from "./sentences/sentence.ts";
 import { asOwnFailure } from "./sentences/standing-failure.ts";
 import { verdictWords } from "./sentences/verdict-words.ts";
+import { stalledText } from "./sentences/failure-sentence.ts";
 
 /** Every pull request that the message reports on. */
 export function concernedBy({ pullRequests, alsoConcerned = [] }: Message): readonly NamedPullRequest[] {
@@ -33,8 +34,9 @@ export function resultOfState(
 }
 
 /** The status of a change that the landings or apps in `by` hold up, or else a failed Job. */
-export function heldUpSentence({ by, jobError }: Pick<EntryState, "by" | "jobError">): Sentence {
+export function heldUpSentence({ by, jobError, isStalled }: Pick<EntryState, "by" | "jobError" | "isStalled">): Sentence {
   const { label } = verdictWords.heldUp;
+  if (isStalled === true) return { opening: `${label}, because ${stalledText}` };
   if (by === undefined) return { opening: `${label}, because Fleet cannot apply commits`, cause: causeIn(jobError) };
   const why = jobError === undefined ? "failed in the same rollout" : "Fleet cannot apply";
   return { opening: `${label} by ${namesText(by)}, which ${why}`, cause: causeIn(jobError) };

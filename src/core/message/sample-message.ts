@@ -123,8 +123,9 @@ function specialFieldsOf(event: EventType): Partial<Message> {
   if (event === "GitRepoCaughtUp") return { ...withoutGit, previousCommit: "", relation: "same", endsFailure: true };
   if (event.startsWith("Bundle")) return { cluster, bundle: { namespace: "fleet-default", name: "shop-web" } };
   if (event.startsWith("Cluster")) {
+    const withApps = { ...cluster, apps: ["cart", "web"], appCount: 2 };
     const gitRepo = { uid: "", namespace: "", name: "", repo: "", branch: "", revision: "" };
-    return { ...withoutGit, commit: "", previousCommit: "", relation: "same", gitRepo, cluster };
+    return { ...withoutGit, commit: "", previousCommit: "", relation: "same", gitRepo, cluster: withApps };
   }
   return {};
 }
@@ -194,6 +195,7 @@ function sampleRollout(event: Exclude<EventType, AppEvent>): MessageRollout {
     case "BundleDrifted":
     case "ClusterOffline":
     case "ClusterOnline":
+    case "ClusterRemoved":
     case "GitRepoReadable":
     case "GitRepoCaughtUp":
       return rollout;

@@ -93,6 +93,8 @@ export interface Rule {
   readonly when: Condition | null;
   /** Set for a preset: once an app's failure was sent, its end is sent too, whatever `when` says. */
   readonly alwaysEndsAlerts?: true;
+  /** Set if the events are a preset's, because the destination lists none. */
+  readonly hasPresetEvents?: true;
   /** "skip": a commit is not reported for a GitRepo that it does not change. */
   readonly unchanged: "report" | "skip";
   /** Set if an app fails when its cluster is no longer targeted. Otherwise the app is removed there. */
@@ -161,4 +163,14 @@ export interface Problem {
  */
 export function marksByApp({ config, events }: Pick<Rule, "config" | "events">): boolean {
   return "scope" in config && (["GitRepoDeploying", "GitRepoReady", "GitRepoFailed"] as const).every((it) => events.has(it));
+}
+
+/** A cache, because streams compare their rules by identity. */
+const rulesSendingEvery = new WeakMap<Rule, Rule>();
+
+/** The rule with `order: every`, for streams whose messages may not be withdrawn. */
+export function sendingEvery(rule: Rule): Rule {
+  const known = rulesSendingEvery.get(rule) ?? { ...rule, order: "every" };
+  rulesSendingEvery.set(rule, known);
+  return known;
 }

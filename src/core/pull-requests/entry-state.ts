@@ -38,6 +38,8 @@ export interface EntryState extends Moment {
   readonly hasFailed?: true | undefined;
   /** Only with "failed" and "heldUp": the error of Fleet's Job, for as long as it blocks the change. One line, untrusted. */
   readonly jobError?: string | undefined;
+  /** Set with "heldUp" while Fleet's controller does not pass the change on. */
+  readonly isStalled?: true | undefined;
   /** Only with "open", in a comment or a status by app: what the change waits for. Set once that is due to be reported. */
   readonly wait?: OwnWait | undefined;
   /** Set from a rollback or a failure until the entry's next outcome, if the change was deployed before that. */

@@ -66,3 +66,15 @@ export function withoutFailedJob(ledger: Ledger, moment: Moment, rollout: Rollou
     return said({ ...entry, cameWith }, { ...moment, word: "open", hasFailed }, ledger.version + 1);
   });
 }
+
+/** Holds up the changes that wait for Fleet's controller. They are open again once it works, and then answer for themselves. */
+export function withStall(ledger: Ledger, moment: Moment, { failure, targetBundles }: Rollout): Ledger {
+  const isOver = targetBundles?.isWritten === true && !targetBundles.awaitsController;
+  return withEntries(ledger, (entry) => {
+    const { word, hasFailed, isStalled = false } = entry.state;
+    if (failure?.isStall === true && word === "open" && mayHaveChanged(entry) && !hasLeft(entry))
+      return said(entry, { ...moment, word: "heldUp", hasFailed, isStalled: true }, ledger.version + 1);
+    const isFreed = isStalled && word === "heldUp" && isOver && failure?.isStall !== true;
+    return isFreed ? said(entry, { ...moment, word: "open", hasFailed }, ledger.version + 1) : entry;
+  });
+}

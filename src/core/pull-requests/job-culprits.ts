@@ -80,12 +80,12 @@ export function breaksJob(entry: Entry): boolean {
 }
 
 /**
- * True if no change is to blame for the rollout's failed Job. A ledger that does not list the commit's landings knows that only if
+ * True if no change is to blame for the rollout's stall or failed Job. A ledger that does not list the commit's landings knows that only if
  * the commit already runs, or if the error points outside the repository.
  */
 export function blamesNobody({ commit, entries }: Ledger, rollout: Rollout): boolean {
   const { failure, key, targetBundles } = rollout;
-  if (failure?.kind !== "job" || entries.some(breaksJob)) return false;
+  if (failure?.kind !== "job" || entries.some(breaksJob)) return failure?.isStall === true;
   const isListed = commit === key.commit && entries.some((it) => it.commit === commit);
   const bundles = [...(targetBundles?.byName.values() ?? [])];
   const isNewFolder = faultyBundlesOf(rollout).some((it) => targetBundles?.byName.has(it) !== true);

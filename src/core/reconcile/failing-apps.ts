@@ -27,6 +27,10 @@ const storedApp = z.object({
   namespace: text,
   harm: z.enum(harms),
   clusters: z.array(text).optional(),
+  clusterCount: z.number().optional(),
+  hasOutage: z.boolean().optional(),
+  blockedBy: text.optional(),
+  escalations: z.number().optional(),
 } satisfies Shape<FailingApp>);
 const storedApps = text.transform(inflated).pipe(z.array(storedApp));
 
@@ -45,9 +49,9 @@ export function followFailingApps(state: CoreState, { gitRepo, memory, judging }
   }
   const before = failingApps.get(gitRepo.uid) ?? restored(memory.failingApps);
   const targets = notifications.resolution.finestTargetsOf(gitRepo);
-  const wholes = targets.targets.map(({ name: target, timing: { settleMs } }) => {
+  const wholes = targets.targets.map(({ name: target, timing }) => {
     const { rollout } = judging.of({ targets, target, readsWorkloads: false });
-    return { target, settleMs, rollout };
+    return { target, timing, rollout };
   });
   const hasClusters = wholes.some((it) => it.rollout.clusters.total > 0);
   const places = wholes.flatMap(({ rollout: whole, ...place }) => {

@@ -16,6 +16,7 @@ import { countingStages } from "./counting-stages.ts";
 import { type Explain, explaining } from "./explain-judgements.ts";
 import { withoutForeignCommit } from "./foreign-commit.ts";
 import { JudgedOnce } from "../verdict/clusters/judged-once.ts";
+import { allowanceOf } from "../state/offline-allowance.ts";
 
 interface Subject {
   /** Its GitRepo has the names of its apps. */
@@ -100,6 +101,7 @@ export class Judging {
       view,
       memory,
       staging,
+      mayBeOffline: (cluster) => allowanceOf(this.#state, { cluster }, this.#now) !== undefined,
       targets: targets.targets.flatMap((it) => (isUnread(it.name) ? [] : { ...it, target: it.name })),
       claimOn: written === targets ? claimOn : staging.claimingByStage(targets, claimOn),
     };

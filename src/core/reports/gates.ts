@@ -13,6 +13,7 @@ import type { Rollout } from "../verdict/rollout.ts";
 import { stageTargetsIn } from "../state/staging.ts";
 import type { Reported } from "./pass.ts";
 import type { Considered } from "./commits/consider.ts";
+import { clustersWake } from "../state/watched.ts";
 
 type Judged = Considered & { readonly judgement: Judgement; readonly view: GitRepoView };
 
@@ -57,11 +58,12 @@ export function gateTimeFor(
 }
 
 /** Records how far the watches have come, and schedules a verdict for the GitRepos whose gates waited for that. */
-export function takeWatched({ watched, toJudge }: CoreState, span: WatchedSpan): [] {
+export function takeWatched({ watched, toJudge, clusterWatch }: CoreState, span: WatchedSpan): [] {
   watched.span = span;
   for (const uid of watched.wakes.due(span.untilMs)) {
     watched.wakes.delete(uid);
-    toJudge.add(uid);
+    if (uid === clustersWake) clusterWatch.dueMs = 0;
+    else toJudge.add(uid);
   }
   return [];
 }

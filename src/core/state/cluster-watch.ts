@@ -1,4 +1,7 @@
-/** The schedule for checking clusters. */
+import type { ClusterRecord } from "../fleet/record.ts";
+import type { Stage } from "../verdict/stage.ts";
+
+/** What is kept between two checks of all clusters. */
 export interface ClusterWatch {
   /** Infinity if no check is due. */
   dueMs: number;
@@ -8,4 +11,47 @@ export interface ClusterWatch {
   syncedMs: number;
   /** How far the core's time is ahead of the system clock, by which check-ins are dated. */
   aheadMs: number;
+  /** When this process saw the last check-in, by the Cluster's uid. An agent dates its check-in by its own clock, which may be wrong. */
+  readonly heardMs: Map<string, number>;
+  /** The uids of the clusters that had missed a check-in at the last check. No other cluster's check-in is news. */
+  late: ReadonlySet<string>;
+  /** The clusters whose deletion has begun since the last check. */
+  readonly departures: Departure[];
+  /** The gauge of silent clusters. It is empty unless the operator has turned the gauges on. */
+  gauge: ClusterGauge;
+}
+
+/** The names of a cluster's apps, by the uid of their GitRepo. */
+export type AppsByGitRepo = ReadonlyMap<string, readonly string[]>;
+
+export interface Departure {
+  readonly cluster: ClusterRecord;
+  readonly apps: AppsByGitRepo;
+}
+
+export interface ClusterGauge {
+  readonly series: readonly ClusterSeries[];
+  /** False while it is not known of some cluster whether it is silent. That cluster has no series. */
+  readonly isComplete: boolean;
+}
+
+export interface ClusterSeries {
+  readonly cluster: ClusterRecord;
+  readonly stage: Stage;
+  /** Set if the cluster is silent: the first last check-in among the clusters that went silent together. */
+  readonly outageMs: number | undefined;
+}
+
+export function newClusterWatch(): ClusterWatch {
+  const times = { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 };
+  return { ...times, heardMs: new Map(), late: new Set(), departures: [], gauge: { series: [], isComplete: false } };
+}
+
+/** The minimum pause between two checks of all clusters. */
+const clustersPauseMs = 1_000;
+
+/** Schedules `checkClusters`, because a cluster or a rule about clusters may have changed. Only the empty shard checks them. */
+export function touchClusters({ clusterWatch, delivery }: { clusterWatch: ClusterWatch; delivery: { shard: string } }): void {
+  if (delivery.shard !== "") return;
+  clusterWatch.dueMs = Math.min(clusterWatch.dueMs, clusterWatch.lookedMs + clustersPauseMs);
 }

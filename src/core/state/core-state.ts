@@ -1,7 +1,7 @@
 import type { WorkloadAccess } from "../workloads/access.ts";
 import { WorkloadReads } from "../workloads/workload-reads.ts";
 import { ClusterClaims } from "./cluster-claims.ts";
-import type { ClusterWatch } from "./cluster-watch.ts";
+import { type ClusterWatch, newClusterWatch } from "./cluster-watch.ts";
 import { type DeliveryState, newDeliveryState } from "../delivery/stream/state.ts";
 import { RepositoryGroups } from "../group/repository-groups.ts";
 import { type GitRepoView, Inventory } from "../fleet/inventory.ts";
@@ -149,7 +149,7 @@ export function newCoreState({
     stagings: new Stagings(inventory),
     historyStages: new Map(),
     reportedBundles: new Map(),
-    clusterWatch: { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 },
+    clusterWatch: newClusterWatch(),
     knownGit: new KnownGitByTenant(),
     references: new References(),
     workloads: workloadAccess && new WorkloadReads(workloadAccess),

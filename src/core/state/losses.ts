@@ -67,6 +67,16 @@ export class Losses {
     return { bundles: lost.bundles, deployments };
   }
 
+  /** The GitRepos that have lost something of late. */
+  gitRepoUids(): Iterable<string> {
+    return this.#lost.keys();
+  }
+
+  /** The BundleDeployments that the GitRepo has lost within `keptMs`. */
+  deploymentsOf(uid: string, now: number): readonly BundleDeploymentRecord[] {
+    return this.#lost.get(uid)?.deployments.flatMap((it) => (now - it.ms <= keptMs ? it.deployment : [])) ?? [];
+  }
+
   formerOf({ namespace, name }: ClusterRecord): FormerCluster | undefined {
     return this.#former.get(keyOf(namespace, name));
   }

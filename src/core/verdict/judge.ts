@@ -76,8 +76,8 @@ export function judgeTargets(division: Division, now: number, once?: JudgedOnce)
   );
 }
 
-function judgeScopes({ view, memory, staging, targets, claimOn }: Division, now: number, once?: JudgedOnce) {
-  const scopes = targets.map((target) => ({ scope: { view, memory, staging, ...target }, alarm: new Alarm(now) }));
+function judgeScopes({ view, memory, staging, mayBeOffline, targets, claimOn }: Division, now: number, once?: JudgedOnce) {
+  const scopes = targets.map((target) => ({ scope: { view, memory, staging, mayBeOffline, ...target }, alarm: new Alarm(now) }));
   return tallyClusters(scopes, { view, memory, claimOn }, once).map(({ scope, alarm, tally }) => {
     const findings = findReasons(scope, tally, now);
     return { scope, alarm, tally, findings, judgement: judgeScope(scope, { tally, findings }, alarm) };

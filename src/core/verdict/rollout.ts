@@ -3,8 +3,10 @@ import type { AppName, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
 import type { BundleVersions, Version } from "../fleet/version.ts";
 import type { Damage, Origin } from "./failures/failure-states.ts";
 import type { ReasonCode } from "./reasons/reason-codes.ts";
-import type { Part, PlacesByBundle, Stage, TargetStages } from "./stage.ts";
-import type { Spell } from "./tracking/health.ts";
+import type { Part, PlacesByBundle, TargetStages } from "./stage.ts";
+import type { BundleOnCluster } from "./bundle-on-cluster.ts";
+
+export type { BundleOnCluster };
 
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
 export interface RolloutKey {
@@ -47,6 +49,8 @@ interface FailureFacts {
   readonly clusters: readonly ClusterFailure[];
   /** The first few bundles that a failed Job had already deleted. */
   readonly uninstalled?: readonly string[];
+  /** Set with "deadline" if Fleet's own controllers have not done their work. No app and no change is at fault for that. */
+  readonly isStall?: true;
 }
 export interface ClusterFailure {
   readonly cluster: string;
@@ -149,6 +153,8 @@ export interface TargetBundles {
   readonly isComplete: boolean;
   /** True once Fleet has written every Bundle of the commit, or some before its Job failed. The clusters may not have them yet. */
   readonly isWritten: boolean;
+  /** True while Fleet's controller has passed the commit on to none of the target's clusters. */
+  readonly awaitsController: boolean;
   /** The commit of the last attempt before this one that Fleet has applied; "" if none is known. */
   readonly appliedBefore: string;
   /** True once the written commit has also been confirmed for the settle time, so the Job cannot have cloned a later commit. */
@@ -179,24 +185,6 @@ export interface PodTrouble {
   readonly text: string;
   /** True if a container has ended at least twice within a few minutes. */
   readonly isCrashLoop: boolean;
-}
-
-export interface BundleOnCluster {
-  readonly name: string;
-  /** NAMESPACE/NAME of Fleet's Cluster. */
-  readonly key: string;
-  readonly stage: Stage;
-  readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
-  readonly variant: string;
-  readonly stagedDeploymentId: string;
-  readonly resourceCount: number;
-  /** Since when the bundle runs well on the cluster, whichever commit its label names; Infinity if it does not. */
-  readonly okMs: number;
-  /** Since when all resources exist and are ready, even if some differ from git; Infinity if not, or if the agent is offline. */
-  readonly runsMs: number;
-  /** What the agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
-  readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
-  readonly outage: Spell;
 }
 
 /** One bundle on one target. */

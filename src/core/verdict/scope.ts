@@ -1,5 +1,5 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
-import type { BundleDeploymentRecord, BundleRecord, DeploymentPlace } from "../fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord, ClusterRecord, DeploymentPlace } from "../fleet/record.ts";
 import type { Assignment } from "./tracking/assignment.ts";
 import type { RolloutMemory } from "./tracking/memory.ts";
 import type { Timing } from "./timing.ts";
@@ -11,6 +11,8 @@ export interface Subject {
   readonly memory: RolloutMemory;
   /** Without this, no stage is known. */
   readonly staging?: StageFinder | undefined;
+  /** True if any Notification has `maxOffline` for the cluster. Without this, only the scope's own setting is known. */
+  readonly mayBeOffline?: ((cluster: ClusterRecord) => boolean) | undefined;
 }
 
 /** The settings by which the clusters of one target are judged. */

@@ -88,7 +88,7 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onResponse }
       if (isWrite) budget.spend(owner, clock.now());
       const response = await timed(input, request);
       const complaint = await complaintOf(response, resource);
-      rates.learn(account, { ...complaint, headers: response.headers }, clock.now());
+      rates.learn({ ...account, isRoutine }, { ...complaint, headers: response.headers }, clock.now());
       return response;
     };
     // GitHub counts requests per minute separately for REST and GraphQL.

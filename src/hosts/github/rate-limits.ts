@@ -7,6 +7,8 @@ export const gitHubWritesNeedHourly = 1_500;
 
 /** Routine questions are sent only while more than this share of the hourly limit is left. The rest belongs to outcomes. */
 const keptFromRoutineShare = 0.8;
+/** The share of the hourly limit that routine questions may use themselves. GitHub does not count an answer "not modified". */
+const routineShare = 0.1;
 
 /** GitHub's names for the hourly limits of REST and GraphQL. Secondary limits apply to both together. */
 export type Resource = "core" | "graphql";
@@ -25,11 +27,19 @@ interface OwnerLimits {
   readonly rests: number;
   /** The hourly limit is used up until this time; 0 if it was never used up. */
   readonly usedUpUntilMs: Readonly<Record<Resource, number>>;
+  /** The routine questions that GitHub has counted since `hourly` was last reset. */
+  readonly routineCount: number;
   /** The hourly REST limit, the remaining requests and the reset time; null if GitHub has not reported them. */
   readonly hourly: { readonly limit: number; readonly remaining: number; readonly resetMs: number } | null;
 }
 
-const noKnownLimits: OwnerLimits = { restUntilMs: 0, rests: 0, usedUpUntilMs: { core: 0, graphql: 0 }, hourly: null };
+const noKnownLimits: OwnerLimits = {
+  restUntilMs: 0,
+  rests: 0,
+  usedUpUntilMs: { core: 0, graphql: 0 },
+  routineCount: 0,
+  hourly: null,
+};
 const hourMs = 3_600_000;
 
 /**
@@ -43,7 +53,7 @@ export class RateLimits {
 
   /** Updates the limits from a response. `reason` is GitHub's message, as in `restUntil`. */
   learn(
-    { owner, resource }: Account,
+    { owner, resource, isRoutine = false }: Account & { isRoutine?: boolean },
     { status, headers, reason }: { status: number; headers: Headers; reason: string },
     now: number,
   ): void {
@@ -51,12 +61,14 @@ export class RateLimits {
     const untilMs = restUntil({ status, headers: Object.fromEntries(headers), reason }, now);
     const isHourly = !headers.has("retry-after") && headers.get("x-ratelimit-remaining") === "0";
     const { usedUpUntilMs } = before;
+    const countedBefore = now < (before.hourly?.resetMs ?? 0) ? before.routineCount : 0;
     this.#owners.delete(owner);
     this.#owners.set(owner, {
       ...(isHourly || untilMs === 0
         ? { restUntilMs: before.restUntilMs, rests: before.rests }
         : longerRest(before, { untilMs, now })),
       usedUpUntilMs: isHourly ? { ...usedUpUntilMs, [resource]: Math.max(usedUpUntilMs[resource], untilMs) } : usedUpUntilMs,
+      routineCount: countedBefore + Number(isRoutine && status !== 304),
       hourly: hourlyOf(headers, now) ?? before.hourly,
     });
     forgetOldest(this.#owners, limits.installationsKnownMax);
@@ -72,7 +84,7 @@ export class RateLimits {
     const restMs = Math.max(known.restUntilMs, known.usedUpUntilMs[resource]) - now;
     if (restMs > 0) return refused(`GitHub asked for a pause: a rate limit of ${owner} is used up`, restMs);
     const { hourly } = known;
-    if (isRoutine && hourly !== null && now < hourly.resetMs && hourly.remaining <= hourly.limit * keptFromRoutineShare)
+    if (isRoutine && hourly !== null && now < hourly.resetMs && !hasRoomForRoutine(hourly, known.routineCount))
       return refused(`the rest of GitHub's rate limit of ${owner} is reserved for outcomes`, hourly.resetMs - now);
     // Nothing is written by GraphQL.
     const keptMs = isQuestion && resource === "core" ? keptUntilMs(known) - now : 0;
@@ -80,6 +92,10 @@ export class RateLimits {
       ? refused(`GitHub's rate limit of ${owner} runs low, and the remaining requests are reserved for writes`, keptMs)
       : null;
   }
+}
+
+function hasRoomForRoutine({ limit, remaining }: NonNullable<OwnerLimits["hourly"]>, routineCount: number): boolean {
+  return remaining > limit * keptFromRoutineShare && routineCount < limit * routineShare;
 }
 
 /** GitHub asks for exponential backoff on repeated secondary limits (github-facts §1.7). The pause doubles, up to an hour. */

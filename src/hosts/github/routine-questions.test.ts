@@ -33,19 +33,27 @@ describe("routine questions and the hourly limit", () => {
     }
   }
 
-  test("they stop at a fifth of it, outcomes' questions and writes go on, and the next hour brings them back", async () => {
-    expect(await askAll(true)).toBe(4);
+  test("they stop at a tenth of it, outcomes' questions and writes go on, and the next hour brings them back", async () => {
+    expect(await askAll(true)).toBe(2);
     expect(await ask(true)).toMatchObject({
       kind: "unavailable",
       reason: expect.stringContaining("reserved for outcomes") as unknown,
     });
-    expect(await askAll(false)).toBe(6);
+    expect(await askAll(false)).toBe(8);
     const octokit = await clients.forRepository();
     for (let written = 0; written < 10; written += 1)
       await octokit.rest.repos.createCommitStatus({ ...shopParameters, sha: github.first, state: "success" });
     github.advance(4_200_000);
     clock.moveTo(clock.now() + 4_200_000);
     expect((await ask(true)).kind).toBe("head");
+  });
+
+  test("they also stop once other requests have used a fifth of it", async () => {
+    for (let asked = 0; asked < 4; asked += 1) {
+      await github.shop.git.commit({ "fleet.yaml": String(asked) }, { message: "Move" });
+      await ask(false);
+    }
+    expect(await askAll(true)).toBe(0);
   });
 
   test("they are conditional, so a branch that does not move costs none of it", async () => {

@@ -348,7 +348,7 @@ spec:
                           preset, or else GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 26
+                        maxItems: 27
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -371,6 +371,7 @@ spec:
                             - GitRepoBehind
                             - GitRepoCaughtUp
                             - BundleRemoved
+                            - ClusterRemoved
                             - AppDeploying
                             - AppWaiting
                             - AppDeployed
@@ -1731,7 +1732,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 26
+                        maxItems: 27
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1754,6 +1755,7 @@ spec:
                             - GitRepoBehind
                             - GitRepoCaughtUp
                             - BundleRemoved
+                            - ClusterRemoved
                             - AppDeploying
                             - AppWaiting
                             - AppDeployed
@@ -1766,7 +1768,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 26
+                        maxItems: 27
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1789,6 +1791,7 @@ spec:
                             - GitRepoBehind
                             - GitRepoCaughtUp
                             - BundleRemoved
+                            - ClusterRemoved
                             - AppDeploying
                             - AppWaiting
                             - AppDeployed
@@ -2003,7 +2006,7 @@ spec:
                                 of its preset, or else GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 26
+                              maxItems: 27
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2026,6 +2029,7 @@ spec:
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
                                   - BundleRemoved
+                                  - ClusterRemoved
                                   - AppDeploying
                                   - AppWaiting
                                   - AppDeployed
@@ -3390,7 +3394,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 26
+                              maxItems: 27
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -3413,6 +3417,7 @@ spec:
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
                                   - BundleRemoved
+                                  - ClusterRemoved
                                   - AppDeploying
                                   - AppWaiting
                                   - AppDeployed
@@ -3425,7 +3430,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 26
+                              maxItems: 27
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -3448,6 +3453,7 @@ spec:
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
                                   - BundleRemoved
+                                  - ClusterRemoved
                                   - AppDeploying
                                   - AppWaiting
                                   - AppDeployed

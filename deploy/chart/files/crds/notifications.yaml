@@ -296,7 +296,7 @@ spec:
                           preset, or else GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 26
+                        maxItems: 27
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -319,6 +319,7 @@ spec:
                             - GitRepoBehind
                             - GitRepoCaughtUp
                             - BundleRemoved
+                            - ClusterRemoved
                             - AppDeploying
                             - AppWaiting
                             - AppDeployed
@@ -1480,7 +1481,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 26
+                        maxItems: 27
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1503,6 +1504,7 @@ spec:
                             - GitRepoBehind
                             - GitRepoCaughtUp
                             - BundleRemoved
+                            - ClusterRemoved
                             - AppDeploying
                             - AppWaiting
                             - AppDeployed
@@ -1515,7 +1517,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 26
+                        maxItems: 27
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1538,6 +1540,7 @@ spec:
                             - GitRepoBehind
                             - GitRepoCaughtUp
                             - BundleRemoved
+                            - ClusterRemoved
                             - AppDeploying
                             - AppWaiting
                             - AppDeployed
@@ -1751,7 +1754,7 @@ spec:
                                 of its preset, or else GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 26
+                              maxItems: 27
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1774,6 +1777,7 @@ spec:
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
                                   - BundleRemoved
+                                  - ClusterRemoved
                                   - AppDeploying
                                   - AppWaiting
                                   - AppDeployed
@@ -2939,7 +2943,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 26
+                              maxItems: 27
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2962,6 +2966,7 @@ spec:
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
                                   - BundleRemoved
+                                  - ClusterRemoved
                                   - AppDeploying
                                   - AppWaiting
                                   - AppDeployed
@@ -2974,7 +2979,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 26
+                              maxItems: 27
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2997,6 +3002,7 @@ spec:
                                   - GitRepoBehind
                                   - GitRepoCaughtUp
                                   - BundleRemoved
+                                  - ClusterRemoved
                                   - AppDeploying
                                   - AppWaiting
                                   - AppDeployed

@@ -140,9 +140,11 @@ function grouped(stages: readonly StageNow[], keyOf: (stage: StageNow) => string
   return [...groups.values()];
 }
 
-function causeOf({ state, current, trouble }: StageNow): string {
+function causeOf({ state, current, trouble, remark = "" }: StageNow): string {
   if (state === "unknown") return "No Notification keeps this history any more";
-  const known = [current.cause, trouble].filter(Boolean).join(". ");
+  const known = [current.cause, trouble, state === "silent" && `It was deployed, but its clusters are ${remark}`]
+    .filter(Boolean)
+    .join(". ");
   return known || (state === "unready" ? "It was deployed, but Fleet does not count every cluster as ready now" : "");
 }
 

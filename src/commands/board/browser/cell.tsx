@@ -63,7 +63,8 @@ function StateAndVersion({ state, shown }: { state: StageNow["state"]; shown: St
   );
 }
 
-function Hints({ stage: { state, lacks, gate, trouble, remark, leftOutCount } }: { stage: StageNow }) {
+function Hints({ stage }: { stage: StageNow }) {
+  const { state, lacks, gate, trouble, remark } = stage;
   const leftMs = (gate?.opensAtMs ?? 0) - Date.now();
   if (state === "deploying")
     return (
@@ -75,7 +76,7 @@ function Hints({ stage: { state, lacks, gate, trouble, remark, leftOutCount } }:
   return (
     <>
       {isDeployed && trouble && <small class="hint wait">warning</small>}
-      {isDeployed && remark && <small class="hint wait">{leftOutCount ? `${leftOutCount} left out` : "mixed"}</small>}
+      {isDeployed && remark && <small class="hint wait">{remarkHint(stage)}</small>}
       {lacks && lacks.count > 0 && (
         <small class="hint">
           lacks {lacks.count}
@@ -98,4 +99,9 @@ function detailsOf({ present, current: { lastChange, title }, trouble, remark, l
     ...(lacks?.changes ?? []).map((it) => `  ${numberText(it) || shortSha(it.commit)} ${plainTitle(it)}`),
     ...(lacks?.versions ?? []).map((it) => `  ${versionText(it.version)}`),
   ].filter((it) => it !== undefined);
+}
+
+function remarkHint({ silentCount, leftOutCount }: StageNow): string {
+  if (silentCount) return `${silentCount} silent`;
+  return leftOutCount ? `${leftOutCount} left out` : "mixed";
 }

@@ -32,6 +32,7 @@ const states = {
   rolledBack: ["Rolled back", "wait", square, "back"],
   failed: ["Failed", "bad", square, "cross"],
   degraded: ["Degraded", "bad", triangle, "bang"],
+  silent: ["Silent", "wait", triangle, "bang"],
   unready: ["Not ready now", "wait", triangle, "bang"],
   behind: ["Not up to date", "wait", square, "clock"],
   replaced: ["Replaced", "plain", circle, "skip"],

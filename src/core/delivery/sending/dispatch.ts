@@ -16,9 +16,10 @@ import { SideLanes } from "./side-lanes.ts";
 import { withWebhookId } from "../stream/webhook-id.ts";
 import { withBoardOf } from "../../message/links/board-link.ts";
 import { joinedMessage } from "../../message/chat/joined-message.ts";
-import { joinsOf } from "../../notification/presets/joins.ts";
+import { causeOf } from "../stream/siblings.ts";
+import { turnOfNews } from "./joined-news.ts";
 import { awaitsSiblings } from "./expected-siblings.ts";
-import { type Part, endOfAlert, partsWith, routeOf } from "./joining.ts";
+import { type Part, type Turn, endOfAlert, joinsFor, partsWith, routeOf } from "./joining.ts";
 import { leaveToSibling } from "./learn.ts";
 
 /**
@@ -59,7 +60,7 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
   const mayGo = (it: Due) => !state.inFlight.has(it.stream.key) && endpoints.roomFromMs(it.address) <= now;
   const sends = due.flatMap((it) => (mayGo(it) ? send(state, it, now) : []));
   // Further news of these apps may have waited for their ends. This comes last, because it stops all streams of their GitRepos.
-  for (const { gitRepoUid } of left) state.toJudge.add(gitRepoUid);
+  for (const { gitRepoUid } of left) if (gitRepoUid !== "") state.toJudge.add(gitRepoUid);
   return sends;
 }
 
@@ -68,18 +69,21 @@ const siblingsPollMs = 1_000;
 
 /** Lets a stored message wait for its siblings, or leaves the end of an alert to them. */
 function heedSiblings(state: DeliveryState, stream: StreamState, now: number): "kept" | "left" {
-  if (stream.queue[0]?.appNews?.cause === undefined || pausedUntilMs(stream) > now) return "kept";
+  if (causeOf(stream.queue[0]) === undefined || pausedUntilMs(stream) > now) return "kept";
   const part = storedIn(state, stream);
   if (part === undefined) return "kept";
-  const end = endOfAlert(state, part);
-  if (end === "leave") {
-    leaveToSibling(state, part, now);
-    return "left";
-  }
+  const turn = turnOf(state, part, now);
+  if (turn === "leave") leaveToSibling(state, part, now);
+  if (turn === "wait") deferUntil(stream, now - (now % siblingsPollMs) + siblingsPollMs);
+  return turn === "leave" ? "left" : "kept";
+}
+
+function turnOf(state: DeliveryState, part: Part, now: number): Turn {
+  const ofEnd = endOfAlert(state, part);
+  if (ofEnd !== "send") return ofEnd;
   const isOnItsWay = (it: StreamState) => it.queue.length > 0 && !isSilenced(it) && (isUnstored(it) || isToBeJudged(state, it));
-  if (end === "wait" || awaitsSiblings(state, { stream, isOnItsWay }, now))
-    deferUntil(stream, now - (now % siblingsPollMs) + siblingsPollMs);
-  return "kept";
+  if (part.message.sharedNews !== undefined) return turnOfNews(state, { ...part, isOnItsWay }, now);
+  return awaitsSiblings(state, { stream: part.stream, isOnItsWay }, now) ? "wait" : "send";
 }
 
 function isUnstored({ front: { phase } }: StreamState): boolean {
@@ -182,8 +186,7 @@ function send(state: DeliveryState, due: Due, now: number): DeliveryEffect[] {
     return [];
   }
   state.endpoints.begin(address);
-  if (message.appNews !== undefined && joinsOf(rule.config) !== undefined)
-    return [{ kind: "send", send: sendJoined(state, due, now) }];
+  if (joinsFor(due) !== undefined) return [{ kind: "send", send: sendJoined(state, due, now) }];
   beginFlight(state, due, now);
   // The destination chooses the write budget by `isUnchanged`, so the flag is dropped if a real change waits behind the message.
   const { isUnchanged: _, ...urgent } = message;

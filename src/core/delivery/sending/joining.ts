@@ -3,12 +3,14 @@ import { isWebhook } from "../../destination/kinds.ts";
 import { errorFormOf, isMany } from "../../message/chat/joined-message.ts";
 import { templateContext } from "../../message/event-document.ts";
 import type { Message } from "../../message/message.ts";
-import { joinsOf } from "../../notification/presets/joins.ts";
+import { joinsOf, joinsOfNews } from "../../notification/presets/joins.ts";
+import type { Preset } from "../../notification/presets/preset.ts";
+import { isCleanup } from "../stream/cleanup-identity.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { isTemplate } from "../../template/is-template.ts";
 import { renderField } from "../../template/render-field.ts";
 import { TemplateError } from "../../template/template-problem.ts";
-import { type SharedAlert, type SiblingWait, siblingNames } from "../stream/siblings.ts";
+import { type SharedAlert, type SiblingWait, causeOf, keysOf, siblingNames } from "../stream/siblings.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { appPrefix, isAppStream } from "../stream/told-apps.ts";
@@ -29,6 +31,9 @@ export interface Part {
   readonly rule: Rule;
   readonly message: Message;
 }
+
+/** What becomes of a stored message now. "leave": a sibling's message says it, so it counts as delivered. */
+export type Turn = "send" | "leave" | "wait";
 
 /** A cache, because a webhook's settings are long. */
 const receivers = new WeakMap<Rule, string>();
@@ -54,7 +59,7 @@ export function routeOf({ stream, rule, message }: Part): string {
   const render = (source: string) =>
     renderField(config, { source, contentType: "text/plain", context: templateContext(message, stream.key) });
   try {
-    return keyAt(rule, message.gitRepo.namespace, templates.map(render));
+    return keyAt(rule, stream.identity.gitRepoNamespace, templates.map(render));
   } catch (error) {
     // The message goes alone, and is parked with this error.
     if (error instanceof TemplateError) return stream.key;
@@ -64,7 +69,7 @@ export function routeOf({ stream, rule, message }: Part): string {
 
 /** The messages for one request, with `due` among them. `storedIn` gives a stream's first message if that may be sent. */
 export function partsWith(state: DeliveryState, due: Part, storedIn: (stream: StreamState) => Part | undefined): readonly Part[] {
-  const { cause, isLater } = due.message.appNews ?? {};
+  const [cause, isLater] = [causeOf(due.message), due.message.appNews?.isLater];
   if (cause === undefined || !mayJoin(due)) return [due];
   const [kind, route] = [kindOf(due), routeOf(due)];
   const siblings = [...state.siblings.of(siblingNames.holding(cause))].flatMap((it) => storedIn(it) ?? []);
@@ -75,17 +80,33 @@ export function partsWith(state: DeliveryState, due: Part, storedIn: (stream: St
   return alike.sort((one, other) => (one.stream.key < other.stream.key ? -1 : 1));
 }
 
+/** What the message may share with its siblings, by the present rule; undefined if nothing. */
+export function joinsFor({ rule, message }: Pick<Part, "rule" | "message">): Preset["joins"] {
+  if (message.sharedNews !== undefined) return joinsOfNews(rule);
+  return message.appNews && joinsOf(rule.config);
+}
+
 /** A refusal may be the fault of one part, which must not keep the others from their receiver. */
-function mayJoin({ rule, stream: { front } }: Part): boolean {
-  return joinsOf(rule.config) !== undefined && front.parkedFor !== "Refused" && front.parkedFor !== "TemplateFailed";
+function mayJoin(part: Part): boolean {
+  const { front } = part.stream;
+  return joinsFor(part) !== undefined && front.parkedFor !== "Refused" && front.parkedFor !== "TemplateFailed";
 }
 
 /** Equal for messages of which one sentence is true. A request that has failed is repeated with the same parts. */
-function kindOf({ message: { event, installation, commit, appNews }, stream: { front } }: Part): string {
-  const { cause, harm, isLater, podFault, removal, isStillEdited, remark } = appNews ?? {};
-  const details = [isLater, podFault, removal, isStillEdited, harm !== "blocked" && remark, event === "AppFailed" && harm];
+function kindOf({ message, stream: { front } }: Part): string {
+  const { event, installation, commit, appNews } = message;
+  const { harm, isLater, podFault, isReduced, removal, isStillEdited, remark } = appNews ?? {};
+  const details = [
+    isLater,
+    podFault,
+    isReduced,
+    removal,
+    isStillEdited,
+    harm !== "blocked" && remark,
+    event === "AppFailed" && harm,
+  ];
   return JSON.stringify([
-    cause,
+    causeOf(message),
     event,
     installation,
     event === "AppRolledBack" && commit,
@@ -103,7 +124,7 @@ export function alertToShare(state: DeliveryState, part: Part, wait: SiblingWait
     siblingNames.alerting(origin),
     (it) => it.sharedAlert !== undefined && covers(it.sharedAlert, wait, appNews),
   );
-  if (open !== undefined) return open.sharedAlert;
+  if (open !== undefined) return open.sharedAlert && { ...open.sharedAlert, escalations: undefined };
   const likely = new Set([...expectedSiblings(state, wait)].flatMap((it) => (it.isLikely ? [it.app] : []))).size;
   // A Job fails without an earlier sign, so nothing tells how many will follow.
   const isShared =
@@ -129,13 +150,22 @@ function covers(alert: SharedAlert, wait: SiblingWait, { server, isLater }: AppN
  * What becomes of a stored message that may end a shared alert. It is left to another stream that has the alert open or has a
  * message of it. That stream must have stored its share, or after a crash nobody would end the alert.
  */
-export function endOfAlert(state: DeliveryState, { stream, rule, message }: Part): "send" | "leave" | "wait" {
-  const cause = message.appNews?.cause;
-  const isEnd = cause !== undefined && message.rollout.failure === null && joinsOf(rule.config) === "alert";
-  if (!isEnd || !isAppStream(stream.identity)) return "send";
-  if (stream.sharedAlert?.id === cause) return stream.stored.sequence >= stream.sequence ? "leave" : "wait";
+export function endOfAlert(state: DeliveryState, part: Part): Turn {
+  const { stream, message } = part;
+  const cause = causeOf(message);
+  const isEnd = message.appNews === undefined ? message.endsFailure === true : message.rollout.failure === null;
+  // A chat hears of each cluster and each app, but of a repository only once.
+  const isOnlyLast = joinsFor(part) === "alert" || (message.sharedNews !== undefined && message.cluster === undefined);
+  if (cause === undefined || !isEnd || !isOnlyLast || isCleanup(stream.identity)) return "send";
+  const isOpenAgain = stream.sharedAlert !== undefined && keysOf(stream.sharedAlert).some((it) => it.cause === cause);
+  if (isOpenAgain) return stream.stored.sequence >= stream.sequence ? "leave" : "wait";
   const holders = siblingNames.holding(cause);
-  const isOther = (it: StreamState) => it !== stream && isAppStream(it.identity);
+  const isOther = (it: StreamState) => it !== stream && mayEndAlert(it);
   if (state.siblings.has(holders, (it) => isOther(it) && it.stored.sequence >= it.sequence)) return "leave";
   return state.siblings.has(holders, isOther) ? "wait" : "send";
+}
+
+/** An app's stream ends its alert even when its GitRepo is deleted. Other streams then only send what they have queued. */
+function mayEndAlert({ identity, orphanedFor, queue }: StreamState): boolean {
+  return isAppStream(identity) || (!isCleanup(identity) && (orphanedFor !== "removed" || queue.length > 0));
 }

@@ -29,7 +29,7 @@ export function learn(
   return [key, ...others].flatMap((it) => learnPart(state, { key: it, outcome }, now));
 }
 
-/** Acknowledges the end of a shared alert without a request, because another stream will end the alert. */
+/** Acknowledges a message without a request, because another stream has begun its shared alert, or will end it. */
 export function leaveToSibling(state: DeliveryState, part: { stream: StreamState; message: Message }, now: number): void {
   deliver(state, part, now);
   forgetAlerted(part.stream);

@@ -35,6 +35,7 @@ const storedApp = z.object({
     .optional(),
   underWay: z.object({ stamp: text, cause: text }).optional(),
   warning: z.object({ stamp: text, fault: z.enum(podFaults) }).optional(),
+  isReduced: z.literal(true).optional(),
   isGone: z.literal(true).optional(),
 } satisfies Shape<ToldApp>);
 

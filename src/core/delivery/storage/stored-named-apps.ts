@@ -88,6 +88,7 @@ export const storedAppNews = z.object({
   isLater: z.literal(true).optional(),
   harm: z.enum(harms).optional(),
   podFault: z.enum(podFaults).optional(),
+  isReduced: z.literal(true).optional(),
   isStillEdited: z.literal(true).optional(),
   removal: z.enum(removals).optional(),
   remark: text.optional(),

@@ -94,6 +94,7 @@ const storedStream = z.object({
   alerted: z.array(storedReceiver).optional(),
   sharedAlert: z
     .object({ key: z.string(), id: z.string(), origin: z.string(), sinceMs: z.number(), openedMs: z.number() })
+    .extend({ escalations: z.number().optional() })
     .optional(),
   /** The stored name of `StreamState.stuck`. */
   heldBack: z.object({ cause: z.string(), reason: z.string(), sinceMs: z.number() }).optional(),

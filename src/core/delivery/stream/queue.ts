@@ -161,7 +161,7 @@ function numbered(stream: Queuing, message: Message): Message {
 
 function withNumber(stream: Queuing, message: Message): Message {
   if (message.sequence !== 0) return message;
-  const installation = installationFor(stream);
+  const installation = installationFor(stream, message);
   change(stream, { installation });
   const { installation: _former, ...unnamed } = message;
   return { ...unnamed, sequence: nextSequence(stream, message), ...(installation !== "" && { installation }) };
@@ -171,8 +171,12 @@ function withNumber(stream: Queuing, message: Message): Message {
  * The installation's name for the next message. A receiver finds an open alert by a key that contains this name, so a stream
  * keeps the former name while a failure is open.
  */
-function installationFor({ rule, installation, sequence, queue, hasOpenFailure, destinationType }: Queuing): string {
-  const isFailing = hasOpenFailure || queue.some((it) => it.sequence !== 0 && it.rollout.failure !== null);
+function installationFor(
+  { rule, installation, sequence, queue, hasOpenFailure, destinationType }: Queuing,
+  next: Message,
+): string {
+  const endsShare = next.sharedNews !== undefined && next.endsFailure === true;
+  const isFailing = hasOpenFailure || endsShare || queue.some((it) => it.sequence !== 0 && it.rollout.failure !== null);
   const keepsName = isFailing && sequence !== 0 && traitsOf(destinationType).repeatsMessage;
   return keepsName || rule === null ? installation : (rule.installation ?? "");
 }

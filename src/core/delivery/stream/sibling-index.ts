@@ -1,4 +1,4 @@
-import { siblingNamesOf } from "./siblings.ts";
+import { causeOf, siblingNamesOf } from "./siblings.ts";
 import { StreamIndex } from "./stream-index.ts";
 import type { StreamState } from "./stream.ts";
 
@@ -9,8 +9,8 @@ export class SiblingIndex {
   readonly #changed = new Set<StreamState>();
 
   noteChange(stream: StreamState): void {
-    const hasApps = stream.apps !== undefined || stream.queue[0]?.appNews !== undefined;
-    if (hasApps || this.#names.has(stream)) this.#changed.add(stream);
+    const mayHaveNames = (stream.apps ?? stream.sharedAlert ?? causeOf(stream.queue.at(-1))) !== undefined;
+    if (mayHaveNames || this.#names.has(stream)) this.#changed.add(stream);
   }
 
   delete(stream: StreamState): void {

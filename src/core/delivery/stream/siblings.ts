@@ -1,6 +1,7 @@
 import { isSameValue } from "../../fleet/same-record.ts";
 import { type Change, changeStream } from "./change.ts";
 import type { Queue } from "./queue.ts";
+import type { Message } from "../../message/message.ts";
 
 // Streams whose news has one cause are **siblings**. This file has what they show each other, and the names by which they find
 // each other in `DeliveryState.siblings`. sending/joining.ts decides what is joined.
@@ -56,6 +57,23 @@ export interface SharedAlert {
   /** When that failure was first expected, and when it was queued. */
   readonly sinceMs: number;
   readonly openedMs: number;
+  /** How many further keys this stream has opened, because its outage became worse. Absent if none. */
+  readonly escalations?: number | undefined;
+}
+
+/** The first key of an alert and its further keys, each with the cause of its messages. A pager calls nobody for an open key. */
+export function keysOf({
+  key,
+  id,
+  escalations = 0,
+}: SharedAlert): readonly { readonly cause: string; readonly alertKey: string }[] {
+  const suffixes = Array.from({ length: escalations }, (_, index) => `+worse${index + 1}`);
+  return ["", ...suffixes].map((it) => ({ cause: id + it, alertKey: key + it }));
+}
+
+/** Equal for the messages that one request may carry; undefined if the message goes alone. */
+export function causeOf(message: Message | undefined): string | undefined {
+  return (message?.appNews ?? message?.sharedNews)?.cause;
 }
 
 export interface Siblings {
@@ -92,8 +110,9 @@ export const siblingNames = {
 };
 
 export function siblingNamesOf({ queue, outlook, siblingWait, sharedAlert }: Siblings & Queue): readonly string[] {
-  const names = queue.flatMap(({ appNews }) => (appNews?.cause === undefined ? [] : siblingNames.holding(appNews.cause)));
-  if (sharedAlert !== undefined) names.push(siblingNames.holding(sharedAlert.id), siblingNames.alerting(sharedAlert.origin));
+  const held = [...queue.flatMap((it) => causeOf(it) ?? []), ...(sharedAlert ? keysOf(sharedAlert).map((it) => it.cause) : [])];
+  const names = held.map(siblingNames.holding);
+  if (sharedAlert !== undefined) names.push(siblingNames.alerting(sharedAlert.origin));
   if (queue.length > 0 && siblingWait?.commit) names.push(siblingNames.succeeding(siblingWait.branch, siblingWait.commit));
   if (outlook === undefined) return names;
   if (outlook.isFollowing) names.push(siblingNames.standingAt(outlook.branch, outlook.shownCommit));

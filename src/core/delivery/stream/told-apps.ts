@@ -7,6 +7,7 @@ import { appEvents } from "../../event-schema/event-types.ts";
 import { type Change, changeStream } from "./change.ts";
 import type { Stage } from "../../verdict/stage.ts";
 import { stageOf } from "../../app/stage.ts";
+import type { Extent } from "../../app/extent.ts";
 
 /*
  * What a receiver knows of each app of a GitRepo in a target. The GitRepo's own stream keeps the records of settled apps. An app
@@ -34,22 +35,20 @@ export interface ToldApp {
   readonly underWay?: { readonly stamp: string; readonly cause: string } | undefined;
   /** Set after a warning about the Pods of the content `stamp`, until the app has an outcome or has stopped crashing. */
   readonly warning?: { readonly stamp: string; readonly fault: PodFault } | undefined;
+  /** Set after a warning that the app lacks some of its Pods, until it has them all again or has an outcome. */
+  readonly isReduced?: true | undefined;
   /** Set once the app is removed. Such a record exists only to override older records of the app in other streams. */
   readonly isGone?: true | undefined;
 }
 
 /** The alert that the receiver has open. */
-export interface ToldFailure extends Omit<Alert, "harm"> {
-  /** Absent in a record of an earlier version, like `clusterCount`. */
+export interface ToldFailure extends Omit<Alert, "harm">, Extent {
+  /** Absent in a record of an earlier version. */
   readonly harm?: Alert["harm"] | undefined;
   /** Identifies the content that fails; "" while Fleet has not shown it. */
   readonly stamp: string;
   /** A key that is equal for all apps that fail for the same reason. */
   readonly cause: string;
-  /** The number of clusters that the last message counted, without those that have recovered since. */
-  readonly clusterCount?: number | undefined;
-  /** Whether the receiver knows that a workload is unavailable. Absent in a record of an earlier version. */
-  readonly hasOutage?: boolean | undefined;
   /** Set if the receiver has two alerts open: one for an edit, and one for the outage that followed it. */
   readonly isEscalated?: true | undefined;
   /** The keys (`recordKeyOf`) of the apps that are expected to fail for the same reason. Set only on the first app of an alert. */

@@ -6,6 +6,7 @@ import { type Present, nothingPresent } from "./present.ts";
 import { type StageInFleet, stageInFleet } from "./stage-in-fleet.ts";
 import { type StageName, stageNamesOf } from "./stage-names.ts";
 import { inStageOrder } from "./stage-order.ts";
+import { type SilentCluster, silentClustersOf, withoutSilent } from "./silent-clusters.ts";
 
 /**
  * What a team calls an app: a bundle with its targets, or the bundles of its stages (bundle-apps.ts). `appsOf` treats each
@@ -21,7 +22,7 @@ export interface App {
   readonly state: StageState;
 }
 
-export type StageState = CurrentState | NonNullable<StageInFleet["state"]>;
+export type StageState = CurrentState | NonNullable<StageInFleet["state"]> | "silent";
 
 /** `present` and `trouble` are absent if the reader may not see GitRepos. */
 export interface Stage extends Omit<StageInFleet, "state">, StageName {
@@ -33,6 +34,10 @@ export interface Stage extends Omit<StageInFleet, "state">, StageName {
   readonly step: string;
   /** Set if the process that writes the stage's history is not running. Nothing is known of the time after this. */
   readonly unseenSinceMs?: number | undefined;
+  /** Absent if none of its clusters is known to be silent. */
+  readonly silent?: readonly SilentCluster[] | undefined;
+  /** The stage as Fleet shows it, if silent clusters have changed `state` or `present`. */
+  readonly inFleet?: Pick<Stage, "state" | "present"> | undefined;
   /** Set in the answer about one cluster. `state` and `present` are then that cluster's. */
   readonly onCluster?: OnCluster | undefined;
 }
@@ -50,6 +55,7 @@ const worstFirst: readonly StageState[] = [
   "failed",
   "degraded",
   "unready",
+  "silent",
   "behind",
   "waiting",
   "unknown",
@@ -133,13 +139,18 @@ export function memberOf(targets: readonly RolloutHistory[]) {
 }
 
 /** What a reader knows of a stage beside its history. */
-export type StagePresent = StageInFleet & Pick<Stage, "unseenSinceMs">;
+export type StagePresent = StageInFleet & Pick<Stage, "unseenSinceMs" | "silent">;
 
-function presentOf(history: RolloutHistory, live: readonly RolloutHistory[], { counts, silent }: Present): StagePresent {
+function presentOf(
+  history: RolloutHistory,
+  live: readonly RolloutHistory[],
+  { counts, silent, silentClusters }: Present,
+): StagePresent {
   const writer = silent.find((it) => it.lease === history.lease);
   const fleet = counts.get(gitRepoOf(history));
   return {
     ...(fleet && stageInFleet(history, live, fleet)),
+    silent: silentClustersOf(history, silentClusters),
     ...(writer !== undefined && { unseenSinceMs: writer.lastSeenMs ?? history.current.sinceMs }),
   };
 }
@@ -166,20 +177,29 @@ export function appOf(
   const names = stageNamesOf(members.flatMap(({ targets, app }) => targets.map((history) => ({ history, stage: app.stage }))));
   const stages = inStageOrder(members).flatMap(({ member, step }) => {
     const live = member.targets.filter((it) => !hasEnded(it));
-    return member.targets.map((history): Stage => ({
-      name: "",
-      ...names.get(history),
-      named: member.app,
-      history,
-      state: history.current.state,
-      step,
-      ...(!hasEnded(history) && presentOf(history, live)),
-    }));
+    return member.targets.map((history) =>
+      withSilence({
+        name: "",
+        ...names.get(history),
+        named: member.app,
+        history,
+        state: history.current.state,
+        step,
+        ...(!hasEnded(history) && presentOf(history, live)),
+      }),
+    );
   });
   const { name = "" } = members[0]?.app ?? {};
   const isOfHelmOps = members.every((it) => helmOpNameOf(it.gitRepo) !== null && it.labels?.app === undefined);
   const state = worstOf(stages.map((it) => it.state));
   return { namespace: stages[0]?.history.namespace ?? "", name: isOfHelmOps ? helmOpRecordName(name) : name, stages, state };
+}
+
+/** `total`: the number of clusters that the stage is about. */
+export function withSilence({ silent = [], ...stage }: Stage, total = stage.history.current.clusters.total): Stage {
+  if (silent.length === 0) return stage;
+  const inFleet = { state: stage.state, present: stage.present };
+  return { ...stage, ...withoutSilent(inFleet, { silentCount: silent.length, total }), silent, inFleet };
 }
 
 /** `localeCompare` would load collation data, and sort differently on each machine. */

@@ -16,6 +16,7 @@ import {
   memberOf,
   withStages,
 } from "./apps.ts";
+import { silentClustersOf } from "./silent-clusters.ts";
 
 const ofBundles = new WeakMap<RolloutHistory, readonly RolloutHistory[]>();
 
@@ -43,7 +44,11 @@ export function bundleAppsOf(gitRepoApps: readonly App[], { dividesLabelled } = 
     .filter((same) => same.some(({ source }) => source.targets.some((it) => it.whole !== undefined || isOfBundles(wholeOf(it)))))
     .map((same) => same.map(({ source, app }) => ({ source, app: { ...app, stage: app.stage ?? source.gitRepoApp.stage } })))
     .map((same) =>
-      appOf(same, (history) => ({ ...presentOfBundle(history, wholeOf(history)), applyError: wholeOf(history).applyError })),
+      appOf(same, (history) => {
+        const whole = wholeOf(history);
+        const silent = silentClustersOf(history, new Map(whole.silent?.map((it) => [it.key, it.lastSeenMs])));
+        return { ...presentOfBundle(history, { ...whole, ...whole.inFleet }), applyError: whole.applyError, silent };
+      }),
     );
   const divided = new Set(apps.flatMap((app) => app.stages.map(({ history }) => history.whole ?? history)));
   const others = gitRepoApps.flatMap((app) =>

@@ -1,9 +1,10 @@
 import { type Version, isSameVersion, listedVersions } from "../../fleet/version.ts";
 import { listNames } from "../../message/sentences/names.ts";
 import type { PlacedCluster, RolloutHistory, RunningCommit } from "../rollout-history.ts";
-import { type App, type OnCluster, type Stage, gitRepoOf, hasEnded, inTroubleOrder, withStages } from "./apps.ts";
+import { type App, type OnCluster, type Stage, gitRepoOf, hasEnded, inTroubleOrder, withSilence, withStages } from "./apps.ts";
 import { type Present, presentCounts } from "./present.ts";
 import { versionText } from "../recognised.ts";
+import { silentText } from "./silent-clusters.ts";
 
 export interface ClusterContents {
   /** The apps, each with only the stages that the cluster has. */
@@ -30,10 +31,14 @@ export function contentsOf(all: readonly App[], asked: string, { counts }: Pick<
     const counted = presentCounts({ namespace, clusters: [cluster] }, { fleet: counts.get(gitRepoOf(history)), isWhole: false });
     // Fleet does not say which bundle keeps a cluster from being ready.
     const present = history.whole !== undefined && counted?.ready === 0 ? undefined : counted;
-    const isReady = present === undefined ? stage.state === "deployed" : present.ready === 1;
-    const isAsStage = current.state !== "deployed" || stage.state === "behind";
-    const state = isAsStage ? stage.state : cluster.isBehind ? "waiting" : isReady ? "deployed" : "unready";
-    return [{ ...stage, state, present, onCluster: { ...onCluster(history, cluster), name: cluster.name } }];
+    const { state: ofStage } = stage.inFleet ?? stage;
+    const isReady = present === undefined ? ofStage === "deployed" : present.ready === 1;
+    const isAsStage = current.state !== "deployed" || ofStage === "behind";
+    const state = isAsStage ? ofStage : cluster.isBehind ? "waiting" : isReady ? "deployed" : "unready";
+    const silent = stage.silent?.filter((it) => it.name === cluster.name);
+    return [
+      withSilence({ ...stage, state, present, silent, onCluster: { ...onCluster(history, cluster), name: cluster.name } }, 1),
+    ];
   };
   const apps = all.flatMap((app) => withStages(app, app.stages.flatMap(stageOn)));
   return { apps: inTroubleOrder(apps), unlistedCount };
@@ -67,7 +72,7 @@ export function versionGroupsOf({ groups = [] }: Pick<RunningCommit, "groups">, 
 }
 
 /** One line on the clusters that differ from the rest of a stage, and on bundles that have no row; "" if there are none. */
-export function remarkOn({ onCluster: own, history }: Stage): string {
+export function remarkOn({ onCluster: own, history, silent }: Stage): string {
   const { current, running, clusters = [], bundleCount, bundles } = history;
   const names = current.state === "deployed" ? clusters.filter((it) => it.isBehind).map((it) => it.name) : [];
   const groups = versionGroupsOf(running ?? {}, history).map(({ versions, clusters: some }, _, all) => {
@@ -82,7 +87,7 @@ export function remarkOn({ onCluster: own, history }: Stage): string {
     bundleCount !== undefined && bundles === undefined
       ? `its ${bundleCount} bundles are too many to list: divide the GitRepo`
       : "";
-  return [...ofClusters, unlisted].filter(Boolean).join("; ");
+  return [silentText(silent), ...ofClusters, unlisted].filter(Boolean).join("; ");
 }
 
 /** The names of the clusters that have a stage, sorted. */

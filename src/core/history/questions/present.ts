@@ -27,6 +27,8 @@ export interface FleetCounts extends PresentCounts {
 export interface Present {
   /** By NAMESPACE/GITREPO. GitRepos that the reader may not see are missing. */
   readonly counts: ReadonlyMap<string, FleetCounts>;
+  /** The last check-in of each silent cluster, by NAMESPACE/NAME. Clusters that the reader may not see are missing. */
+  readonly silentClusters?: ReadonlyMap<string, number>;
   /** The processes that are not running. `lastSeenMs` is null if the Lease is gone. */
   readonly silent: readonly { readonly lease: string; readonly lastSeenMs: number | null }[];
 }

@@ -23,7 +23,7 @@ test.each([
   ],
   ["GitRepoDegraded", {}, "❌ web 2.4.1 is no longer healthy in prod"],
   ["GitRepoRolledBack", {}, "↩️ shop was rolled back in prod to 1d0c3e2"],
-  ["GitRepoReadable", {}, "fleet-default/shop (prod): Fleet reads the repository again"],
+  ["GitRepoReadable", {}, "▶️ Fleet reads acme/shop again"],
 ] as const)("%s with %j: %s", (event, changes: SampleChanges, headline) => {
   expect(briefOf(sampleMessage(event, { target: "prod", ...changes })).headline).toBe(headline);
 });

@@ -12,36 +12,31 @@ import type { Message } from "../message.ts";
 import { shortSha } from "../sentences/names.ts";
 import { ownPullRequests } from "../pull-request-view.ts";
 import { summary, trialMark } from "../sentences/summary.ts";
-import { appsOf, causeBelow, statementOf, verdictIn } from "../sentences/verdict.ts";
+import { type AppVerdict, appsOf, causeBelow, statementOf, verdictIn } from "../sentences/verdict.ts";
 import { workloadLinkTitle } from "../links/workload-link.ts";
 import { retryAdvice } from "../sentences/failure-sentence.ts";
 import { appLink } from "../links/board-link.ts";
 import { verdictWords } from "../sentences/verdict-words.ts";
+import { fleetNewsIn } from "../sentences/fleet-news.ts";
 
 /** Builds `brief`, from which chat templates take their text: a headline, a cause, the apps and the links. */
 export function briefOf(message: Message): Brief {
-  const { gitRepo, installation = "" } = message;
+  const { gitRepo } = message;
   const named = appsOf(message);
   const verdict = verdictIn(message);
-  const line =
-    verdict === undefined
-      ? summary(message)
-      : `${trialMark(message)}${verdictWords[verdict.kind].icon} ${statementOf(message, { ...verdict, ...named })}${commitAfter(message, named)}${verdict.rest ?? ""}`;
   const wholeCause = verdict === undefined ? "" : causeBelow(message, { ...verdict, ...named });
   const workload = linkOf({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
   const isTrouble = message.rollout.failure !== null || message.event === "AppWarning";
   const board = linkOf({ title: "See it on the board", url: isTrouble ? appLink(message) : "" });
   const { headline, cause, names, links } = fitBrief({
-    headline: installation === "" ? line : `${installation}: ${line}`,
-    cause: withAdvice(wholeCause, message),
+    headline: [message.installation, firstLineOf(message, verdict && { ...verdict, ...named })].filter(Boolean).join(": "),
+    ...linesBelow(message, wholeCause),
     // The board's link is fitted first, because its page has all the others. It is shown last.
     links: [
       ...(board.url === "" ? [] : [board]),
       ...(verdict === undefined ? [] : changesOf(message)),
       ...(wholeCause === "" || workload.url === "" ? [] : [workload]),
     ],
-    names: namesOf(message),
-    nameCount: message.appNews?.count ?? 0,
   });
   const changes = links.filter((it) => it !== workload && it !== board);
   return {
@@ -57,6 +52,23 @@ export function briefOf(message: Message): Brief {
     })),
     stage: named.stage || enumerated(named.on?.stages ?? []),
   };
+}
+
+function firstLineOf(message: Message, said: (AppVerdict & AppsInStage) | undefined): string {
+  const news = fleetNewsIn(message);
+  if (news !== undefined) return `${trialMark(message)}${news.icon} ${news.statement}`;
+  if (said === undefined) return summary(message);
+  const statement = `${statementOf(message, said)}${commitAfter(message, said)}${said.rest ?? ""}`;
+  return `${trialMark(message)}${verdictWords[said.kind].icon} ${statement}`;
+}
+
+/** The cause, and the names that the first line does not have. */
+function linesBelow(message: Message, ofVerdict: string): { cause: string; names: readonly string[]; nameCount: number } {
+  const news = fleetNewsIn(message);
+  if (news === undefined)
+    return { cause: withAdvice(ofVerdict, message), names: namesOf(message), nameCount: message.appNews?.count ?? 0 };
+  const { cause = "", concerned: { names = [], count = 0 } = {} } = news;
+  return { cause, names, nameCount: count };
 }
 
 function withAdvice(cause: string, { rollout: { failure } }: Message): string {

@@ -8,6 +8,7 @@ import { messageIdOf } from "../message-id.ts";
 import type { Message } from "../message.ts";
 import { failureCause } from "../sentences/failure-sentence.ts";
 import { joinedApps, stagesOfListed } from "./joined-apps.ts";
+import { distinctStages } from "../../app/stage.ts";
 
 /** True for so many apps that they share an alert, and that a first line only counts some of them. */
 export function isMany(appCount: number): boolean {
@@ -20,14 +21,14 @@ export function errorFormOf({ rollout: { failure, waitingFor }, appNews }: Messa
   return errorForm(error, appNews?.listed.map((it) => it.name) ?? []);
 }
 
-/** One message that says what all these say. They are about apps, and of one kind. The first one gives the error. */
+/** One message that says what all these say. They are of one kind. The first one gives the error. */
 export function joinedMessage(parts: readonly Message[]): Message {
   const [first] = parts as [Message];
+  if (first.appNews === undefined) return parts.length === 1 ? first : joinedNews(first, parts);
   const news = parts.flatMap((it) => it.appNews ?? []);
   const { named, all, count } = joinedApps(parts);
   const gitRepoCount = new Set(parts.map((it) => it.gitRepo.name)).size;
   const joined = { apps: all, gitRepoCount, isOutage: isMany(count) && parts.every((it) => isDownLike(it, first)) };
-  if (first.appNews === undefined) return first;
   const isMassFailure = first.event === "AppFailed" && first.appNews.harm !== "blocked" && isMany(count);
   if (parts.length === 1) return isMassFailure ? { ...first, appNews: { ...first.appNews, count }, joined } : first;
   // The link to a push is made from the first part's repository.
@@ -56,6 +57,21 @@ export function joinedMessage(parts: readonly Message[]): Message {
     ),
     pushers: [...new Set(parts.flatMap((it) => it.pushers ?? []))],
     ...(parts.some((it) => it.endsFailure) && { endsFailure: true }),
+  };
+}
+
+/** The same for news about clusters, or about the GitRepos of one repository. */
+function joinedNews(first: Message, parts: readonly Message[]): Message {
+  const subjects = parts.map((it) => it.cluster?.name ?? it.gitRepo.name).sort();
+  const apps = [...new Set(parts.flatMap((it) => it.cluster?.apps ?? []))].sort();
+  const appCount = parts.reduce((count, it) => Math.max(count, it.cluster?.appCount ?? 0), apps.length);
+  return {
+    ...first,
+    id: messageIdOf(parts.map((it) => it.id).join()),
+    stages: distinctStages(parts.flatMap((it) => it.stages ?? [])),
+    ...(first.cluster && { cluster: { ...first.cluster, apps, appCount } }),
+    rollout: { ...first.rollout, startedMs: parts.reduce((ms, it) => Math.max(ms, it.rollout.startedMs), 0) },
+    joined: { apps: [], gitRepoCount: first.cluster ? 0 : parts.length, isOutage: false, subjects },
   };
 }
 

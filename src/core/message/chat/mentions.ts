@@ -1,6 +1,7 @@
 import type { TemplateContext } from "../../event-schema/event-data.ts";
 import type { Message } from "../message.ts";
 import { ownPullRequests } from "../pull-request-view.ts";
+import { mayPage, troubles } from "../../app/troubles.ts";
 
 /** A release can have many authors, and one message should not notify them all. */
 const mentionsMax = 10;
@@ -26,8 +27,9 @@ function idOf(login: string, ids: Readonly<Record<string, string>>): string | un
   return key === undefined ? undefined : ids[key];
 }
 
-/** The group that a message mentions; "" if it has no failure. An edit by hand calls nobody. */
-export function groupIn({ rollout: { failure }, appNews }: Message, group = ""): string {
-  const isEdit = appNews === undefined ? failure?.isDrift === true : appNews.harm === "edited";
-  return failure === null || isEdit ? "" : group;
+/** The group that a message mentions; "" if it has no failure, or one that can wait until morning. */
+export function groupIn({ event, rollout: { failure }, appNews, sharedNews }: Message, group = ""): string {
+  if (sharedNews !== undefined) return mayPage(event) ? group : "";
+  const harm = appNews?.harm ?? (appNews === undefined && failure?.isDrift === true ? "edited" : "down");
+  return failure !== null && troubles[harm].pages ? group : "";
 }

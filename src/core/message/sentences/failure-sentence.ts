@@ -19,6 +19,7 @@ export interface Naming {
 }
 
 const late = "Not deployed in time";
+export const stalledText = "Fleet's controller may be down";
 
 /** Explains why a rollout failed: the clusters or the step, and the cause from Fleet's message. */
 export function failureSentence(rollout: MessageRollout, { terms = gitTerms, apps }: Naming = {}): Sentence {
@@ -38,6 +39,7 @@ export function failureSentence(rollout: MessageRollout, { terms = gitTerms, app
       return { opening, plainOpening, names, count: clusters.failed, cause };
     }
     case "deadline":
+      if (failure.isStall === true) return ofFleet(stalledText);
       if (!rollout.applied) return ofFleet(`Fleet did not apply this ${terms.commit} in time`);
       return { ...ofFleet(`${late}, ${countReady(rollout)}`), plainOpening: clusters.total === 1 ? late : undefined };
     case "job":

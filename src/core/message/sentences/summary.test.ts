@@ -26,6 +26,7 @@ test("every event in one line for a chat", () => {
       "fleet-default/shop: Fleet has not seen 4f2a91c, the head of main, and is behind since 2026-11-23 at 12:00 UTC: it stays on 1d0c3e2; check Fleet's webhook and its gitjob controller",
       "fleet-default/shop: Fleet follows main again, and has seen 4f2a91c",
       "fleet-default/shop: bundle shop-web on c7 is gone",
+      "cluster fleet-default/c7: has left its workspace",
       "fleet-default/shop: web is on the way to 40 clusters",
       "fleet-default/shop: web 2.4.0 → 2.4.1 is not yet deployed to 9 of 40 clusters: 31/40 clusters ready, 7 updating, 2 offline: c7, c9",
       "fleet-default/shop: web 2.4.0 → 2.4.1 is deployed to 40 clusters",

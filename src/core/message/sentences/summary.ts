@@ -14,6 +14,7 @@ import { type Sentence, writeSentence } from "./sentence.ts";
 import { appsOf, causeBelow, statementOf, verdictIn } from "./verdict.ts";
 import type { Cause } from "../../released/cause.ts";
 import { verdictWords } from "./verdict-words.ts";
+import { fleetNewsIn } from "./fleet-news.ts";
 
 /**
  * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`. A named target is added in
@@ -39,7 +40,9 @@ export function summary(message: Message): string {
 const joinedNamesMax = 8;
 
 /** ` · cart, mail, pay, shop` after a line that only counts some of its apps. Only the pager's preset shows such a summary. */
-function joinedNames({ joined, appNews, apps }: Message): string {
+function joinedNames({ joined, appNews, apps, cluster, sharedNews }: Message): string {
+  if (sharedNews !== undefined && cluster?.apps?.length)
+    return ` · ${listNames(cluster.apps, cluster.appCount ?? 0, joinedNamesMax)}`;
   if (joined === undefined || (apps?.more === undefined && !appNews?.server)) return "";
   const names = joined.apps.map((it) => it.name);
   return ` · ${listNames(names, appNews?.count ?? 0, joinedNamesMax)}`;
@@ -50,7 +53,8 @@ export function trialMark({ isTrial }: Message): string {
   return isTrial === true ? "Trial: " : "";
 }
 
-function subject({ gitRepo, cluster, target, joined }: Message): string {
+function subject({ gitRepo, cluster, target, joined, sharedNews }: Message): string {
+  if (sharedNews !== undefined) return oneLine(cluster?.namespace ?? gitRepo.namespace);
   const scope = target === "" ? "" : ` (${cut(oneLine(target), limits.nameInTextMax)})`;
   if (joined !== undefined && joined.gitRepoCount > 1) return `${oneLine(gitRepo.namespace)}${scope}`;
   if (gitRepo.name !== "" || cluster === undefined) return `${oneLine(gitRepo.namespace)}/${oneLine(gitRepo.name)}${scope}`;
@@ -59,6 +63,8 @@ function subject({ gitRepo, cluster, target, joined }: Message): string {
 
 function happened(message: Message): Sentence {
   const { event } = message;
+  const news = message.sharedNews && fleetNewsIn(message);
+  if (news !== undefined) return { opening: news.statement, ...(news.cause !== undefined && { cause: { text: news.cause } }) };
   return isAppEvent(event) ? happenedToApps(message) : sentences[event](message);
 }
 
@@ -81,6 +87,7 @@ const sentences: Readonly<Record<Exclude<EventType, AppEvent>, (message: Message
   BundleDrifted: (it) => ({ opening: `bundle ${bundleOn(it)} ${verdictWords.edited.verb?.one}`, ...reasonOf(it) }),
   ClusterOffline: (it) => ({ opening: `offline; its agent's last check-in was on ${isoMinute(it.rollout.startedMs)}` }),
   ClusterOnline: () => ({ opening: "its agent checks in again" }),
+  ClusterRemoved: () => ({ opening: "has left its workspace" }),
   GitRepoUnreadable: (it) => ({
     opening: `Fleet cannot read the repository, and sees no new ${termsOf(it.gitRepo.name).commit}s`,
     ...reasonOf(it),

@@ -38,12 +38,16 @@ export const verdictWords = {
   crash: words("⚠️", "Crashes", ["crashes", "crash", "in"]),
   scheduling: words("⚠️", "Cannot be scheduled", ["cannot be scheduled", "cannot be scheduled", "in"]),
 
+  // It ran well, and lacks some of its Pods.
+  reduced: words("⚠️", "Lacks Pods", ["lacks some of its Pods", "lack some of their Pods", "in"]),
+
   // It has failed.
   failed: words("❌", "Failed", ["failed", "failed", "in"]),
   degraded: words("❌", "No longer healthy", ["is no longer healthy", "are no longer healthy", "in"]),
   edited: words("⚠️", "Changed outside git", ["was changed outside git", "were changed outside git", "in"]),
 
   // Something else has failed, or had failed before it.
+  blocked: words("❌", "Deployments", ["are blocked", "are blocked", "in"]),
   heldUp: words("⚠️", "Held up", ["is held up", "are held up", "in"]),
   failing: words("⚠️", "Failing", ["is failing", "are failing", "in"]),
   failingSince: words("⚠️", "Failing", ["has been failing", "have been failing", "in"]),
@@ -55,6 +59,7 @@ export const verdictWords = {
   recovered: words("✅", "Recovered", ["has stopped failing", "have stopped failing", "in"]),
   recoveredButEdited: words("⚠️", "Recovered", ["has stopped failing", "have stopped failing", "in"]),
   crashEnded: words("✅", "Recovered", ["has stopped crashing", "have stopped crashing", "in"]),
+  restored: words("✅", "Recovered", ["has all its Pods again", "have all their Pods again", "in"]),
   unblocked: words("▶️", "Fleet applies commits", ["again", "again", "in"]),
 
   // The change is no longer there.

@@ -47,7 +47,7 @@ export function verdictIn(message: Message): AppVerdict | undefined {
 }
 
 function verdictOfEvent(message: Message): AppVerdict | undefined {
-  const { event, rollout, appNews } = message;
+  const { event, rollout } = message;
   const { ready, total } = countsOf(message);
   const remark = remarkIn(message);
   const success = { count: ready, rest: `${offlineText(rollout)}${failureEndText(message)}`, cause: remark };
@@ -76,7 +76,7 @@ function verdictOfEvent(message: Message): AppVerdict | undefined {
     case "AppRecovered":
       return { count: ready === total ? total : 0, cause: remark, ...recoveryIn(message) };
     case "AppWarning":
-      return { kind: appNews?.podFault ?? "crash", count: total - ready, cause: podCauseIn(rollout) };
+      return { kind: warningIn(message), count: total - ready, cause: podCauseIn(rollout) };
     case "AppRemoved":
       return { ...removalIn(message), cause: remark };
     default:
@@ -105,7 +105,12 @@ function recoveryIn({ appNews }: Message): Omit<AppVerdict, "count"> & { readonl
     return { kind: "unblocked", prefix: `${verdictWords.unblocked.label} for `, count: 0 };
   // The edit may have scaled the app to 0, so the text does not say that it runs.
   if (appNews?.isStillEdited === true) return { kind: "recoveredButEdited", rest: ", but still differs from git" };
+  if (appNews?.isReduced === true) return { kind: "restored" };
   return { kind: appNews?.podFault === undefined ? "recovered" : "crashEnded" };
+}
+
+function warningIn({ appNews }: Message): VerdictKind {
+  return appNews?.isReduced === true ? "reduced" : (appNews?.podFault ?? "crash");
 }
 
 function podCauseIn({ waitingFor: [first], clusters }: MessageRollout): Sentence | undefined {
@@ -136,18 +141,21 @@ function troubleIn(message: Message): AppVerdict {
   const cause = (message.event === "GitRepoDegraded" ? degradedSentence : failureSentence)(rollout, naming);
   const isEdit = rollout.failure?.isDrift === true && message.appNews?.harm !== "down";
   if (isEdit) return { kind: "edited", count, cause };
+  // The apps may all be running, unless the Job has uninstalled some.
+  if (message.appNews?.harm === "blocked" && rollout.failure?.uninstalled === undefined)
+    return { kind: "blocked", prefix: `${verdictWords.blocked.label} of `, count, cause, rest: blockedText(message) };
   if (isLaterTrouble(message)) return { kind: "degraded", count, cause };
-  if (failedCommit(message) !== undefined) return { kind: "failed", count, cause, rest: blockedText(message) };
+  if (failedCommit(message) !== undefined) return { kind: "failed", count, cause };
   return { kind: "failing", count, cause: withoutBlame(message, cause, naming.terms) };
 }
 
-/** `, which blocks prod` if Fleet cannot apply a commit to stages that the statement does not name; else "". */
+/** `, and also in prod` if Fleet cannot apply a commit to stages that the statement does not name; else "". */
 function blockedText(message: Message): string {
-  if (message.appNews?.harm !== "blocked" || message.target !== "" || message.joined !== undefined) return "";
+  if (message.target !== "" || message.joined !== undefined) return "";
   const { stage, on } = appsOf(message);
   const named = new Set(["", stage, ...(on?.stages ?? [])]);
   const others = (message.stages ?? []).map((it) => it.name).filter((it) => !named.has(it));
-  return others.length === 0 ? "" : `, which blocks ${enumerated(others.map((it) => cut(it, shortNameMax)))}`;
+  return others.length === 0 ? "" : `, and also in ${enumerated(others.map((it) => cut(it, shortNameMax)))}`;
 }
 
 /**
@@ -182,10 +190,10 @@ export function statementOf(message: Message, said: AppVerdict & AppsInStage): s
   return wholeStatementOf(message, { ...said, apps: apps.map((it) => ({ ...it, name: cut(it.name, shortNameMax) })) });
 }
 
-/** `prod1: 6 apps are no longer healthy in prod`, or `charts.example.com blocks 8 GitRepos`; undefined if the apps come first. */
+/** `prod1: 6 apps are no longer healthy in prod`, or `charts.example.com blocks the deployments of 8 GitRepos`. Otherwise undefined. */
 function statementOfCause({ joined, appNews, rollout, stages = [] }: Message, { kind }: AppVerdict): string | undefined {
   if (joined === undefined || appNews === undefined) return undefined;
-  if (appNews.server) return `${shortText(appNews.server)} blocks ${joined.gitRepoCount} GitRepos`;
+  if (appNews.server) return `${shortText(appNews.server)} blocks the deployments of ${joined.gitRepoCount} GitRepos`;
   if (!joined.isOutage) return undefined;
   const clusters = listNames(rollout.clusters.failedNames, rollout.clusters.failed);
   const names = [...new Set(appNews.listedStages?.flat() ?? stages.flatMap((it) => it.name || []))];

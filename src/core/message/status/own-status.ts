@@ -141,8 +141,8 @@ function isPlural({ details: { apps } }: Entry): boolean {
 }
 
 function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
-  const { word, by, sharedWith, commit, jobError } = entry.state;
-  if (word === "heldUp" && (by ?? jobError) !== undefined) return heldUpSentence(entry.state);
+  const { word, by, sharedWith, commit, jobError, isStalled } = entry.state;
+  if (word === "heldUp" && (by ?? jobError ?? isStalled) !== undefined) return heldUpSentence(entry.state);
   const { failure, clusters, applied } = verdict;
   const found = failure === null ? { opening: "", cause: causeIn(entry.details.cause?.text) } : failureSentence(verdict);
   const shared = sharedWithText(namesText(sharedWith));

@@ -1,4 +1,5 @@
-import { alertEvents, type Preset } from "./preset.ts";
+import { eventsOfTroubles } from "../../app/troubles.ts";
+import type { Preset } from "./preset.ts";
 
 const body = String.raw`{
   "title": "{{brief.headline}}",
@@ -11,7 +12,7 @@ const body = String.raw`{
 export const issue: Preset = {
   service: "issue",
   description: "an issue on Gitea or GitHub that opens on a failure and closes on the recovery",
-  events: alertEvents,
+  events: eventsOfTroubles((it) => it.begins === "AppFailed"),
   when: "rollout.failure != null || endsFailure",
   webhook: {
     body,

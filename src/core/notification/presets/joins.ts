@@ -11,3 +11,12 @@ const byBody = new Map(Object.values(presets).flatMap((it) => (it.joins ? [[it.w
 export function joinsOf(config: DestinationConfig): Preset["joins"] {
   return isWebhook(config) && config.followUp === null && config.perCommit !== true ? byBody.get(config.body) : undefined;
 }
+
+/**
+ * The same for news about clusters and repositories. A preset that edits its messages joins that too, unless the user has
+ * listed the events.
+ */
+export function joinsOfNews({ config, hasPresetEvents }: { config: DestinationConfig; hasPresetEvents?: true }): Preset["joins"] {
+  const isOfPreset = hasPresetEvents === true && isWebhook(config);
+  return isOfPreset ? byBody.get(config.body) : joinsOf(config);
+}

@@ -1,14 +1,18 @@
-import { alertEvents, type Preset } from "./preset.ts";
+import { eventsOfTroubles, troubles } from "../../app/troubles.ts";
+import { harms } from "../../event-schema/app-data.ts";
+import type { Preset } from "./preset.ts";
+
+const harmsThatWait = harms.filter((it) => !troubles[it].pages).map((it) => `harm != "${it}"`);
 
 // dedup_key may never change, or the alerts that are open during an upgrade would never be resolved.
 const body = `{
-  "event_action": "{{#if rollout.failure}}trigger{{else}}resolve{{/if}}",
+  "event_action": "{{#if rollout.failure}}trigger{{else}}{{#if (eq type 'ClusterOffline')}}trigger{{else}}resolve{{/if}}{{/if}}",
   "dedup_key": "{{#if installation}}{{installation}}/{{/if}}fleet/{{alertKey}}",
   {{#if boardUrl}}"links": [{ "href": "{{boardUrl}}", "text": "See it on the board" }],{{/if}}
   "payload": {
     "summary": "{{#if installation}}{{installation}}: {{/if}}{{summary}}",
     "severity": "error",
-    "source": "{{#if installation}}{{installation}}/{{/if}}{{gitRepo.namespace}}/{{gitRepo.name}}",
+    "source": "{{#if installation}}{{installation}}/{{/if}}{{#if cluster}}{{cluster.namespace}}/{{cluster.name}}{{else}}{{gitRepo.namespace}}/{{gitRepo.name}}{{/if}}",
     "custom_details": { "commit": "{{commit}}", "apps": {{json apps}}, "changes": {{json brief.links}} }
   }
 }
@@ -16,11 +20,10 @@ const body = `{
 
 export const pagerDuty: Preset = {
   service: "pagerduty",
-  description: "an alert in PagerDuty for each failing app, which resolves itself",
-  events: alertEvents,
+  description: "an alert in PagerDuty for each failing app and for silent clusters, which resolves itself",
+  events: eventsOfTroubles((it) => it.pages),
   joins: "alert",
-  // An app that was only edited by hand pages nobody.
-  when: 'harm != "edited" && (rollout.failure != null || endsFailure)',
+  when: `type == "ClusterOffline" || (${[...harmsThatWait, "(rollout.failure != null || endsFailure)"].join(" && ")})`,
   // While the git host is down, a page waits this long for the order of the commits.
   timing: { maxHold: "30s" },
   webhook: { url: "https://events.pagerduty.com/v2/enqueue", body },

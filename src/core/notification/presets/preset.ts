@@ -1,5 +1,6 @@
 import type { FollowUp, FollowUpRequest } from "../../destination/kinds/webhook-config.ts";
-import type { AppEvent } from "../../event-schema/event-types.ts";
+import { eventsOfTroubles } from "../../app/troubles.ts";
+import type { EventType } from "../../event-schema/event-types.ts";
 
 /**
  * A preset holds the fields that a user would otherwise write for one service. `withPreset` fills them in, and the result is an
@@ -13,7 +14,7 @@ export interface Preset {
   readonly service: string;
   /** What the receiver gets, for the list of presets. */
   readonly description: string;
-  readonly events: readonly AppEvent[];
+  readonly events: readonly EventType[];
   /** What the apps of one cause share, also across GitRepos. Read it with `joinsOf`. */
   readonly joins?: "message" | "alert";
   /** The preset's own condition. If the user writes a `when` too, both must be true. */
@@ -61,13 +62,10 @@ interface SecretKey {
 }
 
 /** The events of a chat that gets a new message for each outcome. */
-export const outcomeEvents = ["AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered", "AppRemoved"] as const;
+export const outcomeEvents = ["AppDeployed", "AppRolledBack", ...eventsOfTroubles()] as const;
 
 /** The events of a chat whose message is edited as the rollout goes on. */
 export const progressEvents = ["AppDeploying", "AppWaiting", ...outcomeEvents] as const;
-
-/** The events that open and end an alert. */
-export const alertEvents = ["AppFailed", "AppRecovered", "AppRemoved"] as const;
 
 /** The condition for a new post in addition to an edit. An edit notifies nobody, so a warning or a failure needs both. */
 export const needsAttention = 'rollout.failure != null || type == "AppWarning"';

@@ -42,6 +42,7 @@ export function makeRule(owner: Notification, frame: RuleFrame, destination: Wri
     events: new Set(eventsOf(destination)),
     when: allOf(conditions.map((it) => frame.conditionOf(it))),
     ...(preset !== undefined && { alwaysEndsAlerts: true }),
+    ...(preset !== undefined && destination.events === undefined && { hasPresetEvents: true }),
     unchanged: destination.unchanged ?? (traitsOf(config.type).skipsUnchanged ? "skip" : "report"),
     ...(destination.untargeted === "failure" && { untargeted: "failure" }),
     order,

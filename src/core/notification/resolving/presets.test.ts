@@ -60,7 +60,7 @@ test("what a preset lacks or cannot use is named, and makes no rule", () => {
     { webhook: { preset: "slack", url, channel: "#deploys" } },
     { webhook: { preset: "slack-api" } },
     { webhook: { preset: "pagerduty", auth: { bearer: { secretRef } } } },
-    { webhook: pager, events: ["AppFailed", "ClusterOffline"] },
+    { webhook: pager, events: ["AppFailed", "GitRepoBehind"] },
     { webhook: { preset: "issue", url, method: "GET" } },
     { webhook: { url, auth: pager.auth } },
   ].map((it) => resolved(it));
@@ -71,7 +71,7 @@ test("what a preset lacks or cannot use is named, and makes no rule", () => {
     webhook.auth: Preset slack-api needs auth.bearer. Write auth: { bearer: { secretRef: { name: slack, key: token } } }.
     webhook.channel: Preset slack-api needs a channel. Add it in quotes, like channel: "#deploys".
     webhook.auth: Preset pagerduty needs auth.body. Write auth: { body: { secretRef: { name: pagerduty, key: routingKey } } }.
-    events[1]: Preset pagerduty reports failing apps, and cannot report ClusterOffline. Give that event a destination of its own.
+    events[1]: Preset pagerduty reports failing apps, and cannot report GitRepoBehind. Give that event a destination of its own.
     webhook.remember: GET makes nothing to follow up. Write method: POST, or remove remember and followUp.
     webhook.auth.body.field: auth.body needs the name of its field. Add it, like field: routing_key."
   `);

@@ -138,7 +138,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.destinations[0].true: There is no field "true" here. It is the former name of "events", which is also set. Remove it.
 
     # on with an event of nobody
-    UnknownValue spec.destinations[0].on[1]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved".
+    UnknownValue spec.destinations[0].on[1]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "ClusterRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved".
 
     # on with one event, not in a list
     WrongType spec.destinations[0].on: Found "GitRepoReady"; expected a list. Begin each entry with "- ".
@@ -197,7 +197,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, overrides, gitRepos, helmOps, destinations, targets.
 
     # an invisible letter
-    UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved". Did you mean "GitRepoReady"?
+    UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "ClusterRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved". Did you mean "GitRepoReady"?
 
     # a text of 1 MB
     UnknownValue spec.modified: Found "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…"; expected "failure" or "ignore".

@@ -7,6 +7,8 @@ import { historyEvents } from "../../destination/kinds/history-config.ts";
 import { chosenHost, hostConfig } from "../../destination/written-host.ts";
 import { hostKinds } from "../../destination/kinds.ts";
 import { presetOf } from "./with-preset.ts";
+import { eventsOfTroubles } from "../../app/troubles.ts";
+import { isAppEvent } from "../../event-schema/event-types.ts";
 
 /** Events about one bundle on one cluster, and about one cluster. They have their own streams. */
 export const bundleEvents = [
@@ -15,7 +17,7 @@ export const bundleEvents = [
   "BundleDrifted",
   "BundleRemoved",
 ] as const satisfies readonly EventType[];
-export const clusterEvents = ["ClusterOffline", "ClusterOnline"] as const satisfies readonly EventType[];
+export const clusterEvents = ["ClusterOffline", "ClusterOnline", "ClusterRemoved"] as const satisfies readonly EventType[];
 
 /** Events that say whether Fleet can read a GitRepo's repository. */
 export const pollingEvents = ["GitRepoUnreadable", "GitRepoReadable"] as const satisfies readonly EventType[];
@@ -31,11 +33,22 @@ export const defaultEvents = {
 
 /** The events that a destination with a type gets: its own, or else its preset's, or else those of that type. */
 export function eventsOf(destination: WrittenDestination): readonly EventType[] {
-  const given = destination.events ?? presetOf(destination)?.events;
+  const preset = presetOf(destination);
+  const given = destination.events ?? (isWrittenForApps(destination) ? preset?.events.filter(isAppEvent) : preset?.events);
+  // An alert that nothing ends would stay open for ever, and hide the next one.
+  if (given !== undefined && preset?.when !== undefined)
+    return [...new Set([...given, ...eventsOfTroubles((it) => it.pages && given.includes(it.begins))])];
   if (given !== undefined) return given;
   if (destination.history !== undefined) return defaultEvents.history;
   if (destination.webhook !== undefined) return defaultEvents.webhook;
   return hostKinds[hostConfig(destination).type].onByDefault;
+}
+
+/** True if the user's templates would make nonsense of an event without an app or a GitRepo, such as the channel "#team-". */
+function isWrittenForApps({ webhook: { body, url, channel, headers, query } = {} }: WrittenDestination): boolean {
+  const route = JSON.stringify([url, channel, headers, query]);
+  const hasFallback = route.includes("#if ");
+  return body !== undefined || (/\{\{[^}]*\b(?:apps?|gitRepo)\b/.test(route) && !hasFallback);
 }
 
 /** The entries of `events` that the destination cannot report. */

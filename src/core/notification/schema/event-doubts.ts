@@ -1,5 +1,5 @@
 import { hostEvents } from "../../destination/event-types.ts";
-import { appEvents, eventTypes } from "../../event-schema/event-types.ts";
+import { appEvents, eventTypes, isAppEvent } from "../../event-schema/event-types.ts";
 import type { Complaint } from "../../fields/shared-schemas.ts";
 import { impossibleValues } from "../conditions/idle-filters.ts";
 import { lackedFields, otherEvents, passingEvents } from "../conditions/unfit-events.ts";
@@ -31,7 +31,10 @@ function ofFilter({ written, whole, inTargets }: MergedDestination): readonly Co
   const ofWebhook = ofPreset === undefined ? eventTypes : appEvents;
   const events = eventsOf(whole);
   // A preset for alerts takes its other events only to end an alert, and no filter keeps it from that.
-  const asked = passingEvents(ofPreset, events, { endsFailure: false });
+  const passing = passingEvents(ofPreset, events, { endsFailure: false });
+  // Nobody has asked for a preset's other events, so a filter about apps may leave them out (message/asks-for.ts).
+  const isOfApps = whole.events === undefined && presetOf(whole) !== undefined;
+  const asked = isOfApps ? passing.filter(isAppEvent) : passing;
   const filtered = { events: asked, intended, allowed: webhook === undefined ? hostEvents : ofWebhook };
   const path = [isInherited ? "events" : "when"];
   return [...otherEvents(when, events), ...lackedFields(when, filtered)].map((it) => ({ ...it, path }));

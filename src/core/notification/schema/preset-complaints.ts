@@ -84,13 +84,13 @@ function complainOfChannel({ preset: name, channel }: WrittenWebhook, { example 
 }
 
 /**
- * Allows only app events in a preset for alerts. Such a preset filters and identifies alerts by fields that only app events have,
- * so other events would be lost, or would share one key.
+ * Allows only app events and its own in a preset for alerts. Such a preset filters and identifies alerts by fields that only these
+ * have, so other events would be lost, or would share one key.
  */
 function complainOfEvents({ events = [], webhook }: WrittenDestination, preset: Preset): readonly Complaint[] {
   if (preset.when === undefined) return [];
   return events.flatMap((event, index): Complaint[] => {
-    if (isAppEvent(event)) return [];
+    if (isAppEvent(event) || preset.events.includes(event)) return [];
     const message = `Preset ${webhook?.preset} reports failing apps, and cannot report ${event}. Give that event a destination of its own.`;
     return [{ code: "EventNotTheirs", path: ["events", index], message }];
   });

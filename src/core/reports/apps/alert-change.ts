@@ -1,22 +1,21 @@
 import { type Alert, dueAlert } from "../../app/alert.ts";
-import { type Failed, isOnlyEdited } from "../../app/health.ts";
+import type { Failed } from "../../app/health.ts";
 import type { ToldFailure } from "../../delivery/stream/told-apps.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { likeliestOf, narrowed } from "../../pull-requests/ledger.ts";
-import type { BundleOnCluster, Rollout } from "../../verdict/rollout.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { unsettledIn } from "./app-records.ts";
 import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
 import { isWellOnOwnClusters, ownOkMs } from "../../pull-requests/own-clusters.ts";
-import { limits } from "../../limits.ts";
+import { extentOf, isWorse, shrunkExtent } from "../../app/extent.ts";
 
 /**
  * The difference between the alert that the receiver has open (the rows) and the one that should be open (the columns).
  *
  * - open: AppFailed. Its `harm` lets a pager leave edits out.
  * - escalate: AppFailed under a key of its own, so that the alert of the edit does not hide the outage (alert-keys.ts).
- * - keep: AppFailed again if a change of the app has failed too, if many more clusters fail, or if a workload becomes
- *   unavailable beside something lesser. Otherwise nothing.
+ * - keep: AppFailed again if a change of the app has failed too, or if the failure is worse (app/extent.ts). Otherwise nothing.
  * - ease: the outage ends. The edit that is left opens its alert in the next pass.
  * - end: the app was seen healthy. If it has new content, its success ends the alert; otherwise AppRecovered does.
  */
@@ -55,15 +54,18 @@ export function changeOfAlert(subject: Subject, { step, due }: AlertStep, pass: 
   // An alert stays open while Fleet does not show its failure, as during the rollout of a fix. No message is due then.
   if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
   const isRepeated = hasFailedAgain(subject, health) && changesBesideFailure(subject, pass).length === 0;
-  const isSpread = hasSpread(subject, failedClusters(subject.bundle.clusters(), due));
-  if (step === "keep" && !isRepeated && !isSpread && !hasNewOutage(subject, pass)) return undefined;
+  if (step === "keep" && !isRepeated && !isWorse(subject.told?.failure ?? {}, failingIn(subject, due, pass))) return undefined;
   const change = failureOf(subject, { health, due }, pass);
   if (step !== "keep" || isRepeated) return change;
   // When a further cluster breaks, the apps of a shared alert reach their deadlines one after the other.
   const isShared =
     before !== undefined &&
     unsettledIn(pass.appRecords, before.stream).some((it) => it.identity.bundle !== before.record.identity.bundle);
-  return { ...change, isUpdate: true, timing: isShared ? "early" : "due" };
+  return { ...change, isUpdate: true, isWorse: due.harm === "down", timing: isShared ? "early" : "due" };
+}
+
+function failingIn({ bundle }: Subject, due: Alert, { appRecords, alarm }: AppPass) {
+  return { bundle, due, timing: appRecords.rule.timing, alarm };
 }
 
 function recoveryOf(subject: Subject, step: "end" | "ease", pass: AppPass): AppChange {
@@ -103,53 +105,19 @@ function changesBesideFailure({ bundle }: Subject, { entriesOf, rollout }: AppPa
   return entries.every((it) => isWellOnOwnClusters(it, bundle)) ? entries : [];
 }
 
-/**
- * True if the clusters that fail `now` are all, or twice as many as were told and at least two more. So a failure that spreads over
- * 1,000 clusters costs about ten messages.
- */
-export function hasSpread({ bundle, told }: Subject, now: number): boolean {
-  const before = told?.failure?.clusterCount ?? Infinity;
-  return now > before && (now === bundle.clusterCount || now >= Math.max(2 * before, before + 2));
-}
-
-/** An outage gets the grace of an error, so that a Pod which only restarts is no news. */
-function hasNewOutage({ bundle, told }: Subject, { alarm, appRecords }: AppPass): boolean {
-  if (told?.failure?.hasOutage !== false || told.failure.harm !== "down") return false;
-  const graceMs = Math.max(appRecords.rule.timing.errorGraceMs, limits.errorGraceMinMs);
-  return bundle.clusters().some((it) => showsOutage(it) && alarm.passed(it.outage.sinceMs + graceMs));
-}
-
-function showsOutage({ outage, symptom }: BundleOnCluster): boolean {
-  return outage.isOn && symptom !== undefined;
-}
-
-/** Whether the receiver still takes a workload to be unavailable. A crashing Pod is available between its crashes. */
-function knowsOutage({ bundle }: Subject, { hasOutage }: ToldFailure, { alarm }: AppPass): boolean {
-  if (hasOutage === undefined) return bundle.clusters().some(showsOutage);
-  return hasOutage && !bundle.clusters().every(({ outage }) => !outage.isOn && alarm.passed(outage.sinceMs + limits.steadyMaxMs));
-}
-
-/** Clusters that are only edited do not count for an outage. */
-function failedClusters(clusters: readonly BundleOnCluster[], { harm }: Alert): number {
-  return clusters.filter((it) => it.status === "failed" && (harm === "edited" || !isOnlyEdited(it))).length;
-}
-
 export function failureOf(subject: Subject, { health, due }: { health: Failed; due: Alert }, pass: AppPass): AppChange {
   const { bundle, told, isNew } = subject;
   const { verdict } = health;
-  const [change, isAgain, clusters] = [changeTo("AppFailed", subject, pass), hasOtherContent(subject), bundle.clusters()];
-  // The message also counts the clusters that are about to fail in the same way.
-  const counted = verdict.clusters.failed - (due.harm === "edited" ? 0 : clusters.filter(isOnlyEdited).length);
-  const clusterCount = Math.max(counted, failedClusters(clusters, due)) || bundle.clusterCount;
+  const [change, isAgain] = [changeTo("AppFailed", subject, pass), hasOtherContent(subject)];
   // Fleet shows no content while its Job fails. Without a stamp, the next change would be taken for the content that has failed.
   const stamp = stampOf(bundle) || (told?.ran?.revision === bundle.facts.revision ? stampOf({ facts: told.ran }) : "");
-  const failure = { ...due, stamp, cause: change.cause, clusterCount, hasOutage: clusters.some(showsOutage) };
+  const failure = { ...due, stamp, cause: change.cause, ...extentOf(failingIn(subject, due, pass), verdict) };
   // If the trouble began before the newest change, an earlier change is blamed.
   const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === verdict.failure?.causeCommit);
   const suspects = earlier.length > 0 ? earlier : narrowed(change.entries, (it) => !isWellOnOwnClusters(it, bundle));
   return {
     ...change,
-    after: { ...change.after, failure, underWay: undefined, warning: undefined },
+    after: { ...change.after, failure, underWay: undefined, warning: undefined, isReduced: undefined },
     entries: isNew || isAgain ? likeliestOf(suspects) : blamedEntries(subject, verdict, pass),
     verdict,
     details: isNew || isAgain ? {} : { isLater: true },
@@ -170,13 +138,11 @@ export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: A
   const { bundle, health } = subject;
   const { step, due } = alertStepOf(subject, pass);
   if (due === undefined) return failure;
-  const { clusters: _clusters, expected: formerlyExpected = [], clusterCount = Infinity, ...kept } = failure;
+  const { clusters: _clusters, expected: formerlyExpected = [], ...kept } = failure;
   const isRetried = health.kind === "failed" && pass.isForced && differenceSince(failure.stamp, bundle) === "options";
   const beside = health.kind === "failed" ? changesBesideFailure(subject, pass) : [];
   // The failing clusters keep the content that failed: in a forced sync, and when a change of other clusters has run.
   const hasSameContent = isRetried || (beside.length > 0 && beside.every((it) => ownOkMs(it, bundle) !== Infinity));
-  const isWell = (it: BundleOnCluster) =>
-    pass.alarm.passed((due.harm === "edited" ? it.okMs : it.runsMs) + pass.appRecords.rule.timing.settleMs);
   const expected = formerlyExpected.filter((it) => isStillExpected(it, pass));
   return {
     ...kept,
@@ -184,12 +150,7 @@ export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: A
       hasSameContent || (failure.stamp === "" && health.kind === "failed") ? stampOf(bundle) || failure.stamp : failure.stamp,
     harm: step === "escalate" || step === "ease" ? failure.harm : due.harm,
     ...(due.clusters && { clusters: due.clusters }),
-    hasOutage: knowsOutage(subject, failure, pass),
-    clusterCount: Math.min(
-      clusterCount,
-      bundle.clusters().filter((it) => !isWell(it)).length || clusterCount,
-      bundle.clusterCount,
-    ),
+    ...shrunkExtent(failure, failingIn(subject, due, pass)),
     ...(expected.length > 0 && { expected }),
   };
 }

@@ -22,6 +22,17 @@ export function isEscalated(appRecords: AppRecords, stream: StreamState, changes
   );
 }
 
+/** True if an outage has grown behind the stream's open alert, or has reached a further stage. Call this before `keepRecords` too. */
+export function worsensAlert(appRecords: AppRecords, stream: StreamState, changes: readonly AppChange[]): boolean {
+  const down = unsettledIn(appRecords, stream).filter((it) => it.failure?.harm === "down");
+  const isFurtherStage = ({ event, before, after }: AppChange) =>
+    event === "AppFailed" &&
+    (before === undefined || !down.includes(before.record)) &&
+    after.failure?.harm === "down" &&
+    down.some((it) => it.identity.bundle === after.identity.bundle && it.failure?.cause !== after.failure?.cause);
+  return changes.some((it) => it.isWorse === true || isFurtherStage(it));
+}
+
 /** True if the destination uses the alert's key. A chat does not, and would show the end of an alert with two keys twice. */
 function readsAlertKey({ config }: Rule): boolean {
   return getsWholeEvent(config) || templatesReading("alertKey", config).length > 0;

@@ -11,8 +11,9 @@ import type { AppEvent } from "../../event-schema/event-types.ts";
 import { alertStepOf, changeOfAlert, mayFailAgain, refreshedFailure } from "./alert-change.ts";
 import { type AppChange, type AppPass, placeOf, recordOf } from "./app-pass.ts";
 import { type Subject, changeTo, differenceSince, hasNewContent, isOnlyForced, stampOf, subjectOf } from "./subject.ts";
-import { endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
+import { changeOfCapacity, endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
 import { areAlikeFacts } from "../../verdict/bundles/parts.ts";
+import { isReduced } from "../../app/health.ts";
 
 /*
  * | what happens                                     | what follows                            | where                           |
@@ -26,6 +27,7 @@ import { areAlikeFacts } from "../../verdict/bundles/parts.ts";
  * | a failing app is healthy again, or only edited   | its alert ends                          | alert-change.ts: end, ease      |
  * | an app of a shared alert recovers, then fails    | an alert of its own                     | `isStillExpected` there         |
  * | Pods show a fault before the grace period ends   | AppWarning, once                        | warning-change.ts               |
+ * | an app lacks Pods for long, and half still serve | AppWarning, once                        | `changeOfCapacity` there        |
  * | new content is on its way                        | AppDeploying, and AppWaiting if slow    | `progressOfApp`                 |
  * | the failure of Fleet's Job begins or ends        | an alert of the GitRepo, and of no app  | git-repo-failure.ts             |
  */
@@ -40,6 +42,7 @@ export function changeOfApp(bundle: TargetBundle, pass: AppPass): AppChange | un
     changeOfAlert(subject, alert, pass) ??
     warningOfApp(subject, pass) ??
     endOfWarning(subject, pass) ??
+    changeOfCapacity(subject, pass) ??
     progressOfApp(subject, pass)
   );
 }
@@ -55,7 +58,7 @@ export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly App
     [deployedEvent(pass), isNew && !isTroubled],
     ["AppRecovered", told?.failure !== undefined],
     ["AppFailed", told?.failure === undefined ? isTroubled : mayFailAgain(subject)],
-    ["AppWarning", hasSymptom && mayWarn(subject, pass)],
+    ["AppWarning", (hasSymptom || isReduced(bundle)) && mayWarn(subject, pass)],
   ];
   return likely.flatMap(([event, isLikely]) => (isLikely ? { ...changeTo(event, subject, pass), timing: "expected" } : []));
 }
@@ -130,7 +133,7 @@ function successOfApp(subject: Subject, { endsAlert }: { endsAlert: boolean }, p
   const event = endsAlert && !isNew && !isTakenBack ? "AppRecovered" : deployedEvent(pass);
   const change = changeTo(event, subject, pass);
   const entries = pass.entriesOf(bundle.facts.name);
-  const ended = { underWay: undefined, warning: undefined, ...(endsAlert && { failure: undefined }) };
+  const ended = { underWay: undefined, warning: undefined, isReduced: undefined, ...(endsAlert && { failure: undefined }) };
   const after = { ...change.after, ran: bundle.facts, landings: presentLandings(entries), ...ended };
   const left = entries.filter((it) => it.leftWith === pass.stream.apps?.rolledBackFrom);
   return { ...change, after, ...(event === "AppRolledBack" && { entries: left, changedBy: "" }) };

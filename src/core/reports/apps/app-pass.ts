@@ -68,7 +68,9 @@ export interface AppChange {
   readonly names?: readonly string[] | undefined;
   /** Set for an AppFailed that only brings its open alert up to date. */
   readonly isUpdate?: true;
-  readonly details?: Pick<AppNews, "isLater" | "removal" | "remark" | "podFault" | "isStillEdited" | "server">;
+  /** Set with `isUpdate` if the outage has grown, and not only had another change. */
+  readonly isWorse?: boolean;
+  readonly details?: Pick<AppNews, "isLater" | "removal" | "remark" | "podFault" | "isReduced" | "isStillEdited" | "server">;
 }
 
 export function endsOwnFailure({ before, after }: AppChange): boolean {

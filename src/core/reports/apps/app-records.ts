@@ -2,7 +2,7 @@ import { acknowledgementFlushMs } from "../../delivery/stream/delivery.ts";
 import { type DeliveryState, closeStream, markUnsaved, streamsNamed } from "../../delivery/stream/state.ts";
 import { type StreamIdentity, type StreamState, gitRepoNameOf, streamKey } from "../../delivery/stream/stream.ts";
 import { type ToldApp, appPrefix, isUnsettled, putApps, recordKeyOf } from "../../delivery/stream/told-apps.ts";
-import type { Rule } from "../../notification/rule.ts";
+import { type Rule, sendingEvery } from "../../notification/rule.ts";
 import type { Alarm } from "../../verdict/alarm.ts";
 
 /** An app's record, and the stream that has it. */
@@ -62,16 +62,12 @@ export function keepRecords(
   }
 }
 
-const appStreamRules = new WeakMap<Rule, Rule>();
-
 /**
  * The rule for an app's stream. Its messages cannot be made again from Fleet's objects, because the records count them as
  * reported. So they are all stored and sent, as under `order: every`, unless `tell` replaces one.
  */
 export function appStreamRule(rule: Rule): Rule {
-  const known = appStreamRules.get(rule) ?? { ...rule, order: "every" };
-  appStreamRules.set(rule, known);
-  return known;
+  return sendingEvery(rule);
 }
 
 /** The pause before the next try to close a finished app stream. The Delivery with its records is written by then. */

@@ -19,6 +19,9 @@ import { errorForm } from "../../message/errors/error-form.ts";
 /** The start of `AppChange.cause` in every change that is about the whole GitRepo. */
 const ofGitRepo = "GitRepo";
 
+/** Like a server that has no name, Fleet's controllers block the GitRepos of any repository. */
+export const causeOfStall = { cause: `${ofGitRepo} stall`, server: "" } as const;
+
 /**
  * Finds the start or the end of a failure that no bundle is blamed for, such as a failure of Fleet's Job. Such a failure is
  * recorded under the bundle name "". The apps that run meanwhile keep their own records.
@@ -85,9 +88,10 @@ function failureOfGitRepo(failure: Failure, before: RecordInStream | undefined, 
 
 /** GitRepos are blocked for one reason if the same changes are blamed, or if none is and their errors differ only in names. */
 function causeOfFailure(
-  { kind, message }: Failure,
+  { kind, message, isStall }: Failure,
   { entries, identity }: { entries: readonly Entry[]; identity: AppIdentity },
 ): { cause: string; server?: string | undefined } {
+  if (isStall === true) return causeOfStall;
   if (entries.length > 0) return { cause: `${ofGitRepo} ${shortHash(entries.map((it) => it.commit).join())}` };
   const server = kind === "job" ? serverIn(message) : undefined;
   // The steps before a server's answer name the repository or the chart.

@@ -1,4 +1,4 @@
-import { blockingFailure } from "../../app/health.ts";
+import { blockingFailure, isReduced } from "../../app/health.ts";
 import { keyAt } from "../../delivery/sending/joining.ts";
 import { type Outlook, type Prospect, noteOutlook } from "../../delivery/stream/siblings.ts";
 import { isUnsettled, recordKeyOf } from "../../delivery/stream/told-apps.ts";
@@ -10,12 +10,14 @@ import { joinsOf } from "../../notification/presets/joins.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { idOf } from "../../pull-requests/ledger.ts";
 import { wholeGitRepo } from "../../verdict/blanks.ts";
-import { hasSpread } from "./alert-change.ts";
 import { deployedEvent } from "./app-change.ts";
 import type { AppChange, AppPass, Unit } from "./app-pass.ts";
 import { changeTo, subjectOf } from "./subject.ts";
 import { mayWarn } from "./warning-change.ts";
 import { awaitsHost } from "../../delivery/stream/obstacles.ts";
+import { appOfGitRepo } from "../../app/name.ts";
+import { hasSpread } from "../../app/extent.ts";
+import { causeOfStall } from "./git-repo-failure.ts";
 
 // Shows a GitRepo's siblings which news it expects, so that their messages wait only if that can save a message.
 
@@ -57,7 +59,7 @@ export function showOutlook(pass: AppPass, { units, news, isNews }: Seen): void 
   const { stream, rollout, appRecords, alarm } = pass;
   const { rule } = appRecords;
   if (joinsOf(rule.config) === undefined) return noteOutlook(stream, undefined);
-  const possible = [...units.flatMap(possibleNewsOf), ...possibleEndOfBlock(pass)].filter((it) => isNews(it.change));
+  const possible = [...units.flatMap(possibleNewsOf), ...possibleNewsOfGitRepo(pass)].filter((it) => isNews(it.change));
   const prospects = [...possible, ...news.map((change) => ({ change, isLikely: true }))].map(({ change, isLikely }) => {
     const cause = sharedCauseOf(change, rule, rollout.gitRepo);
     const key = prospectKey(cause, change);
@@ -106,8 +108,8 @@ function possibleNewsOf({ bundle, pass }: Unit): readonly Possible[] {
   const mayFail = hasSymptom || (isUnderWay && clusters.some((it) => it.okMs === Infinity));
   const table: readonly (readonly [AppEvent, boolean])[] = [
     [deployedEvent(pass), isUnderWay && bundle.trouble?.isStanding !== false],
-    ["AppFailed", mayFail && (told?.failure === undefined || isUnderWay || hasSpread(subject, troubledCount))],
-    ["AppWarning", mayFail && mayWarn(subject, pass)],
+    ["AppFailed", mayFail && (told?.failure === undefined || isUnderWay || hasSpread(told.failure, bundle, troubledCount))],
+    ["AppWarning", (mayFail || isReduced(bundle)) && mayWarn(subject, pass)],
     ["AppRecovered", told?.failure !== undefined && isUnsettled(told)],
   ];
   const details = isNew ? {} : { isLater: true as const };
@@ -116,17 +118,15 @@ function possibleNewsOf({ bundle, pass }: Unit): readonly Possible[] {
   );
 }
 
-function possibleEndOfBlock({ appRecords }: AppPass): readonly Possible[] {
+/** The end of a block, or the start of a stall. */
+function possibleNewsOfGitRepo({ appRecords, targetBundles, rollout }: AppPass): readonly Possible[] {
   const before = appRecords.byKey.get(wholeGitRepo);
-  if (before === undefined || !isUnsettled(before.record)) return [];
-  const change = {
-    event: "AppRecovered",
-    before,
-    after: before.record,
-    cause: "",
-    timing: "expected",
-    entries: [],
-    changedBy: "",
-  } as const;
-  return [{ change, isLikely: true }];
+  const expected = { before, timing: "expected", entries: [], changedBy: "" } as const;
+  if (before !== undefined && isUnsettled(before.record))
+    return [{ change: { ...expected, event: "AppRecovered", after: before.record, cause: "" }, isLikely: true }];
+  if (!targetBundles.isWritten || !targetBundles.awaitsController) return [];
+  const { cause, server } = causeOfStall;
+  const identity = { bundle: wholeGitRepo, ...appOfGitRepo(rollout.gitRepo), namespace: "" };
+  const after = { identity, stages: rollout.stages?.all, serial: 0, landings: [] };
+  return [{ change: { ...expected, event: "AppFailed", after, cause, details: { server } }, isLikely: true }];
 }

@@ -100,8 +100,8 @@ function shownPhase(changes: readonly AppChange[]): Rollout["phase"] {
 function shownFailure({ event, details }: AppChange, verdicts: readonly Rollout[]): Failure | null {
   const [verdict] = verdicts;
   if (event !== "AppFailed" || !verdict?.failure) return null;
-  const { kind, message, uninstalled, isOnlyModified } = verdict.failure;
+  const { kind, message, uninstalled, isStall, isOnlyModified } = verdict.failure;
   const clusters = verdicts.flatMap((it) => it.failure?.clusters ?? []).slice(0, limits.listedClustersMax);
-  const failure: Failure = { kind, message, clusters, ...(uninstalled && { uninstalled }) };
+  const failure: Failure = { kind, message, clusters, ...(uninstalled && { uninstalled }), ...(isStall && { isStall }) };
   return isOnlyModified && details?.isLater === true ? { ...failure, isOnlyModified, isDrift: true } : failure;
 }

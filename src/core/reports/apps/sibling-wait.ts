@@ -1,5 +1,5 @@
-import { alertToShare } from "../../delivery/sending/joining.ts";
-import { type SiblingWait, noteSharedAlert, noteSiblingWait } from "../../delivery/stream/siblings.ts";
+import { alertToShare, keyAt } from "../../delivery/sending/joining.ts";
+import { type SiblingWait, keysOf, noteSharedAlert, noteSiblingWait } from "../../delivery/stream/siblings.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import type { Landing } from "../../git/landing.ts";
 import type { AppNews } from "../../message/app-news.ts";
@@ -10,6 +10,8 @@ import type { AppChange, AppPass } from "./app-pass.ts";
 import type { AppRecords } from "./app-records.ts";
 import type { Batch, Gathering } from "./batches.ts";
 import { deployedCommitOf, prospectKey, sharedCauseOf } from "./outlook.ts";
+import { escalated } from "../../app/extent.ts";
+import type { Rule } from "../../notification/rule.ts";
 
 /** The longest wait for siblings. With storing and sending, a message is at most a minute later, and a page 15 s. */
 const waitMaxMs = { message: 58_000, alert: 11_000 };
@@ -27,10 +29,12 @@ interface Queued {
   readonly beganMs?: number | undefined;
   /** True if the stream had no open alert before this message. */
   readonly opensAlert: boolean;
+  /** True if the message adds to an outage whose alert is open. */
+  readonly isWorse: boolean;
 }
 
-/** Notes whom a message may wait for, and which alert it shares. Returns the fields by which its siblings know it. */
-export function meetSiblings(appRecords: AppRecords, queued: Queued): Partial<Pick<AppNews, "cause" | "alertKey">> {
+/** Notes whom a message may wait for, and which alert it shares. Returns the fields by which siblings know each copy of it. */
+export function meetSiblings(appRecords: AppRecords, queued: Queued): readonly Partial<Pick<AppNews, "cause" | "alertKey">>[] {
   const { state, rule } = appRecords;
   const { stream, message, opensAlert, beganMs = message.createdMs } = queued;
   const joins = joinsOf(rule.config);
@@ -38,8 +42,18 @@ export function meetSiblings(appRecords: AppRecords, queued: Queued): Partial<Pi
   const isNewAlert = joins === "alert" && opensAlert && message.event === "AppFailed";
   if (isNewAlert && wait) noteSharedAlert(stream, alertToShare(state, { stream, rule, message }, wait));
   noteSiblingWait(stream, joins === "message" || isNewAlert ? wait : undefined);
-  if (stream.sharedAlert !== undefined) return { cause: stream.sharedAlert.id, alertKey: stream.sharedAlert.key };
-  return joins === "message" ? { cause: wait?.cause } : {};
+  if (joins === "alert" && queued.isWorse) escalate(rule, queued);
+  if (stream.sharedAlert === undefined) return [joins === "message" ? { cause: wait?.cause } : {}];
+  return keysOf(stream.sharedAlert).slice(message.endsFailure === true ? 0 : -1);
+}
+
+/** Gives the stream's alert a further key. An app's own alert becomes one that is shared with nobody. */
+function escalate(rule: Rule, { stream, message }: Queued): void {
+  const { appNews, gitRepo, createdMs } = message;
+  const key = appNews?.alertKey ?? "";
+  const id = keyAt(rule, gitRepo.namespace, [key, createdMs]);
+  const alert = stream.sharedAlert ?? { key, id, origin: id, sinceMs: createdMs, openedMs: createdMs };
+  noteSharedAlert(stream, { ...alert, escalations: escalated(alert.escalations) });
 }
 
 /** True while a sudden failure, as after a start, must wait for other GitRepos to show whether they have it too. */

@@ -92,7 +92,9 @@ function causeOf(event: AppEvent, { bundle, health, isNew }: Subject, entries: r
   const ofChange = entries.map(idOf).join() || bundle.changedBy;
   if (event !== "AppFailed" && event !== "AppWarning") return ofChange;
   const troubled = bundle.clusters().filter((it) => it.symptom !== undefined);
-  const symptoms = troubled.map(({ key, symptom }) => `${key} ${symptom}`);
+  const isOfCapacity = event === "AppWarning" && troubled.length === 0;
+  const concerned = isOfCapacity ? bundle.clusters().filter((it) => it.reduced !== undefined) : troubled;
+  const symptoms = concerned.map(({ key, symptom }) => `${key} ${symptom}`);
   const cause = isNew ? ofChange : `on ${shortHash(symptoms.sort().join())}`;
   // An edit never shares an alert with an outage.
   const isEdit = health.kind === "failed" ? health.harm === "edited" : troubled.length > 0 && troubled.every(isOnlyEdited);

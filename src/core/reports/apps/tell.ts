@@ -14,7 +14,7 @@ import { listNames } from "../../message/sentences/names.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { isUnderWayEvent } from "../../event-schema/event-types.ts";
 import { noteUndecided } from "../events/news.ts";
-import { alertKeysOf, isEscalated } from "./alert-keys.ts";
+import { alertKeysOf, isEscalated, worsensAlert } from "./alert-keys.ts";
 import { type Sources, appMessage } from "./app-message.ts";
 import { type AppChange, endsOwnFailure, harmIn, mayAskForApp } from "./app-pass.ts";
 import { type Batch, isMass } from "./batches.ts";
@@ -97,14 +97,15 @@ function send(appRecords: AppRecords, telling: Telling, now: number): DeliveryEf
   const hasAlert = () => unsettledIn(appRecords, stream).some((it) => it.failure !== undefined);
   const opensAlert = !hasAlert();
   const escalated = isEscalated(appRecords, stream, batch.changes);
+  const isWorse = !escalated && worsensAlert(appRecords, stream, batch.changes);
   keepRecords(appRecords, { records: recordsOf(batch, escalated), into: stream }, now);
   const message = messageIn(appRecords, { ...telling, stream });
   const keys = alertKeysOf(stream, { isEscalated: escalated, endsFailure: message?.endsFailure === true });
   const effects = keys.flatMap((alertKey) => {
     if (message?.appNews === undefined) return [];
     const keyed = { ...message, appNews: { ...message.appNews, alertKey } };
-    const shared = meetSiblings(appRecords, { ...telling, stream, message: keyed, opensAlert });
-    return queueIn(appRecords, stream, { ...keyed, appNews: { ...keyed.appNews, ...shared } });
+    const copies = meetSiblings(appRecords, { ...telling, stream, message: keyed, opensAlert, isWorse });
+    return copies.flatMap((it) => queueIn(appRecords, stream, { ...keyed, appNews: { ...keyed.appNews, ...it } }));
   });
   if (!hasAlert()) noteSharedAlert(stream, undefined);
   return effects;

@@ -6,6 +6,7 @@ import type { PodTrouble } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
 import { crashLoopOf } from "../../verdict/bundles/bundle-trouble.ts";
+import { storeCause } from "../../released/cause.ts";
 
 // A warning says that Pods show a fault, while the app's grace period is not over. It opens no alert.
 
@@ -54,4 +55,30 @@ export function endOfWarning(subject: Subject, pass: AppPass): AppChange | undef
     cause: "warning",
     details: { podFault: told.warning.fault },
   };
+}
+
+/**
+ * Warns once that an app has lacked some of its Pods for the whole deadline, and takes that back when it has had them all for a
+ * while. A node that reboots is back sooner. No change is cited, because the cause is mostly in the cluster.
+ */
+export function changeOfCapacity(subject: Subject, pass: AppPass): AppChange | undefined {
+  const { bundle, told, health } = subject;
+  const { alarm, appRecords } = pass;
+  if (told === undefined || (bundle.phase === "ready" && told.isReduced !== true)) return undefined;
+  const ofCapacity = { entries: [], changedBy: "", details: { isReduced: true, isLater: true } } as const;
+  if (told.isReduced === true) {
+    if (!bundle.isOnTarget || !alarm.passed(crashLoopEndMs(bundle))) return undefined;
+    const change = changeTo("AppRecovered", subject, pass);
+    return { ...change, ...ofCapacity, after: { ...change.after, isReduced: undefined }, cause: "reduced" };
+  }
+  const isKnown = told.warning !== undefined || told.failure?.harm === "down";
+  const first = bundle
+    .clusters()
+    .find(({ reduced }) => reduced !== undefined && alarm.passed(reduced.sinceMs + appRecords.rule.timing.notReadyDeadlineMs));
+  if (first?.reduced === undefined || isKnown || !mayWarn(subject, pass)) return undefined;
+  const change = changeTo("AppWarning", subject, pass);
+  const message = storeCause({ text: first.reduced.message, seenOn: first.name });
+  const reason = { ...reasonOf("NotReady", first.reduced.sinceMs), bundle: bundle.facts.name, cluster: first.name, message };
+  const verdict = { ...(health.ofCommit ?? pass.rollout), waitingFor: [reason] };
+  return { ...change, ...ofCapacity, after: { ...change.after, isReduced: true }, verdict };
 }

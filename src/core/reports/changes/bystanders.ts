@@ -31,7 +31,7 @@ export function isOfBlock(rollout: Draft["rollout"]): boolean {
 }
 
 function isBlocked(rollout: Draft["rollout"]): boolean {
-  return !rollout.applied && blockingFailure(rollout) !== null;
+  return rollout.failure?.isStall === true || (!rollout.applied && blockingFailure(rollout) !== null);
 }
 
 /** True if a failure has ended with a commit that gave no cluster new work. The journal takes that commit for the fix. */

@@ -7,7 +7,7 @@ import { failureCells } from "../../message/comment/comment-row.ts";
 import { reportedRollout } from "../../message/compose.ts";
 import { cutToCause } from "../../message/errors/cut-to-cause.ts";
 import { errorLine } from "../../message/errors/error-text.ts";
-import { type FailedJob, withFailedJob, withoutFailedJob } from "../../pull-requests/failed-job.ts";
+import { type FailedJob, withFailedJob, withStall, withoutFailedJob } from "../../pull-requests/failed-job.ts";
 import { type Trouble, withCulprits, withHeldUp } from "../../pull-requests/failures.ts";
 import type { Departure, EntryState, Moment } from "../../pull-requests/entry-state.ts";
 import { type Ledger, bundlesOf } from "../../pull-requests/ledger.ts";
@@ -42,7 +42,7 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
   const { targetBundles } = rollout;
   const moment = momentOf(rollout.clusters, { commit: rollout.key.commit, ms: now });
   const describe: MatchContext["describe"] = (change) => changesOn(change, { rollout, ledger: arrived });
-  const underWay = whileUnderWay(arrived, moment);
+  const underWay = withStall(whileUnderWay(arrived, moment), moment, rollout);
   const released = targetBundles?.isWritten === true ? withoutFailedJob(underWay, moment, rollout) : underWay;
   const matched = withMatchedBundles(withCutFolders(released, rollout), {
     rollout,
@@ -80,7 +80,8 @@ function withFailures(ledger: Ledger, following: Following): Ledger {
   const ofWhole = asTrouble({ ...rollout, failure }, following);
   const job = failedJobOf(ledger, { rollout, trouble: ofWhole });
   const blocked = job === undefined ? ledger : withFailedJob(ledger, job, numberPrefix);
-  const blamed = withCulprits(blocked, ofBundles.length > 0 || job !== undefined ? ofBundles : [ofWhole], numberPrefix);
+  const blamesWhole = ofBundles.length === 0 && job === undefined && failure.isStall !== true;
+  const blamed = withCulprits(blocked, blamesWhole ? [ofWhole] : ofBundles, numberPrefix);
   const isPartial = isByBundle && isPartlyApplied(rollout);
   return withHeldUp(blamed, { ofWhole, ofBundles: isByBundle ? ofBundles : [], isPartial }, numberPrefix);
 }
@@ -147,7 +148,7 @@ function namedAsApps(bundles: readonly string[], { partOf }: AppsOn): EntryState
 function bundleTroubles(following: Following): readonly Trouble[] {
   const { rule, rollout } = following;
   return verdictsApart(rollout).flatMap(({ bundle: { facts, isChanged }, verdict }) => {
-    if (verdict.failure === null) return [];
+    if (verdict.failure === null || verdict.failure.isStall === true) return [];
     const failure = traitsOf(rule.config.type).keepsRow
       ? { ...failureCells({ ...reportedRollout(verdict), remedies: verdict.remedies }), isDrift: verdict.failure.isOnlyModified }
       : undefined;

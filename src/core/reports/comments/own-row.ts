@@ -18,6 +18,7 @@ import {
 import type { BundleFacts } from "../../verdict/rollout.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { type Sentence, causeIn, waitSentenceOf } from "../../message/sentences/sentence.ts";
+import { stalledText } from "../../message/sentences/failure-sentence.ts";
 
 // A stream's row is about its newest commit. These functions make it show the state of one pull request.
 
@@ -29,8 +30,8 @@ export function rowWithWord(told: Told, latest: CommentRow, deployedRow: Comment
   const { word, commit } = state;
   const words = { changed: impactOf(told) === "own", sharedWith: namesText(state.sharedWith), by: namesText(state.by) };
   if (latest.state === "removed") return latest;
-  if (isHeldUpByJob(told)) {
-    const why = { failureMessage: state.jobError ?? "", detail: { kind: "heldUp", isByChange: false } } as const;
+  if (isHeldUpByJob(told) || state.isStalled === true) {
+    const why = { failureMessage: state.jobError ?? stalledText, detail: { kind: "heldUp", isByChange: false } } as const;
     return { ...rowAt(state, latest), ...words, state: "failed", ready: 0, ...why };
   }
   if (!isOpen(state) || state.failure !== undefined) {

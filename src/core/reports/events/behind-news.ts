@@ -15,8 +15,9 @@ import { noteBehind } from "../../verdict/tracking/track.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { explainedByPollingMs, shouldFollowBranch, watchHead } from "./branch-watch.ts";
 import { behindIdentity } from "./news-identity.ts";
-import { type StagesOf, lastTold, reportOrRemember } from "./news.ts";
+import { type StagesOf, lastTold, likenessIn, reportOrRemember } from "./news.ts";
 import type { BranchHead } from "../../verdict/tracking/known-commits.ts";
+import { followedBranch } from "../../fleet/followed-branch.ts";
 
 interface Subject {
   readonly gitRepo: GitRepoRecord;
@@ -57,7 +58,8 @@ export function reportBehind(
   const effects = listeners.flatMap((listener) => {
     const bare = newsOf(listener, { ...subject, head }, now);
     const message = bare && withStages(listener.rule, bare, stagesOf(listener.rule));
-    return reportOrRemember(state.delivery, { ...listener, message, isQuiet: message?.event !== "GitRepoBehind" }, now);
+    const likeness = likenessIn(gitRepo, { fact: followedBranch(gitRepo), sinceMs: memory.behindMs });
+    return reportOrRemember(state.delivery, { ...listener, message, isQuiet: message?.event !== "GitRepoBehind", likeness }, now);
   });
   // The memory is stored when the GitRepo is judged next.
   return { wakeAtMs: hasChanged ? now : wakeAtMs, effects };

@@ -39,6 +39,7 @@ interface Setting {
   readonly documents?: readonly DeliveryDocument[];
   readonly now?: number;
   readonly clusters?: readonly CoreInput[];
+  readonly watchedUntilMs?: number;
 }
 
 /** A core whose saves succeed and whose sends are delivered at once. */
@@ -52,10 +53,12 @@ class Player {
   unanswered: string[] | null = null;
   #state;
 
-  constructor({ shard = "", spec = { destinations: [hook()] }, documents = [], now = startMs, clusters = [] }: Setting) {
+  constructor({ shard = "", spec = { destinations: [hook()] }, documents = [], now = startMs, clusters = [], ...more }: Setting) {
+    const { watchedUntilMs = Infinity } = more;
     this.#state = newCoreState({ shard, repositoryPolicy: anyRepository });
     this.now = now;
     this.feed({ kind: "loaded", documents }, notification(spec), ...clusters, { kind: "synced" });
+    this.feed({ kind: "watched", span: { fromMs: now, untilMs: watchedUntilMs } });
   }
 
   feed(...inputs: readonly CoreInput[]): void {
@@ -79,6 +82,10 @@ class Player {
 
   refuse(stream: string): void {
     this.feed({ kind: "sent", stream, outcome: { kind: "retry", notBeforeMs: 0, endpointUntilMs: 0, reason: "503" } });
+  }
+
+  get checkedMs(): number {
+    return this.#state.clusterWatch.lookedMs;
   }
 
   get streams(): readonly string[] {
@@ -191,6 +198,35 @@ describe("clusters that go offline and come back", () => {
       player.feed(cluster("c1", startMs + minutes(passed)));
     }
     expect(player.reported).toEqual(["ClusterOffline c2 by all"]);
+  });
+
+  test("a watch that is cut makes no cluster silent, until it has caught up", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs)], watchedUntilMs: startMs });
+    player.until(startMs + minutes(60));
+    expect(player.reported).toEqual([]);
+    player.feed(cluster("c1", player.now), { kind: "watched", span: { fromMs: player.now, untilMs: player.now } });
+    expect(player.reported).toEqual(["ClusterOffline c2 by all"]);
+  });
+
+  test("an agent whose clock falls ever further behind is heard", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs - minutes(30))] });
+    for (let passed = 10; passed <= 300; passed += 15) {
+      player.until(startMs + minutes(passed));
+      player.feed(cluster("c1", startMs + minutes(passed / 2 - 20)));
+    }
+    expect(player.reported).toEqual([]);
+  });
+
+  test("punctual check-ins of 1,000 clusters cause a check of all of them twice an hour", () => {
+    const names = Array.from({ length: 1_000 }, (_, index) => `c${index}`);
+    const player = new Player({ clusters: names.map((it, index) => cluster(it, startMs - 900_000 + index * 900)) });
+    const checks = new Set<number>();
+    for (let index = 0; index < 4_000; index += 1) {
+      player.until(startMs + index * 900);
+      player.feed(cluster(names[index % 1_000]!, player.now));
+      checks.add(player.checkedMs);
+    }
+    expect([checks.size, player.reported]).toEqual([2, []]);
   });
 
   test("the cluster's target reports it, to its own destination", () => {

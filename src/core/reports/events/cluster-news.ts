@@ -1,117 +1,143 @@
-import type { CoreState } from "../../state/core-state.ts";
+import { stageOf } from "../../app/stage.ts";
+import { finishByRule } from "../../delivery/stream/attachment.ts";
+import { isCleanup } from "../../delivery/stream/cleanup-identity.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
-import { takeRule, rememberNews, reportOrRemember } from "./news.ts";
-import { clusterIdentity, clusterSubject } from "./news-identity.ts";
-import { orphan } from "../commits/orphan.ts";
-import { closeStream, openStream, markUnsaved } from "../../delivery/stream/state.ts";
+import { closeStream, markUnsaved, openStream } from "../../delivery/stream/state.ts";
 import { type StreamIdentity, type StreamState, streamKey } from "../../delivery/stream/stream.ts";
-import { silenceMaxMs } from "../../fleet/checkins.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import { composeNews } from "../../message/compose-news.ts";
-import type { Message } from "../../message/message.ts";
+import type { Message, MessageCluster } from "../../message/message.ts";
+import { joinsOfNews } from "../../notification/presets/joins.ts";
+import { type EventType, type Rule, sendingEvery } from "../../notification/rule.ts";
 import { clusterEvents } from "../../notification/schema/destination-events.ts";
-import type { EventType, Rule } from "../../notification/rule.ts";
+import type { AppsByGitRepo, Departure } from "../../state/cluster-watch.ts";
+import type { CoreState } from "../../state/core-state.ts";
 import { isRuleOf } from "../../state/rule-for-deleted-git-repo.ts";
-import { finishByRule } from "../../delivery/stream/attachment.ts";
-import { stageOf } from "../../app/stage.ts";
-import { isCleanup } from "../../delivery/stream/cleanup-identity.ts";
+import type { Stage } from "../../verdict/stage.ts";
+import { orphan } from "../commits/orphan.ts";
+import { findingApps, reportedApps } from "./cluster-apps.ts";
+import { clusterIdentity, clusterNameIn } from "./news-identity.ts";
+import { lastTold, rememberNews, reportNews, reportOrRemember, takeRule } from "./news.ts";
+import { type Hearing, allowedSilences, togetherMs } from "./silences.ts";
 
-/** The minimum pause between two checks of all clusters. A thousand clusters may each check in every 15 min. */
-const clustersPauseMs = 1_000;
-
-/** Schedules `reportClusters`, because a cluster or a rule about clusters may have changed. */
-export function touchClusters({ clusterWatch, delivery }: CoreState): void {
-  if (delivery.shard !== "") return;
-  clusterWatch.dueMs = Math.min(clusterWatch.dueMs, clusterWatch.lookedMs + clustersPauseMs);
+interface Checked {
+  /** The registered clusters, by namespace. */
+  readonly workspaces: ReadonlyMap<string, readonly Hearing[]>;
+  readonly departures: readonly Departure[];
 }
 
 /**
- * Reports clusters whose agent's last check-in is older than max(3 × its interval, 45 min), and clusters that came back
- * (fleet-facts §2.4). Agents cannot check in while the management cluster is down, so each gets one interval after this process
- * starts. An agent that never checked in is being installed.
- *
- * A Notification covers the Clusters of its namespace, a ClusterNotification all (`clusterRulesOf`). Only the empty
- * shard reports, to avoid duplicates. Costs O(clusters × rules that ask).
+ * Reports the clusters that are silent, are back, or have left. A Notification covers the Clusters of its namespace, and a
+ * ClusterNotification all (`clusterRulesOf`).
  */
-export function reportClusters(state: CoreState, now: number): DeliveryEffect[] {
-  const { clusterWatch, notifications, inventory } = state;
-  if (clusterWatch.dueMs > now) return [];
-  clusterWatch.lookedMs = now;
-  clusterWatch.dueMs = Infinity;
-  const effects: DeliveryEffect[] = [];
-  const clusters = Map.groupBy(inventory.clusters(), (it) => it.namespace);
-  const open = new Set<string>();
-  for (const [namespace, list] of clusters) {
-    const rules = notifications.resolution.clusterRulesOf(namespace).filter((it) => !it.suspended && asksForClusters(it));
-    for (const [, group] of Map.groupBy(rules, nameOf))
-      effects.push(...reportToRules(state, { rules: group, namespace, clusters: list, open }, now));
-  }
-  leaveOthers(state, { open, clusters }, now);
-  return effects;
+export function reportClusters(state: CoreState, { workspaces, departures }: Checked, now: number): DeliveryEffect[] {
+  const pass = { open: new Set<string>(), appsOn: findingApps(state, now) };
+  const effects = departures.flatMap((it) => reportDeparture(state, it, now));
+  for (const [namespace, hearings] of workspaces)
+    for (const rules of destinationsIn(state, namespace))
+      effects.push(...reportToRules(state, { ...pass, rules, hearings }, now));
+  return [...effects, ...leaveOthers(state, { open: pass.open, workspaces }, now)];
 }
 
-interface ClustersToReport {
-  /** One destination of one Notification, in each target. */
+/** For each destination that asks for clusters, its rules in all targets. */
+function destinationsIn({ notifications }: CoreState, namespace: string): readonly (readonly Rule[])[] {
+  const rules = notifications.resolution.clusterRulesOf(namespace).filter((it) => !it.suspended && asksForClusters(it));
+  return [...Map.groupBy(rules, nameOf).values()];
+}
+
+function ruleOn({ clusterClaims, inventory }: CoreState, { rules, cluster }: Claimed, now: number): Rule | undefined {
+  return rules.find((it) => it.target === clusterClaims.targetOf(it.targets, { cluster, inventory }, now));
+}
+
+interface Claimed {
   readonly rules: readonly Rule[];
-  readonly namespace: string;
-  readonly clusters: readonly ClusterRecord[];
+  readonly cluster: ClusterRecord;
+}
+
+interface ClustersToReport extends Pick<Claimed, "rules"> {
+  /** Never empty. */
+  readonly hearings: readonly Hearing[];
+  readonly appsOn: (cluster: ClusterRecord) => AppsByGitRepo;
   /** Keys of the streams that have a cluster and a rule. */
   readonly open: Set<string>;
 }
 
-function reportToRules(state: CoreState, { rules, namespace, clusters, open }: ClustersToReport, now: number): DeliveryEffect[] {
+function reportToRules(state: CoreState, toReport: ClustersToReport, now: number): DeliveryEffect[] {
+  const { rules, hearings, open, appsOn } = toReport;
+  const [{ targets: own }] = rules as [Rule];
   const effects: DeliveryEffect[] = [];
-  const isFirstPass = !markSeen(state, { rules, namespace, open }, now);
+  const isFirstPass = !markSeen(state, toReport, now);
+  const allowed = allowedSilences(state, { hearings, own }, now);
   let count = 0;
-  for (const cluster of clusters) {
-    const rule = rules.find(
-      (it) => it.target === state.clusterClaims.targetOf(it.targets, { cluster, inventory: state.inventory }, now),
-    );
+  for (const hearing of hearings) {
+    const { cluster, heardMs } = hearing;
+    const rule = ruleOn(state, { rules, cluster }, now);
     if (rule === undefined) continue;
     const identity = clusterIdentity(rule, cluster);
-    const key = streamKey(identity);
-    const isKnown = state.delivery.streams.has(key);
-    open.add(key);
-    const isOffline = isOfflineAt(state, { cluster, skipsGrace: isKnown || isFirstPass }, now);
-    if (!isKnown && (!isOffline || count >= limits.newsStreamsMax)) continue;
+    const known = state.delivery.streams.get(streamKey(identity));
+    open.add(streamKey(identity));
+    // Whoever lists the events wants each cluster.
+    const isAllowed = rule.hasPresetEvents === true && allowed.has(hearing);
+    const isSilent = !isAllowed && (isSilentFor(rule, hearing) || (isFirstPass && hearing.state === "unproven"));
+    if (known === undefined && (!isSilent || count >= limits.newsStreamsMax)) continue;
     count += 1;
-    const event = isOffline ? "ClusterOffline" : "ClusterOnline";
-    // A cluster that was registered again under its name is online only after its agent has checked in.
-    const message = cluster.lastSeenMs === 0 ? null : messageOf(state, { rule, cluster, event }, now);
-    if (isFirstPass && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
-    else effects.push(...reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now));
+    const isNewlySilent = isSilent && (known === undefined || lastTold(known)?.event !== "ClusterOffline");
+    const ofReturn = isBack(hearing, known) ? messageOf(state, { rule, cluster, event: "ClusterOnline", apps: null }, now) : null;
+    const message = isNewlySilent ? silenceOf(state, { rule, cluster, apps: appsOn(cluster) }, now) : ofReturn;
+    const likeness = { facts: [], sinceMs: heardMs, togetherMs: togetherMs(cluster) };
+    if (isFirstPass && known === undefined && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
+    else effects.push(...reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isSilent, likeness }, now));
   }
   return effects;
 }
 
-/**
- * True if the cluster is offline. Otherwise, schedules a check for the time when it would be. `skipsGrace` skips the extra
- * interval that agents get after Signalman starts.
- */
-function isOfflineAt(
-  { clusterWatch }: CoreState,
-  { cluster, skipsGrace }: { cluster: ClusterRecord; skipsGrace: boolean },
+/** A cluster that was named early is only late, although it has not checked in since. */
+function isBack({ state, heardMs }: Hearing, stream: StreamState | undefined): boolean {
+  return state === "heard" || (state === "late" && heardMs > (stream?.sharedAlert?.openedMs ?? -Infinity));
+}
+
+/** Only a joined message gains from naming a cluster early. */
+function isSilentFor(rule: Rule, { state, isEarly }: Hearing): boolean {
+  return state === "silent" && (isEarly !== true || joinsOfNews(rule) !== undefined);
+}
+
+/** null if the cluster has only the apps of others, and the destination has not listed the event. */
+function silenceOf(
+  state: CoreState,
+  { rule, cluster, apps: all }: Departure & { readonly rule: Rule },
   now: number,
-): boolean {
-  const { lastSeenMs, checkinIntervalMs } = cluster;
-  if (lastSeenMs === 0) return false;
-  const silentMs = lastSeenMs + clusterWatch.aheadMs + silenceMaxMs(cluster);
-  const atMs = skipsGrace ? silentMs : Math.max(silentMs, clusterWatch.syncedMs + checkinIntervalMs);
-  if (atMs <= now) return true;
-  clusterWatch.dueMs = Math.min(clusterWatch.dueMs, atMs);
-  return false;
+): Message | null {
+  const apps = reportedApps(state, { rule, apps: all });
+  return apps === null && rule.hasPresetEvents === true
+    ? null
+    : messageOf(state, { rule, cluster, event: "ClusterOffline", apps }, now);
+}
+
+/** The likeness of a message that begins no trouble is not compared. */
+const noLikeness = { facts: [], sinceMs: 0, togetherMs: 0 };
+
+/** Reports a cluster that has left with apps, or whose silence was reported. */
+function reportDeparture(state: CoreState, { cluster, apps: all }: Departure, now: number): DeliveryEffect[] {
+  return destinationsIn(state, cluster.namespace).flatMap((rules) => {
+    const rule = ruleOn(state, { rules, cluster }, now);
+    if (rule === undefined || !rule.events.has("ClusterRemoved")) return [];
+    const identity = clusterIdentity(rule, cluster);
+    const apps = reportedApps(state, { rule, apps: all });
+    if (!apps?.appCount && !state.delivery.streams.has(streamKey(identity))) return [];
+    const message = messageOf(state, { rule, cluster, event: "ClusterRemoved", apps }, now);
+    return reportNews(state.delivery, { identity, rule, message, isQuiet: true, likeness: noLikeness }, now).effects;
+  });
 }
 
 /**
- * Records that the destination watches this namespace's clusters, and returns whether it did before. Clusters that are offline at
+ * Records that the destination watches this namespace's clusters, and returns whether it did before. Clusters that are silent at
  * first sight are remembered but not reported.
  */
-function markSeen(state: CoreState, { rules, namespace, open }: Omit<ClustersToReport, "clusters">, now: number): boolean {
-  const [rule] = rules;
-  if (rule === undefined) return true;
-  const identity = { ...clusterIdentity(rule, { namespace, name: "" }), subject: watchSubject };
+function markSeen(state: CoreState, { rules, hearings, open }: ClustersToReport, now: number): boolean {
+  const [[rule], [{ cluster }]] = [rules as [Rule], hearings as [Hearing]];
+  const identity = { ...clusterIdentity(rule, cluster), subject: watchSubject };
   open.add(streamKey(identity));
   const isKnown = state.delivery.streams.has(streamKey(identity));
   const stream = openStream(state.delivery, identity);
@@ -127,31 +153,45 @@ function markSeen(state: CoreState, { rules, namespace, open }: Omit<ClustersToR
  */
 function leaveOthers(
   state: CoreState,
-  { open, clusters }: { open: ReadonlySet<string>; clusters: ReadonlyMap<string, readonly ClusterRecord[]> },
+  { open, workspaces }: Pick<Checked, "workspaces"> & { open: ReadonlySet<string> },
   now: number,
-): void {
+): DeliveryEffect[] {
+  const effects: DeliveryEffect[] = [];
   let gone = 0;
   for (const stream of state.delivery.streams.values()) {
     const { identity, key, front, queue } = stream;
     if (!isOfCluster(identity) || isCleanup(identity) || open.has(key)) continue;
-    const there = clusters.get(identity.gitRepoNamespace) ?? [];
     const isWatch = identity.subject === watchSubject;
-    const isThere = isWatch ? there.length > 0 : there.some((it) => clusterSubject(it) === identity.subject);
-    if (isThere) {
+    const cluster = isWatch ? null : state.inventory.cluster(identity.gitRepoNamespace, clusterNameIn(identity));
+    if (isWatch ? workspaces.has(identity.gitRepoNamespace) : cluster !== null && cluster.deleting !== true) {
       const isMuted = rulesFor(state, identity).some((it) => it.suspended);
       orphan(state.delivery, { stream, reason: isMuted ? "muted" : "unreported" }, now);
       continue;
     }
     if (!isWatch) gone += 1;
     const isForgotten = isWatch || (gone > limits.newsStreamsMax && queue.length === 0);
+    if (!isForgotten) effects.push(...endUnseen(state, stream, now));
     if (!isForgotten) leaveGone(state, stream, now);
     else if (front.phase !== "sending") closeStream(state.delivery, stream, now);
   }
+  return effects;
 }
 
-/** Orphans a deleted cluster's stream. Under `every` its queue is still sent; after a restart the rule is set only here. */
+/** Ends the alert of a cluster that was deleted while no process watched. Only its name in Fleet is known. */
+function endUnseen(state: CoreState, { identity, sharedAlert }: StreamState, now: number): DeliveryEffect[] {
+  const rule = sharedAlert && rulesFor(state, identity).findLast((it) => !it.suspended);
+  if (rule === undefined) return [];
+  const cluster = { namespace: identity.gitRepoNamespace, name: clusterNameIn(identity) };
+  const content = { target: rule.target, gitRepo: null, key: null, startedMs: now, cluster, failure: "" };
+  const message = composeNews({ ...content, event: "ClusterRemoved" }, now);
+  return reportNews(state.delivery, { identity, rule, message, isQuiet: true, likeness: noLikeness }, now).effects;
+}
+
+/** Orphans a deleted cluster's stream. Its queue is still sent if that stays true; after a restart the rule is set only here. */
 function leaveGone(state: CoreState, stream: StreamState, now: number): void {
-  const rule = rulesFor(state, stream.identity).find((it) => it.target === stream.queue[0]?.target);
+  const written = rulesFor(state, stream.identity).find((it) => it.target === stream.queue[0]?.target);
+  const saysGone = stream.queue.at(-1)?.event === "ClusterRemoved";
+  const rule = written && (saysGone || joinsOfNews(written) !== undefined ? sendingEvery(written) : written);
   if (rule !== undefined) finishByRule(stream, rule);
   const sendsQueue = rule?.order === "every" && !rule.suspended;
   orphan(state.delivery, { stream, reason: sendsQueue ? "vacant" : "unreported" }, now);
@@ -179,17 +219,21 @@ function nameOf({ notification, destination }: Rule): string {
   return [notification.kind, notification.namespace, notification.name, destination].join("/");
 }
 
-function messageOf(
-  { stagings, notifications }: CoreState,
-  { rule, cluster, event }: { rule: Rule; cluster: ClusterRecord; event: EventType },
-  now: number,
-): Message {
-  const { namespace, displayName } = cluster;
-  const named = { namespace, name: displayName };
-  const { target } = rule;
-  const stages = [
-    stageOf({ target, cluster: stagings.clustersBy(notifications.resolution.stageSourcesOf(namespace)).of(cluster) }),
-  ];
+export function stageOfCluster({ stagings, notifications }: CoreState, cluster: ClusterRecord, target = ""): Stage {
+  const sources = notifications.resolution.stageSourcesOf(cluster.namespace);
+  return stageOf({ target, cluster: stagings.clustersBy(sources).of(cluster) });
+}
+
+interface ClusterNews {
+  readonly rule: Rule;
+  readonly cluster: ClusterRecord;
+  readonly event: EventType;
+  readonly apps: Pick<MessageCluster, "apps" | "appCount"> | null;
+}
+
+function messageOf(state: CoreState, { rule: { target }, cluster, event, apps }: ClusterNews, now: number): Message {
+  const named = { namespace: cluster.namespace, name: cluster.displayName, ...apps };
+  const stages = [stageOfCluster(state, cluster, target)];
   return composeNews(
     { event, target, stages, gitRepo: null, key: null, startedMs: cluster.lastSeenMs, cluster: named, failure: "" },
     now,

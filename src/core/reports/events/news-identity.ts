@@ -32,13 +32,16 @@ export function bundleIdentity(
   return identityOf(rule, gitRepo, `${bundlePrefix}${bundleName}/${cluster.namespace}/${cluster.name}`);
 }
 
-export function clusterSubject({ name }: { readonly name: string }): string {
-  return `cluster/${name}`;
+const clusterPrefix = "cluster/";
+
+/** The name of the Cluster that a stream from `clusterIdentity` is about. */
+export function clusterNameIn({ subject }: StreamIdentity): string {
+  return subject.slice(clusterPrefix.length);
 }
 
 /** The stream of one cluster. It has no target, so a cluster that moves between targets keeps its stream. */
 export function clusterIdentity({ notification, destination }: ReportingRule, cluster: Named): StreamIdentity {
-  const subject = clusterSubject(cluster);
+  const subject = clusterPrefix + cluster.name;
   return { notification, destination, gitRepoNamespace: cluster.namespace, gitRepoName: "", target: "", subject };
 }
 

@@ -2,7 +2,7 @@ import { resume } from "../../delivery/stream/resume.ts";
 import type { Message } from "../../message/message.ts";
 import { asksFor } from "../../message/asks-for.ts";
 import { receivedBy, assumeReceived, forgetPositions } from "../../delivery/stream/received.ts";
-import type { Rule } from "../../notification/rule.ts";
+import { type Rule, sendingEvery } from "../../notification/rule.ts";
 import { type DeliveryEffect, noteUnsent } from "../../delivery/stream/effect.ts";
 import { deliveryGroup } from "../../delivery/stream/delivery.ts";
 import { enqueue } from "../../delivery/stream/queue.ts";
@@ -14,6 +14,11 @@ import { withdraw } from "../../delivery/stream/withdraw.ts";
 import { followGitRepo, followRule } from "../../delivery/stream/attachment.ts";
 import { withPagesOf } from "../../message/links/commit-urls.ts";
 import type { Stage } from "../../verdict/stage.ts";
+import { type Likeness, beginShare, endShare } from "../../delivery/sending/joined-news.ts";
+import { noteSharedAlert } from "../../delivery/stream/siblings.ts";
+import { joinsOfNews } from "../../notification/presets/joins.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
+import type { Part } from "../../delivery/sending/joining.ts";
 
 /**
  * A report that is not about a rollout: about a cluster, one bundle on one cluster, or a GitRepo itself and its polls. There
@@ -28,39 +33,79 @@ interface News {
   readonly message: Message | null;
   /** True for the normal state, which a receiver assumes without any message. */
   readonly isQuiet: boolean;
+  /** Set for news that a preset joins with that of other clusters or GitRepos. */
+  readonly likeness?: Likeness | undefined;
 }
 
 /** The stages of a GitRepo on all of a rule's targets. News about the GitRepo itself concerns each of them. */
 export type StagesOf = (rule: Rule) => readonly Stage[];
+
+/** Each GitRepo meets the trouble of its repository only with its next poll. */
+const pollsMaxMs = 3_600_000;
+
+/** The likeness of the GitRepos that have one repository, and one further fact in common. */
+export function likenessIn({ repo }: { readonly repo: string }, { fact, sinceMs }: { fact: string; sinceMs: number }): Likeness {
+  return { facts: [repositoryKeyOf(repo), fact], sinceMs, togetherMs: pollsMaxMs };
+}
 
 /** News whose state is certain. */
 interface CertainNews extends Pick<News, "identity" | "rule"> {
   readonly message: Message;
 }
 
-/** Passes a subject's current state to its stream. `isOpen`: the stream still has a message to send or a state to remember. */
-export function reportNews(state: DeliveryState, news: News, now: number): { isOpen: boolean; effects: DeliveryEffect[] } {
-  const { identity, rule, isQuiet } = news;
+/** `isOpen`: the stream still has a message to send or a state to remember. */
+interface Reported {
+  readonly isOpen: boolean;
+  readonly effects: DeliveryEffect[];
+}
+
+/** Passes a subject's current state to its stream. */
+export function reportNews(state: DeliveryState, news: News, now: number): Reported {
+  const { identity, isQuiet } = news;
+  const likeness = joinsOfNews(news.rule) && news.likeness;
+  // Siblings rely on each other's messages, so none of them is withdrawn.
+  const rule = likeness === undefined ? news.rule : sendingEvery(news.rule);
   const known = state.streams.get(streamKey(identity));
   if (known !== undefined) takeRule(state, { stream: known, rule }, now);
   if (news.message === null) return { isOpen: known !== undefined, effects: [] };
-  const endsFailure = isQuiet && known !== undefined && receivedBy(known, rule).hasOpenFailure;
-  const message: Message = { ...withPagesOf(rule, news.message), ...(endsFailure && { endsFailure }) };
-  if (known !== undefined && known.gitRepoUid !== message.gitRepo.uid) forgetFormer(known, message);
-  if (known !== undefined && isReported(known, { rule, message })) return settle(state, { stream: known, rule, isQuiet }, now);
-  const answer = asksFor(rule, message);
+  const bare = withPagesOf(rule, news.message);
+  if (known === undefined) return tell(state, { identity, rule, message: bare, isQuiet, likeness }, now);
+  const endsFailure = isQuiet && (known.sharedAlert !== undefined || receivedBy(known, rule).hasOpenFailure);
+  const message: Message = { ...bare, ...(endsFailure && { endsFailure }) };
+  if (known.gitRepoUid !== message.gitRepo.uid) forgetFormer(known, message);
+  // People hear of a trouble once, however many commits come meanwhile.
+  const isKnown = likeness === undefined ? isReported(known, { rule, message }) : lastTold(known)?.event === message.event;
+  return isKnown
+    ? settle(state, { stream: known, rule, isQuiet }, now)
+    : tell(state, { identity, rule, message, isQuiet, likeness }, now);
+}
+
+/** Queues a message that is news, if the rule asks for it. */
+function tell(state: DeliveryState, news: News & CertainNews, now: number): Reported {
+  const { identity, rule, message, isQuiet, likeness } = news;
+  const known = state.streams.get(streamKey(identity));
+  const endsShare = isQuiet && known?.sharedAlert !== undefined;
+  // A changed filter must not leave an alert open.
+  const answer = asksFor(endsShare ? { ...rule, when: null } : rule, message);
   if (answer.kind !== "yes") {
     const undecided = answer.kind === "error" ? noteUndecided(state, { identity, rule, message, error: answer.error }) : [];
     if (known === undefined) return { isOpen: false, effects: undecided };
+    if (endsShare) noteSharedAlert(known, undefined);
     if (isQuiet && endWithoutReport(known, rule, message.event)) markUnsaved(state, known, { isUrgent: false, now });
     const { isOpen, effects } = settle(state, { stream: known, rule, isQuiet }, now);
     return { isOpen, effects: [...undecided, ...effects] };
   }
   const stream = known ?? begin(state, { identity, rule, message }, now);
-  const { kind, superseded, overflowed } = enqueue(stream, rule, message);
+  const sharedNews = sharedNewsOf(state, { stream, rule, message }, { isQuiet, likeness });
+  const { kind, superseded, overflowed } = enqueue(stream, rule, { ...message, ...(sharedNews && { sharedNews }) });
   if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
   state.active.add(stream);
   return { isOpen: true, effects: noteUnsent(overflowed > 0 ? "fellOff" : "superseded", stream.key, superseded + overflowed) };
+}
+
+function sharedNewsOf(state: DeliveryState, part: Part, { isQuiet, likeness }: Pick<News, "isQuiet" | "likeness">) {
+  if (!isQuiet) return likeness && beginShare(state, part, likeness);
+  return (likeness ?? part.stream.sharedAlert) && endShare(part);
 }
 
 /** Like `reportNews`. But if the rule asks only for the end of a state, the state is remembered, so that its end is news. */
@@ -132,7 +177,7 @@ function settle(
   state: DeliveryState,
   { stream, rule, isQuiet }: { stream: StreamState; rule: Rule; isQuiet: boolean },
   now: number,
-): { isOpen: boolean; effects: DeliveryEffect[] } {
+): Reported {
   const effects = withdraw(state, { stream, rule }, now);
   const isOpen = stream.queue.length > 0 || !isQuiet;
   if (!isOpen) closeStream(state, stream, now);

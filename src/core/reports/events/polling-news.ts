@@ -1,6 +1,6 @@
 import type { CoreState } from "../../state/core-state.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
-import { type StagesOf, reportOrRemember } from "./news.ts";
+import { type StagesOf, likenessIn, reportOrRemember } from "./news.ts";
 import { pollingSubject } from "./news-identity.ts";
 import { identityOf, streamKey } from "../../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
@@ -10,6 +10,7 @@ import { composeNews } from "../../message/compose-news.ts";
 import { pollingEvents } from "../../notification/schema/destination-events.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { RolloutMemory } from "../../verdict/tracking/track.ts";
+import { errorForm } from "../../message/errors/error-form.ts";
 
 export function asksForPolling(rule: Rule): boolean {
   return pollingEvents.some((it) => mayAskFor(rule, { type: it }));
@@ -37,7 +38,9 @@ export function reportPolling(
   const content = { event, target: "", gitRepo, key: memory.key, startedMs: gitRepo.gitPollingMs || now } as const;
   const bare = composeNews({ ...content, failure: isUnreadable ? (gitRepo.gitPolling?.message ?? "") : "" }, now);
   const message = withStages(rule, bare, stagesOf(rule));
-  const effects = reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isUnreadable }, now);
+  const error = errorForm(message.rollout.failure?.message ?? "", [gitRepo.name]);
+  const likeness = likenessIn(gitRepo, { fact: error, sinceMs: content.startedMs });
+  const effects = reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isUnreadable, likeness }, now);
   return { wakeAtMs: Infinity, effects };
 }
 

@@ -42,6 +42,6 @@ export function bundleFailure(
 }
 
 /** True if Fleet cannot apply the commit at all. No bundle is known to be at fault in that case. */
-export function isOfGitRepo({ kind }: Failure): boolean {
-  return kind === "job" || kind === "accepted";
+export function isOfGitRepo({ kind, isStall }: Failure): boolean {
+  return kind === "job" || kind === "accepted" || isStall === true;
 }

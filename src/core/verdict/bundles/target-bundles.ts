@@ -6,13 +6,13 @@ import { bundleFailure } from "./bundle-failure.ts";
 import { troubleOf } from "./bundle-trouble.ts";
 import { countClusters } from "../clusters/count-clusters.ts";
 import type { Findings } from "../reasons/find-reasons.ts";
-import { runsSinceMs, steadySinceMs } from "../tracking/health.ts";
+import { loopEndMs, runsSinceMs, steadySinceMs } from "../tracking/health.ts";
 import { type JudgedDeployment, hasFormerIds, isLabelled, okMsOf } from "../clusters/judged.ts";
 import { ownFilesOfParent, withOwnVersions } from "./parent-bundle.ts";
 import { phaseOf } from "../phase.ts";
 import { reasonCodes } from "../reasons/reason-codes.ts";
 import type { BundleOnCluster, Rollout, TargetBundle, TargetBundles } from "../rollout.ts";
-import type { Scope } from "../scope.ts";
+import { type Scope, bundleAssignment } from "../scope.ts";
 import type { Tally } from "../clusters/tally-clusters.ts";
 import { bringsChange } from "../clusters/whose-change.ts";
 import { type Stage, unknownStage } from "../stage.ts";
@@ -91,16 +91,24 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
     byName: new Map(bundles.map((it) => [it.facts.name, it])),
     isComplete: isPartial ? bundles.every((it) => it.isKnown || it.isSkipped) : judged.every(isLabelled) && areAllWritten(scope),
     isWritten,
+    awaitsController: !judged.some(isLabelled) && judged.some((it) => !hasBundleError(it, scope)),
     appliedBefore: memory.former?.commit ?? "",
     isSettled,
     leaving: new Set(byBundle.get(null)?.map((it) => it.deployment.bundleName)),
-    countsOf: (some, places) => {
-      const counted = some.flatMap((name) => {
-        const [own = [], among] = [byBundle.get(name), places?.[name]];
-        return among === undefined ? own : own.filter((it) => isAmong(among, { name: it.cluster, stage: stageOf(it) }));
-      });
-      return countClusters(counted, new Set());
-    },
+    countsOf: counting(byBundle, stageOf),
+  };
+}
+
+function counting(
+  byBundle: ReadonlyMap<string | null, readonly JudgedDeployment[]>,
+  stageOf: (judged: JudgedDeployment) => Stage,
+): TargetBundles["countsOf"] {
+  return (some, places) => {
+    const counted = some.flatMap((name) => {
+      const [own = [], among] = [byBundle.get(name), places?.[name]];
+      return among === undefined ? own : own.filter((it) => isAmong(among, { name: it.cluster, stage: stageOf(it) }));
+    });
+    return countClusters(counted, new Set());
   };
 }
 
@@ -111,6 +119,11 @@ function untargetedBundlesIn({ view, memory: { absences, removed, commitMs } }: 
   const clusters = [...removed.clusters.values()];
   const ofDeleted = clusters.length > 0 && clusters.every((it) => view.clusterOf(it) === null) ? removed.bundles : [];
   return new Set([...absences.untargeted.filter(isLast).map((it) => it.bundleName), ...ofDeleted]);
+}
+
+/** A Bundle with an error passes no label on to its clusters. */
+function hasBundleError({ deployment }: JudgedDeployment, scope: Scope): boolean {
+  return bundleAssignment(scope, deployment.bundleName)?.health.code === "BundleError";
 }
 
 function differsByCluster({ digests, gitValues }: BundleRecord): boolean {
@@ -194,9 +207,8 @@ function onCluster(
   const { health } = assignment;
   const { code } = health;
   const shown = code === "NotReady" || code === "Modified" ? code : showsError ? "error" : undefined;
-  const symptom = status === "updating" || status === "failed" ? shown : undefined;
-  const runsMs =
-    status === "offline" ? Infinity : Math.min(okMs, steadySinceMs(health, timing.notReadyDeadlineMs, runsSinceMs(health)));
+  const isTroubled = status === "failed" || (status === "updating" && verdict.isHarmless !== true);
+  const runsMs = status === "offline" ? Infinity : Math.min(okMs, steadySinceMs(health, timing, runsSinceMs(health)));
   return {
     name,
     key: clusterKeyOf(deployment),
@@ -207,8 +219,10 @@ function onCluster(
     resourceCount,
     okMs,
     runsMs,
-    symptom,
+    symptom: isTroubled ? shown : undefined,
     outage: health.outage,
+    loopEndMs: loopEndMs(health),
+    reduced: health.isReduced && status === "updating" ? { sinceMs: health.codeMs, message: health.message } : undefined,
   };
 }
 

@@ -73,7 +73,7 @@ function stateOf(
       health.code !== null &&
       verdictOf({ health, cluster: scope.view.clusterOf(deployment), scope, bundleName }, alarm).status === "failed",
     isDeployed: health.code === null && isSettled,
-    hasSettled: () => alarm.passed(Math.max(labelledMs, steadySinceMs(health, timing.notReadyDeadlineMs)) + timing.settleMs),
+    hasSettled: () => alarm.passed(Math.max(labelledMs, steadySinceMs(health, timing)) + timing.settleMs),
   });
   return stateOfPhase[phase];
 }

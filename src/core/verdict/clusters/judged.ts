@@ -8,6 +8,8 @@ import type { Reason } from "../rollout.ts";
 import { type Scope, bundleAssignment } from "../scope.ts";
 import { type Verdict, updating, verdictOf } from "./verdict-of.ts";
 import { explainWait } from "../reasons/explain-wait.ts";
+import { noCauseCommit } from "../blanks.ts";
+import { startingSinceMs } from "./new-cluster.ts";
 
 /** What the rollout's commit did to one bundle on one cluster, by the standards of one scope. */
 export interface Judged {
@@ -70,12 +72,16 @@ export function judgeDeployment(
     backMs = 0,
     lastSeenMs = 0,
   } = record ?? {};
-  const verdict = verdictOf({ health, cluster: record, scope, bundleName: bundle }, alarm);
+  const startingMs = startingSinceMs(assignment, { cluster: record, gitRepo: view.gitRepo });
+  const verdict = verdictOf({ health, cluster: record, scope, bundleName: bundle, startingMs }, alarm);
   const changedBy = changingCommit(scope, assignment, bundle);
   const sinceMs = health.errorMs === Infinity ? Math.max(health.brokenMs, backMs) : health.errorMs;
   // A new `dependsOn` changes no id, so only the Bundle knows which commit brought it.
   const cause = changedBy || (isMissingDependency(health) ? (bundleAssignment(scope, bundle)?.givenBy ?? "") : "");
-  const blame = blameOf(assignment, { changedBy: cause, sinceMs: verdict.status === "ready" ? Infinity : sinceMs }, memory);
+  const blame =
+    startingMs !== Infinity && verdict.status === "failed"
+      ? { standingSinceMs: startingMs, causeCommit: noCauseCommit }
+      : blameOf(assignment, { changedBy: cause, sinceMs: verdict.status === "ready" ? Infinity : sinceMs }, memory);
   let reason: Reason | null = null;
   if (labelledMs === Infinity) reason = { bundle, cluster, message: "", code: "ClusterCommit", sinceMs: memory.startedMs };
   // The last message of an offline agent may be out of date.

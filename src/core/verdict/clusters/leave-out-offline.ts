@@ -12,10 +12,15 @@ export function leaveOutOffline(
   scope: Scope,
 ): readonly JudgedDeployment[] {
   const { maxOffline = 0, memory } = scope;
-  const allowed = typeof maxOffline === "number" ? maxOffline : (counts.total * Number.parseInt(maxOffline, 10)) / 100;
-  if (counts.offline === 0 || counts.offline > allowed || counts.offline === counts.total) return judged;
+  if (counts.offline === 0 || counts.offline > allowedOffline(maxOffline, counts.total) || counts.offline === counts.total)
+    return judged;
   const kept = judged.filter(({ reason, verdict }) => reason?.code !== "Offline" || verdict.showsError);
   // A change that is meant only for offline clusters has run nowhere, so the outcome must wait for these clusters.
   const isOwn = (it: JudgedDeployment) => it.changedBy === memory.key?.commit;
   return judged.some(isOwn) && !kept.some(isOwn) ? judged : kept;
+}
+
+/** How many of `total` clusters may be offline. */
+export function allowedOffline(maxOffline: number | string, total: number): number {
+  return typeof maxOffline === "number" ? maxOffline : Math.floor((total * Number.parseInt(maxOffline, 10)) / 100);
 }

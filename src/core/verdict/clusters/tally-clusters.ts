@@ -135,7 +135,8 @@ export function failingOf(judged: readonly JudgedDeployment[], { scope, alarm }:
   const isLeftAlone = (it: JudgedDeployment) => it.standingSinceMs !== Infinity && it.changedBy !== scope.memory.key?.commit;
   const isOnlyStanding = failed.every(isLeftAlone);
   const alike = judged
-    .filter((it) => it.verdict.status === "updating" && (!isOnlyStanding || isLeftAlone(it)))
+    .filter((it) => it.verdict.status === "updating" && it.verdict.isHarmless !== true)
+    .filter((it) => !isOnlyStanding || isLeftAlone(it))
     .filter((it) => it.verdict.showsError || failsAlike(it));
   return [...failed, ...alike].sort(
     (one, other) =>

@@ -28,7 +28,11 @@ test.each<[Partial<Health>, Partial<ClusterRecord>, Partial<Verdict>]>([
   [{ code: "WaitApplied" }, {}, { failedMs: 601_000, isOverdue: true }],
   [{ code: "WaitApplied" }, { backMs: 900_000 }, { status: "updating", isExcused: false }],
   [{ code: "NotReady" }, { deleting: true }, { status: "offline", isExcused: true }],
-  [{ code: "AwaitingAgent" }, { lastSeenMs: 0 }, { status: "offline", showsError: false }],
+  [{ code: "AwaitingAgent" }, { lastSeenMs: 0, creationMs: 500 }, { status: "updating", isExcused: true }],
+  [{ code: "AwaitingAgent" }, { lastSeenMs: 0, creationMs: -2_000_000 }, { status: "offline", showsError: false }],
+  [{ code: "AwaitingAgent" }, { ...silent, checkinIntervalMs: 60_000 }, { status: "offline", showsError: false }],
+  [{ code: "NotReady", isEstablished: true, outage: { isOn: true, sinceMs: 1_000 } }, silent, { failedMs: 601_000 }],
+  [{ code: "NotReady", isReduced: true, isResourceError: true }, {}, { status: "updating", isHarmless: true }],
   [{ code: "ErrApplied", errorMs: 400 }, { lastSeenMs: 0 }, { status: "offline", showsError: true }],
 ])("%j on a cluster with %j: %j", (fields, ofCluster, expected) => {
   const health = { ...newHealth(), brokenMs: 1_000, codeMs: 1_000, ...fields };

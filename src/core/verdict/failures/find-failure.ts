@@ -77,7 +77,8 @@ function rankOf({ assignment: { health } }: JudgedDeployment): number {
 }
 
 function deadlineFailure({ view }: Scope, reason: Reason): Failure & Caused {
-  return { kind: "deadline", message: overdueSentence(reason, termsOf(view.gitRepo.name)), clusters: [] };
+  const message = overdueSentence(reason, termsOf(view.gitRepo.name));
+  return { kind: "deadline", message, clusters: [], ...(reasonCodes[reason.code].isStall && { isStall: true }) };
 }
 
 function refusal({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Failure | null {

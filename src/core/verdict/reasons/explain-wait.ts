@@ -19,7 +19,8 @@ export function explainWait(reason: Reason, waiting: Waiting, alarm: Alarm): Rea
   if (statefulSet !== undefined)
     return { ...reason, code: "NotReady", message: `${statefulSet}: the fix may wait behind a broken Pod; delete the Pod` };
   // A wait that no person chose is excused only while the agent has not checked in (verdict-of.ts).
-  const isSilent = waiting.verdict.isExcused && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";
+  const { isExcused, isHarmless = false } = waiting.verdict;
+  const isSilent = isExcused && !isHarmless && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";
   const isUntouched = reason.code === "WaitApplied" && reason.message === "" && waiting.verdict.status === "updating";
   const explained = isUntouched && alarm.passed(reason.sinceMs + pickUpMs) ? { ...reason, message: notPickedUp } : reason;
   return isSilent ? { ...explained, checkinMs: waiting.lastSeenMs } : explained;

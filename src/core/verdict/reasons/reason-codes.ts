@@ -24,6 +24,8 @@ interface Traits {
   readonly error?: "shown" | "kept";
   /** Set if the code proves that the agent has, or had, something to deploy. */
   readonly isWork?: true;
+  /** Set if the code outlasts its deadline only while one of Fleet's controllers is down, whatever the commit has changed. */
+  readonly isStall?: true;
 }
 
 /** `part`: the part of the rule that is broken (ready-rule.ts). */
@@ -37,15 +39,15 @@ const rows = {
   BundleError: ["B", "person", "grace", "Fleet cannot render or target the bundle", { error: "shown" }],
   NotInstalled: ["C", "release", "grace", "Helm did not install the new content", { isWork: true }],
   ErrApplied: ["C", "release", "grace", "the agent cannot apply the new content", { error: "shown", isWork: true }],
-  GenerationNotObserved: ["A", "fleet", "rollout", "Fleet has not looked at the GitRepo's latest change"],
-  ForceSyncNotObserved: ["A", "fleet", "rollout", "Fleet has not taken up the forced sync"],
+  GenerationNotObserved: ["A", "fleet", "rollout", "Fleet has not looked at the GitRepo's latest change", { isStall: true }],
+  ForceSyncNotObserved: ["A", "fleet", "rollout", "Fleet has not taken up the forced sync", { isStall: true }],
   JobUnfinished: ["A", "fleet", "rollout", "the Job that applies the commit has not ended"],
   JobNotSeen: [
     "A",
     "proof",
     "rollout",
     "the Job that applies the commit was not seen to end",
-    { overdue: "Fleet has made no Job for the commit" },
+    { overdue: "Fleet has made no Job for the commit", isStall: true },
   ],
   BranchAndRevision: [
     "A",
@@ -95,8 +97,8 @@ const rows = {
     "Fleet has not given the new content or options to the cluster",
     { overdue: "Fleet has not given the change to the cluster" },
   ],
-  BundleCommit: ["B", "fleet", "rollout", "the bundle still has another commit"],
-  BundleNotObserved: ["B", "fleet", "rollout", "Fleet has not processed the bundle", { error: "kept" }],
+  BundleCommit: ["B", "fleet", "rollout", "the bundle still has another commit", { isStall: true }],
+  BundleNotObserved: ["B", "fleet", "rollout", "Fleet has not processed the bundle", { error: "kept", isStall: true }],
   BundlePartitions: [
     "C",
     "otherClusters",
@@ -104,7 +106,7 @@ const rows = {
     "Fleet has stopped at a partition, and does not show whether the commit changes this cluster",
   ],
   BundleDeleting: ["B", "fleet", "rollout", "the bundle is still being deleted"],
-  ClusterCommit: ["C", "fleet", "rollout", "the cluster's BundleDeployment still has another commit"],
+  ClusterCommit: ["C", "fleet", "rollout", "the cluster's BundleDeployment still has another commit", { isStall: true }],
   AwaitingPoll: ["A", "proof", "none", "a later poll of the branch must still show the commit"],
   AwaitingBranchHead: ["A", "proof", "none", "the branch's head at the git host must still be the commit"],
   Settling: ["hold", "time", "none", "everything is ready, and must stay ready for the settle time before success is reported"],

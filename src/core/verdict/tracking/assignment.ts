@@ -3,7 +3,7 @@ import { clusterKeyOf } from "../../fleet/record-key.ts";
 import type { HeldBack } from "../../fleet/held-back.ts";
 import { limits } from "../../limits.ts";
 import { type EarlierTrouble, type Symptom, afterSymptom, beforeNewWork } from "./earlier-trouble.ts";
-import { type Finding, type Health, type StoredHealth, awaitFirstOk, follow, newHealth } from "./health.ts";
+import { type Finding, type Health, type StoredHealth, awaitFirstOk, establish, follow, newHealth } from "./health.ts";
 import { reasonCodes } from "../reasons/reason-codes.ts";
 
 /**
@@ -26,6 +26,8 @@ interface Fields {
   changedBy: string;
   /** True once the wanted id has run well for more than a moment. The next rollout then closes the change. */
   hasRun: boolean;
+  /** True once this process has seen any id run well. */
+  hasEverRun: boolean;
   /** The commit that brought the given id, also after its change was closed; "" if no commit is known to have. */
   givenBy: string;
   /** When the given id arrived. Storage keeps only the order of these times, so after a restart this is a small number. */
@@ -75,6 +77,7 @@ export function newAssignment(): Assignment {
     health: newHealth(),
     changedBy: "",
     hasRun: false,
+    hasEverRun: false,
     givenBy: "",
     givenOrder: 0,
     symptom: null,
@@ -93,6 +96,7 @@ export function newAssignment(): Assignment {
 /** Sets an object's ids in a process's first pass. The ids were there before, so they are neither new work nor progress. */
 export function recall(assignment: Fields, known: Ids & Partial<Omit<Recalled, "trouble">>): void {
   Object.assign(assignment, known);
+  if (assignment.hasRun) establish(assignment.health);
 }
 
 /**
@@ -140,6 +144,7 @@ function causeOf({ givenBy, changedBy, wantedId, givenId }: Assignment): string 
 export function noteRun(assignment: Fields, now: number): void {
   if (now - assignment.health.soundMs < limits.steadyMinMs) return;
   assignment.hasRun = true;
+  assignment.hasEverRun = true;
   if (assignment.health.code === "Modified") return;
   assignment.symptom = null;
   assignment.earlier = null;

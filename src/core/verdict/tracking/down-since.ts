@@ -1,6 +1,5 @@
-import { limits } from "../../limits.ts";
 import type { Assignment } from "./assignment.ts";
-import { runsSinceMs } from "./health.ts";
+import { relapseWithinMs, runsSinceMs } from "./health.ts";
 
 /**
  * Since when a bundle is down on a cluster; Infinity if it runs, or only waits. New work does not begin that time anew. Neither
@@ -8,9 +7,10 @@ import { runsSinceMs } from "./health.ts";
  */
 export function downSinceMs({ health, symptom, earlier }: Assignment, now: number): number {
   const { hasRelapsed, unhealthyMs, brokenMs, codeMs } = health;
+  if (health.isReduced) return Infinity;
   const runsMs = runsSinceMs(health);
   if (runsMs !== Infinity) {
-    const isBetweenRounds = hasRelapsed && now - runsMs < Math.min(unhealthyMs, limits.steadyMaxMs);
+    const isBetweenRounds = hasRelapsed && now - runsMs < relapseWithinMs(health);
     return isBetweenRounds ? runsMs - unhealthyMs : Infinity;
   }
   if (earlier !== null) return earlier.sinceMs;

@@ -3,9 +3,12 @@ import type { Broken } from "../ready-rule/clause.ts";
 import { type ReasonCode, reasonCodes } from "../reasons/reason-codes.ts";
 import type { BundleDeploymentRecord } from "../../fleet/record.ts";
 import { storeCause } from "../../released/cause.ts";
+import type { Timing } from "../timing.ts";
 
 /** A relapse counts as a failure only after it has lasted this long: a short dip is not a crash loop. */
 const relapseMinMs = 60_000;
+/** Work that has run for this long is no longer being rolled out. */
+const establishedMs = 60_000;
 
 /**
  * The state of one Bundle or BundleDeployment, whichever commit it names: **ok** (`code` null) or **broken** for a reason. Only
@@ -14,8 +17,10 @@ const relapseMinMs = 60_000;
  * - `okMs`: the time when the object last became ok. The settle time counts from here.
  * - `brokenMs`: the time when it broke. Deadlines count from here. A recovery of seconds does not reset this time; new work (a
  *   changed deploymentID), the end of an excused wait, and a new problem of resources that were only modified do.
- * - `unhealthyMs` adds up if it has **relapsed**: resources that were ready fail repeatedly, for longer than they are healthy in
- *   between (a crash loop).
+ * - `unhealthyMs` adds up if it has **relapsed**: resources that were ready fail repeatedly, and serve in between for less
+ *   than twice as long as they have been down (a crash loop).
+ * - It is **reduced** if it ran well and now lacks Pods, while at least half still serve. That has no deadline, and its time does
+ *   not count for a later outage.
  * - `errorMs`: the time when applying began to fail. The agent's retries hide the error briefly and do not reset this time;
  *   success, a wait for a dependency and new work do.
  */
@@ -30,10 +35,18 @@ interface Fields {
   okMs: number;
   /** Like `okMs`, but ignores modified resources, which some scopes do not count (`modified: ignore`). */
   soundMs: number;
+  /** Like `soundMs`, but also goes on while the object is reduced. */
+  servingMs: number;
+  /** True once the present work has served for `establishedMs`. */
+  isEstablished: boolean;
+  /** If this is set, `code` is NotReady, and `codeMs` is the time at which the object became reduced. */
+  isReduced: boolean;
   /** Infinity before it was broken. */
   brokenMs: number;
   /** The total time that resources were not ready, up to the last recovery. Reset once they were healthy for as long. */
   unhealthyMs: number;
+  /** The longest of those times that ended with a failed resource. */
+  longestErrorMs: number;
   /** The last recovery was too short to count. */
   hasRelapsed: boolean;
   /** Infinity while nothing fails. */
@@ -88,8 +101,12 @@ const noPast = {
   codeMs: Infinity,
   okMs: Infinity,
   soundMs: Infinity,
+  servingMs: Infinity,
+  isEstablished: false,
+  isReduced: false,
   brokenMs: Infinity,
   unhealthyMs: 0,
+  longestErrorMs: 0,
   hasRelapsed: false,
   errorMs: Infinity,
   errorMessage: "",
@@ -105,6 +122,11 @@ export function newHealth(): Health {
 /** Lets the next ok count as progress again. */
 export function awaitFirstOk(health: Fields): void {
   health.hasBeenOk = false;
+}
+
+/** Takes the present work as established, because an earlier process has seen it run. */
+export function establish(health: Fields): void {
+  health.isEstablished = true;
 }
 
 /** Continues the deadlines of an earlier process, for the problems that still show. */
@@ -129,7 +151,7 @@ export interface Finding {
   readonly isNewWork: boolean;
   readonly isPermanent: boolean;
   /** Absent for a Bundle. */
-  readonly resources?: Pick<BundleDeploymentRecord, "resourceError" | "lacksResource" | "hasOutage">;
+  readonly resources?: Pick<BundleDeploymentRecord, "resourceError" | "lacksResource" | "hasOutage" | "servesHalf">;
   /** The agent was away and has only just begun, so its deadline starts now. */
   readonly isBack: boolean;
 }
@@ -139,52 +161,77 @@ export function follow(health: Fields, finding: Finding, now: number): void {
   const { code = null, message = "" } = finding.found ?? {};
   if (finding.isBack) health.brokenMs = Infinity;
   if (finding.isNewWork) Object.assign(health, noPast);
-  else if (health.code !== code) endCode(health, now);
+  health.isEstablished ||= now - health.servingMs >= establishedMs;
+  const isReduced = code === "NotReady" && finding.resources?.servesHalf === true && health.isEstablished;
+  if (code === "NotReady" && !isReduced && health.servingMs !== Infinity) followRelapse(health, now);
+  followCode(health, { code, isReduced }, now);
   if (code === null) health.hasBeenOk = true;
-  else {
-    // Modified resources still run, so their time does not count for the deadline of another problem.
-    const hasRecovered = now - (finding.isSound ? health.okMs : health.soundMs) >= limits.steadyMinMs;
-    if (health.brokenMs === Infinity || hasRecovered) health.brokenMs = now;
-    health.hasBeenOk ||= hasRecovered;
-    if (code === "NotReady" && health.soundMs !== Infinity) followRelapse(health, now);
-  }
-  if (health.code !== code || health.codeMs === Infinity) health.codeMs = now;
-  health.code = code;
+  else followBreak(health, finding, now);
   health.message = message;
   followResources(health, finding, now);
   health.okMs = code === null ? Math.min(health.okMs, now) : Infinity;
   health.soundMs = finding.isSound ? Math.min(health.soundMs, now) : Infinity;
+  health.servingMs = finding.isSound || isReduced ? Math.min(health.servingMs, now) : Infinity;
   followError(health, finding, now);
+}
+
+/** Modified and reduced resources still serve, so their time does not count for the deadline of another problem. */
+function followBreak(health: Fields, { isSound }: Finding, now: number): void {
+  const betterMs = isSound ? health.okMs : health.isReduced ? health.soundMs : health.servingMs;
+  const hasRecovered = now - betterMs >= limits.steadyMinMs;
+  if (health.brokenMs === Infinity || hasRecovered) health.brokenMs = now;
+  health.hasBeenOk ||= hasRecovered;
 }
 
 function followResources(health: Fields, { resources }: Finding, now: number): void {
   health.isResourceError = resources?.resourceError === true;
   health.lack = spellAfter(health.lack, resources?.lacksResource === true, now);
-  health.outage = spellAfter(health.outage, resources?.hasOutage === true, now);
+  health.outage = spellAfter(health.outage, resources?.hasOutage === true && !health.isReduced, now);
+}
+
+function followCode(health: Fields, next: Pick<Fields, "code" | "isReduced">, now: number): void {
+  const isNewWork = health.codeMs === Infinity;
+  if (!isNewWork && health.code === next.code && health.isReduced === next.isReduced) return;
+  if (!isNewWork) endCode(health, now);
+  health.code = next.code;
+  health.isReduced = next.isReduced;
+  health.codeMs = now;
 }
 
 /** Ends the period of the current code, before another code replaces it. */
 function endCode(health: Fields, now: number): void {
-  const { code, codeMs, hasBeenOk } = health;
+  const { code, codeMs, hasBeenOk, isReduced } = health;
   if (code !== null && reasonCodes[code].deadline === "suspended") health.brokenMs = Infinity;
-  if (code === "NotReady" && hasBeenOk) health.unhealthyMs += now - codeMs;
+  if (code !== "NotReady" || !hasBeenOk || isReduced) return;
+  health.unhealthyMs += now - codeMs;
+  if (health.isResourceError) health.longestErrorMs = Math.max(health.longestErrorMs, now - codeMs);
 }
 
 function followRelapse(health: Fields, now: number): void {
-  const { unhealthyMs, soundMs } = health;
-  const steadyMs = Math.max(limits.steadyMinMs, Math.min(unhealthyMs, limits.steadyMaxMs));
-  health.hasRelapsed = unhealthyMs > 0 && now - soundMs < steadyMs;
-  if (!health.hasRelapsed) health.unhealthyMs = 0;
+  health.hasRelapsed = health.unhealthyMs > 0 && now - health.servingMs < Math.max(limits.steadyMinMs, relapseWithinMs(health));
+  if (!health.hasRelapsed) Object.assign(health, { unhealthyMs: 0, longestErrorMs: 0 });
+}
+
+/** How long after its recovery a new outage still belongs to the same crash loop. */
+export function relapseWithinMs({ unhealthyMs }: Health): number {
+  return Math.min(2 * unhealthyMs, limits.steadyMaxMs);
 }
 
 /**
- * The time from which the health counts as stable. After relapses that reached the deadline the object must first stay ok for as
+ * The time from which the health counts as stable. After relapses that amount to a failure the object must first stay ok for as
  * long, or each round of a crash loop would be reported as a recovery. `sinceMs` is `okMs`, or `runsSinceMs` if modified resources do
  * not count.
  */
-export function steadySinceMs(health: Health, deadlineMs: number, sinceMs = health.okMs): number {
-  const { unhealthyMs, hasRelapsed } = health;
-  return hasRelapsed && unhealthyMs >= deadlineMs ? sinceMs + Math.min(deadlineMs, limits.steadyMaxMs) : sinceMs;
+export function steadySinceMs(health: Health, timing: Omit<Timing, "maxHoldMs">, sinceMs = health.okMs): number {
+  const { unhealthyMs, longestErrorMs, hasRelapsed } = health;
+  const { notReadyDeadlineMs, errorGraceMs } = timing;
+  const hasFailed = unhealthyMs >= notReadyDeadlineMs || longestErrorMs >= Math.max(errorGraceMs, limits.errorGraceMinMs);
+  return hasRelapsed && hasFailed ? sinceMs + Math.min(notReadyDeadlineMs, limits.steadyMaxMs) : sinceMs;
+}
+
+/** Until when the object is in a crash loop: Infinity during a round, and -Infinity if it has not relapsed. */
+export function loopEndMs(health: Health): number {
+  return health.hasRelapsed ? health.servingMs + relapseWithinMs(health) : -Infinity;
 }
 
 /** The time at which relapses add up to the deadline; Infinity without a relapse. A short dip is never enough. */

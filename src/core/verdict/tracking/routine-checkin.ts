@@ -1,7 +1,7 @@
 import type { Inventory } from "../../fleet/inventory.ts";
 import type { ClusterRecord, RecordChange } from "../../fleet/record.ts";
 import { isSameRecord } from "../../fleet/same-record.ts";
-import { limits } from "../../limits.ts";
+import { punctualMs } from "../../fleet/checkins.ts";
 import type { RolloutMemory } from "./memory.ts";
 
 /**
@@ -11,10 +11,10 @@ import type { RolloutMemory } from "./memory.ts";
 export function routineCheckinOf(change: RecordChange, inventory: Inventory): ClusterRecord | null {
   if (change.kind !== "put" || change.record.kind !== "Cluster") return null;
   const after = change.record;
-  const { lastSeenMs, backMs, checkinIntervalMs } = after;
+  const { lastSeenMs, backMs } = after;
   const before = inventory.cluster(after.namespace, after.name);
   if (before === null || lastSeenMs < before.lastSeenMs) return null;
-  const isPunctual = lastSeenMs - before.lastSeenMs <= checkinIntervalMs + limits.checkinLateMs;
+  const isPunctual = lastSeenMs - before.lastSeenMs <= punctualMs(after);
   return isPunctual && isSameRecord({ ...before, lastSeenMs, backMs }, after) ? after : null;
 }
 

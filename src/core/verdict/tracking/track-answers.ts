@@ -1,6 +1,6 @@
 import type { GitRepoView } from "../../fleet/inventory.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
-import { limits } from "../../limits.ts";
+import { punctualMs } from "../../fleet/checkins.ts";
 import { type Broken, broken } from "../ready-rule/clause.ts";
 import { type RolloutMemory, noteProgress } from "./memory.ts";
 import { reasonCodes } from "../reasons/reason-codes.ts";
@@ -24,7 +24,7 @@ export function followAnswer(
   const givenMs = unanswered.get(uid);
   if (givenMs === undefined) return { isOpen: false, isBack: false };
   const hasCheckedIn = cluster !== null && cluster.lastSeenMs > givenMs;
-  const isBack = hasCheckedIn && cluster.lastSeenMs - givenMs > cluster.checkinIntervalMs + limits.checkinLateMs;
+  const isBack = hasCheckedIn && cluster.lastSeenMs - givenMs > punctualMs(cluster);
   const mayBeBusy = isBack || (workSinceMs <= now && now < workSinceMs + agentWorkMs);
   const isOpen = !hasReported && (!hasCheckedIn || mayBeBusy);
   if (!isOpen) {

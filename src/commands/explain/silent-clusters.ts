@@ -1,0 +1,32 @@
+import { isSilent } from "../../core/fleet/checkins.ts";
+import type { GitRepoView } from "../../core/fleet/inventory.ts";
+import { type SilentCluster, silentText } from "../../core/history/questions/silent-clusters.ts";
+import { limits } from "../../core/limits.ts";
+import type { KubernetesClient } from "../../kubernetes/client.ts";
+import { listRolloutHistories } from "../../kubernetes/rollout-histories.ts";
+import { writersOf } from "../history-writers.ts";
+
+/** Fleet's check-in interval. Unless the reader has `given` another one than the default, it is the one that `run` uses. */
+export async function checkinIntervalIn(
+  client: KubernetesClient,
+  { namespace, given, now }: { readonly namespace: string; readonly given: number; readonly now: number },
+  signal: AbortSignal,
+): Promise<number> {
+  if (given !== limits.checkinIntervalDefaultMs) return given;
+  // Only a history names the Lease. Before the install there is none.
+  const histories = await listRolloutHistories(client, { namespace }, signal).catch(() => []);
+  return (await writersOf(histories, { client, now, signal })).checkinIntervalMs ?? given;
+}
+
+/** The GitRepo's silent clusters. */
+export function silentClustersIn(view: GitRepoView, now: number): readonly SilentCluster[] {
+  const clusters = new Set([...view.bundleDeployments.values()].flatMap((it) => view.clusterOf(it) ?? []));
+  return [...clusters]
+    .filter((it) => isSilent(it, now))
+    .map(({ displayName, namespace, name, lastSeenMs }) => ({ name: displayName, key: `${namespace}/${name}`, lastSeenMs }));
+}
+
+/** "" if there are none. */
+export function silenceLine(clusters: readonly SilentCluster[]): string {
+  return clusters.length === 0 ? "" : `${silentText(clusters)}. What Fleet shows of a silent cluster is its last report.`;
+}

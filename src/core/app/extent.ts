@@ -1,0 +1,95 @@
+import { limits } from "../limits.ts";
+import type { Alarm } from "../verdict/alarm.ts";
+import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import type { JudgeTiming } from "../verdict/scope.ts";
+import { type Alert, hasFailedOn } from "./alert.ts";
+import { isOnlyEdited } from "./health.ts";
+
+// Decides when a failure has become worse behind its open alert, for both the app events and the gauge of failing apps.
+
+/** How far a failure is known to reach. Both fields are absent in what an earlier version stored. */
+export interface Extent {
+  /** The number of clusters that were last counted, without those that have recovered since. */
+  readonly clusterCount?: number | undefined;
+  /** Whether a workload is known to be unavailable. */
+  readonly hasOutage?: boolean | undefined;
+}
+
+/** An app whose alert is `due`. */
+interface Failing {
+  readonly bundle: TargetBundle;
+  readonly due: Alert;
+  readonly timing: JudgeTiming;
+  readonly alarm: Alarm;
+}
+
+/**
+ * The extent of a failure that is reported now. It includes the clusters that are about to fail in the same way: those that `verdict`
+ * counts, and those that are between two rounds of a crash loop.
+ */
+export function extentOf({ bundle, due, alarm }: Omit<Failing, "timing">, verdict: Rollout): Extent {
+  const clusters = bundle.clusters();
+  const counted = verdict.clusters.failed - (due.harm === "edited" ? 0 : clusters.filter(isOnlyEdited).length);
+  const offline = clusters.filter((it) => isOfflineAfterFailure(it, due)).length;
+  const looping = clusters.filter((it) => it.status === "failed" || it.loopEndMs > alarm.now).filter((it) => !isOnlyEdited(it));
+  return {
+    clusterCount: Math.max(counted + offline, looping.length, failedCount(bundle, due)) || bundle.clusterCount,
+    hasOutage: clusters.some(showsOutage),
+  };
+}
+
+export function isWorse(known: Extent, failing: Failing): boolean {
+  const { bundle, due } = failing;
+  return hasSpread(known, bundle, failedCount(bundle, due)) || hasNewOutage(known, failing);
+}
+
+/** An outage that keeps getting worse calls somebody again only this often. */
+export const escalationsMax = 3;
+
+/** The number of an alert's further calls, once the outage has become worse again. */
+export function escalated(escalations = 0): number {
+  return Math.min(escalations + 1, escalationsMax);
+}
+
+/** Up to this number, each further cluster is news. */
+const fewClusters = 4;
+
+/** Beyond a few clusters, their number must double or reach all. So a spread over 1,000 clusters costs a dozen messages. */
+export function hasSpread({ clusterCount: before = Infinity }: Extent, bundle: TargetBundle, count: number): boolean {
+  return count > before && (before < fewClusters || count >= 2 * before || count === bundle.clusterCount);
+}
+
+/** An outage gets the grace of an error, so that a Pod which only restarts is no news. */
+function hasNewOutage({ hasOutage }: Extent, { bundle, due, timing, alarm }: Failing): boolean {
+  if (hasOutage !== false || due.harm !== "down") return false;
+  const graceMs = Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
+  return bundle.clusters().some((it) => showsOutage(it) && alarm.passed(it.outage.sinceMs + graceMs));
+}
+
+/** The known extent without what has been well for a while, so that its return is news. */
+export function shrunkExtent({ clusterCount = Infinity, hasOutage }: Extent, { bundle, due, timing, alarm }: Failing): Extent {
+  const clusters = bundle.clusters();
+  const isWell = (it: BundleOnCluster) =>
+    alarm.passed(Math.max((due.harm === "edited" ? it.okMs : it.runsMs) + timing.settleMs, it.loopEndMs));
+  // A crashing Pod is available between its crashes.
+  const hasServed = ({ outage }: BundleOnCluster) => !outage.isOn && alarm.passed(outage.sinceMs + limits.steadyMaxMs);
+  return {
+    clusterCount: Math.min(clusterCount, clusters.filter((it) => !isWell(it)).length || clusterCount, bundle.clusterCount),
+    hasOutage: hasOutage === undefined ? clusters.some(showsOutage) : hasOutage && !clusters.every(hasServed),
+  };
+}
+
+function showsOutage({ outage, symptom }: BundleOnCluster): boolean {
+  return outage.isOn && symptom !== undefined;
+}
+
+/** Clusters that are only edited do not count for an outage. */
+function failedCount(bundle: TargetBundle, due: Alert): number {
+  const hasFailed = (it: BundleOnCluster) => it.status === "failed" && (due.harm === "edited" || !isOnlyEdited(it));
+  return bundle.clusters().filter((it) => hasFailed(it) || isOfflineAfterFailure(it, due)).length;
+}
+
+/** Silence is no recovery. */
+function isOfflineAfterFailure(cluster: BundleOnCluster, due: Alert): boolean {
+  return cluster.status === "offline" && (due.clusters === undefined ? cluster.outage.isOn : hasFailedOn(cluster, due));
+}

@@ -1,0 +1,25 @@
+import type { Stage } from "./stage.ts";
+import type { Spell } from "./tracking/health.ts";
+
+/** One bundle on one cluster, as the readers of a verdict see it. */
+export interface BundleOnCluster {
+  readonly name: string;
+  /** NAMESPACE/NAME of Fleet's Cluster. */
+  readonly key: string;
+  readonly stage: Stage;
+  readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
+  readonly variant: string;
+  readonly stagedDeploymentId: string;
+  readonly resourceCount: number;
+  /** Since when the bundle runs well on the cluster, whichever commit its label names; Infinity if it does not. */
+  readonly okMs: number;
+  /** Since when all resources exist and are ready, even if some differ from git; Infinity if not, or if the agent is offline. */
+  readonly runsMs: number;
+  /** What the agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
+  readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
+  readonly outage: Spell;
+  /** See `loopEndMs` in tracking/health.ts. */
+  readonly loopEndMs: number;
+  /** Set while the bundle lacks Pods, and at least half still serve. `message` is Fleet's. */
+  readonly reduced?: { readonly sinceMs: number; readonly message: string } | undefined;
+}

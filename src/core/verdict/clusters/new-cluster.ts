@@ -1,0 +1,21 @@
+import type { ClusterRecord, GitRepoRecord } from "../../fleet/record.ts";
+import type { Assignment } from "../tracking/assignment.ts";
+
+/** A cluster is often registered before its workers, its storage and its operators are ready. Its apps get this long to start. */
+export const startMaxMs = 1_800_000;
+/** Rancher registers a cluster before it makes the machines. So the agent's first work can come this much later. */
+const newForMs = 3_600_000;
+
+/**
+ * Since when a bundle has been trying to start on a cluster that joined after its GitRepo was made; Infinity if it has run there,
+ * or if the cluster was not new then. No change is to blame for such trouble.
+ */
+export function startingSinceMs(
+  { hasRun, hasEverRun, health, earlier }: Assignment,
+  { cluster, gitRepo }: { readonly cluster: ClusterRecord | null; readonly gitRepo: GitRepoRecord },
+): number {
+  if (cluster === null || hasRun || hasEverRun || health.code === null || cluster.creationMs <= gitRepo.creationMs)
+    return Infinity;
+  const sinceMs = Math.min(earlier?.sinceMs ?? Infinity, health.brokenMs);
+  return sinceMs < cluster.creationMs + newForMs ? sinceMs : Infinity;
+}
