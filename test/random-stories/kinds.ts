@@ -7,6 +7,7 @@ import { playPromotions } from "../stages/play-promotions.ts";
 import { differences } from "../stages/twins.ts";
 import { undividedAndAlone } from "./fleet.ts";
 import { fleetDifferences } from "./fleet-twins.ts";
+import { playClusters } from "../apps/play-clusters.ts";
 
 export interface Judged {
   /** One line for each act. */
@@ -37,6 +38,7 @@ export const kinds = {
   alerts: playAlerts,
   apps: playAppsAndTwin,
   bundles: playBundles,
+  clusters: playClusters,
   mishaps: playMishaps,
   promotions: playPromotionsAndTwin,
   siblings: playSiblings,

@@ -10,6 +10,7 @@ const seeds: Readonly<Record<Kind, readonly number[]>> = {
   alerts: isNight ? [...upTo(12), 112_107] : upTo(2),
   apps: upTo(isNight ? 12 : 3),
   bundles: [1, 2, 3, 10, 27, 36, 7_100_249, ...(isNight ? [103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
+  clusters: upTo(isNight ? 12 : 2),
   mishaps: upTo(isNight ? 8 : 3),
   promotions: upTo(isNight ? 6 : 1),
   siblings: isNight ? [...upTo(12), 112_005, 112_029] : [1, 6],
