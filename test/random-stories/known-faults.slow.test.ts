@@ -40,8 +40,8 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
       await it.merge("Add", apps("wiki"), deploysMs);
       return it.chat();
     },
-    wrong: /rules and wiki failed/,
-    finding: "#9 changed another app: house: rules and wiki failed in prod: Fleet could not apply this commit",
+    wrong: /rules and wiki are blocked/,
+    finding: "#9 changed another app: house: Deployments of rules and wiki are blocked in prod: Fleet could not apply this commit",
     acts: ["#6 remove wiki; 0 ms", "#9 fleet.yaml is a: [; 0 ms; ; 0 ms", "#10 bump wiki; 0 ms"],
   },
   "held-up-by-another-broken-change": {
