@@ -70,7 +70,9 @@ describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
 
   test("begins with open alerts of each kind, and with failures on the git host", () => {
     const kinds = [/^\/checker .*canary-checker$/, /^\/pagerduty .*canary-checker$/, /cart$/, /\/shop-dev\//, /\/shop-prod\//];
-    for (const kind of [...kinds, /harbour$/, /disks(@prod)?\+/]) expect(open).toContainEqual(expect.stringMatching(kind));
+    for (const kind of [...kinds, /disks(@prod)?\+/]) expect(open).toContainEqual(expect.stringMatching(kind));
+    // The app of this stage has an alert of its own, or shares that of disks.
+    expect(JSON.stringify(left.pages)).toMatch(/-overlays-harbour"|no longer healthy in prod and harbour/);
     const written = JSON.stringify(left.writes);
     for (const text of ['"state":"failure"', "### ❌"]) expect(written).toContain(text);
   });

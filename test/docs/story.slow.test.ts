@@ -130,7 +130,11 @@ function byStream(...requests: readonly [HttpRequest, HttpRequest]): number {
 test("test/docs/story.md shows the real messages about a GitRepo, its bundles and its clusters, in three stages", async () => {
   const story = new Page();
   const object = objects.create(kinds.notification, parse(story.next("yaml story").text), at);
-  reporting.feed({ kind: "notification", change: { kind: "put", object } }, { kind: "synced" });
+  reporting.feed(
+    { kind: "notification", change: { kind: "put", object } },
+    { kind: "synced" },
+    { kind: "watched", span: { fromMs: at.nowMs, untilMs: Infinity } },
+  );
   await pass();
 
   await fleet.commit("shop");

@@ -41,7 +41,8 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
       return it.chat();
     },
     wrong: /rules and wiki are blocked/,
-    finding: "#9 changed another app: house: Deployments of rules and wiki are blocked in prod: Fleet could not apply this commit",
+    finding:
+      "#9 changed another app: house: Deployments of rules and wiki are blocked in prod: Fleet could not apply this commit",
     acts: ["#6 remove wiki; 0 ms", "#9 fleet.yaml is a: [; 0 ms; ; 0 ms", "#10 bump wiki; 0 ms"],
   },
   "held-up-by-another-broken-change": {

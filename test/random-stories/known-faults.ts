@@ -27,7 +27,8 @@ function whileBlocked(story: string): readonly string[] {
 export const knownStoryFaults = {
   "two-fleet-yamls-in-one-poll": {
     kind: "apps",
-    finding: /^(?:#\d+ changed another app|change: .* cites #\d+): .* rules and ([\w-]+) are blocked.* could not apply this commit/,
+    finding:
+      /^(?:#\d+ changed another app|change: .* cites #\d+): .* rules and ([\w-]+) are blocked.* could not apply this commit/,
     appliesTo: (story, [app]) =>
       story.includes(`remove ${app};`) &&
       new RegExp(`is a: \\[;.* (?:0|5000) ms\\n(?:.* 0 ms\\n)?#\\d+ \\w+ ${app};`).test(story),

@@ -4,8 +4,13 @@ import { heardIn } from "./heard.ts";
 test("behind: a Fleet that deploys past a broken folder fails only the change that broke it", async () => {
   const { all, texts } = await heardIn("behind", undefined, { hasTargets: false });
   const headlines = (where: string) => texts(where).map((it) => it.split(/ · | ⏎ /)[0]);
-  expect(headlines("slack").slice(1)).toEqual([
-    "❌ web failed in dev",
+  // The recording also has a dead cluster of another GitRepo.
+  expect(
+    headlines("slack")
+      .filter((it) => !it?.includes("Cluster south"))
+      .slice(1),
+  ).toEqual([
+    "❌ Deployments of web are blocked in dev",
     "✅ catalog 1.0.0 → 1.1.0 (set in values) is deployed to dev",
     "✅ search 1.0.0 → 1.1.0 is deployed to dev",
     "▶️ Fleet applies commits for web again in dev",

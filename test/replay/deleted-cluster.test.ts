@@ -25,12 +25,11 @@ test.each([
   "Bundle BundleDeployment Cluster",
 ])("edge: the change that waited for a deleted cluster goes from pending to deployed (%s)", async (order) => {
   const { all } = await heardIn("edge", undefined, { hasTargets: false, edit: inOrder(order.split(" ")) });
-  const outcomes = all.filter((it) => it.second * 1_000 >= deletedMs && !/^(?:pending|⏳)/.test(it.text));
+  const outcomes = all.filter((it) => it.second * 1_000 >= deletedMs && !/^(?:pending|⏳|🗑️ Cluster west)/.test(it.text));
   expect(outcomes.map((it) => `${it.where}: ${it.text.split(/ · | ⏎ /)[0]}`).toSorted()).toEqual([
     "comment #4: ✅ pay 1.2.0 is deployed to production",
     "head #4 (): success: pay 1.2.0 is deployed to production",
     "slack: ✅ pay 1.1.0 → 1.2.0 is deployed to production",
-    expect.stringMatching(/^slack: 🗑️ Cluster west/),
     "status #4 (): success: pay 1.2.0 is deployed to production",
   ]);
 });

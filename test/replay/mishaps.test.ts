@@ -11,7 +11,7 @@ test("chart: the server of cache's chart is down, so cache fails and holds two c
   const { all, texts } = await heard("chart");
   expect(headlines(texts("slack")).slice(1)).toEqual([
     "✅ cart 1.0.0 → 1.1.0 is deployed to prod",
-    "❌ cache failed in prod",
+    "❌ Deployments of cache are blocked in prod",
     "▶️ Fleet applies commits for cache again in prod",
     "✅ cart 1.1.0 → 1.2.0 is deployed to prod",
     "✅ pay 1.0.0 → 1.1.0 is deployed to prod",
@@ -69,13 +69,14 @@ test("owned: a ConfigMap that another bundle has adopted is not missing, and pag
   expect(texts("pagerduty")).toEqual([]);
 });
 
-test("lapse: an outage beside a failed Job is news, updates the alert, and is named first", async () => {
+test("lapse: an outage beside a failed Job is news, calls again, and is named first", async () => {
   const { texts } = await heard("lapse");
   expect(texts("slack").slice(1)).toEqual([
     expect.stringContaining("in dev · Job lapse-dev/a-warm: "),
     expect.stringMatching(/in dev · Deployment lapse-dev\/gateway: .* Available: 0\/1; Job lapse-dev\/a-warm: /),
   ]);
-  expect(texts("pagerduty")).toEqual(Array(2).fill("trigger fleet/fleet-default/lapse//lapse-apps-gateway"));
+  const trigger = "trigger fleet/fleet-default/lapse//lapse-apps-gateway";
+  expect(texts("pagerduty")).toEqual([trigger, `${trigger}+worse1`]);
 });
 
 test("zero: an app that was scaled to 0 pages nobody, and no text says that it runs", async () => {

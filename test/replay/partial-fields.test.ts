@@ -55,10 +55,11 @@ test("no event has a field that it is said to lack", async () => {
   const sent: EventData[] = [];
   for (const name of recordings) sent.push(...(await sentIn(name)));
   for (const name of ["behind-webhook-lost", "rollback"]) sent.push(...(await sentInScenario(name)));
-  // These three are made by the same functions as ClusterOffline, BundleDeployed and AppWaiting.
+  // These are made by the same functions as ClusterOffline, BundleDeployed and AppWaiting.
   expect(eventTypes.filter((type) => !sent.some((it) => it.type === type))).toEqual([
     "ClusterOnline",
     "BundleRemoved",
+    "ClusterRemoved",
     "AppWarning",
   ]);
   for (const { names, events, isNull = false } of partialFields) {

@@ -3,13 +3,19 @@ import { heardIn } from "./heard.ts";
 
 test("edge: a dead cluster is heard five minutes after its last check-in, and one that joins is not offline", async () => {
   const { all, texts } = await heardIn("edge", undefined, { hasTargets: false, agentCheckinIntervalMs: 60_000 });
-  const ofSouth = all.filter((it) => it.text.includes("Cluster south"));
-  expect(ofSouth.map((it) => `${Math.round(it.second / 60)} ${it.where}`).toSorted()).toEqual([
-    "53 pagerduty",
-    "53 slack",
-    "7 pagerduty",
-    "7 slack",
-  ]);
+  const ofClusters = all.filter((it) => it.where === "pagerduty" || /^\S+ Cluster /.test(it.text));
+  expect(ofClusters.map((it) => `${Math.round(it.second / 60)} ${it.where}: ${it.text.split(" · ")[0]}`)).toMatchInlineSnapshot(`
+    [
+      "7 slack: ❌ Cluster south (production) has stopped checking in",
+      "7 pagerduty: trigger fleet/fleet-default///cluster/south+1798879341",
+      "54 slack: ▶️ Cluster south (production) checks in again",
+      "54 pagerduty: resolve fleet/fleet-default///cluster/south+1798879341",
+      "79 slack: ❌ Cluster west (production) has stopped checking in",
+      "79 pagerduty: trigger fleet/fleet-default///cluster/west+1798883672",
+      "86 slack: 🗑️ Cluster west (production) has left fleet-default",
+      "86 pagerduty: resolve fleet/fleet-default///cluster/west+1798883672",
+    ]
+  `);
   const beforeReturn = all.filter((it) => it.second < 3_000).map((it) => it.text);
   expect(new Set(beforeReturn.join(" ").match(/offline: \w+/g))).toEqual(new Set(["offline: south"]));
   expect(texts("slack").at(-1)).not.toContain("stopped checking in");
