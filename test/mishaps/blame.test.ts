@@ -39,7 +39,7 @@ test("a change of cache itself is blamed for a version that is gone, but not for
     await it.merge("Cache", { "apps/cache/fleet.yaml": "defaultNamespace: cache\n" }, deploysMs);
     return [(await it.toldTo(2))[0], it.chat().join().includes("<@U2>")];
   };
-  expect(await told("versionGone")).toEqual(["❌ Deployments of cache are blocked in dev and prod", true]);
+  expect(await told("versionGone")).toEqual(["❌ cache failed in dev and prod", true]);
   expect(await told("serverDown")).toEqual(["⚠️ cache is held up in dev and prod", false]);
 });
 
