@@ -99,7 +99,7 @@ test.each([
 
 test("the guide's filter for failures keeps the warning of a crash and its end, and no success", async () => {
   const guide = readFileSync(join(root, "docs/guide/chat-and-paging.md"), "utf8");
-  const when = /^# Failures.*\nwhen: (.*)$/m.exec(guide)![1]!;
+  const when = /^# Trouble.*\nwhen: (.*)$/m.exec(guide)![1]!;
   await using it = await withCartDeployed(several, { slack: shipped("slack", { when }) });
   await it.merge("Wiki 1.1.0", app("wiki", "acme/wiki:1.1.0"), 120_000);
   await crash(it, { restartCount: 2, downMs: 30_000 });
