@@ -11,6 +11,7 @@ import { nullIfNotFound } from "./kubernetes-error.ts";
 import { listEach } from "./list-each.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
+import { keyOf } from "../core/fleet/record-key.ts";
 import { projectCluster } from "../core/fleet/project-cluster.ts";
 import { checkinAnnotation } from "./lease-object.ts";
 
@@ -77,7 +78,7 @@ export async function listCheckins(
   const checkins = new Map<string, number>();
   const onItem = (object: unknown) => {
     const cluster = projectCluster(objectOf(object));
-    if (cluster !== null) checkins.set(`${cluster.namespace}/${cluster.name}`, cluster.lastSeenMs);
+    if (cluster !== null) checkins.set(keyOf(cluster.namespace, cluster.name), cluster.lastSeenMs);
   };
   const patient = AbortSignal.any([signal, AbortSignal.timeout(patienceMs)]);
   await Promise.allSettled([listEach(client, { resource: resources.clusters, namespace, onItem }, patient)]);

@@ -1,5 +1,6 @@
 import { isSilent } from "../../core/fleet/checkins.ts";
 import type { GitRepoView } from "../../core/fleet/inventory.ts";
+import { keyOf } from "../../core/fleet/record-key.ts";
 import { type SilentCluster, silentText } from "../../core/history/questions/silent-clusters.ts";
 import { limits } from "../../core/limits.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
@@ -23,10 +24,10 @@ export function silentClustersIn(view: GitRepoView, now: number): readonly Silen
   const clusters = new Set([...view.bundleDeployments.values()].flatMap((it) => view.clusterOf(it) ?? []));
   return [...clusters]
     .filter((it) => isSilent(it, now))
-    .map(({ displayName, namespace, name, lastSeenMs }) => ({ name: displayName, key: `${namespace}/${name}`, lastSeenMs }));
+    .map(({ displayName, namespace, name, lastSeenMs }) => ({ name: displayName, key: keyOf(namespace, name), lastSeenMs }));
 }
 
-/** "" if there are none. */
+/** The sentence about one or more silent clusters. */
 export function silenceLine(clusters: readonly SilentCluster[]): string {
-  return clusters.length === 0 ? "" : `${silentText(clusters)}. What Fleet shows of a silent cluster is its last report.`;
+  return `${silentText(clusters)}. What Fleet shows of a silent cluster is its last report.`;
 }

@@ -6,7 +6,7 @@ import { type Present, nothingPresent } from "./present.ts";
 import { type StageInFleet, stageInFleet } from "./stage-in-fleet.ts";
 import { type StageName, stageNamesOf } from "./stage-names.ts";
 import { inStageOrder } from "./stage-order.ts";
-import { type SilentCluster, silentClustersOf, withoutSilent } from "./silent-clusters.ts";
+import { type SilentCluster, silentClustersOf } from "./silent-clusters.ts";
 
 /**
  * What a team calls an app: a bundle with its targets, or the bundles of its stages (bundle-apps.ts). `appsOf` treats each
@@ -195,11 +195,20 @@ export function appOf(
   return { namespace: stages[0]?.history.namespace ?? "", name: isOfHelmOps ? helmOpRecordName(name) : name, stages, state };
 }
 
-/** `total`: the number of clusters that the stage is about. */
+/**
+ * Does not count a silent cluster as ready. If all are silent, nobody knows whether what was deployed still runs. `total` is the
+ * number of clusters that the stage is about.
+ */
 export function withSilence({ silent = [], ...stage }: Stage, total = stage.history.current.clusters.total): Stage {
   if (silent.length === 0) return stage;
-  const inFleet = { state: stage.state, present: stage.present };
-  return { ...stage, ...withoutSilent(inFleet, { silentCount: silent.length, total }), silent, inFleet };
+  const { state, present } = stage;
+  return {
+    ...stage,
+    state: state === "deployed" && silent.length >= total ? "silent" : state,
+    present: present && { ...present, ready: Math.max(0, Math.min(present.ready, present.total - silent.length)) },
+    silent,
+    inFleet: { state, present },
+  };
 }
 
 /** `localeCompare` would load collation data, and sort differently on each machine. */

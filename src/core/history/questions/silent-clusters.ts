@@ -1,6 +1,6 @@
 import { dayMinute, listNames } from "../../message/sentences/names.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
-import type { Present, PresentCounts } from "./present.ts";
+import type { Present } from "./present.ts";
 
 /** A cluster whose agent has stopped checking in. Fleet goes on counting it as it last reported. */
 export interface SilentCluster {
@@ -20,23 +20,6 @@ export function silentClustersOf(
     const lastSeenMs = silentClusters.get(key);
     return lastSeenMs === undefined ? [] : { name, key, lastSeenMs };
   });
-}
-
-/** What a stage shows of Fleet's counts and of its state. */
-interface Shown<State> {
-  readonly state: State;
-  readonly present?: PresentCounts | undefined;
-}
-
-/** Does not count a silent cluster as ready. If all are silent, nobody knows whether what was deployed still runs. */
-export function withoutSilent<State extends string>(
-  { state, present }: Shown<State>,
-  { silentCount, total }: { readonly silentCount: number; readonly total: number },
-): Shown<State | "silent"> {
-  return {
-    state: state === "deployed" && silentCount > 0 && silentCount >= total ? "silent" : state,
-    present: present && { ...present, ready: Math.max(0, Math.min(present.ready, present.total - silentCount)) },
-  };
 }
 
 /** `silent since 08:37 UTC on 02 Jan: north, south`; "" if none is. The time is that of the last one to go silent. */
