@@ -63,6 +63,15 @@ spec:
           annotations:
             summary: A receiver is down, or a problem such as a wrong token must be fixed.
             description: The condition `Delivering` of the Notification has the reason and the remedy; `kubectl get deliveries -A` shows which Deliveries fail.
+        # The delay lets somebody apply a Notification first, and its Secret afterwards.
+        - alert: SignalmanCannotSend
+          expr: signalman_notifications_unable > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: A Notification lacks a Secret, or credentials for a git host, so its next message will not arrive.
+            description: "`signalman doctor` names the Notification and the remedy. So does its condition `Delivering`."
         - alert: SignalmanMessagesLost
           expr: |
             increase(signalman_messages_total{outcome="abandoned"}[1h]) > 0

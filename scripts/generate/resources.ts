@@ -11,7 +11,9 @@ const age: PrinterColumn = { name: "Age", type: "date", jsonPath: ".metadata.cre
 
 const notificationColumns: readonly PrinterColumn[] = [
   { name: "Ready", type: "string", jsonPath: '.status.conditions[?(@.type=="Ready")].status' },
-  { name: "Reason", type: "string", jsonPath: '.status.conditions[?(@.type=="Ready")].reason', priority: 1 },
+  { name: "Reason", type: "string", jsonPath: '.status.conditions[?(@.type=="Ready")].reason' },
+  { name: "Delivering", type: "string", jsonPath: '.status.conditions[?(@.type=="Delivering")].status' },
+  { name: "Cause", type: "string", jsonPath: '.status.conditions[?(@.type=="Delivering")].reason' },
   { name: "Streams", type: "integer", jsonPath: ".status.streams.total" },
   { name: "Pending", type: "integer", jsonPath: ".status.streams.pending" },
   { name: "Failing", type: "integer", jsonPath: ".status.streams.failing", priority: 1 },

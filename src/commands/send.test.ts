@@ -133,7 +133,7 @@ test("what was not delivered: 1, and why", async () => {
     told.push(`${exitCode} ${stderr}`);
   }
   expect(told.join("")).toMatchInlineSnapshot(`
-    "1 signalman send: Notification fleet-default/deployments, destination "chat" was not delivered: Secret fleet-default/hook does not exist. Create it with the key "token"; Signalman checks again every 5 minutes. [SecretMissing]
+    "1 signalman send: Notification fleet-default/deployments, destination "chat" was not delivered: Secret fleet-default/hook does not exist. Create it with the key "token"; Signalman checks again within a minute. [SecretMissing]
     1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 401. Check auth and its Secret. [Unauthorized]
     1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 503; run would try again [Retrying]
     1 signalman send: Notification fleet-default/deployments, destination "plain" may not have been delivered: lost the connection to hooks (UND_ERR_SOCKET) [Retrying]

@@ -24,7 +24,7 @@ import { type OthersDocuments, arrive, askForArrivals, forgetGitRepo, leave, tak
 import type { CoreEffect } from "./state/core-effect.ts";
 import { awaitsCheckin, routineCheckinOf } from "./verdict/tracking/routine-checkin.ts";
 import { noteIdlePoll } from "./verdict/tracking/track.ts";
-import { type CoreState, recheckRules } from "./state/core-state.ts";
+import { type CoreState, recheckRules, reportSoon } from "./state/core-state.ts";
 import { takeOpenBundles } from "./reports/events/bundle-news.ts";
 import type { WatchedSpan } from "./gate/observation.ts";
 import { takeWatched } from "./reports/gates.ts";
@@ -45,9 +45,8 @@ import { isHostKind } from "./destination/kinds.ts";
 import type { WorkloadAnswer, WorkloadRead } from "./workloads/workload-reads.ts";
 import { keepLastLabels } from "./state/rule-for-deleted-git-repo.ts";
 import { assumeAlerted, endFormerAlerts, noteAlerts } from "./active-rules/former-receivers.ts";
-
-/** The delay of the status after a Notification changed: short because its author is watching, but enough to batch changes. */
-const reportSoonMs = 500;
+import { checkSecrets, takeSecretAnswers } from "./active-rules/preflight/preflight.ts";
+import type { SecretAnswers } from "./state/secret-checks.ts";
 
 export type CoreInput =
   | DeliveryInput
@@ -58,6 +57,7 @@ export type CoreInput =
   | { readonly kind: "answered"; readonly inquiry: Inquiry; readonly answer: InquiryAnswer; readonly askedMs: number }
   | { readonly kind: "pushed"; readonly repository: Repository; readonly commits: readonly CommitNode[] }
   | { readonly kind: "workloadsRead"; readonly read: WorkloadRead; readonly answer: WorkloadAnswer }
+  | { readonly kind: "secretsChecked"; readonly answers: SecretAnswers }
   | { readonly kind: "installed" }
   | { readonly kind: "watched"; readonly span: WatchedSpan }
   /** The system clock was set back, and `now` is this far ahead of it. */
@@ -65,7 +65,7 @@ export type CoreInput =
   | { readonly kind: "takenOver"; readonly gitRepoUids: readonly string[]; readonly others: OthersDocuments };
 
 /** Inputs that can change a Notification's status. A poll of a GitRepo cannot. */
-const reportedInputs: ReadonlySet<CoreInput["kind"]> = new Set<CoreInput["kind"]>(["synced", "notification", "sent", "answered"]);
+const reportedInputs: ReadonlySet<CoreInput["kind"]> = new Set<CoreInput["kind"]>(["synced", "sent", "answered"]);
 
 /**
  * Takes a batch of inputs and returns the effects to perform now (their types state the contract). Observe → decide → act →
@@ -77,7 +77,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   const effects: CoreEffect[] = [];
   for (const input of inputs) effects.push(...take(state, input, now));
   if (inputs.some((it) => reportedInputs.has(it.kind))) state.isReportDue = true;
-  if (inputs.some((it) => it.kind === "notification")) state.reportAtMs = Math.min(state.reportAtMs, now + reportSoonMs);
+  if (inputs.some((it) => it.kind === "notification")) reportSoon(state, now);
   if (!state.isSynced) return effects;
   takeDueWakes(state, now);
   effects.push(...askForArrivals(state, now));
@@ -93,6 +93,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   for (const read of state.workloads?.takeDue() ?? []) effects.push({ kind: "readWorkloads", read });
   if (effects.some((it) => it.kind === "note" && isReported(it.note))) state.isReportDue = true;
   effects.push(...warnOfAbandoned(state, effects), ...warnOfOtherWriters(state, effects), ...reportNotifications(state, now));
+  effects.push(...checkSecrets(state, effects, now));
   return effects;
 }
 
@@ -106,6 +107,7 @@ export function dueMs(state: CoreState): number {
     deliveryDueMs(state.delivery),
     state.knownGit.nextDueMs(),
     reportDueMs(state),
+    state.preflight?.secrets.dueMs ?? Infinity,
     handoverDueMs(state.handover),
   );
 }
@@ -145,6 +147,9 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       return [];
     case "workloadsRead":
       return takeWorkloadAnswer(state, input, now);
+    case "secretsChecked":
+      takeSecretAnswers(state, input.answers, now);
+      return [];
     case "pushed":
       takePush(state, input);
       return [];
@@ -195,7 +200,10 @@ function takeArrivals(state: CoreState, input: Extract<CoreInput, { kind: "taken
 
 /** Records a GitRepo of another shard; `after` is null once it has left. This shard's GitRepos may gain or lose a context. */
 function takeElsewhere(state: CoreState, uid: string, after: GitRepoRecord | null): void {
-  recheckSiblings(state, state.gitReposElsewhere.replace(uid, after), after);
+  const before = state.gitReposElsewhere.replace(uid, after);
+  // A Notification may have got its first GitRepo, or lost its last.
+  if (!hasSameRules(before, after)) state.isReportDue = true;
+  recheckSiblings(state, before, after);
 }
 
 function takeFleetChange(state: CoreState, change: FleetChange, now: number): void {
@@ -227,6 +235,8 @@ function takeRecordChange(state: CoreState, change: RecordChange, now: number): 
     else if (checkedIn === null || awaitsCheckin(state.memories.get(uid), checkedIn)) state.toJudge.add(uid);
   }
   if (kind === "ClusterGroup") touchClusters(state);
+  // A target may have got its first cluster, or lost its last.
+  if (kind === "ClusterGroup" || (kind === "Cluster" && checkedIn === null)) state.isReportDue = true;
   // The inventory knows no GitRepo of a cluster that has lost all its bundles.
   if (kind === "Cluster" && change.kind === "remove")
     for (const [uid, { absences }] of state.memories) if (absences.untargeted.length > 0) state.toJudge.add(uid);

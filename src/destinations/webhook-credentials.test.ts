@@ -53,7 +53,7 @@ describe("requests are signed as Standard Webhooks 1.0 says (oracle: the package
         code: "SecretMissing",
         reason:
           'Secret fleet-default/hook has no signing secret (whsec_ and the base64 of 24 to 64 bytes), under the key "token". ' +
-          "Fix the value; Signalman checks again every 5 minutes.",
+          "Fix the value; Signalman checks again within a minute.",
       });
       expect(sent).toEqual([]);
     },

@@ -12,14 +12,12 @@ import { EgressRefusedError } from "../http/egress.ts";
 import { HttpError } from "../http/http-error.ts";
 import type { HttpRequest, HttpResponse } from "../http/request.ts";
 import { SecretMissingError } from "../secrets/secret-missing-error.ts";
-import { tlsIdentity } from "../secrets/tls-identity.ts";
 import { UnusableSecretError } from "../secrets/unusable-secret-error.ts";
 import { UsableSecrets } from "../secrets/usable-secrets.ts";
 import type { Attempt, DestinationIo } from "./destination.ts";
 import { answerOutcome, refusalIn } from "./webhook-answer.ts";
-import { authHeaders } from "./webhook-auth.ts";
 import { webhookOutcome } from "./webhook-outcome.ts";
-import { webhookSignature } from "./webhook-signature.ts";
+import { readWebhookSecrets } from "./webhook-secrets.ts";
 
 /** One try to deliver a message, in one request or several. */
 export interface WebhookTry {
@@ -79,17 +77,12 @@ async function webhookRequest(
   const headers = made("headers", () => webhookHeaders(config, attempt));
   const written = made("url", () => webhookUrl(config, attempt));
   const { contentType } = content;
-  const body = await withBodyAuth(content, config, secrets);
+  const { url, headers: authorization, bodyField, sign, tls } = await readWebhookSecrets(config, secrets);
+  const body = withBodyAuth(content, config, bodyField);
   const timestamp = String(Math.floor(now / 1_000));
-  const [url, authorization, signature, tls] = await Promise.all([
-    config.urlSecret === null ? written : secrets.read(config.urlSecret, usableUrl, { isTrimmed: true }),
-    authHeaders(config.auth, secrets),
-    config.signing === null ? null : webhookSignature(config.signing, secrets, { id, timestamp, body }),
-    config.tls === null ? null : tlsIdentity(config.tls, secrets),
-  ]);
   return {
     method,
-    url: withPath(withQuery(url, config), path),
+    url: withPath(withQuery(url ?? written, config), path),
     receiver: receiverOf(config),
     headers: {
       "user-agent": "signalman",
@@ -98,7 +91,7 @@ async function webhookRequest(
       ...authorization,
       "webhook-id": id,
       "webhook-timestamp": timestamp,
-      ...(signature !== null && { "webhook-signature": signature }),
+      ...(sign !== null && { "webhook-signature": sign({ id, timestamp, body }) }),
       "signalman-stream": headerText(streamName(message, stream)),
       "signalman-sequence": String(message.sequence),
     },
@@ -109,9 +102,8 @@ async function webhookRequest(
   };
 }
 
-async function withBodyAuth(content: WebhookBody, { auth }: WebhookConfig, secrets: UsableSecrets): Promise<string> {
-  if (auth.kind !== "body") return content.body;
-  const value = await secrets.read(auth.secret, (text, refuse) => text || refuse("an empty value"));
+function withBodyAuth(content: WebhookBody, { auth }: WebhookConfig, value: string | null): string {
+  if (auth.kind !== "body" || value === null) return content.body;
   const body = withField(content, { name: auth.field, value });
   if (body !== null) return body;
   throw new FieldError(
@@ -125,15 +117,6 @@ async function withBodyAuth(content: WebhookBody, { auth }: WebhookConfig, secre
 export function receiverOf({ url, urlSecret }: WebhookConfig): string {
   if (urlSecret !== null) return `the URL in Secret ${urlSecret.namespace}/${urlSecret.name}`;
   return /^https?:\/\/([^/?#]+)/.exec(url)?.[1] ?? "the receiver";
-}
-
-function usableUrl(value: string, refuse: (why: string) => never): string {
-  if (/^["'“‘]/.test(value)) return refuse("a quotation mark before its URL");
-  const url = URL.parse(value);
-  if (url === null || !/^https?:\/\/[^/?#]/.test(value) || value.length > limits.urlMax) return refuse("no http or https URL");
-  if (url.username !== "" || url.password !== "")
-    return refuse("a URL with a user name or password in it, which belongs in auth.basic");
-  return value;
 }
 
 /** A template error, with the field that holds the template. */

@@ -1,6 +1,7 @@
 import { createHmac } from "node:crypto";
 import type { WebhookSigning } from "../core/destination/kinds/webhook-config.ts";
 import type { UsableSecrets } from "../secrets/usable-secrets.ts";
+import type { maskedSecret } from "../secrets/masked-secret.ts";
 
 /** Standard Webhooks 1.0: the bytes of a signing secret. */
 const signingKeyBytesMin = 24;
@@ -15,20 +16,20 @@ interface Signed {
   readonly body: string;
 }
 
+/** Returns the value of the header `webhook-signature`. */
+export type Signer = (signed: Signed) => string;
+
 /**
- * The `webhook-signature` of Standard Webhooks 1.0: one HMAC-SHA256 signature per secret, separated by a space. A receiver that
+ * Reads the secrets for the `webhook-signature` of Standard Webhooks 1.0: one HMAC-SHA256 signature per secret, separated by a space. A receiver that
  * knows either secret accepts the request.
  *
  * @throws UnusableSecretError, and the errors of `io.secret`.
  */
-export async function webhookSignature(signing: WebhookSigning, secrets: UsableSecrets, signed: Signed): Promise<string> {
-  const signatures: string[] = [];
-  for (const reference of [signing.current, signing.previous]) {
-    if (reference === null) continue;
-    const signature = await secrets.read(reference, (value, refuse) => sign(signed, keyOf(value, refuse)));
-    signatures.push(`v1,${signature}`);
-  }
-  return signatures.join(" ");
+export async function webhookSigner(signing: WebhookSigning, secrets: UsableSecrets): Promise<Signer> {
+  const keys: (Buffer | typeof maskedSecret)[] = [];
+  for (const reference of [signing.current, signing.previous])
+    if (reference !== null) keys.push(await secrets.read(reference, keyOf));
+  return (signed) => keys.map((key) => `v1,${typeof key === "string" ? key : sign(signed, key)}`).join(" ");
 }
 
 function sign({ id, timestamp, body }: Signed, key: Buffer): string {

@@ -130,7 +130,7 @@ describe("an invalid certificate or key parks the stream, and is not shown", () 
   ])("%s: %j", async (key, value, why) => {
     const secrets = { ca: authority.certificate, cert: client.certificate, key: client.key, [key]: value || server.key };
     const outcome = await outcomeOf({ tls: showing }, { secrets });
-    const reason = `Secret fleet-default/hook has ${why}, under the key "${key}". Fix the value; Signalman checks again every 5 minutes.`;
+    const reason = `Secret fleet-default/hook has ${why}, under the key "${key}". Fix the value; Signalman checks again within a minute.`;
     expect(outcome).toEqual({ kind: "park", code: "SecretMissing", reason });
     expect(JSON.stringify(outcome)).not.toContain("hunter2");
   });

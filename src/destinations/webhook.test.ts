@@ -122,22 +122,22 @@ describe("credentials come from Secrets, when they are used", () => {
     [
       "a Secret that is missing",
       new SecretMissingError(token),
-      'Secret fleet-default/hook does not exist. Create it with the key "token"; Signalman checks again every 5 minutes.',
+      'Secret fleet-default/hook does not exist. Create it with the key "token"; Signalman checks again within a minute.',
     ],
     [
       "a key that is missing",
-      new SecretMissingError(token, 'has no key "token". Add the key'),
-      'Secret fleet-default/hook has no key "token". Add the key; Signalman checks again every 5 minutes.',
+      new SecretMissingError(token, { fault: "noKey", text: 'has no key "token". Add the key' }),
+      'Secret fleet-default/hook has no key "token". Add the key; Signalman checks again within a minute.',
     ],
     [
       "an empty one",
       "\n",
-      'Secret fleet-default/hook has an empty value, under the key "token". Fix the value; Signalman checks again every 5 minutes.',
+      'Secret fleet-default/hook has an empty value, under the key "token". Fix the value; Signalman checks again within a minute.',
     ],
     [
       "one with a line end inside",
       "hunter2\r\nx: y",
-      'Secret fleet-default/hook has characters that are not allowed in a header, under the key "token". Fix the value; Signalman checks again every 5 minutes.',
+      'Secret fleet-default/hook has characters that are not allowed in a header, under the key "token". Fix the value; Signalman checks again within a minute.',
     ],
   ])("%s parks the stream, and nothing is sent", async (_, value, reason) => {
     const { outcome, sent } = await send({ auth: { kind: "bearer", secret: token } }, { secrets: { token: value } });

@@ -18,7 +18,11 @@ import type { WorkloadReader } from "../kubernetes/workloads/workload-reader.ts"
 import type { DeliveryStore, RepositoryHost, SaveAnswer } from "../ports/ports.ts";
 import type { SlotMemories } from "./slot-memories.ts";
 import { OverdueError, withinDeadline } from "../clock/within-deadline.ts";
-import { abandonedSettleMs, effectMs, questionMs, slotsUntil } from "./effect-deadlines.ts";
+import { abandonedSettleMs, effectMs, questionMs, secretCheckMs, slotsUntil } from "./effect-deadlines.ts";
+import type { SecretNeed } from "../core/state/secret-needs.ts";
+import type { SecretAnswers } from "../core/state/secret-checks.ts";
+import { checkSecrets, unanswered } from "./check-secrets.ts";
+import type { SecretSource } from "../secrets/usable-secrets.ts";
 
 /** The edges that an actor needs. `io` has the I/O for destinations, except the rows, which come from the core. */
 export interface ActorPorts {
@@ -26,6 +30,8 @@ export interface ActorPorts {
   readonly store: DeliveryStore;
   readonly host: RepositoryHost;
   readonly workloads?: Pick<WorkloadReader, "read"> | undefined;
+  /** Only a state that looks ahead needs it. */
+  readonly secrets?: SecretSource | undefined;
   readonly io: (send: Send) => Omit<DestinationIo, "rows" | "now">;
   /** The slot memories that `io` uses. */
   readonly slots: Pick<SlotMemories, "forget">;
@@ -63,6 +69,8 @@ export class Actor {
         const { workloads, signal } = this.#ports;
         return { kind: "workloadsRead", read: effect.read, answer: (await workloads?.read(effect.read, signal)) ?? {} };
       }
+      case "checkSecrets":
+        return { kind: "secretsChecked", answers: await this.#checkSecrets(effect.needs) };
       case "takeOver":
         return { kind: "takenOver", gitRepoUids: effect.gitRepoUids, others: await this.#othersDocuments() };
       case "send":
@@ -89,6 +97,16 @@ export class Actor {
       return await this.#within(effectMs, ({ signal }) => write(signal));
     } catch (error) {
       return { kind: "failed", reason: textOf(error) };
+    }
+  }
+
+  async #checkSecrets(needs: readonly SecretNeed[]): Promise<SecretAnswers> {
+    const { secrets } = this.#ports;
+    try {
+      if (secrets === undefined) throw new Error("this actor has no Secrets");
+      return await this.#within(secretCheckMs, ({ signal }) => checkSecrets(needs, secrets, signal));
+    } catch (error) {
+      return new Map(needs.map((it) => [it.key, unanswered(error)]));
     }
   }
 

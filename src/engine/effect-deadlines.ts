@@ -29,3 +29,6 @@ export function slotsUntil(deadline: Deadline, io: Pick<DestinationIo, "inSlot" 
       }
     });
 }
+
+/** The longest check of Secrets. The status of a new Notification waits for it, and `kubectl wait` gives up after 30 s. */
+export const secretCheckMs = 20_000;

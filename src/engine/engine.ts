@@ -116,7 +116,7 @@ export class Engine {
 
   #perform(effect: CoreEffect): void {
     // A message that is not sent now is sent by the next process: its intent is stored.
-    if (this.#isDraining && ["send", "ask", "takeOver", "readWorkloads"].includes(effect.kind)) return;
+    if (this.#isDraining && ["send", "ask", "takeOver", "readWorkloads", "checkSecrets"].includes(effect.kind)) return;
     void this.#learn(effect);
   }
 

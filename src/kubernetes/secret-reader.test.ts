@@ -62,11 +62,6 @@ describe("reading Secrets for many messages", () => {
     await expect(reader.read({ ...token, key: "constructor" })).rejects.toThrow('has no key "constructor"');
   });
 
-  test("a Secret that may not be read gives an error that names the missing permission", async () => {
-    cluster().api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" } });
-    await expect(newReader().read(token)).rejects.toThrow(/Grant "get" on it.* add [\w-]+ to secrets\.namespaces/);
-  });
-
   test("reads in flight are aborted when the Lease is lost", async () => {
     writeSecret();
     const term = new AbortController();

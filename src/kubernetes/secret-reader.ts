@@ -1,9 +1,9 @@
-import { objectOf } from "../core/fleet/raw-value.ts";
+import { type RawObject, objectOf } from "../core/fleet/raw-value.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
 import { SecretMissingError } from "../secrets/secret-missing-error.ts";
 import { type SecretPolicy, refusalOf } from "../secrets/secret-refusal.ts";
 import type { KubernetesClient } from "./client.ts";
-import { KubernetesError, hasStatus } from "./kubernetes-error.ts";
+import { nullIfNotFound } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
@@ -28,23 +28,11 @@ export class SecretReader {
 
   /**
    * Reads one key of a Secret. Throws SecretMissingError if the Secret or the key does not exist, or if the policy refuses it, and
-   * KubernetesError for any other failure. A 403 names the missing permission. No error contains a value.
+   * KubernetesError for any other failure. No error contains a value.
    */
   async read(reference: SecretReference): Promise<string> {
-    const { namespace, name, key } = reference;
-    try {
-      const secret = objectOf(await this.#get(resourcePath(resources.secrets, { namespace, name })));
-      const refusal = await refusalOf(secret, this.#policy);
-      if (refusal !== "") throw new SecretMissingError(reference, refusal);
-      const value = objectOf(secret["data"])[key];
-      if (typeof value !== "string") throw new SecretMissingError(reference, `has no key "${key}". Add the key`);
-      return Buffer.from(value, "base64").toString();
-    } catch (error) {
-      if (hasStatus(error, 404)) throw new SecretMissingError(reference);
-      if (!hasStatus(error, 403)) throw error;
-      const message = `Secret ${namespace}/${name} may not be read. Grant "get" on it to Signalman's ServiceAccount: with Helm, add ${namespace} to secrets.namespaces.`;
-      throw new KubernetesError({ status: 403, reason: "Forbidden", message });
-    }
+    const secret = await this.#get(resourcePath(resources.secrets, reference)).catch(nullIfNotFound);
+    return await valueIn(secret && objectOf(secret), reference, this.#policy);
   }
 
   #get(path: string): Promise<KubernetesObject> {
@@ -56,4 +44,16 @@ export class SecretReader {
     answer.then(forget, forget);
     return answer;
   }
+}
+
+/** The value of a key. `secret` is null if it does not exist. Throws SecretMissingError. */
+export async function valueIn(secret: RawObject | null, reference: SecretReference, policy: SecretPolicy): Promise<string> {
+  if (secret === null) throw new SecretMissingError(reference);
+  const refusal = await refusalOf(secret, policy);
+  if (refusal !== null) throw new SecretMissingError(reference, refusal);
+  const { key } = reference;
+  const value = objectOf(secret["data"])[key];
+  if (typeof value !== "string")
+    throw new SecretMissingError(reference, { fault: "noKey", text: `has no key "${key}". Add the key` });
+  return Buffer.from(value, "base64").toString();
 }

@@ -1,12 +1,38 @@
 import type { SecretReference } from "../core/notification/rule.ts";
 
+/**
+ * Why a Secret cannot be read.
+ *
+ * - absent, noKey: the Secret, or its key, does not exist.
+ * - unlabelled: it lacks the label that the policy asks for.
+ * - reserved: it holds a cluster's own credentials or values.
+ * - outOfReach: Signalman's account may not read it.
+ */
+export type SecretFault = "absent" | "noKey" | "unlabelled" | "reserved" | "outOfReach";
+
+export interface SecretFinding {
+  readonly fault: SecretFault;
+  /** It follows the Secret's name, and ends with the remedy. */
+  readonly text: string;
+}
+
 /** A Secret or a key that a destination needs does not exist, or is not for Signalman. The message never contains a value. */
 export class SecretMissingError extends Error {
   override readonly name = "SecretMissingError";
   readonly code = "SecretMissing";
+  readonly finding: SecretFinding;
 
-  /** `finding` follows the Secret's name, and ends with the remedy. */
-  constructor({ namespace, name, key }: SecretReference, finding = `does not exist. Create it with the key "${key}"`) {
-    super(`Secret ${namespace}/${name} ${finding}; Signalman checks again every 5 minutes.`);
+  constructor({ namespace, name, key }: SecretReference, finding: SecretFinding = absent(key)) {
+    super(`Secret ${namespace}/${name} ${finding.text}; Signalman checks again within a minute.`);
+    this.finding = finding;
   }
+}
+
+export function outOfReach(namespace: string): SecretFinding {
+  const text = `may not be read. Grant "get" on it to Signalman's ServiceAccount: with Helm, add ${namespace} to secrets.namespaces`;
+  return { fault: "outOfReach", text };
+}
+
+function absent(key: string): SecretFinding {
+  return { fault: "absent", text: `does not exist. Create it with the key "${key}"` };
 }

@@ -1,5 +1,6 @@
 import { type RawObject, listOf, nameOf, objectOf } from "../core/fleet/raw-value.ts";
 import { holdsKubeconfig } from "./holds-kubeconfig.ts";
+import type { SecretFinding } from "./secret-missing-error.ts";
 
 /** Whoever may change a Secret offers it to Signalman by setting this label to "true". */
 export const secretLabel = "signalman.dev/secret";
@@ -14,16 +15,24 @@ export interface SecretPolicy {
   readonly isKubeconfig: (namespace: string, name: string) => Promise<boolean>;
 }
 
-/** Why no Notification may use a Secret, as words that follow its name; "" if it may be used (docs/guide/security.md#secrets). */
-export async function refusalOf(secret: RawObject, { requiresLabel, isKubeconfig }: SecretPolicy): Promise<string> {
+/** Why no Notification may use a Secret; null if it may be used (docs/guide/security.md#secrets). */
+export async function refusalOf(secret: RawObject, { requiresLabel, isKubeconfig }: SecretPolicy): Promise<SecretFinding | null> {
   const metadata = objectOf(secret["metadata"]);
-  if (nameOf(objectOf(metadata["labels"])[secretLabel]).toLowerCase() === "true") return "";
+  if (nameOf(objectOf(metadata["labels"])[secretLabel]).toLowerCase() === "true") return null;
   const [namespace, name, type] = [nameOf(metadata["namespace"]), nameOf(metadata["name"]), nameOf(secret["type"])];
-  const offer = `kubectl label secret ${name} --namespace ${namespace} ${secretLabel}=true --overwrite`;
-  const remedy = `Name a Secret that was made for this destination. If this one is meant to be sent, its owner runs: ${offer}`;
-  if (reservedType.test(type)) return `has the type ${type}, which holds a cluster's own credentials or values. ${remedy}`;
-  if (looksLikeKubeconfig(secret) || (await isKubeconfig(namespace, name))) return `holds a cluster's credentials. ${remedy}`;
-  return requiresLabel ? `lacks the label that offers it to Signalman. Run: ${offer}` : "";
+  const offer = `kubectl ${offerArguments({ namespace, name })}`;
+  const reserved = (found: string): SecretFinding => ({
+    fault: "reserved",
+    text: `${found}. Name a Secret that was made for this destination. If this one is meant to be sent, its owner runs: ${offer}`,
+  });
+  if (reservedType.test(type)) return reserved(`has the type ${type}, which holds a cluster's own credentials or values`);
+  if (looksLikeKubeconfig(secret) || (await isKubeconfig(namespace, name))) return reserved("holds a cluster's credentials");
+  return requiresLabel ? { fault: "unlabelled", text: `lacks the label that offers it to Signalman. Run: ${offer}` } : null;
+}
+
+/** The arguments of kubectl with which the owner of a Secret offers it to Signalman. */
+export function offerArguments({ namespace, name }: { readonly namespace: string; readonly name: string }): string {
+  return `label secret ${name} --namespace ${namespace} ${secretLabel}=true --overwrite`;
 }
 
 /** Rancher makes the Secret before Fleet's Cluster names it, and it can outlive that Cluster. No Cluster names Harvester's. */

@@ -3,11 +3,16 @@ import type { SecretReference } from "../core/notification/rule.ts";
 /** A Secret exists but cannot be used. The message names the Secret and the reason, and never contains a value. */
 export class UnusableSecretError extends Error {
   override readonly name = "UnusableSecretError";
+  readonly reference: SecretReference;
+  /** It fills the gap in "Secret a/b has …, under the key". */
+  readonly why: string;
 
-  /** `why` fills the gap in "Secret a/b has …, under the key". */
-  constructor({ namespace, name, key }: SecretReference, why: string) {
+  constructor(reference: SecretReference, why: string) {
+    const { namespace, name, key } = reference;
     super(
-      `Secret ${namespace}/${name} has ${why}, under the key "${key}". Fix the value; Signalman checks again every 5 minutes.`,
+      `Secret ${namespace}/${name} has ${why}, under the key "${key}". Fix the value; Signalman checks again within a minute.`,
     );
+    this.reference = reference;
+    this.why = why;
   }
 }

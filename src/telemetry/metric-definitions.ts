@@ -58,6 +58,11 @@ export const metricDefinitions = {
     help: "Streams whose report has waited for over two minutes, by cause: history, order, storage, writeBudget or receiver.",
     labels: ["cause"],
   },
+  signalman_notifications_unable: {
+    type: "gauge",
+    help: "Notifications whose next message would fail, by reason: SecretMissing or NotInstalled.",
+    labels: ["reason"],
+  },
   signalman_messages_total: {
     type: "counter",
     help: "Attempts to deliver a message, by outcome: delivered, retried, unknown, parked or abandoned.",

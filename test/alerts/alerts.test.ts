@@ -10,6 +10,7 @@ const standby = {
   leaseHeld: "0x60",
   streams: "_x60",
   failing: "_x60",
+  unable: "_x60",
   heard: "_x60",
   failedWrites: "_x60",
   abandoned: "0x60",
@@ -19,7 +20,7 @@ const standby = {
   forbidden: "0x60",
   offline: "_x60",
 };
-const holder: Says = { ...standby, leaseHeld: "1x60", streams: "9x60", failing: "0x60", heard: "0+60x60" };
+const holder: Says = { ...standby, leaseHeld: "1x60", streams: "9x60", failing: "0x60", unable: "0x60", heard: "0+60x60" };
 
 function replica(pod: string, says: Says, shard = ""): readonly Series[] {
   /** Names and labels are checked by the compiler. */
@@ -36,6 +37,7 @@ function replica(pod: string, says: Says, shard = ""): readonly Series[] {
     series("signalman_lease_held", { shard }, says.leaseHeld),
     series("signalman_streams", { state: "total" }, says.streams),
     series("signalman_streams", { state: "failing" }, says.failing),
+    series("signalman_notifications_unable", { reason: "SecretMissing" }, says.unable),
     series("signalman_watch_last_heard_timestamp_seconds", { resource: "bundles" }, says.heard),
     series("signalman_delivery_writes_total", { outcome: "failed" }, says.failedWrites),
     series("signalman_messages_total", message, says.abandoned),
@@ -67,6 +69,7 @@ const others = replica("b", standby);
 test.each<[string, readonly Series[]]>([
   ["one works, and one stands by", [...replica("a", holder), ...others]],
   ["two shards", [...replica("a", holder), ...others, ...replica("c", holder, "two"), ...replica("d", standby, "two")]],
+  ["a Secret is made three minutes after its Notification", [...replica("a", { ...holder, unable: "0x20 1x3 0x36" }), ...others]],
   ["a replica dies, and another one takes over", [...replica("a", until(30, holder)), ...replica("b", from(31, holder))]],
   [
     "the holder loses the Lease, and stands by",
@@ -109,6 +112,7 @@ const troubles: readonly (readonly [string, readonly Series[], string])[] = [
   ["a watch is dead", replica("a", { ...holder, heard: "0+60x20 1200x40" }), '{alertname="SignalmanWatchDead"}'],
   ["a watch was refused from the start", replica("a", { ...holder, heard: "0x60" }), '{alertname="SignalmanWatchDead"}'],
   ["a receiver is down", replica("a", { ...holder, failing: "0x20 1x40" }), '{alertname="SignalmanStreamsFailing"}'],
+  ["a pager lacks its Secret", replica("a", { ...holder, unable: "0x20 1x40" }), '{alertname="SignalmanCannotSend"}'],
   ["the first message is given up", replica("a", { ...holder, abandoned: "0x20 1x40" }), '{alertname="SignalmanMessagesLost"}'],
   [
     "a queue is full for the first time",

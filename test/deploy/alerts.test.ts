@@ -9,6 +9,7 @@ import { createMetrics } from "../../src/telemetry/metrics.ts";
 import { sampleRule } from "../samples/rollout.ts";
 import { alertRules } from "./alert-rules.ts";
 import { unknownIn } from "./asked-series.ts";
+import { foreseenCodes } from "../../src/core/active-rules/preflight/preflight.ts";
 
 /** This file checks that the alerts query exported metrics. test/alerts, which needs promtool, checks that they fire. */
 
@@ -27,6 +28,7 @@ async function troubledLines(): Promise<readonly string[]> {
   for (const one of notes) note({ kind: "note", note: one });
   const streams: ReturnType<Engine["streams"]> = { total: 1, pending: 1, failing: 1 };
   for (const [state, count] of Object.entries(streams)) metrics.set("signalman_streams", { state }, count);
+  for (const reason of foreseenCodes) metrics.set("signalman_notifications_unable", { reason }, 1);
   metrics.set("signalman_lease_held", { shard: "two" }, 1);
   metrics.set("signalman_watch_last_heard_timestamp_seconds", { resource: "jobs" }, 1);
   for (const reason of ["credentials", "forbidden"] satisfies ReadFailure[])

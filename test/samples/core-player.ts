@@ -3,9 +3,11 @@ import type { NotificationReport, NotificationWarning } from "../../src/core/sta
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import type { Note, Send } from "../../src/core/delivery/stream/effect.ts";
 import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
-import { anyRepository, type RepositoryPolicy } from "../../src/core/notification/resolving/repository-policy.ts";
+import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "../../src/core/step.ts";
 import { noOthers } from "./rollout-inputs.ts";
+import type { SecretNeed } from "../../src/core/state/secret-needs.ts";
+import type { SecretCheck } from "../../src/core/state/secret-checks.ts";
 
 /** Drives the core. Saves succeed by default, and history queries get no answer, except those for `head`. */
 const watching: CoreInput = { kind: "watched", span: { fromMs: 0, untilMs: Infinity } };
@@ -13,7 +15,10 @@ const watching: CoreInput = { kind: "watched", span: { fromMs: 0, untilMs: Infin
 export class CorePlayer {
   /** It counts from the next `restart`. */
   policy = anyRepository;
-  state = newState(this.policy);
+  /** Set it to look ahead, from the next `restart` on. It answers each check of Secrets. */
+  checkSecrets: ((need: SecretNeed) => SecretCheck) | null = null;
+  isOwnHost = (host: string) => host !== "dev.azure.com";
+  state = this.#newState();
   /** The URLs of sent webhooks, with their GitRepos. */
   readonly sent: { readonly url: string; readonly gitRepo: string }[] = [];
   readonly notes: Note[] = [];
@@ -37,7 +42,7 @@ export class CorePlayer {
 
   /** Starts a new process from the stored state. */
   restart(...inputs: readonly CoreInput[]): void {
-    this.state = newState(this.policy);
+    this.state = this.#newState();
     this.rest({ kind: "loaded", documents: [...this.documents.values()] }, ...inputs, { kind: "synced" }, watching);
   }
 
@@ -66,6 +71,7 @@ export class CorePlayer {
         const answer = isKnown ? ({ kind: "head", sha: this.head } as const) : ({ kind: "noRepository", reason: "" } as const);
         return [{ kind: "answered", inquiry: effect.inquiry, askedMs: this.now, answer }];
       }
+      if (effect.kind === "checkSecrets") return [this.#checked(effect.needs)];
       if (effect.kind !== "send") return noOthers(effect);
       const { rule, stream, message } = effect.send;
       if (rule.config.type === "webhook") this.sent.push({ url: rule.config.url, gitRepo: message.gitRepo.name });
@@ -85,8 +91,20 @@ export class CorePlayer {
       if (next.length === 0) this.now = Math.max(this.now + 1, Math.min(endMs, dueMs(this.state)));
     }
   }
-}
 
-function newState(repositoryPolicy: RepositoryPolicy) {
-  return newCoreState({ shard: "", repositoryPolicy, isOwnHost: (host) => host !== "dev.azure.com" });
+  #checked(needs: readonly SecretNeed[]): CoreInput {
+    return {
+      kind: "secretsChecked",
+      answers: new Map(needs.map((it) => [it.key, this.checkSecrets?.(it) ?? { kind: "usable" }])),
+    };
+  }
+
+  #newState() {
+    return newCoreState({
+      shard: "",
+      repositoryPolicy: this.policy,
+      isOwnHost: this.isOwnHost,
+      looksAhead: this.checkSecrets !== null,
+    });
+  }
 }

@@ -98,13 +98,17 @@ export class Reporter {
     const warning = { notification, uid, type: "Warning" } as const;
     if (problem !== undefined)
       await this.#writeEvent({ ...warning, reason: problem.code, action: "Validate", note: formatProblem(problem) });
-    if (failing !== null && failing.code !== "Retrying")
-      await this.#writeEvent({ ...warning, reason: failing.code, action: "Deliver", note: failing.message });
+    if (failing === null || failing.code === "Retrying") return;
+    const { code, message } = failing;
+    const isNew = await this.#writeEvent({ ...warning, reason: code, action: "Deliver", note: message });
+    if (isNew) this.#options.log.warn({ notification, code, reason: message }, "the Notification cannot deliver");
   }
 
-  async #writeEvent(event: KubernetesEventInput): Promise<void> {
+  /** False if the same event was written a short time ago. */
+  async #writeEvent(event: KubernetesEventInput): Promise<boolean> {
     const { events, metrics, signal } = this.#options;
     const outcome = await events.write(event, signal);
     if (outcome !== "duplicate") metrics.count("signalman_kubernetes_events_total", { outcome });
+    return outcome !== "duplicate";
   }
 }

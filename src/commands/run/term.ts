@@ -13,7 +13,6 @@ import { createNotes } from "../../engine/notes.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { withinDeadline } from "../../clock/within-deadline.ts";
 import { effectMs, slotsUntil } from "../../engine/effect-deadlines.ts";
-import type { SecretReference } from "../../core/notification/rule.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { AccountClients } from "../../hosts/github/account-clients.ts";
 import { GitReader } from "../../hosts/git-reader.ts";
@@ -47,6 +46,8 @@ import { KubernetesHistoryStore } from "../../kubernetes/rollout-history-store.t
 import { gitHubHost } from "../../hosts/github/github-host.ts";
 import { connectHosts } from "../../hosts/connect-hosts.ts";
 import { type SiteSettings, ownSite } from "../../core/destination/hosts/github-site.ts";
+import { countForeseen } from "../../core/active-rules/preflight/preflight.ts";
+import { secretsOfRun } from "./secrets-of-run.ts";
 
 export interface TermOptions {
   readonly clock: Clock;
@@ -100,6 +101,7 @@ export class Term {
     this.#state = newCoreState({
       workloadAccess: this.#workloads?.access,
       exportsApps: settings.appMetrics,
+      looksAhead: true,
       shard: instance.shard,
       installation: instance.name,
       boardUrl: settings.boardUrl,
@@ -173,6 +175,7 @@ export class Term {
     metrics.beforeScrape((set) => {
       for (const [state, count] of Object.entries(this.engine.streams())) set("signalman_streams", { state }, count);
       for (const [cause, count] of this.engine.stuck()) set("signalman_streams_held_back", { cause }, count);
+      for (const [reason, count] of countForeseen(this.#state)) set("signalman_notifications_unable", { reason }, count);
       setAppMetrics(set, failingAppsIn(this.#state), instance.shard);
       setClusterMetrics(set, this.#state.clusterWatch.gauge);
     }, this.#held);
@@ -214,7 +217,7 @@ export class Term {
       warn: (warning) => reporter.warn(warning),
     });
     const secrets = new SecretReader({ client, policy: this.#secretPolicy(), signal: this.#held });
-    const secret = (reference: SecretReference) => secrets.read(reference);
+    const secret = secretsOfRun(secrets, this.#options.lease.split("/")[0] ?? "");
     const accounts = new AccountClients({ own: github.clients, connect: github.connect, secret });
     const hostOf = connectHosts({
       gitHubClients: (account, signal) => accounts.of(account, signal),
@@ -232,6 +235,7 @@ export class Term {
       store: this.#store,
       host: new GitReader({ hostOf, clock, log }),
       workloads: this.#workloads?.reader,
+      secrets: { secret },
       io: ({ rule }) => ({ ...ioOf(rule.account), otherWriters, histories }),
       slots: {
         forget() {

@@ -1,17 +1,14 @@
 import { touchClusters } from "../state/cluster-watch.ts";
-import type { CoreEffect, NotificationReport } from "../state/core-effect.ts";
+import type { CoreEffect } from "../state/core-effect.ts";
 import { hasEffect, withoutLostContexts } from "./context-owners.ts";
 import type { CoreState } from "../state/core-state.ts";
 import type { Note } from "../delivery/stream/effect.ts";
-import { refusedWriteOf, reportedFailureOf } from "../delivery/storage/reported-failure.ts";
 import { unpark } from "../delivery/sending/unpark.ts";
-import { type StreamState, isPending } from "../delivery/stream/stream.ts";
+import type { StreamState } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { findStuck, owesReport } from "./stuck-reports.ts";
-import { isOfGroup } from "../group/repository-group.ts";
+import { findStuck } from "./stuck-reports.ts";
 import { limits } from "../limits.ts";
-import { listNames, shortSha } from "../message/sentences/names.ts";
-import { cut } from "../text/cut.ts";
+import { shortSha } from "../message/sentences/names.ts";
 import { parseNotification } from "../notification/schema/parse-notification.ts";
 import { readSelection, readStages } from "../notification/schema/read-stages.ts";
 import type { Notification, NotificationProblem } from "../notification/schema/notification.ts";
@@ -22,7 +19,9 @@ import { authorOf, isMutedFor, notificationsOf, type NotificationIdentity, type 
 import { type KnownNotification, keyOf } from "../state/notification-set.ts";
 import { followAccounts } from "./git-accounts.ts";
 import { byNotification, countedBy, overrideOf, placeProblems, shownBy, warnGitRepos } from "./problem-owners.ts";
-import { stageWarningsOf } from "./stage-warnings.ts";
+import { lookAhead } from "./preflight/preflight.ts";
+import { findingUnmatched } from "./preflight/unmatched.ts";
+import { reportOf, subjectOf } from "./notification-report.ts";
 
 /** A Notification's status is written at most this often. */
 const reportMs = 10_000;
@@ -117,8 +116,15 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   const shown = byNotification(ownStreams, shownBy);
   const counted = byNotification(ownStreams, (it) => countedBy(state, it));
   const effects = warnGitRepos(state);
+  const { preflight } = state;
+  if (preflight !== undefined) lookAhead(state, preflight);
+  const unmatchedOf = preflight && findingUnmatched(state);
   for (const [key, known] of state.notifications.known) {
-    const report = reportOf(state, { known, shown: shown.get(key) ?? [], counted: counted.get(key) ?? [] });
+    const foreseen = preflight?.faults.get(key) ?? null;
+    // The answer makes another report due.
+    if (foreseen === "unchecked") continue;
+    const unmatched = (known.notification && unmatchedOf?.(known.notification)) ?? [];
+    const report = reportOf(state, { known, shown: shown.get(key) ?? [], counted: counted.get(key) ?? [], foreseen, unmatched });
     const text = JSON.stringify(report);
     if (text === known.reported) continue;
     known.reported = text;
@@ -194,92 +200,6 @@ function put(known: Map<string, KnownNotification>, object: unknown): Notificati
     reported: known.get(key)?.reported ?? "",
   });
   return identity;
-}
-
-/** Builds a Notification's status. Of the `counted` streams, only the `shown` ones may give their errors (`shownBy`). */
-function reportOf(
-  state: CoreState,
-  { known, shown, counted }: { known: KnownNotification } & Record<"shown" | "counted", readonly StreamState[]>,
-): NotificationReport {
-  const isOurs = (it: { notification: NotificationIdentity }) => keyOf(it.notification) === keyOf(known.identity);
-  const others = [...state.notifications.resolution.problems, ...[...state.notifications.conflicts.values()].flat()];
-  // Several GitRepos or targets may have the very same problem.
-  const found = [...new Map(others.filter(isOurs).map((it) => [JSON.stringify(it.problem), it])).values()];
-  const warnings = [
-    ...found.filter((it) => it.isWarning).map((it) => it.problem),
-    ...state.notifications.resolution.warnings.filter(isOurs).map((it) => it.problem),
-    ...(known.notification === null ? [] : stageWarningsOf(state, known.notification)),
-  ];
-  const isFailing = (it: StreamState) => reportedFailureOf(state.delivery, it) !== "";
-  const failing = shown.filter(isFailing);
-  const news = [...state.delivery.undecided.values()].filter((it) =>
-    shownBy(it).some((notification) => isOurs({ notification })),
-  );
-  const [first] = failing;
-  return {
-    notification: known.identity,
-    uid: known.uid,
-    generation: known.generation,
-    problems: [...known.problems, ...found.filter((it) => !it.isWarning).map((it) => it.problem)].slice(0, limits.problemsMax),
-    ...(warnings.length > 0 && { warnings: warnings.slice(0, limits.problemsMax) }),
-    isRefused: known.notification === null,
-    failing:
-      failingOf(state, { failing, news }) ??
-      badReferences(state.references.problemsOf((it) => isOurs({ notification: authorOf(it) }))),
-    streams: { total: counted.length, pending: counted.filter(owesReport).length, failing: counted.filter(isFailing).length },
-    lastSentMs: Math.max(0, ...counted.map((it) => it.lastSentMs)),
-    lastError: first === undefined ? "" : reportedFailureOf(state.delivery, first),
-  };
-}
-
-/** The worst reason why messages are not sent. Reasons that only a person can fix come first. */
-function failingOf(
-  state: CoreState,
-  { failing, news }: { failing: readonly StreamState[]; news: readonly Pick<StreamState, "identity" | "conditionError">[] },
-): NotificationReport["failing"] {
-  const { delivery } = state;
-  const about = (stream: StreamState, reason: string) => {
-    const place = ` (${subjectOf(state, stream)}, destination "${stream.identity.destination}")`;
-    return cut(reason, limits.conditionMessageMax - place.length) + place;
-  };
-  const parked = failing.find((it) => isPending(it) && it.front.phase === "parked");
-  if (parked !== undefined) return { code: parked.front.parkedFor, message: about(parked, parked.lastError) };
-  const undecided = [...failing, ...news].find((it) => it.conditionError !== "");
-  if (undecided !== undefined) {
-    const message = `The when expression of destination "${undecided.identity.destination}" failed for ${subjectOf(state, undecided)}: ${undecided.conditionError}.`;
-    return { code: "ConditionFailed", message };
-  }
-  const unstored = failing.find((it) => refusedWriteOf(delivery, it) !== "");
-  if (unstored !== undefined) return { code: "NotStored", message: about(unstored, refusedWriteOf(delivery, unstored)) };
-  const refused = failing.find((it) => isPending(it) && it.front.failures > 0 && it.lastError !== "");
-  const waiting = failing.find((it) => it.stuck !== undefined);
-  if (refused === undefined && waiting?.stuck !== undefined) {
-    const message = `The report of destination "${waiting.identity.destination}" about ${subjectOf(state, waiting)} is stuck: ${waiting.stuck.reason}`;
-    return { code: "HeldBack", message };
-  }
-  const retrying = refused ?? failing[0];
-  return retrying === undefined ? null : { code: "Retrying", message: about(retrying, retrying.lastError) };
-}
-
-function badReferences(problems: readonly string[]): NotificationReport["failing"] {
-  if (problems.length === 0) return null;
-  return { code: "BadReference", message: `${problems.slice(0, limits.problemsMax).join(" ")} All other reports are delivered.` };
-}
-
-/** What a stream is about, in words. A group has its repository's name, so its GitRepos are named too. */
-function subjectOf(
-  { inventory }: CoreState,
-  { identity, memberUids = [] }: Pick<StreamState, "identity"> & Partial<Pick<StreamState, "memberUids">>,
-): string {
-  const { gitRepoNamespace, gitRepoName, subject } = identity;
-  if (gitRepoName === "") return `${subject} in ${gitRepoNamespace}`;
-  if (!isOfGroup(identity)) return `GitRepo ${gitRepoNamespace}/${gitRepoName}`;
-  const names = memberUids.flatMap((uid) => inventory.view(uid)?.gitRepo.name ?? []).toSorted();
-  const members = listNames(
-    names.slice(0, 3).map((it) => `${gitRepoNamespace}/${it}`),
-    names.length,
-  );
-  return names.length === 0 ? `the GitRepos of ${gitRepoName} in ${gitRepoNamespace}` : `the group of GitRepo ${members}`;
 }
 
 function uidOf(object: unknown): string {

@@ -3,6 +3,7 @@ import type { Inquiry } from "../git/inquiry.ts";
 import type { NotificationIdentity, Problem } from "../notification/rule.ts";
 import type { HandoverEffect } from "../shards/take-over.ts";
 import type { WorkloadRead } from "../workloads/workload-reads.ts";
+import type { SecretNeed } from "./secret-needs.ts";
 
 /** The content of a Notification's status; the writer keeps transition times. */
 export interface NotificationReport {
@@ -41,5 +42,7 @@ export type CoreEffect =
   | { readonly kind: "ask"; readonly inquiry: Inquiry }
   /** Answered by exactly one `workloadsRead` input. No message waits for the answer. */
   | { readonly kind: "readWorkloads"; readonly read: WorkloadRead }
+  /** Answered by exactly one `secretsChecked` input, with an answer for each need. */
+  | { readonly kind: "checkSecrets"; readonly needs: readonly SecretNeed[] }
   | { readonly kind: "report"; readonly report: NotificationReport }
   | { readonly kind: "warn"; readonly warning: NotificationWarning };

@@ -27,6 +27,8 @@ import { Stagings } from "./stagings.ts";
 import type { Staging } from "./staging.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import { Losses } from "./losses.ts";
+import type { NotificationReport } from "./core-effect.ts";
+import { SecretChecks } from "./secret-checks.ts";
 
 /** The names of a GitRepo's apps, with what they were made from (app-names.ts). */
 export interface KeptNames {
@@ -78,6 +80,8 @@ export interface CoreState {
   readonly workloads: WorkloadReads | undefined;
   /** The series of the gauge of failing apps, by GitRepo uid. undefined unless the operator has turned the gauge on. */
   readonly failingApps: Map<string, readonly FailingApp[]> | undefined;
+  /** undefined where there are no Secrets and no real fleet to compare the Notifications with, as in a replay. */
+  readonly preflight: Preflight | undefined;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
   /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which makes their messages wait. */
@@ -102,6 +106,16 @@ export interface CoreState {
   readonly waits: Waits;
 }
 
+/** What core/active-rules/preflight remembers. */
+export interface Preflight {
+  readonly secrets: SecretChecks;
+  /** The result of the last look, by the key of the Notification. One without a fault is absent. */
+  faults: ReadonlyMap<string, Foreseen>;
+}
+
+/** unchecked: a Secret was not read yet, so nobody may say that the Notification delivers. */
+export type Foreseen = NonNullable<NotificationReport["failing"]> | "unchecked";
+
 /** What core/active-rules/stuck-reports.ts remembers of the reports that wait. */
 interface Waits {
   /** When each stream began to wait, by stream key. */
@@ -123,11 +137,13 @@ export function newCoreState({
   canAskGitOf = () => true,
   workloadAccess,
   exportsApps = false,
+  looksAhead = false,
 }: Pick<CoreState, "repositoryPolicy"> &
   Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownSite" | "boardUrl" | "canAskGitOf">> & {
     readonly shard: string;
     readonly workloadAccess?: WorkloadAccess | undefined;
     readonly exportsApps?: boolean;
+    readonly looksAhead?: boolean;
   }): CoreState {
   const delivery = newDeliveryState(shard);
   const inventory = new Inventory();
@@ -154,6 +170,7 @@ export function newCoreState({
     references: new References(),
     workloads: workloadAccess && new WorkloadReads(workloadAccess),
     failingApps: exportsApps ? new Map() : undefined,
+    preflight: looksAhead ? { secrets: new SecretChecks(), faults: new Map() } : undefined,
     delivery,
     handover: newHandover(),
     toJudge: delivery.toJudge,
@@ -180,4 +197,13 @@ export function stagingOf({ stagings, notifications }: CoreState, view: GitRepoV
 export function recheckRules({ toCheckForOrphans, notifications }: CoreState, gitRepo: GitRepoReference): void {
   toCheckForOrphans.push(gitRepo);
   notifications.contextOwners.delete(repositoryKeyOf(gitRepo.repo));
+}
+
+/** This is short because the author of a Notification is watching, but enough to batch changes. */
+const reportSoonMs = 500;
+
+/** Brings the next report on Notifications forward, after a Notification or one of its Secrets has changed. */
+export function reportSoon(state: CoreState, now: number): void {
+  state.isReportDue = true;
+  state.reportAtMs = Math.min(state.reportAtMs, now + reportSoonMs);
 }

@@ -33,6 +33,10 @@ export class GitRepoIndex {
     return before?.gitRepo ?? null;
   }
 
+  all(): readonly GitRepoRecord[] {
+    return [...this.#byUid.values()].map((it) => it.gitRepo);
+  }
+
   of(repositoryKey: string): readonly GitRepoRecord[] {
     return [...(this.#byRepository.get(repositoryKey)?.values() ?? [])];
   }

@@ -1,20 +1,12 @@
 import { hash } from "node:crypto";
-import { accountKey, type HostAccount, type HostCredentials } from "../../core/destination/account.ts";
+import { accountKey, type HostAccount } from "../../core/destination/account.ts";
 import { forgetOldest } from "../../core/git/forget-oldest.ts";
-import { maskedSecret } from "../../secrets/masked-secret.ts";
 import { type SecretSource, UsableSecrets } from "../../secrets/usable-secrets.ts";
-import { certificates } from "../../secrets/tls-identity.ts";
 import type { GitHubClients } from "./clients.ts";
-import { privateKeyOf } from "../../secrets/private-key.ts";
-import { usableToken } from "../shared/usable-token.ts";
+import { type ReadCredentials, readAccount } from "../shared/read-account.ts";
 
 /** Accounts of Notifications whose clients are cached. A dropped account connects again at its next use. */
 const gitHubAccountsMax = 100;
-
-/** Credentials that were read and can be used. */
-export type ReadCredentials =
-  | { readonly kind: "token"; readonly token: string }
-  | { readonly kind: "app"; readonly appId: number; readonly privateKey: string };
 
 /** The account to authenticate as, and the GitHub instance to connect to. */
 export interface Connection {
@@ -49,9 +41,7 @@ export class AccountClients {
   /** null: Signalman itself. Throws SecretMissingError, UnusableSecretError, and what `secret` throws. */
   async of(account: HostAccount | null, signal: AbortSignal): Promise<GitHubClients> {
     if (account === null) return this.#own;
-    const secrets = new UsableSecrets(this.#source, signal);
-    const ca = account.ca === undefined ? null : await secrets.read(account.ca, certificates);
-    const read = { ca, credentials: await readCredentials(account.credentials, secrets) };
+    const read = await readAccount(account, new UsableSecrets(this.#source, signal));
     // A tenant's override can give the platform's account another CA. Its clients must not replace those of the platform.
     const key = JSON.stringify([accountKey(account), account.ca]);
     const content = hash("sha256", JSON.stringify(read), "hex");
@@ -67,19 +57,4 @@ export class AccountClients {
 function connectionOf({ apiUrl, sshHost, credentials }: HostAccount, read: Pick<Connection, "ca" | "credentials">): Connection {
   const { namespace, name } = credentials.kind === "token" ? credentials.token : credentials.privateKey;
   return { apiUrl, sshHost, ...read, name: `${namespace}/${name}` };
-}
-
-async function readCredentials(credentials: HostCredentials, secrets: UsableSecrets): Promise<ReadCredentials> {
-  if (credentials.kind === "token") return { kind: "token", token: await secrets.read(credentials.token, usableToken) };
-  const appId = await secrets.read(credentials.appId, appIdOf);
-  const privateKey = await secrets.read(
-    credentials.privateKey,
-    (value, refuse) => privateKeyOf(value) ?? refuse("no private key"),
-  );
-  return { kind: "app", appId: appId === maskedSecret ? 0 : appId, privateKey };
-}
-
-function appIdOf(value: string, refuse: (why: string) => never): number {
-  const id = Number(value);
-  return /^\d+$/.test(value) && Number.isSafeInteger(id) && id > 0 ? id : refuse("no numeric App ID");
 }

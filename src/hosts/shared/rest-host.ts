@@ -13,6 +13,7 @@ import type { RestMemory } from "./rest-memory.ts";
 import { timedFetch } from "./timed-fetch.ts";
 import { causes, errorText, isNeverSent, unsentFailure } from "./unanswered.ts";
 import { pathOf } from "../../core/destination/pages.ts";
+import { notOnServerText } from "../../core/destination/no-account.ts";
 
 /** All that is particular to a host with a JSON API and a token. */
 export interface Dialect {
@@ -46,11 +47,7 @@ export function restHost(dialect: Dialect, { site, memory, connect, clock = stea
     title,
     expectsAccess: true,
     async open(repository, signal) {
-      if (!site.hosts.has(repository.host)) {
-        throw new NotInstalledError(
-          `The repository is on ${repository.host}, but ${name}.apiUrl names ${site.webUrl}. If that is one server, set ${name}.sshHost: ${repository.host}. Otherwise leave the GitRepo out with spec.gitRepos`,
-        );
-      }
+      if (!site.hosts.has(repository.host)) throw new NotInstalledError(notOnServerText(repository, { name, site }));
       const { token, fetch } = await connect(signal);
       const api = new RestApi({
         token,

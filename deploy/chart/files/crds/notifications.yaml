@@ -3153,7 +3153,12 @@ spec:
         - name: Reason
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].reason
-          priority: 1
+        - name: Delivering
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Delivering")].status
+        - name: Cause
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Delivering")].reason
         - name: Streams
           type: integer
           jsonPath: .status.streams.total

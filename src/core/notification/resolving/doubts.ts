@@ -11,6 +11,7 @@ import { type Surroundings, conditionsOf, unknownTargetsOf } from "./unknown-tar
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { placedDestinations } from "../schema/placed-destinations.ts";
 import { levelsAbove, specsOf } from "./chains.ts";
+import { presetOf } from "../schema/with-preset.ts";
 
 /** The likely mistakes of a Notification that the Notifications alone show. They are warnings, and change no rule. */
 export function doubtsOf(own: Notification, around: Surroundings): readonly Problem[] {
@@ -39,8 +40,25 @@ function ofDestinations(own: Notification, above: readonly WrittenSpec[]): reado
     if (whole === null || incompletenessOf(whole).length > 0) return [];
     const targets = target === "" ? specs.flatMap((it) => it.targets ?? []) : [];
     const inTargets = targets.flatMap((it) => wholeIn(it.name) ?? []).filter((it) => incompletenessOf(it).length === 0);
-    return below(path, [...eventDoubts({ written, whole, inTargets }), ...ofPreset(written, whole)]);
+    return below(path, [
+      ...eventDoubts({ written, whole, inTargets }),
+      ...ofPreset(written, whole),
+      ...(target === "" ? ofPager(own, whole) : []),
+    ]);
   });
+}
+
+/** Fleet's `targets` choose clusters, so people expect the same here. A target with settings of its own has another purpose. */
+function ofPager({ spec: { targets = [] } }: Notification, whole: WrittenDestination): readonly Complaint[] {
+  const isUnfiltered = presetOf(whole)?.joins === "alert" && whole.when === undefined;
+  const hasSettings = targets.some(({ name: _name, match: _match, ...rest }) =>
+    Object.values(rest).some((it) => it !== undefined),
+  );
+  if (!isUnfiltered || targets.length === 0 || hasSettings) return [];
+  const message =
+    `Unlike Fleet's, "targets" is no filter: this destination also pages for the clusters outside of all targets. ` +
+    'Add "when: production", or move the destination into a target.';
+  return [{ code: "TargetsDoNotFilter", message }];
 }
 
 /** Inherited `mentions` are left out, because a tenant who reads this warning may not read them. */

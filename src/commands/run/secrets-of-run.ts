@@ -1,0 +1,34 @@
+import { isPlatformNamespace } from "../../core/fleet/platform-namespace.ts";
+import type { SecretReference } from "../../core/notification/rule.ts";
+import { hasStatus } from "../../kubernetes/kubernetes-error.ts";
+import type { SecretReader } from "../../kubernetes/secret-reader.ts";
+import { type SecretFault, SecretMissingError, outOfReach } from "../../secrets/secret-missing-error.ts";
+import { offerArguments } from "../../secrets/secret-refusal.ts";
+
+/** The faults that would tell a tenant whether a Secret exists which it may not use, and what that Secret holds. */
+const revealing: ReadonlySet<SecretFault> = new Set(["absent", "unlabelled", "reserved"]);
+
+/**
+ * Reads Secrets with Signalman's own account, for errors that the author of a Notification reads. That author needs no right to
+ * read Secrets. So in a tenant's namespace, a Secret that may not be used has the same error as one that does not exist.
+ */
+export function secretsOfRun(
+  reader: Pick<SecretReader, "read">,
+  ownNamespace: string,
+): (reference: SecretReference) => Promise<string> {
+  return async (reference) => {
+    const { namespace, key } = reference;
+    try {
+      return await reader.read(reference);
+    } catch (error) {
+      if (hasStatus(error, 403)) throw new SecretMissingError(reference, outOfReach(namespace));
+      const isOfTenant = !isPlatformNamespace(namespace) && namespace !== ownNamespace;
+      if (!isOfTenant || !(error instanceof SecretMissingError) || !revealing.has(error.finding.fault)) throw error;
+      const remedy = `Make one for this destination, with the key "${key}". Then run: kubectl ${offerArguments(reference)}`;
+      throw new SecretMissingError(reference, {
+        fault: "absent",
+        text: `does not exist, or is not offered to Signalman. ${remedy}`,
+      });
+    }
+  };
+}

@@ -1,0 +1,120 @@
+import { refusedWriteOf, reportedFailureOf } from "../delivery/storage/reported-failure.ts";
+import { type StreamState, isPending } from "../delivery/stream/stream.ts";
+import { isOfGroup } from "../group/repository-group.ts";
+import { limits } from "../limits.ts";
+import { listNames } from "../message/sentences/names.ts";
+import { type NotificationIdentity, type Problem, authorOf } from "../notification/rule.ts";
+import type { NotificationReport } from "../state/core-effect.ts";
+import type { CoreState } from "../state/core-state.ts";
+import { type KnownNotification, keyOf } from "../state/notification-set.ts";
+import { cut } from "../text/cut.ts";
+import { shownBy } from "./problem-owners.ts";
+import { stageWarningsOf } from "./stage-warnings.ts";
+import { owesReport } from "./stuck-reports.ts";
+
+interface Reported {
+  readonly known: KnownNotification;
+  readonly shown: readonly StreamState[];
+  readonly counted: readonly StreamState[];
+  /** What would make its next message fail. */
+  readonly foreseen: NotificationReport["failing"];
+  /** The warnings about a selector or a target that matches nothing. */
+  readonly unmatched: readonly Problem[];
+}
+
+/** Builds a Notification's status. Of the `counted` streams, only the `shown` ones may give their errors (`shownBy`). */
+export function reportOf(state: CoreState, { known, shown, counted, foreseen, unmatched }: Reported): NotificationReport {
+  const isOurs = (it: { notification: NotificationIdentity }) => keyOf(it.notification) === keyOf(known.identity);
+  const { problems, warnings } = problemsOf(state, { known, unmatched });
+  const isFailing = (it: StreamState) => reportedFailureOf(state.delivery, it) !== "";
+  const failing = shown.filter(isFailing);
+  const news = [...state.delivery.undecided.values()].filter((it) =>
+    shownBy(it).some((notification) => isOurs({ notification })),
+  );
+  const [first] = failing;
+  return {
+    notification: known.identity,
+    uid: known.uid,
+    generation: known.generation,
+    problems: problems.slice(0, limits.problemsMax),
+    ...(warnings.length > 0 && { warnings: warnings.slice(0, limits.problemsMax) }),
+    isRefused: known.notification === null,
+    failing:
+      failingOf(state, { failing, news, foreseen }) ??
+      badReferences(state.references.problemsOf((it) => isOurs({ notification: authorOf(it) }))),
+    streams: { total: counted.length, pending: counted.filter(owesReport).length, failing: counted.filter(isFailing).length },
+    lastSentMs: Math.max(0, ...counted.map((it) => it.lastSentMs)),
+    lastError: first === undefined ? "" : reportedFailureOf(state.delivery, first),
+  };
+}
+
+/** What is wrong with a Notification itself. A warning blocks nothing. */
+export function problemsOf(
+  state: CoreState,
+  { known, unmatched }: Pick<Reported, "known" | "unmatched">,
+): Record<"problems" | "warnings", readonly Problem[]> {
+  const isOurs = (it: { notification: NotificationIdentity }) => keyOf(it.notification) === keyOf(known.identity);
+  const others = [...state.notifications.resolution.problems, ...[...state.notifications.conflicts.values()].flat()];
+  // Several GitRepos or targets may have the very same problem.
+  const found = [...new Map(others.filter(isOurs).map((it) => [JSON.stringify(it.problem), it])).values()];
+  const warnings = [
+    ...found.filter((it) => it.isWarning).map((it) => it.problem),
+    ...state.notifications.resolution.warnings.filter(isOurs).map((it) => it.problem),
+    ...(known.notification === null ? [] : stageWarningsOf(state, known.notification)),
+    ...unmatched,
+  ];
+  return { problems: [...known.problems, ...found.filter((it) => !it.isWarning).map((it) => it.problem)], warnings };
+}
+
+interface Failing extends Pick<Reported, "foreseen"> {
+  readonly failing: readonly StreamState[];
+  readonly news: readonly Pick<StreamState, "identity" | "conditionError">[];
+}
+
+/** The worst reason why messages are not sent. Reasons that only a person can fix come first. */
+function failingOf(state: CoreState, { failing, news, foreseen }: Failing): NotificationReport["failing"] {
+  const { delivery } = state;
+  const about = (stream: StreamState, reason: string) => {
+    const place = ` (${subjectOf(state, stream)}, destination "${stream.identity.destination}")`;
+    return cut(reason, limits.conditionMessageMax - place.length) + place;
+  };
+  const parked = failing.find((it) => isPending(it) && it.front.phase === "parked");
+  if (parked !== undefined) return { code: parked.front.parkedFor, message: about(parked, parked.lastError) };
+  if (foreseen !== null) return { ...foreseen, message: cut(foreseen.message, limits.conditionMessageMax) };
+  const undecided = [...failing, ...news].find((it) => it.conditionError !== "");
+  if (undecided !== undefined) {
+    const message = `The when expression of destination "${undecided.identity.destination}" failed for ${subjectOf(state, undecided)}: ${undecided.conditionError}.`;
+    return { code: "ConditionFailed", message };
+  }
+  const unstored = failing.find((it) => refusedWriteOf(delivery, it) !== "");
+  if (unstored !== undefined) return { code: "NotStored", message: about(unstored, refusedWriteOf(delivery, unstored)) };
+  const refused = failing.find((it) => isPending(it) && it.front.failures > 0 && it.lastError !== "");
+  const waiting = failing.find((it) => it.stuck !== undefined);
+  if (refused === undefined && waiting?.stuck !== undefined) {
+    const message = `The report of destination "${waiting.identity.destination}" about ${subjectOf(state, waiting)} is stuck: ${waiting.stuck.reason}`;
+    return { code: "HeldBack", message };
+  }
+  const retrying = refused ?? failing[0];
+  return retrying === undefined ? null : { code: "Retrying", message: about(retrying, retrying.lastError) };
+}
+
+function badReferences(problems: readonly string[]): NotificationReport["failing"] {
+  if (problems.length === 0) return null;
+  return { code: "BadReference", message: `${problems.slice(0, limits.problemsMax).join(" ")} All other reports are delivered.` };
+}
+
+/** What a stream is about, in words. A group has its repository's name, so its GitRepos are named too. */
+export function subjectOf(
+  { inventory }: CoreState,
+  { identity, memberUids = [] }: Pick<StreamState, "identity"> & Partial<Pick<StreamState, "memberUids">>,
+): string {
+  const { gitRepoNamespace, gitRepoName, subject } = identity;
+  if (gitRepoName === "") return `${subject} in ${gitRepoNamespace}`;
+  if (!isOfGroup(identity)) return `GitRepo ${gitRepoNamespace}/${gitRepoName}`;
+  const names = memberUids.flatMap((uid) => inventory.view(uid)?.gitRepo.name ?? []).toSorted();
+  const members = listNames(
+    names.slice(0, 3).map((it) => `${gitRepoNamespace}/${it}`),
+    names.length,
+  );
+  return names.length === 0 ? `the GitRepos of ${gitRepoName} in ${gitRepoNamespace}` : `the group of GitRepo ${members}`;
+}

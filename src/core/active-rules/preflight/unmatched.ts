@@ -1,0 +1,119 @@
+import { printable } from "../../fields/found.ts";
+import { sourceKindOf } from "../../fleet/helm-op.ts";
+import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
+import type { ClusterRecord, GitRepoRecord } from "../../fleet/record.ts";
+import { listNames } from "../../message/sentences/names.ts";
+import { compileMatcher, coversNamespace, selectsAll } from "../../notification/resolving/match.ts";
+import { matchesCluster } from "../../notification/resolving/matches-cluster.ts";
+import type { ClusterMatch, Problem } from "../../notification/rule.ts";
+import { clusterEvents } from "../../notification/schema/destination-events.ts";
+import type { Notification } from "../../notification/schema/notification.ts";
+import { placedDestinations } from "../../notification/schema/placed-destinations.ts";
+import type { CoreState } from "../../state/core-state.ts";
+import { nearest } from "../../text/suggest.ts";
+
+// These warnings name only what their reader may see. That is the Notification's own namespace. The status of a
+// ClusterNotification may have readers in many tenants, so it names only what is in the platform's namespaces.
+
+/** Returns a function that finds the selector and the targets of a Notification that match nothing. It is for one report. */
+export function findingUnmatched(state: CoreState): (own: Notification) => readonly Problem[] {
+  const gitRepos = [...state.inventory.gitRepos(), ...state.gitReposElsewhere.all()];
+  const byNamespace = Map.groupBy(gitRepos, (it) => it.namespace);
+  return (own) => {
+    if (own.spec.suspend === true) return [];
+    const visible = own.identity.kind === "Notification" ? (byNamespace.get(own.identity.namespace) ?? []) : gitRepos;
+    // Before the first GitRepo, a Notification for all GitRepos has no mistake.
+    const isEarly = gitRepos.length === 0 && selectsAll(own);
+    const isIdle = !isEarly && !visible.some(compileMatcher(own)) && !isOnlyForClusters(own);
+    return [...(isIdle ? [nothingSelected(own, visible)] : []), ...emptyTargets(state, { own, visible })];
+  };
+}
+
+function isOnlyForClusters({ spec }: Notification): boolean {
+  const lists = placedDestinations(spec).map((it) => it.written.events);
+  return lists.length > 0 && lists.every((events) => events?.every((event) => clusterEvents.some((it) => it === event)));
+}
+
+function mayName({ identity }: Notification, namespace: string): boolean {
+  return identity.kind === "Notification" ? namespace === identity.namespace : isPlatformNamespace(namespace);
+}
+
+function nothingSelected(own: Notification, visible: readonly GitRepoRecord[]): Problem {
+  const { identity, spec } = own;
+  const problem = (path: Problem["path"], text: string) => ({
+    code: "NothingSelected",
+    path,
+    message: `It selects no GitRepo: ${text}`,
+  });
+  if (identity.kind === "Notification" && visible.length === 0) {
+    const remedy = "Apply it in the namespace of your GitRepos, such as fleet-default.";
+    return problem([], `a Notification is about its own namespace, and ${identity.namespace} has none. ${remedy}`);
+  }
+  const named = visible.filter((it) => mayName(own, it.namespace));
+  const names = [...new Set(named.filter((it) => sourceKindOf(it.name) === "GitRepo").map((it) => it.name))].sort();
+  const meant = (spec.gitRepos?.names ?? [])
+    .flatMap((it) => nearest(it, names) ?? [])
+    .find((it) => !spec.gitRepos?.names?.includes(it));
+  const hints = [
+    ...(meant === undefined ? [] : [`Did you mean ${printable(meant)}?`]),
+    ...(names.length === 0 ? [] : [`GitRepos that exist: ${listNames(names, 0, namesShownMax)}.`]),
+    ...(names.length === 0 && named.length > 0 && spec.helmOps === undefined ? ['To select HelmOps, add "helmOps: {}".'] : []),
+  ];
+  return problem(["spec", "gitRepos"], ["none matches.", ...hints].join(" "));
+}
+
+const namesShownMax = 8;
+
+function emptyTargets(
+  state: CoreState,
+  { own, visible }: { own: Notification; visible: readonly GitRepoRecord[] },
+): readonly Problem[] {
+  const targets = (own.spec.targets ?? []).flatMap(({ name, match }, index) =>
+    match === undefined ? [] : { name, match, index },
+  );
+  if (targets.length === 0) return [];
+  const { inventory } = state;
+  const isInScope = ({ namespace }: ClusterRecord) =>
+    own.identity.kind === "Notification" ? namespace === own.identity.namespace : coversNamespace(own, namespace);
+  const near = [...inventory.clusters()].filter(isInScope);
+  const hasMatch = (match: ClusterMatch, clusters: readonly ClusterRecord[]) =>
+    clusters.some((cluster) => matchesCluster(match, { cluster, groups: inventory.groupsOf(cluster) }));
+  const doubtful = targets.filter((it) => !hasMatch(it.match, near));
+  if (doubtful.length === 0) return [];
+  // A BundleNamespaceMapping lets a GitRepo deploy to the clusters of another namespace.
+  const far = clustersOf(state, visible.filter(compileMatcher(own)));
+  if (near.length + far.length === 0) return [];
+  const named = near.filter((it) => mayName(own, it.namespace));
+  return doubtful
+    .filter((it) => !hasMatch(it.match, far))
+    .map(({ name, match, index }) => ({
+      code: "EmptyTarget",
+      path: ["spec", "targets", index, "match"],
+      message: `The target ${printable(name)} matches no cluster. ${hintFor(match, named)}Correct its match, or remove it.`,
+    }));
+}
+
+function clustersOf({ inventory }: CoreState, gitRepos: readonly GitRepoRecord[]): readonly ClusterRecord[] {
+  const views = gitRepos.flatMap((it) => inventory.view(it.uid) ?? []);
+  return [...new Set(views.flatMap((view) => [...view.bundleDeployments.values()].flatMap((it) => view.clusterOf(it) ?? [])))];
+}
+
+/** What the clusters have in place of what the target asks for; "" or sentences with a space after them. */
+function hintFor({ clusterName, clusterGroup, clusterSelector }: ClusterMatch, clusters: readonly ClusterRecord[]): string {
+  const meant =
+    clusterName === undefined
+      ? null
+      : nearest(
+          clusterName,
+          clusters.map((it) => it.displayName),
+        );
+  const labels = Object.keys(clusterSelector?.matchLabels ?? {}).flatMap((key) => {
+    const values = [...new Set(clusters.flatMap((it) => (Object.hasOwn(it.labels, key) ? (it.labels[key] ?? []) : [])))].sort();
+    return values.length === 0 ? [] : `The label ${printable(key)} has the values ${listNames(values, 0, namesShownMax)}. `;
+  });
+  return [
+    meant === null || meant === clusterName ? "" : `Did you mean ${printable(meant)}? `,
+    clusterGroup === undefined ? "" : `It needs a ClusterGroup ${printable(clusterGroup)} that has clusters. `,
+    ...labels,
+  ].join("");
+}

@@ -1,0 +1,35 @@
+import type { Repository } from "../git/relation.ts";
+import type { Site } from "./host.ts";
+import type { HostName } from "./hosts.ts";
+
+// These sentences say why a destination has no account for a repository. The condition of a Notification has them before the first
+// message, and a message fails with the same words.
+
+export const noOwnAccountText =
+  'Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. "signalman setup" makes a GitHub App';
+
+/** For a repository that is on none of the hosts of a GitHub account. */
+export function notOnGitHubText(repository: Repository, hosts: Site["hosts"]): string {
+  return `Signalman connects to GitHub on ${[...hosts].join(", ")}, not to ${repository.host}. ${remedyFor(repository)}`;
+}
+
+/** For a repository that is not on the server of a Gitea or GitLab account. */
+export function notOnServerText({ host }: Repository, { name, site }: { name: HostName; site: Site }): string {
+  return `The repository is on ${host}, but ${name}.apiUrl names ${site.webUrl}. If that is one server, set ${name}.sshHost: ${host}. Otherwise leave the GitRepo out with spec.gitRepos`;
+}
+
+/** The recipe for a host that has no destination of its own. These are known by their hosts, and on a company's own server by their paths. */
+export function recipeFor({ host, owner }: Repository): { readonly title: string; readonly file: string } | null {
+  const recipe = (title: string, name: string) => ({ title, file: `docs/recipes/${name}.yaml` });
+  if (/(?:^|\.)(?:dev\.azure|visualstudio)\.com$/.test(host) || /(?:^|\/)_git$/.test(owner))
+    return recipe("Azure DevOps", "azure-devops");
+  if (/(?:^|\.)bitbucket\.org$/.test(host)) return recipe("Bitbucket Cloud", "bitbucket-cloud");
+  if (/(?:^|\/)scm\//.test(owner) || host.includes("bitbucket")) return recipe("Bitbucket Data Center", "bitbucket-data-center");
+  return null;
+}
+
+function remedyFor(repository: Repository): string {
+  const recipe = recipeFor(repository);
+  if (recipe !== null) return `For a status on ${recipe.title}, use the recipe ${recipe.file}`;
+  return "If that is its name for SSH, set GHE_SSH_HOST, or sshHost beside apiUrl. For other hosts use a gitea or gitlab destination, or docs/recipes for Azure DevOps and Bitbucket";
+}
